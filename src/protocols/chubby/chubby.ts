@@ -1,6 +1,7 @@
 /** Chubby on Multi-Paxos, for the workers that run it. */
 import { replicatedServer } from '#protocols/locks/node/replicated.ts';
 import { lockProtocol } from '#protocols/locks/protocol.ts';
+import { fileCommands } from '#protocols/locks/text/commands.ts';
 import { cell } from './node/database.ts';
 import { library } from './node/library.ts';
 import { master } from './node/master.ts';
@@ -11,6 +12,7 @@ export const chubby = lockProtocol<ChubbyTypes>({
   name: 'chubby',
   settings: [...CHUBBY_SETTINGS, ...cell.settings],
   protections: PROTECTIONS,
+  commands: fileCommands,
   server: replicatedServer(cell, master),
   library,
 });

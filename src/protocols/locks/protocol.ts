@@ -7,7 +7,7 @@ import type { Library } from './node/cycle.ts';
 import { bootResource, isResourceMessage, stepResource } from './node/resource.ts';
 import type { DiskOf, LockService, MessageOf, ServiceTypes, StateOf } from './node/service.ts';
 import { lockSettings } from './node/settings.ts';
-import { fileCommands, lockCommands, lockReader } from './text/commands.ts';
+import { lockCommands, lockReader } from './text/commands.ts';
 import { complaint } from './words/complaints.ts';
 
 export type LockProtocol<T extends ServiceTypes = ServiceTypes> = Protocol<StateOf<T>, MessageOf<T>, DiskOf<T>>;
@@ -20,11 +20,12 @@ function protocolOf({
   name,
   settings,
   protections,
+  commands = lockCommands,
   server,
   library,
   connections,
 }: LockService<ServiceTypes>): LockProtocol {
-  const client = lockClient(library as Library, lockReader(library.files ? fileCommands : lockCommands));
+  const client = lockClient(library as Library, lockReader(commands));
   return {
     name,
     settings: [...settings, ...lockSettings(protections)],

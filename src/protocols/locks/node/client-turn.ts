@@ -30,7 +30,7 @@ export interface Belief {
 
 /**
  * blocked: the work is done, but the lock is in doubt; checked: the lock was checked, and the write is the next step;
- * calling: a `get` or `set` is under way.
+ * calling: a call of the service's own, such as `get`, is under way.
  */
 export type Phase =
   | 'asking'
@@ -145,7 +145,7 @@ export class ClientTurn<C, M, N extends Notes<N>, T extends string> extends Name
     if (this.releasing !== null) this.reported = 'released';
   }
 
-  /** The `get` or `set` that is under way has ended. */
+  /** The call that is under way has ended. */
   answered(outcome: Outcome, result: Plain): void {
     this.reply(this.state.current!.attempt.id, outcome, result);
     this.cancelTimer('deadline' as T);
@@ -192,7 +192,7 @@ export interface ClientLibrary<C, M, T> {
   release(turn: T, attempt: Attempt, grant: Grant | null): void;
   /** With the protection `transaction`: takes a request to the service, which answers as the resource would. */
   access?(turn: T, request: ResourceRequest): void;
-  /** Where a lock is also a file: the current operation is a `get` or `set`, or has taken too long. It ends in `answered`. */
+  /** Where a lock is also a file: the current operation is a call such as `get`, or has taken too long. It ends in `answered`. */
   readonly files?: { begin(turn: T): void; giveUp(turn: T): void };
   message(turn: T, from: NodeId, message: M): void;
   /** `lease:x` is of the kind `lease`, about `x`. */

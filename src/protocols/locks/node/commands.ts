@@ -4,14 +4,18 @@ import type { WorkloadCommand } from '#protocols/client/node/service.ts';
 
 export type Mode = 'exclusive' | 'shared';
 
+export const LOCK_OPS = ['cycle', 'lock', 'rlock', 'unlock'] as const;
+
 /**
- * `cycle`: lock, read, work, write, unlock. In the history it has the `value` that it appends. `get` and `set`: only where
- * a lock is also a small file.
+ * `cycle`: lock, read, work, write, unlock. In the history it has the `value` that it appends. Any `op` that is
+ * not one of `LOCK_OPS` is a call of the service's own, such as `get` and `set` where a lock is also a small file.
  */
 export type LockCommand = {
-  readonly op: 'cycle' | 'lock' | 'rlock' | 'unlock' | 'get' | 'set';
+  readonly op: (typeof LOCK_OPS)[number] | 'get' | 'set' | 'open' | 'close' | 'delete' | 'acl' | 'sequencer' | 'check';
   readonly lock: string;
   readonly value?: string;
+  /** Further words, which only the service's library reads. */
+  readonly options?: readonly string[];
 };
 
 /** To a server, past all clients. */

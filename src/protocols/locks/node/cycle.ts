@@ -5,6 +5,7 @@
 import type { NodeId, Outcome, Plain } from '#model/protocol.ts';
 import type { ClientLibrary, ClientTurn, CYCLE_TIMERS, Operation, Phase } from './client-turn.ts';
 import { resourceOf } from './cluster.ts';
+import { LOCK_OPS } from './commands.ts';
 import type { CycleNotes } from './notes.ts';
 import type { ResourceMessage, ResourceRequest } from './resource.ts';
 import { amount, protectionOf } from './settings.ts';
@@ -41,7 +42,7 @@ function begin(turn: CycleTurn, library: Library): void {
   const { op, lock } = command;
   const seq = state.operations + 1;
   const id = nameOf(turn, { seq });
-  const usesFile = op === 'get' || op === 'set';
+  const usesFile = !LOCK_OPS.some((one) => one === op);
   const belief = usesFile ? undefined : state.beliefs[lock];
   const mode = op === 'rlock' && library.sharedLocks ? 'shared' : 'exclusive';
   const attempt = belief?.attempt ?? { id, lock, mode };

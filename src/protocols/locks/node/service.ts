@@ -1,4 +1,5 @@
 /** A lock service as it runs: its servers and its client library. Clients and resource are the same for all. */
+import type { CommandLanguage } from '#model/exhibit.ts';
 import type { Connections, Env, Input, Millis, Setting, Step } from '#model/protocol.ts';
 import type { ClientDisk, ClientLibrary, ClientState } from './client-turn.ts';
 import type { OperatorCommand } from './commands.ts';
@@ -35,6 +36,8 @@ export interface LockService<T extends ServiceTypes> {
   readonly settings: readonly Setting[];
   /** The usual one first. */
   readonly protections: readonly Protection[];
+  /** What its clients understand, if that is more than all do. */
+  readonly commands?: CommandLanguage;
   readonly server: LockServer<T['server'], T['message'], T['disk']>;
   readonly library: ClientLibrary<T['library'], T['message'], never>;
   /** Of its own messages and nodes; those of the resource travel alone. */

@@ -46,8 +46,9 @@ function parse(known: readonly string[], text: string): LockCommand | OperatorCo
 function print(plain: Plain): string {
   const command = plain as LockCommand | OperatorCommand;
   if (command.op === 'promote') return command.op;
-  if (command.op === 'set') return `set ${command.lock} ${command.value!}`;
-  return `${command.op} ${command.op === 'end-session' ? command.client : command.lock}`;
+  if (command.op === 'end-session') return `${command.op} ${command.client}`;
+  const { op, lock, value, options = [] } = command;
+  return [op, lock, ...(op === 'set' ? [value!] : []), ...options].join(' ');
 }
 
 function languageOf(usage: object, more: readonly string[]): CommandLanguage {

@@ -42,7 +42,7 @@ function clientView(state: ClientState, service: ServiceView, words: LockViewWor
     role: words.roles.client,
     tone: waits ? 'blocked' : 'idle',
     epoch: null,
-    timer: current?.phase === 'working' ? 'work' : null,
+    timer: own.timer ?? (current?.phase === 'working' ? 'work' : null),
     votes: [],
     badges: [...held, ...(phase === null ? [] : [phase]), ...(own.badges ?? [])],
     fields: [
@@ -56,7 +56,7 @@ function clientView(state: ClientState, service: ServiceView, words: LockViewWor
       }),
       ...own.fields,
     ],
-    acts: clientActs(state),
+    acts: [...clientActs(state), ...(own.acts ?? [])],
     queue: commands,
     ...(locks.length > 0 && { holds: { label: words.marked(locks, sure), text: words.believes(locks, sure), sure } }),
   };
@@ -67,7 +67,7 @@ function clientActs({ beliefs, current, workload }: ClientState): readonly strin
   const kept = Object.keys(beliefs).filter(
     (lock) => current?.command.op !== 'cycle' || current.attempt.id !== beliefs[lock]!.attempt.id,
   );
-  const lock = kept[0] ?? current?.attempt.lock ?? 'x';
+  const lock = kept[0] ?? (current?.phase === 'calling' ? null : current?.attempt.lock) ?? 'x';
   const locking = kept.length > 0 ? kept.map((held) => `unlock ${held}`) : [`lock ${lock}`, `rlock ${lock}`];
   return [`cycle ${lock}`, ...locking, workload === null ? 'workload 400ms' : 'workload off'];
 }

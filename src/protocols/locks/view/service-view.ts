@@ -1,5 +1,5 @@
 /** What a lock service adds to the picture that all have. */
-import type { Field, Panel } from '#model/panels.ts';
+import type { Panel } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { LegendEntry, MessageView, NodeView } from '#model/view.ts';
 import type { LockObserved } from '#protocols/locks/judge/observed.ts';
@@ -48,8 +48,10 @@ export interface ServiceRow {
 export interface ServiceView<T extends ServiceTypes = ServiceTypes, O = unknown> {
   /** Up or down. Badges and fields follow those of its log, if it has one; the rest replaces. */
   server(record: LockRecord<T>): Partial<NodeView>;
-  /** Of the client library. */
-  client(state: ClientState<T['library']>): { readonly badges?: readonly string[]; readonly fields: readonly Field[] };
+  /** Of the client library. Its timer is drawn instead of the work's; the rest follows what all clients have. */
+  client(
+    state: ClientState<T['library']>,
+  ): Pick<NodeView, 'fields'> & Partial<Pick<NodeView, 'badges' | 'timer' | 'acts'>>;
   readonly messages: MessageLooks<T['message']>;
   /** A place or grant in a few characters, by its id: `0000000007`. Absent: its token. */
   placeLabel?(id: string): string;
