@@ -76,6 +76,29 @@ test('stage, time line and grid explain their words, and are clicked and dragged
   await expect(tip(page)).toBeVisible();
 });
 
+test('the line of laws explains names and words to a pointer, and to keys in its popover', async ({ lab, page }) => {
+  await lab.openAt(150);
+  const [law, verdict] = [
+    page.getByText(/^Two servers never lead/),
+    page.getByText(/The answers look as if there were one server/),
+  ];
+  await lab.strip.getByRole('listitem').first().hover();
+  await expect(law).toBeVisible();
+  await lab.strip.getByText('linearizable').hover();
+  await expect(verdict).toBeVisible();
+  await expect(law).toHaveCount(0);
+
+  await lab.strip.getByRole('button', { name: /laws hold/ }).press('Enter');
+  const details = page.getByRole('dialog', { name: 'Laws, history and cost so far' });
+  await expect(details).toBeFocused();
+  await expect(details.getByRole('button', { name: 'Laws', exact: true })).toBeVisible();
+  await lab.press('Tab', 'Tab', 'ArrowRight');
+  await expect(tip(page)).toBeVisible();
+  await details.getByRole('button', { name: 'linearizable' }).focus();
+  await expect(verdict).toBeVisible();
+  expect(await findingsLightAndDark(lab, '[role=dialog]')).toEqual([]);
+});
+
 test('all words stand on one page of the help: those of the protocol, and the lab’s own', async ({ lab, page }) => {
   await lab.openAt(20);
   await lab.press('Shift+?');
@@ -89,11 +112,17 @@ test('all words stand on one page of the help: those of the protocol, and the la
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a word on the stage and a label explain themselves when they are tapped', async ({ lab, page }) => {
+  test('words of the stage, of labels and of the line of laws explain themselves when they are tapped', async ({
+    lab,
+    page,
+  }) => {
     await lab.openAt(150);
     await page.touchscreen.tap(...(await middleOf(lab.node('n2').getByText(/^term \d+$/), 0.3)));
     await expect(tip(page)).toContainText(/^term: /);
     await page.getByRole('button', { name: /^term \d+$/ }).tap();
     await expect(tip(page)).toContainText(/^A number/);
+    await lab.strip.getByRole('button', { name: /laws hold/ }).tap();
+    await page.getByRole('dialog').getByRole('button', { name: 'leader', exact: true }).tap();
+    await expect(page.getByText(/^The server that orders/)).toBeVisible();
   });
 });

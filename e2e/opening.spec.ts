@@ -62,6 +62,25 @@ test('an answer is taken, and the run says whether it was right', async ({ page,
   await expect(server(page, 'n3, 1 of 3 votes')).toBeVisible();
 });
 
+test('a sentence in which a word is looked up waits for Next', async ({ page, visit }) => {
+  await page.clock.pauseAt(Date.now() + 3_600_000); // Only the test lets time pass.
+  await visit();
+  await comes(page, question(page));
+  await server(page, 'n3').click();
+  const sentence = page.getByText('It votes for itself');
+  await comes(page, sentence);
+  await expect(page.locator('html')).not.toHaveAttribute('data-loading');
+  const countdown = next(page).locator('i');
+  await expect(countdown).toHaveCount(1);
+  await page.mouse.move(...(await placeOf(sentence, 'votes')));
+  await page.clock.runFor(500);
+  await expect(countdown).toHaveCount(0);
+  await page.clock.fastForward(60_000);
+  await expect(sentence).toBeVisible();
+  await next(page).click();
+  await comes(page, page.getByText('so n3 leads'));
+});
+
 test('Escape opens the lab around the same run, at the same time', async ({ page, visit }) => {
   await visit();
   await expect(question(page)).toBeVisible();
@@ -123,6 +142,44 @@ test.describe('without motion', () => {
     await pressUntil(page.getByRole('button', { name: 'Open this run in the lab' }));
   });
 
+  test.describe('with a finger too', () => {
+    test.use({ hasTouch: true });
+
+    test('words explain themselves to pointer, focus and touch, once the question is answered', async ({
+      page,
+      visit,
+    }) => {
+      const [leader, votes] = [
+        page.getByText(/^leader: The server that orders/),
+        page.getByText(/^votes: In each term/),
+      ];
+      await visit();
+      await page.touchscreen.tap(...(await placeOf(question(page), 'leader')));
+      await page.clock.runFor(1_000);
+      await expect(page.locator('html')).not.toHaveAttribute('data-loading');
+      await expect(leader).toHaveCount(0);
+
+      await server(page, 'n3').tap();
+      const sentence = page.getByText('It votes for itself');
+      await expect(sentence).toBeVisible();
+      await next(page).focus();
+      await page.keyboard.press('Shift+Tab');
+      await page.keyboard.press('Shift+Tab');
+      await expect(votes).toBeVisible();
+      await next(page).tap();
+      await expect(page.getByText('so n3 leads')).toBeVisible();
+      await expect(votes).toHaveCount(0);
+      await page.mouse.move(...(await placeOf(server(page, 'n3').getByText('leader'), 'leader')));
+      await expect(leader).toBeVisible();
+      await next(page).tap();
+      const asking = page.getByText('It asks the leader');
+      await expect(asking).toBeVisible();
+      await expect(leader).toHaveCount(0);
+      await page.touchscreen.tap(...(await placeOf(asking, 'leader')));
+      await expect(leader).toBeVisible();
+    });
+  });
+
   test('nothing moves between two presses', async ({ page, visit }) => {
     await visit();
     await expect(question(page)).toBeVisible();
@@ -161,6 +218,17 @@ for (const [width, height] of [
       expect((await button.boundingBox())!.height).toBeGreaterThanOrEqual(44);
     await comes(page, next(page));
   });
+}
+
+/** The middle of a word in an element that holds nothing but text. */
+function placeOf(element: Locator, word: string): Promise<[x: number, y: number]> {
+  return element.evaluate(({ firstChild, textContent }, wanted): [number, number] => {
+    const range = document.createRange();
+    range.setStart(firstChild!, textContent.indexOf(wanted));
+    range.setEnd(firstChild!, textContent.indexOf(wanted) + wanted.length);
+    const { x, y, width, height } = range.getBoundingClientRect();
+    return [x + width / 2, y + height / 2];
+  }, word);
 }
 
 /** Buttons and sentences that stand on each other. */

@@ -387,7 +387,7 @@ export class GuidePlayer {
     return withNames(text, this.lab.store.getState(), { node, on });
   }
 
-  private restFor(time: Millis | null): void {
+  restFor(time: Millis | null): void {
     const stands = this.lab.store.getState().presenting ? null : time;
     this.rest();
     this.store.setState({ stands });

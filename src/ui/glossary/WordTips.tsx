@@ -10,15 +10,17 @@ import { useLabState } from '#ui/use-lab.ts';
 import { glossaryOf, REST } from './glossary.ts';
 import { explanationAt, explanationOf, type Drawn, type Explanation } from './word-at.ts';
 
-interface Props {
+export interface WordTipsProps {
   readonly area: RefObject<Element | null>;
   /** What explains its words when it has the focus. */
   readonly focusable: string;
   /** The same function for as long as the area is there. */
   readonly drawn?: Drawn;
+  /** Hears of each tip that opens, with the element that it explains. */
+  readonly onShown?: (mark: Element) => void;
 }
 
-export function WordTips(props: Props) {
+export function WordTips(props: WordTipsProps) {
   return (
     <LazyPart>
       <Tips {...props} />
@@ -26,7 +28,7 @@ export function WordTips(props: Props) {
   );
 }
 
-function Tips({ area, focusable, drawn }: Props) {
+function Tips({ area, focusable, drawn, onShown }: WordTipsProps) {
   const { exhibit, language } = useLabState(({ exhibit, language }) => ({ exhibit, language }));
   const glossary = use(glossaryOf(exhibit, language));
   const [shown, show] = useState<Explanation | null>(null);
@@ -59,11 +61,13 @@ function Tips({ area, focusable, drawn }: Props) {
     on('click', (event) => {
       if (byFinger && event.detail > 0) show(at(event));
     });
-    on('focusin', ({ target }) => {
-      const focused = target as Element;
+    const reached = (focused: Element): void => {
       if (!focused.matches(focusable) || !focused.matches(':focus-visible') || reachedByPointer()) return;
       rest(() => (focused === document.activeElement ? explanationOf(glossary, focused) : null));
-    });
+    };
+    on('focusin', ({ target }) => reached(target as Element));
+    // This part may come after the focus.
+    if (root.contains(document.activeElement)) reached(document.activeElement!);
     // Before all others: a tip that is open would take Escape for itself.
     for (const type of ['pointerdown', 'keydown', 'wheel']) window.addEventListener(type, hide, options);
     return () => {
@@ -71,6 +75,9 @@ function Tips({ area, focusable, drawn }: Props) {
       hide();
     };
   }, [area, focusable, drawn, glossary]);
+  useEffect(() => {
+    if (shown !== null && shown.lines.length > 0) onShown?.(shown.mark);
+  }, [shown, onShown]);
   if (shown === null || shown.lines.length === 0) return null;
   return (
     <LaterTip tip={{ mark: shown.mark, anchor: shown.anchor, text: shown.lines.join('\n'), hide: () => show(null) }} />

@@ -14,8 +14,8 @@ export interface Explanation {
 export type Drawn = (point: Point) => string;
 type Point = Pick<MouseEvent, 'clientX' | 'clientY'>;
 
-/** These have a tip of their own. */
-const HAS_TIP = 'button[aria-description], [data-cell], [data-tip]';
+/** These have a tip of their own, or open something that a tip would cover. */
+const HAS_TIP = 'button[aria-description], [data-no-words], [data-cell], [data-tip]';
 
 /** `data-words` holds the words for which an abbreviation or a picture stands. */
 function wordsFor(element: Element): string | null {
@@ -33,6 +33,13 @@ export function explanationAt(glossary: Glossary, area: Element, point: Point, d
   }
   const short = pointed.closest('[data-words]:not([role=slider])'); // A handle is there to be dragged.
   if (short !== null) return { mark: short, lines: meaningsIn(glossary, wordsFor(short)!) };
+  const word = wordAt(glossary, pointed, point);
+  // A name that is in no glossary, such as that of a law, brings its meaning with it.
+  const named = pointed.closest('[data-meaning]');
+  return named === null ? word : { mark: named, lines: [named.getAttribute('data-meaning')!, ...(word?.lines ?? [])] };
+}
+
+function wordAt(glossary: Glossary, pointed: Element, { clientX: x, clientY: y }: Point): Explanation | null {
   // Texts of an SVG may leave the pointer to what is under them; in HTML any other text would be hidden or cut off.
   const texts = document.createTreeWalker(pointed.closest('svg') ?? pointed, NodeFilter.SHOW_TEXT);
   const range = document.createRange();

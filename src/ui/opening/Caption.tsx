@@ -32,7 +32,7 @@ export function Caption({ player }: { readonly player: GuidePlayer }) {
   };
   return (
     <section className={styles.caption}>
-      <div className={styles.text} aria-live="polite">
+      <div className={styles.text} aria-live="polite" data-sentences tabIndex={asks ? undefined : 0}>
         <p key={say} className={styles.say}>
           {kept(say)}
         </p>
@@ -100,7 +100,9 @@ export function OpeningEnd({ player, leave }: { readonly player: GuidePlayer; re
       <h2 className={styles.say}>{words.saw}</h2>
       <ul className={styles.saw}>
         {saw.map((line) => (
-          <li key={line}>{line}</li>
+          <li key={line} data-sentences tabIndex={0}>
+            {line}
+          </li>
         ))}
       </ul>
       <div className={styles.controls}>

@@ -1,10 +1,12 @@
 /** The first minutes of a new visitor. The lab is one press away at any moment. */
-import { useEffect, useRef } from 'react';
+import { useCallback, useEffect, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/guide/guide-player.ts';
+import { LaterWordTips } from '#ui/glossary/LaterWordTips.tsx';
 import { useReducedMotion } from '#ui/stage/motion.ts';
 import { keepFocus } from '#ui/shell/focus.ts';
 import { followFocus, reachedByPointer } from '#ui/shell/reached.ts';
+import { useMedia } from '#ui/shell/use-media.ts';
 import { useRootAttributes } from '#ui/shell/use-root-attributes.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import { Caption, OpeningEnd, type LeaveOpening } from './Caption.tsx';
@@ -12,6 +14,8 @@ import styles from './Opening.module.css';
 import { OpeningStage } from './OpeningStage.tsx';
 import { pressServer } from './press.ts';
 import { openingWords } from './words/words.ts';
+
+const SENTENCES = '[data-sentences]';
 
 export function Opening({ player, leave }: { readonly player: GuidePlayer; readonly leave: LeaveOpening }) {
   const words = useWords(openingWords);
@@ -22,8 +26,12 @@ export function Opening({ player, leave }: { readonly player: GuidePlayer; reado
   useEffect(() => bindKeys(player, leave), [player, leave]);
   const main = useRef<HTMLElement>(null);
   useEffect(() => keepFocusOnNext(main.current!), []);
+  // The glossary is fetched for those who may ask for it. A finger gives no sign before its tap.
+  const touch = useMedia('(pointer: coarse)');
+  const [used, setUsed] = useState(false);
+  const noteUse = () => setUsed(true);
   return (
-    <div className={styles.opening}>
+    <div className={styles.opening} onPointerMove={noteUse} onPointerDown={noteUse} onFocus={noteUse}>
       <header className={styles.top}>
         <h1>{words.brand}</h1>
         <p>{words.real}</p>
@@ -35,8 +43,24 @@ export function Opening({ player, leave }: { readonly player: GuidePlayer; reado
         <OpeningStage player={player} />
         {ended ? <OpeningEnd player={player} leave={leave} /> : <Caption player={player} />}
       </main>
+      {(used || touch) && <Meanings player={player} area={main} />}
     </div>
   );
+}
+
+/** Words have no dotted line here, and explain themselves as on the stage of the lab. */
+function Meanings({ player, area }: { readonly player: GuidePlayer; readonly area: RefObject<Element | null> }) {
+  const { say, question, answer } = useStore(player.store);
+  const keepSentence = useCallback(
+    (mark: Element) => {
+      if (mark.closest(SENTENCES) !== null && player.store.getState().stands !== null) player.restFor(null);
+    },
+    [player],
+  );
+  // The meaning of a word may be the answer.
+  if (question !== null && answer === null) return null;
+  // A tip goes with its sentence.
+  return <LaterWordTips key={say} area={area} focusable={SENTENCES} onShown={keepSentence} />;
 }
 
 /** For keyboard users the focus moves from one thing to press to the next. Returns how to end it. */

@@ -3,11 +3,12 @@
  * shows in one line what fits and all of it in a popover.
  */
 import { CircleX, Clock3, PauseCircle, ShieldCheck } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, useRef } from 'react';
 import type { Branch } from '#app/branch.ts';
 import { idleLinesAt } from '#app/idle-lines.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { Deferred } from '#ui/deferred.tsx';
+import { LaterWordTips } from '#ui/glossary/LaterWordTips.tsx';
 import { lazyPart } from '#ui/lazy.tsx';
 import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import { waitingIn } from '#ui/panels/clients/operations.ts';
@@ -27,13 +28,15 @@ export function Strip() {
   const words = useWords(stripWords);
   const now = useNow();
   const laws = lawStatuses(now).filter(({ law }) => law.kind === 'always');
+  const line = useRef<HTMLElement>(null);
   return (
-    <section className={styles.strip} aria-label={words.strip} data-part="laws">
+    <section ref={line} className={styles.strip} aria-label={words.strip} data-part="laws">
       <Summary laws={laws} now={now} />
       <LawNames laws={laws} />
       <HistoryState now={now} />
       <Trouble now={now} />
       <Cost costs={now.costs} />
+      <LaterWordTips area={line} focusable="button" />
     </section>
   );
 }
@@ -77,7 +80,7 @@ function LawNames({ laws }: { readonly laws: readonly LawStatus[] }) {
   return (
     <ul className={styles.laws} aria-label={words.laws}>
       {ordered.map(({ law, state }) => (
-        <li key={law.name} data-state={state} title={`${catalogue.laws[law.name]?.text ?? ''} (${law.source})`}>
+        <li key={law.name} data-state={state} data-meaning={`${catalogue.laws[law.name]?.text ?? ''} (${law.source})`}>
           <LawIcon state={state} size={14} />
           {catalogue.laws[law.name]?.title ?? law.name}
           <span className={styles.hidden}>

@@ -1,6 +1,7 @@
 /** All that the strip knows, in its popover: nothing of it depends on the width of the screen. */
 import { idleLinesAt } from '#app/idle-lines.ts';
 import { items } from '#base/sequence.ts';
+import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
 import { measureWords } from '#ui/words/words.ts';
 import { LawIcon } from '#ui/panels/laws/LawIcon.tsx';
@@ -21,18 +22,23 @@ export function StripDetails({
   readonly waiting: readonly string[];
 }) {
   const words = useWords(stripWords);
+  const catalogue = useCatalogue();
+  const titles = laws.map(({ law }) => catalogue.laws[law.name]?.title ?? '');
   return (
     <>
-      <h3>{words.laws}</h3>
+      <h3>
+        <GlossaryText text={words.laws} />
+      </h3>
       <ul className={styles.all}>
-        {laws.map((standing) => (
-          <LawLine key={standing.law.name} standing={standing} />
+        {laws.map((standing, index) => (
+          <LawLine key={standing.law.name} standing={standing} beside={titles.slice(0, index).join('. ')} />
         ))}
       </ul>
       <h3>{words.history}</h3>
       <p>
         {words.operations(now.history.operations.length)}
-        {now.history.operations.length > 0 && `: ${words.outcomes(outcomesOf(now.history))}`} <Verdict now={now} />
+        {now.history.operations.length > 0 && `: ${words.outcomes(outcomesOf(now.history))}`}{' '}
+        <Verdict now={now} explain={(text) => <GlossaryText text={text} />} />
       </p>
       <ul className={styles.all}>
         {waiting.map((line) => (
@@ -70,13 +76,20 @@ function IdleLines({ now: { branch, cursor } }: { readonly now: Now }) {
   );
 }
 
-function LawLine({ standing: { law, state, verdict } }: { readonly standing: LawStatus }) {
+/** `beside`: the titles above it, whose words are explained there. */
+function LawLine({
+  standing: { law, state, verdict },
+  beside,
+}: {
+  readonly standing: LawStatus;
+  readonly beside: string;
+}) {
   const lab = useLab();
   const words = useWords(stripWords);
   const said = useCatalogue().laws[law.name];
   return (
     <li>
-      <LawIcon state={state} size={14} /> {said?.title ?? law.name}{' '}
+      <LawIcon state={state} size={14} /> <GlossaryText text={said?.title ?? law.name} beside={beside} />{' '}
       <span className={styles.soft}>
         {state === 'broken' ? words.isBroken : state === 'excused' ? words.excused : words.holds}
       </span>
@@ -87,7 +100,9 @@ function LawLine({ standing: { law, state, verdict } }: { readonly standing: Law
           <button type="button" className={styles.link} onClick={() => lab.seek(verdict.seq)}>
             {words.toViolation(verdict.seq)}
           </button>
-          <p>{said?.violation(verdict.terms)}</p>
+          <p>
+            <GlossaryText text={said?.violation(verdict.terms) ?? ''} />
+          </p>
         </>
       )}
     </li>
@@ -114,7 +129,9 @@ function CostTable({ now: { costs } }: { readonly now: Now }) {
       <tbody>
         {rows.map(([name, value]) => (
           <tr key={name}>
-            <th scope="row">{name}</th>
+            <th scope="row">
+              <GlossaryText text={name} />
+            </th>
             <td>{value}</td>
           </tr>
         ))}

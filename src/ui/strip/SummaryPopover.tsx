@@ -1,5 +1,6 @@
 /** The strip's first word as a button, and all that the strip knows above it. */
 import { Popover } from '@base-ui/react/popover';
+import { useRef } from 'react';
 import { useWords } from '#ui/use-lab.ts';
 import { StripDetails } from './StripDetails.tsx';
 import styles from './Strip.module.css';
@@ -10,14 +11,16 @@ export function SummaryPopover({
   ...rest
 }: { readonly label: React.ReactNode } & React.ComponentProps<typeof StripDetails>) {
   const words = useWords(stripWords);
+  // It takes the focus itself: its first word would open a tip that nobody has asked for.
+  const popup = useRef<HTMLDivElement>(null);
   return (
     <Popover.Root>
-      <Popover.Trigger className={styles.summary} title={words.open}>
+      <Popover.Trigger className={styles.summary} title={words.open} data-no-words>
         {label}
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Positioner side="top" align="start" sideOffset={8} collisionPadding={8} className={styles.place}>
-          <Popover.Popup className={styles.popup}>
+          <Popover.Popup ref={popup} initialFocus={popup} className={styles.popup}>
             <Popover.Title className={styles.hidden}>{words.open}</Popover.Title>
             <StripDetails {...rest} />
           </Popover.Popup>

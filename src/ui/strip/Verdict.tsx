@@ -6,7 +6,13 @@ import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './Strip.module.css';
 import { stripWords } from './words/words.ts';
 
-export function Verdict({ now: { branch, cursor } }: { readonly now: Pick<Now, 'branch' | 'cursor'> }) {
+interface Props {
+  readonly now: Pick<Now, 'branch' | 'cursor'>;
+  /** Marks the words of a verdict that is no button. */
+  readonly explain?: (text: string) => React.ReactNode;
+}
+
+export function Verdict({ now: { branch, cursor }, explain = (text) => text }: Props) {
   const lab = useLab();
   const words = useWords(stripWords);
   const verdict = verdictAt(branch, cursor);
@@ -36,8 +42,8 @@ export function Verdict({ now: { branch, cursor } }: { readonly now: Pick<Now, '
       </button>
     );
   if (verdict.state === 'asking' || verdict.state === 'lost')
-    return <span>{verdict.state === 'asking' ? words.asking : words.unknown}</span>;
+    return <span>{explain(verdict.state === 'asking' ? words.asking : words.unknown)}</span>;
   return verdict.state === 'holds' && verdict.returned > 0 ? (
-    <span className={styles.holds}>{words.linearizable}</span>
+    <span className={styles.holds}>{explain(words.linearizable)}</span>
   ) : null;
 }

@@ -6,7 +6,7 @@ const label = (...forms: readonly string[]) => ({ forms, labelsOnly: forms });
 
 export const en: GlossaryWords = {
   title: 'Terms',
-  text: 'What the words on the screen mean. A dotted line under a word says the same: point at it, tap it, or go to it by keyboard. Within a paragraph the arrow keys lead from word to word. On the stage, on the time line and in the heads of tables, rest the pointer on a word, tap it, or rest the focus on what it belongs to.',
+  text: 'What the words on the screen mean. A dotted line under a word says the same: point at it, tap it, or go to it by keyboard. Within a paragraph the arrow keys lead from word to word. On the stage, on the time line, in the heads of tables and in the line of laws, rest the pointer on a word, tap it, or rest the focus on what it belongs to.',
   otherWords: '← → other words of this paragraph',
   line: (word, meaning) => `${word}: ${meaning}`,
   of: (protocol) => `In ${protocol}`,
