@@ -2,6 +2,7 @@
 import type { Protocol } from '#model/protocol.ts';
 import { commandReader } from '#protocols/client/text/reader.ts';
 import { protocolOf } from '#protocols/kit/protocol.ts';
+import { isLeader, statusOf } from './node/group-log.ts';
 import { shardedClients } from './node/client.ts';
 import { CONTROLLER } from './node/layout.ts';
 import { bootServer, stepServer } from './node/server.ts';
@@ -18,8 +19,8 @@ export const sharded: Protocol<State, Message, Durable> = protocolOf({
     step: stepServer,
     /** The leader of the controller, in its term: groups have terms of their own, which cannot be compared with each other. */
     leads({ groups }) {
-      const raft = groups[CONTROLLER]?.raft;
-      return raft?.role === 'leader' ? raft.currentTerm : null;
+      const replica = groups[CONTROLLER];
+      return replica !== undefined && isLeader(replica) ? statusOf(replica).epoch : null;
     },
   },
   client: shardedClients(commandReader(shardedCommands)),

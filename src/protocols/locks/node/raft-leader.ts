@@ -2,7 +2,7 @@
 import type { Application } from '#model/application.ts';
 import type { NodeId, Plain, Terms } from '#model/protocol.ts';
 import type { Applied } from '#protocols/kit/node/group.ts';
-import { raftGroup, type RaftState } from '#protocols/raft/node/group.ts';
+import { raftGroup, withStore, type RaftState } from '#protocols/raft/node/group.ts';
 import { changed, type LockChange } from './claims.ts';
 import type { CallNotes, Called, NotLeader } from './leader-client.ts';
 import type { OperatorNotes } from './notes.ts';
@@ -94,6 +94,5 @@ export function omit<T extends object>(record: T, key: keyof T): T {
 
 /** Changes this server's copy of the application's state past the log. Only a rule that is switched off does that. */
 export function changeOwnCopy({ state }: Pick<Server, 'state'>, store: object): void {
-  const raft = state.log as RaftState;
-  state.log = { ...raft, machine: { ...raft.machine, store } };
+  state.log = withStore(state.log as RaftState, store);
 }

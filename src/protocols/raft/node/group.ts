@@ -9,10 +9,13 @@ import { RAFT_SETTINGS } from './settings.ts';
 import type { ServerDurable, ServerMessage, ServerState } from './state.ts';
 
 export { CORRECTIONS } from './corrections.ts';
-export { entryAt, entryText, lastIndex, lastTerm } from './log.ts';
+export { lastIndex } from './log.ts';
 export { RAFT_TIMERS } from './state.ts';
 
-export type RaftState = ServerState;
+declare const closed: unique symbol;
+
+/** An embedder keeps it and hands it back: it asks `status` and `machine`. Only the length of its log may be read. */
+export type RaftState = Pick<ServerState, 'log'> & { readonly [closed]?: never };
 export type RaftMessage = ServerMessage;
 export type RaftDisk = ServerDurable;
 
@@ -30,7 +33,7 @@ export function raftGroup<S extends object, E>(
   application: Application<S, E>,
   off: readonly RuleId[] = [],
 ): Group<RaftState, RaftMessage, RaftDisk, S, E> {
-  return groupOf<RaftState, RaftMessage, RaftDisk, S, E>(
+  return groupOf<ServerState, RaftMessage, RaftDisk, S, E>(
     {
       ...RAFT_GROUP,
       off,
@@ -45,11 +48,17 @@ export function raftGroup<S extends object, E>(
       status,
     },
     application,
-  );
+  ) as unknown as Group<RaftState, RaftMessage, RaftDisk, S, E>;
+}
+
+/** The member with another state of the application, past the log: for an embedder to show why that is wrong. */
+export function withStore(member: RaftState, store: object): RaftState {
+  const state = member as ServerState;
+  return { ...state, machine: { ...state.machine, store } } as RaftState;
 }
 
 /** §6.4: once an entry of its own term is applied, a leader has applied all that was committed before. */
-function status({ role, currentTerm, leaderId, lastApplied, leading }: RaftState): GroupStatus {
+function status({ role, currentTerm, leaderId, lastApplied, leading }: ServerState): GroupStatus {
   return {
     role: role === 'preCandidate' ? 'candidate' : role,
     epoch: currentTerm,

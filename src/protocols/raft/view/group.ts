@@ -2,8 +2,10 @@
 import type { LogPanel } from '#model/panels.ts';
 import { legendOfGroup, type CommandTexts, type GroupView } from '#protocols/kit/view/group.ts';
 import type { RaftObserved } from '#protocols/raft/judge/observer.ts';
+import type { RaftMoment, RaftRecord } from '#protocols/raft/judge/records.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
-import type { Claims } from '#protocols/raft/node/state.ts';
+import { entryText, lastIndex, lastTerm } from '#protocols/raft/node/log.ts';
+import type { Claims, ServerState } from '#protocols/raft/node/state.ts';
 import type { RaftGroupWords } from '#protocols/raft/words/group.ts';
 import { entriesText, messageView } from './message-view.ts';
 import { decisionName, logsPanel } from './panels.ts';
@@ -14,14 +16,14 @@ export function raftGroupView(
   commands: CommandTexts,
 ): GroupView<RaftState, RaftMessage, RaftDisk, RaftObserved, LogPanel> {
   return {
-    node: (record) => ({ ...serverView(record, words.view, commands.text), acts: [] }),
+    node: (record) => ({ ...serverView(record as RaftRecord, words.view, commands.text), acts: [] }),
     message(message) {
       const seen = messageView(message, words);
       if (message.type !== 'AppendEntries') return seen;
       const value = entriesText(message.entries, commands.text);
       return { ...seen, fields: seen.fields.map((field) => (field.name === 'entries' ? { ...field, value } : field)) };
     },
-    logs: (moment, observed) => ({ ...logsPanel(moment, observed, words.view, commands), lines: [] }),
+    logs: (moment, observed) => ({ ...logsPanel(moment as RaftMoment, observed, words.view, commands), lines: [] }),
     decision(fact) {
       if (fact.type === 'decides') return decisionName(fact.slot, fact.epoch);
       if (fact.type !== 'claims' || fact.claim !== 'commits') return null;
@@ -29,5 +31,33 @@ export function raftGroupView(
       return decisionName(index, entryTerm);
     },
     legend: legendOfGroup(words.view.legend),
+  };
+}
+
+/** For a server that is a member of many groups and has room for few fields of each. '': there is none. */
+export function briefDisk({ currentTerm, votedFor, log }: RaftDisk) {
+  return {
+    currentTerm: String(currentTerm),
+    votedFor: votedFor ?? '',
+    log: lastIndex(log) === 0 ? '' : `${lastIndex(log)} (${lastTerm(log)})`,
+  };
+}
+
+/** As `briefDisk`, of what a member has in memory. */
+export function briefMemory(member: RaftState, words: RaftGroupWords) {
+  const { role, leaderId, commitIndex } = member as ServerState;
+  return { role: words.view.roles[role], leader: leaderId ?? '', commitIndex: String(commitIndex) };
+}
+
+/** For the command line and exports. Of a member that is down, what its disk knows. */
+export function memberReport(member: RaftState | undefined, disk: RaftDisk | undefined, text: CommandTexts['text']) {
+  const state = member as ServerState | undefined;
+  const latest = state ?? disk;
+  const entries = latest?.log.entries ?? [];
+  return {
+    role: state?.role ?? 'down',
+    currentTerm: latest?.currentTerm ?? 0,
+    log: entries.map((entry) => ({ index: entry.index, term: entry.term, command: entryText(entry, text) })),
+    commitIndex: state?.commitIndex ?? 0,
   };
 }

@@ -298,7 +298,7 @@ describe('each group is a Raft cluster', () => {
       world: { ...world, seq: world.seq + 1, nodes },
     };
   }
-  const raftOf = (node: string) => (GOOD.world.nodes[node]!.state as ServerState).groups['g1']!.raft;
+  const raftOf = (node: string) => (GOOD.world.nodes[node]!.state as ServerState).groups['g1']!.raft as RaftState;
   const broken = (law: ShardedLaw, moment: ShardedMoment) =>
     verdict(law, moment, sharded.observer.observe(OBSERVED, moment, GOOD.world) as ShardedObserved);
 

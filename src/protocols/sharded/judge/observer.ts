@@ -8,8 +8,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { memoryOf } from '#protocols/kit/judge/records.ts';
 import { observeFaultFree, updateSince, type FaultFreeSince, type Since } from '#protocols/kit/judge/liveness.ts';
-import { raftGroupJudge, type RaftObserved } from '#protocols/raft/judge/group.ts';
-import { entryAt } from '#protocols/raft/node/group.ts';
+import { appliedEntries, raftGroupJudge, type RaftObserved } from '#protocols/raft/judge/group.ts';
 import { allGroups } from '#protocols/sharded/node/layout.ts';
 import { applied, emptyMachine } from '#protocols/sharded/node/machine.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
@@ -115,12 +114,9 @@ function observeApplied(observed: ShardedObserved, { node, world }: ShardedMomen
   const known = observed.groups[group];
   if (state === null || raft === undefined || known === undefined) return observed;
   let next = observed;
-  for (let index = known.applied + 1; index <= raft.lastApplied; index += 1) {
-    const entry = entryAt(raft.log, index);
-    if (entry === null) continue;
+  for (const { index, command } of appliedEntries(raft, known.applied)) {
     const before = next.groups[group]!.machine;
-    const [machine, events] =
-      entry.kind === 'command' ? applied(state.env, before, entry.command, index) : [before, []];
+    const [machine, events] = command === null ? [before, []] : applied(state.env, before, command, index);
     next = { ...next, groups: { ...next.groups, [group]: { applied: index, machine } } };
     for (const event of events) {
       const prior = event.event === 'obeyed' ? (next.obeyed[event.tid]?.[group] ?? null) : null;

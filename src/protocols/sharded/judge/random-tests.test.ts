@@ -9,6 +9,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import { groupMachines, type ShardedObserved } from './observer.ts';
+import { statusOf } from '#protocols/sharded/node/group-log.ts';
 import { inTransit } from '#protocols/sharded/node/shards.ts';
 import type { State } from '#protocols/sharded/node/state.ts';
 import { randomSharded } from './random-tests.ts';
@@ -37,9 +38,9 @@ function differing({ nodes }: World): readonly string[] {
   for (const { state } of Object.values(nodes)) {
     const node = state as State | null;
     if (node?.kind !== 'server') continue;
-    for (const [group, { raft, machine }] of Object.entries(node.groups)) {
-      const place = `${group} ${raft.lastApplied}`;
-      machines.set(place, (machines.get(place) ?? new Set()).add(canonical(machine)));
+    for (const [group, replica] of Object.entries(node.groups)) {
+      const place = `${group} ${statusOf(replica).applied}`;
+      machines.set(place, (machines.get(place) ?? new Set()).add(canonical(replica.machine)));
     }
   }
   return [...machines].filter(([, different]) => different.size > 1).map(([place]) => place);

@@ -4,6 +4,7 @@ import type { Moment, NodeRecord, World } from '#model/world.ts';
 import { recordChange, diskOf, memoryOf } from '#protocols/kit/judge/records.ts';
 import { projectionOf, type Projection } from '#protocols/kit/judge/group.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
+import { isLeader, statusOf } from '#protocols/sharded/node/group-log.ts';
 import type { Config, Durable, GroupId, Message, Replica, State } from '#protocols/sharded/node/state.ts';
 
 export type ShardedRecord = NodeRecord<State, Durable>;
@@ -29,8 +30,8 @@ function partsOf({ nodes }: ShardedWorld, group: GroupId): readonly (readonly [N
 
 /** The leader of a group with the highest term, and its replica; null: there is none. */
 export function leadingOf(world: ShardedWorld, group: GroupId): readonly [NodeId, Replica] | null {
-  const leaders = partsOf(world, group).filter(([, { raft }]) => raft.role === 'leader');
-  return leaders.toSorted(([, a], [, b]) => b.raft.currentTerm - a.raft.currentTerm)[0] ?? null;
+  const leaders = partsOf(world, group).filter(([, replica]) => isLeader(replica));
+  return leaders.toSorted(([, a], [, b]) => statusOf(b).epoch - statusOf(a).epoch)[0] ?? null;
 }
 
 export function leaderIn(world: ShardedWorld, group: GroupId): NodeId | null {
@@ -39,7 +40,7 @@ export function leaderIn(world: ShardedWorld, group: GroupId): NodeId | null {
 
 /** The server that has applied most of a group's log; null: none is up. */
 export function mostAdvancedReplica(world: ShardedWorld, group: GroupId): readonly [NodeId, Replica] | null {
-  return partsOf(world, group).toSorted(([, a], [, b]) => b.raft.lastApplied - a.raft.lastApplied)[0] ?? null;
+  return partsOf(world, group).toSorted(([, a], [, b]) => statusOf(b).applied - statusOf(a).applied)[0] ?? null;
 }
 
 /** The newest configuration that any server of the controller has applied; null: none of them is up. */

@@ -1,6 +1,7 @@
 /** The sharded store to be searched: groups of one server each, so that what is searched is this layer and not Raft again. */
 import type { SearchTerms } from '#model/search.ts';
 import { setupsOf, type SetupsByRule } from '#protocols/kit/judge/search.ts';
+import { raftGroupJudge } from '#protocols/raft/judge/group.ts';
 import { observeLogs, type ShardedObserved } from './observer.ts';
 import type { ShardedRule } from './rules.ts';
 import type { Durable, Message, State } from '#protocols/sharded/node/state.ts';
@@ -44,7 +45,9 @@ export const shardedSearch: SearchTerms<State, Message, Durable, ShardedObserved
   epochs: ['term', 'currentTerm'],
   goals: ['Moved', 'Committed'],
   epochOf: (state) =>
-    state.kind === 'server' ? Math.max(0, ...Object.values(state.groups).map(({ raft }) => raft.currentTerm)) : 0,
+    state.kind === 'server'
+      ? Math.max(0, ...Object.values(state.groups).map(({ raft }) => raftGroupJudge.epochOf(raft)))
+      : 0,
   observe: observeLogs,
   forget: (observed) => (observed.fresh.length === 0 ? observed : { ...observed, fresh: [] }),
 };

@@ -9,7 +9,7 @@ import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import { groupMachines, type ShardedObserved } from '#protocols/sharded/judge/observer.ts';
-import { entryText } from '#protocols/raft/node/group.ts';
+import { memberReport } from '#protocols/raft/view/group.ts';
 import { logCommandText } from '#protocols/sharded/node/log-text.ts';
 import { latestOf } from '#protocols/kit/judge/records.ts';
 import type { ShardedWorld } from '#protocols/sharded/judge/records.ts';
@@ -43,9 +43,8 @@ function logs({ world }: Moment): string {
   const longest = new Map<string, readonly string[]>();
   for (const record of Object.values((world as ShardedWorld).nodes)) {
     for (const [group, part] of Object.entries(latestOf(record)?.groups ?? {})) {
-      const entries = ('raft' in part ? part.raft.log : part.log).entries.map(
-        (entry: Parameters<typeof entryText>[0]) => entryText(entry, logCommandText),
-      );
+      const [member, disk] = 'raft' in part ? [part.raft, undefined] : [undefined, part];
+      const entries = memberReport(member, disk, logCommandText).log.map(({ command }) => command);
       if (entries.length >= (longest.get(group)?.length ?? 0)) longest.set(group, entries);
     }
   }

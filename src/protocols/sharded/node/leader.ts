@@ -4,6 +4,7 @@
  * itself: only the log counts, so that the next leader can continue.
  */
 import { ruleOn } from '#model/protocol.ts';
+import { isLeader } from './group-log.ts';
 import { CONTROLLER } from './layout.ts';
 import { EVENT_NOTES } from './notes.ts';
 import { propose, proposeOnce } from './replica.ts';
@@ -105,7 +106,7 @@ const AFTER_EVENTS: { readonly [E in keyof Events]?: (turn: ServerTurn, group: G
 };
 
 export function afterApplying(turn: ServerTurn, group: GroupId, { event, ...terms }: Event): void {
-  if (turn.replica(group)?.raft.role !== 'leader') return;
+  if (!isLeader(turn.replica(group))) return;
   if (event in EVENT_NOTES) turn.note(event as keyof typeof EVENT_NOTES, { group, ...terms } as never);
   AFTER_EVENTS[event]?.(turn, group, terms as never);
 }

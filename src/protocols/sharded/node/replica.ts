@@ -3,41 +3,14 @@
  * group's name, and its disk is a part of the server's.
  */
 import { withField } from '#base/copies.ts';
-import type { Effect, Env, Fact, Plain } from '#model/protocol.ts';
+import type { Effect, Fact, Plain } from '#model/protocol.ts';
 import type { GroupInput, GroupStatus } from '#protocols/kit/node/group.ts';
-import { CORRECTIONS, raftGroup, type RaftDisk, type RaftMessage } from '#protocols/raft/node/group.ts';
-import { colourOf, membersOf } from './layout.ts';
-import { applied, emptyMachine } from './machine.ts';
-import { logCommandText } from './log-text.ts';
+import type { RaftDisk, RaftMessage } from '#protocols/raft/node/group.ts';
+import { groupEnv, log } from './group-log.ts';
+import { colourOf } from './layout.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { amount } from './settings.ts';
-import type { Event, GroupId, LogCommand, Machine } from './state.ts';
-
-/** Raft knows the members of its group; the machine needs the whole cluster, and which group it is. */
-type GroupEnv = Env & { readonly cluster: Env; readonly group: GroupId };
-
-const log = raftGroup<Machine, Event>(
-  {
-    initial: (env) => emptyMachine((env as GroupEnv).cluster, (env as GroupEnv).group),
-    apply(machine, command, index, env) {
-      const [state, events] = applied((env as GroupEnv).cluster, machine, command, index);
-      return { state, result: null, events };
-    },
-    text: logCommandText,
-  },
-  CORRECTIONS,
-);
-
-/** Logs are kept whole, and each entry is forced at once. */
-function groupEnv(cluster: Env, group: GroupId): GroupEnv {
-  const config = {
-    snapshotEvery: 0,
-    diskLatency: 0,
-    electionTimeout: amount(cluster, 'electionTimeout'),
-    heartbeat: amount(cluster, 'heartbeat'),
-  };
-  return { self: cluster.self, servers: membersOf(cluster, group), clients: [], config, off: [], cluster, group };
-}
+import type { GroupId, LogCommand } from './state.ts';
 
 /** Adds a group to a server that starts. */
 export function bootReplica(turn: ServerTurn, group: GroupId, durable: RaftDisk | null): void {

@@ -2,6 +2,7 @@
 import { withField } from '#base/copies.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
+import { isLeader, statusOf } from './group-log.ts';
 import { CONTROLLER, membersOf, nextOf } from './layout.ts';
 import type { NoteTerms } from './notes.ts';
 import type { Event, GroupId, Message, Leading, PeerBody, Replica, ServerDurable, ServerState } from './state.ts';
@@ -64,8 +65,8 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
 
   /** If a server of both groups knows who leads the other, it need not guess. */
   private firstOf(other: GroupId): NodeId {
-    const here = this.replica(other)?.raft;
-    const leader = here?.role === 'leader' ? this.self : here?.leaderId;
+    const here = this.replica(other);
+    const leader = here === null ? null : isLeader(here) ? this.self : statusOf(here).leader;
     return leader ?? membersOf(this.state.env, other)[0]!;
   }
 

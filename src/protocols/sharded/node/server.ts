@@ -1,5 +1,6 @@
 /** A server of the sharded store: boots its part in each of its groups, and gives each what is addressed to it. */
 import { ruleOn, type Env, type Input, type Millis, type NodeId, type Step } from '#model/protocol.ts';
+import { isLeader, statusOf } from './group-log.ts';
 import { isAdmin, isClientCommand } from './commands.ts';
 import { latestConfig } from './controller.ts';
 import { CONTROLLER, groupsOf, shardOf } from './layout.ts';
@@ -68,8 +69,8 @@ type Of<T extends Message['type']> = Extract<Message, { readonly type: T }>;
 /** A leader proposes what a client wants, if it is its group's to do; that is asked again when the entry is applied. */
 function onClientRequest(turn: ServerTurn, { group, client, seq, config, command }: Of<'ClientRequest'>): void {
   const replica = turn.replica(group);
-  if (replica === null || replica.raft.role !== 'leader') {
-    const leader = replica?.raft.leaderId ?? null;
+  if (replica === null || !isLeader(replica)) {
+    const leader = replica === null ? null : statusOf(replica).leader;
     turn.note('redirected-client', { group, client, leader });
     return turn.send(client, { type: 'ClientReply', group, seq, status: 'redirect', leader });
   }
@@ -111,10 +112,11 @@ function onConfiguration(turn: ServerTurn, from: NodeId, { to, config }: Of<'Con
 /** From another group's leader. Who does not lead hands it on, once. */
 function onPeer(turn: ServerTurn, message: PeerMessage): void {
   const { group, from, leader, hops, type } = message;
-  const { machine, raft } = turn.replica(group) ?? {};
-  if (raft === undefined || machine?.kind !== 'group') return;
-  if (raft.role !== 'leader') {
-    const to = raft.leaderId;
+  const replica = turn.replica(group);
+  if (replica?.machine.kind !== 'group') return;
+  const { machine } = replica;
+  if (!isLeader(replica)) {
+    const to = statusOf(replica).leader;
     if (to === null || to === turn.self || hops > 0) return;
     turn.note('passed-on', { group, to, what: type });
     return turn.send(to, { ...message, hops: hops + 1 });

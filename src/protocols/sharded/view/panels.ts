@@ -13,6 +13,7 @@ import {
   raftIn,
 } from '#protocols/sharded/judge/records.ts';
 import type { ShardedMoment } from '#protocols/sharded/judge/records.ts';
+import { statusOf } from '#protocols/sharded/node/group-log.ts';
 import { allGroups, colourOf, liveShards } from '#protocols/sharded/node/layout.ts';
 import { ownersText, shortTid } from '#protocols/sharded/node/log-text.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
@@ -59,7 +60,7 @@ function groupsTable(
         groupCell(group),
         servers.join(' '),
         leader ?? cell(words.none, true),
-        String(replica?.raft.currentTerm ?? words.none),
+        replica == null ? words.none : String(statusOf(replica).epoch),
         cell(String(config), config < newest),
         shards.join(' ') || words.none,
         machine?.kind === 'group' ? String(requests) : words.none,

@@ -2,8 +2,10 @@
 import type { Plain } from '#model/protocol.ts';
 import { memoryOf, writtenOf } from '#protocols/kit/judge/records.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
-import { entryText, type RaftDisk } from '#protocols/raft/node/group.ts';
+import type { RaftDisk } from '#protocols/raft/node/group.ts';
+import { memberReport } from '#protocols/raft/view/group.ts';
 import type { ShardedRecord } from '#protocols/sharded/judge/records.ts';
+import { isLeader } from '#protocols/sharded/node/group-log.ts';
 import { logCommandText, ownersText } from '#protocols/sharded/node/log-text.ts';
 import type { ClientState, Machine, Replica, Shard } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
@@ -17,7 +19,7 @@ export function shardedReport(record: ShardedRecord): { readonly [field: string]
   const state = memoryOf(record);
   const disk = writtenOf(record);
   const groups = Object.keys(state?.groups ?? disk?.groups ?? {});
-  const leads = groups.filter((group) => state?.groups[group]?.raft.role === 'leader');
+  const leads = groups.filter((group) => isLeader(state?.groups[group]));
   const parts = groups.map((group) => [group, partOf(state?.groups[group], disk?.groups[group])]);
   return {
     status: record.status,
@@ -28,13 +30,8 @@ export function shardedReport(record: ShardedRecord): { readonly [field: string]
 }
 
 function partOf(replica: Replica | undefined, disk: RaftDisk | undefined): Plain {
-  const latest = replica?.raft ?? disk;
-  const entries = latest?.log.entries ?? [];
   return {
-    role: replica?.raft.role ?? 'down',
-    currentTerm: latest?.currentTerm ?? 0,
-    log: entries.map((entry) => ({ index: entry.index, term: entry.term, command: entryText(entry, logCommandText) })),
-    commitIndex: replica?.raft.commitIndex ?? 0,
+    ...memberReport(replica?.raft, disk, logCommandText),
     ...(replica === undefined ? {} : machineReport(replica.machine)),
   };
 }

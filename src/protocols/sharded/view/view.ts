@@ -2,11 +2,14 @@
 import type { Field } from '#model/panels.ts';
 import type { NodeView } from '#model/view.ts';
 import { clientView } from '#protocols/client/view/view.ts';
+import type { GroupStatus } from '#protocols/kit/node/group.ts';
 import { contentsText } from '#protocols/kit/view/panels.ts';
 import { serverNode, titled, viewOf } from '#protocols/kit/view/view.ts';
-import { lastIndex, lastTerm, type RaftDisk } from '#protocols/raft/node/group.ts';
+import type { RaftDisk } from '#protocols/raft/node/group.ts';
+import { briefDisk, briefMemory } from '#protocols/raft/view/group.ts';
 import type { ShardedObserved } from '#protocols/sharded/judge/observer.ts';
 import type { ShardedMoment } from '#protocols/sharded/judge/records.ts';
+import { isLeader, statusOf } from '#protocols/sharded/node/group-log.ts';
 import { colourOf } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
@@ -48,11 +51,10 @@ function clientWithMap(state: ClientState | null, { client, view }: ShardedWords
 
 function upView({ groups, disk }: ServerState, words: ViewWords): NodeView {
   const replicas = Object.entries(groups);
-  const [led, seeking] = [['leader'], ['candidate', 'preCandidate']].map((roles) =>
-    replicas.filter(([, { raft }]) => roles.includes(raft.role)),
-  ) as [typeof replicas, typeof replicas];
+  const inRole = (role: GroupStatus['role']) => replicas.filter(([, replica]) => statusOf(replica).role === role);
+  const [led, seeking] = [inRole('leader'), inRole('candidate')];
   const names = (some: typeof replicas) => some.map(([group]) => group);
-  const follows = replicas.find(([, { raft }]) => raft.role !== 'leader');
+  const follows = replicas.find(([, replica]) => !isLeader(replica));
   const { roles } = words;
   const [role, tone] =
     led.length > 0
@@ -74,8 +76,9 @@ function upView({ groups, disk }: ServerState, words: ViewWords): NodeView {
   };
 }
 
-function badgesOf(group: GroupId, { raft, machine }: Replica, { badges }: ViewWords): readonly string[] {
-  const leads = badges.leads(group, raft.currentTerm);
+function badgesOf(group: GroupId, replica: Replica, { badges }: ViewWords): readonly string[] {
+  const { machine } = replica;
+  const leads = badges.leads(group, statusOf(replica).epoch);
   if (machine.kind === 'controller') return [leads];
   const moving = Object.entries(machine.shards).flatMap(([id, shard]) => (isMoving(shard) ? [Number(id)] : []));
   const doubts = Object.values(machine.prepared).filter(({ coordinator }) => coordinator !== group);
@@ -102,20 +105,12 @@ function fieldsIn(
   }));
 }
 
-function diskFields(group: GroupId, { currentTerm, votedFor, log }: RaftDisk, words: ViewWords): readonly Field[] {
-  return fieldsIn(group, 'disk', words, {
-    currentTerm: String(currentTerm),
-    votedFor: votedFor ?? '',
-    log: lastIndex(log) === 0 ? '' : `${lastIndex(log)} (${lastTerm(log)})`,
-  });
+function diskFields(group: GroupId, disk: RaftDisk, words: ViewWords): readonly Field[] {
+  return fieldsIn(group, 'disk', words, briefDisk(disk));
 }
 
 function memoryFields(group: GroupId, { raft, machine }: Replica, words: ViewWords): readonly Field[] {
-  const common = {
-    role: words.raft.view.roles[raft.role],
-    leader: raft.leaderId ?? '',
-    commitIndex: String(raft.commitIndex),
-  };
+  const common = briefMemory(raft, words.raft);
   if (machine.kind === 'controller')
     return fieldsIn(group, 'memory', words, { ...common, configs: String(machine.configs.length - 1) });
   const { config, pending, prepared, coordinating } = machine;

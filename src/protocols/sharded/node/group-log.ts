@@ -1,0 +1,44 @@
+/** The log of each group: Raft, with this layer's machine as its application. */
+import type { Env } from '#model/protocol.ts';
+import type { GroupStatus } from '#protocols/kit/node/group.ts';
+import { CORRECTIONS, raftGroup } from '#protocols/raft/node/group.ts';
+import { membersOf } from './layout.ts';
+import { logCommandText } from './log-text.ts';
+import { applied, emptyMachine } from './machine.ts';
+import { amount } from './settings.ts';
+import type { Event, GroupId, Machine, Replica } from './state.ts';
+
+/** Raft knows the members of its group; the machine needs the whole cluster, and which group it is. */
+type GroupEnv = Env & { readonly cluster: Env; readonly group: GroupId };
+
+export const log = raftGroup<Machine, Event>(
+  {
+    initial: (env) => emptyMachine((env as GroupEnv).cluster, (env as GroupEnv).group),
+    apply(machine, command, index, env) {
+      const [state, events] = applied((env as GroupEnv).cluster, machine, command, index);
+      return { state, result: null, events };
+    },
+    text: logCommandText,
+  },
+  CORRECTIONS,
+);
+
+/** Logs are kept whole, and each entry is forced at once. */
+export function groupEnv(cluster: Env, group: GroupId): GroupEnv {
+  const config = {
+    snapshotEvery: 0,
+    diskLatency: 0,
+    electionTimeout: amount(cluster, 'electionTimeout'),
+    heartbeat: amount(cluster, 'heartbeat'),
+  };
+  return { self: cluster.self, servers: membersOf(cluster, group), clients: [], config, off: [], cluster, group };
+}
+
+export function statusOf({ raft }: Replica): GroupStatus {
+  return log.status(raft);
+}
+
+/** A server that has no part in the group does not lead it. */
+export function isLeader(replica: Replica | null | undefined): boolean {
+  return replica != null && statusOf(replica).role === 'leader';
+}
