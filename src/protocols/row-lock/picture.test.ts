@@ -1,19 +1,12 @@
 /** The picture of locks says what has happened; a lock row is the simplest service to show it on. */
-import { initialJudgement, judgeMoment } from '#checks/judge.ts';
 import type { LockPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import type { Scenario } from '#model/trace.ts';
-import { lessonOf, replayLesson } from '#testing/lesson-run.ts';
+import { replayLesson } from '#testing/lesson-run.ts';
+import { lockPictures } from '#testing/lock-picture.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';
 
-function pictureAt(id: string, time: number, changes: Partial<Scenario> = {}): LockPanel {
-  const moments = replayLesson(rowLock, id, changes).moments.filter(({ world }) => world.now <= time);
-  let judged = initialJudgement(rowLock, { ...lessonOf(rowLock, id).scenario, ...changes });
-  for (const [index, moment] of moments.slice(1).entries())
-    judged = judgeMoment(rowLock, judged, moment, moments[index]!.world);
-  return rowLock.views.en.panels(moments.at(-1)!, judged.observed)[0] as LockPanel;
-}
+const pictureAt = lockPictures(rowLock);
 
 const barsOf = ({ lanes }: LockPanel, lane: number) =>
   [...lanes[lane]!.rows.flatMap(({ bars }) => bars), ...lanes[lane]!.outages].map(

@@ -48,15 +48,17 @@ function ofLock(scene: Scene, lock: string): Statement {
   const only = grants.length === 1 ? grants[0]! : null;
   const ungranted = beliefs.filter((belief) => grantFor(scene, belief) === undefined);
   const ended = ({ client, grant }: BeliefSpan) => words.ended(client, grantNamed(observed.ledger, grant)?.end ?? null);
-  const ofService =
+  // Another reader has not taken a reader's place: then it is told how the grant ended.
+  const isDisplaced = (belief: BeliefSpan) =>
+    !holders.includes(belief.client) && grants.some(({ mode }) => conflict(mode, belief.mode));
+  const ofHolders =
     ungranted.length === 0
-      ? [words.promised(server, holders, only && promisedUntil(scene, only))]
-      : holders.length === 0
-        ? ungranted.map(ended)
-        : [
-            ...ungranted.filter(({ client }) => holders.includes(client)).map(ended),
-            words.given(server, holders, only?.from ?? null),
-          ];
+      ? words.promised(server, holders, only && promisedUntil(scene, only))
+      : words.given(server, holders, only?.from ?? null);
+  const ofService = [
+    ...ungranted.filter((belief) => !isDisplaced(belief)).map(ended),
+    ...(holders.length === 0 ? [] : [ofHolders]),
+  ];
   const down = holders.filter((client) => moment.world.nodes[client]!.status === 'down');
   const text = [
     words.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService),
@@ -74,14 +76,15 @@ function ofLock(scene: Scene, lock: string): Statement {
 function ofClients(scene: Scene, lock: string, beliefs: readonly BeliefSpan[]): readonly string[] {
   const words = scene.words.summary;
   if (beliefs.length === 0) return [words.nobodyBelieves(lock)];
-  const readers = beliefs.filter(({ mode, doubt }) => mode === 'shared' && !doubt);
+  const isPaused = ({ client }: BeliefSpan) => scene.moment.world.nodes[client]!.status === 'paused';
+  const readers = beliefs.filter((belief) => belief.mode === 'shared' && !belief.doubt && !isPaused(belief));
   const together = readers.length > 1 ? readers : [];
   const single = beliefs
     .filter((belief) => !together.includes(belief))
     .map((belief) => {
       const hold = { ...belief, until: believedUntil(scene, belief) };
       if (belief.doubt) return words.unsure(hold);
-      return scene.moment.world.nodes[belief.client]!.status === 'paused' ? words.paused(hold) : words.believes(hold);
+      return isPaused(belief) ? words.paused(hold) : words.believes(hold);
     });
   const clients = together.map(({ client }) => client);
   return together.length === 0 ? single : [words.readers(clients, lock), ...single];
