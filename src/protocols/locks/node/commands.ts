@@ -4,14 +4,18 @@ import type { WorkloadCommand } from '#protocols/client/node/service.ts';
 
 export type Mode = 'exclusive' | 'shared';
 
-export const LOCK_OPS = ['cycle', 'lock', 'rlock', 'unlock'] as const;
+/** `elect`: takes an exclusive lock, as a candidate of an election. */
+export const LOCK_OPS = ['cycle', 'lock', 'rlock', 'unlock', 'elect'] as const;
+
+type FileOp = 'get' | 'set' | 'open' | 'close' | 'delete' | 'acl' | 'sequencer' | 'check';
 
 /**
  * `cycle`: lock, read, work, write, unlock. In the history it has the `value` that it appends. Any `op` that is
  * not one of `LOCK_OPS` is a call of the service's own, such as `get` and `set` where a lock is also a small file.
  */
 export type LockCommand = {
-  readonly op: (typeof LOCK_OPS)[number] | 'get' | 'set' | 'open' | 'close' | 'delete' | 'acl' | 'sequencer' | 'check';
+  readonly op: (typeof LOCK_OPS)[number] | FileOp | 'leader' | 'revoke' | 'use-session';
+  /** Empty if it is about no lock. */
   readonly lock: string;
   readonly value?: string;
   /** Further words, which only the service's library reads. */

@@ -18,21 +18,27 @@ const USAGE = {
 
 const WITH_FILES = { ...USAGE, get: 'get x', set: 'set x 1' } as const;
 
-type Op = keyof typeof WITH_FILES;
+type Op = (LockCommand | OperatorCommand)['op'];
+type Usage = { readonly [op in Op]?: string };
 
 const NAME = /^[\p{L}\d][\p{L}\d_-]{0,23}$/u;
 
-function parse(known: readonly string[], text: string): LockCommand | OperatorCommand {
+function parse(usages: Usage, text: string): LockCommand | OperatorCommand {
+  const known = Object.keys(usages);
   const [first = '', ...words] = text.trim().split(/\s+/);
   if (!known.includes(first)) throw complaint((says) => says.notACommand(first, [...known, 'workload']));
   const op = first as Op;
-  const usage = WITH_FILES[op];
+  const usage = usages[op]!;
   if (words.length !== usage.split(' ').length - 1) throw complaint((says) => says.usage(op, usage));
   if (op === 'promote') return { op };
   const word = words[0]!;
   if (op === 'end-session') {
     if (!/^c[1-9]$/.test(word)) throw complaint((says) => says.notAClient(word));
     return { op, client: word };
+  }
+  if (op === 'use-session') {
+    if (!/^[1-9]\d{0,5}$/.test(word)) throw complaint((says) => says.notASession(word));
+    return { op, lock: '', options: [word] };
   }
   // The name becomes part of paths, keys and timers.
   if (!NAME.test(word)) throw complaint((says) => says.notALock(word));
@@ -48,13 +54,14 @@ function print(plain: Plain): string {
   if (command.op === 'promote') return command.op;
   if (command.op === 'end-session') return `${command.op} ${command.client}`;
   const { op, lock, value, options = [] } = command;
-  return [op, lock, ...(op === 'set' ? [value!] : []), ...options].join(' ');
+  return [op, lock, ...(op === 'set' ? [value!] : []), ...options].filter((word) => word !== '').join(' ');
 }
 
-function languageOf(usage: object, more: readonly string[]): CommandLanguage {
-  const known = Object.keys(usage);
+/** `own`: how a service's further commands are written; `more`: those of them that are offered as examples. */
+export function languageOf(own: Usage, more: readonly string[]): CommandLanguage {
+  const usages = { ...USAGE, ...own };
   const examples = [USAGE.cycle, USAGE.lock, USAGE.unlock, USAGE.rlock, 'cycle y', ...more];
-  return withWorkload({ parse: (text) => parse(known, text), print, examples, usual: USAGE.cycle });
+  return withWorkload({ parse: (text) => parse(usages, text), print, examples, usual: USAGE.cycle });
 }
 
 export const lockCommands = languageOf(USAGE, []);

@@ -34,9 +34,9 @@ function clientView(state: ClientState, service: ServiceView, words: LockViewWor
   const held = beliefs.map(({ attempt, grant, doubt }) => words.holds(attempt.lock, grant.token, doubt));
   const sure = beliefs.some(({ doubt }) => !doubt);
   const locks = beliefs.flatMap(({ attempt, doubt }) => (sure && doubt ? [] : [attempt.lock]));
-  const phase = current === null ? null : words.phases[current.phase](current.attempt.lock);
-  const commands = queue.map(({ command }) => lockCommands.print(command));
   const own = service.client(state);
+  const phase = current === null ? null : (own.doing ?? words.phases[current.phase](current.attempt.lock));
+  const commands = queue.map(({ command }) => lockCommands.print(command));
   const waits = current?.phase === 'asking' || current?.phase === 'waiting' || current?.phase === 'blocked';
   return {
     role: words.roles.client,

@@ -4,6 +4,7 @@ export const complaintsEnglish = {
     `${word === '' ? 'a command is missing' : `'${word}' is not a command`}; one of: ${known.join(', ')}`,
   usage: (op: string, usage: string) => `'${op}' needs other words; write ${usage}`,
   notAClient: (word: string) => `'${word}' is not a client; write end-session c1`,
+  notASession: (word: string) => `'${word}' is not the number of a session; write use-session 1`,
   notALock: (word: string) => `'${word}' is not the name of a lock; use up to 24 letters, digits, - and _`,
   notContents: (word: string) => `'${word}' cannot be the contents of a file; use up to 24 letters, digits, - and _`,
   reserved: (word: string) => `'${word}' is a reserved word; choose another name for the lock`,
