@@ -2220,7 +2220,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: null,
     fragment:
-      's=2.Y_xH_3WQsW7DMAxEf8XgzACWHXfQ1qFbxhYdDA-GwiSEbcqV6CROkH8vZDhAMxSaeLp7BK-Gm_cd0Uhh03vXARos0WBtcjQ5pqdhogbvEClG9vLJA_lJwZo8zxECOS9CTt8PSgFslSO4nkn04zpyoAg2ARCUXZeyYIuUY2Hd8cALCCHO4taxQnCTRrAQuSdxBAgHlrbnG323ybEAnB8GVqX9zh_XZFkgRGnHePL6caYwg33bIuw5drtWSdy80MfglZyyF7CgviMBhIsPHdgykS-BldZzTLpQw7yOy-Yjn-lrfBqqtYbop-AILMADa7i06k6bMdCeHMXoAzRY14vxZ6KomTNZ6ju7po-_evGPXr7qBw6UicmezSS5qF74kzwTDd4fWDdYblGmvm9-AQ&t=34',
+      's=3.huQLDXWRMU_DMBCF_0p081VKmpbBG0MHpA4MIIYoQ3Cv5RT3LtiXloL478hRKuiAPN3zu-_p2Q18qvZEA8VFUN8DVlhjhU1VYlViPhZHavELEqXEKk98JB0NXFWWJUIkryLk7X5vFMGtSwQfmMQ2HwNHSuAyACGoHCjZI8vhQYziqQu_jJP67jUQuH0XEiEY-z4HgVtmAwvblo88pSKki_h5XCP40RI4SBxIPAHCnqUL_EkvXXZMAK_HI5vRbquHebNeIiTphvSmtjlRvIC7WyHsOPXbzkj8ZaIPUY28sQo4MO1JAOGssQdXZ_I5stHcvcpVLF7mcUo-8Imeh6thPfdNOkZP4AC-sYFzZ_5tMUTakaeUNEKLTTMZ30dKVviqyJ9TfOSLv_ryH72-1fccqZCquL5MlpfrG_4o140Wv76xabFeoYwhtD8&t=34',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2232,7 +2232,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: null,
     fragment:
-      's=2.JelIHlWRTWvDMAyG_0rRWYXYTUfxbYfeetzYIeQQXLUTSeTMVvpJ__twSEeHT-LR-9iSK7iF0BINFJdd8C1giRZNgdUGbYH5aBypxjskSomDfHBPYVRwpigKhEg-iJDX94NSBLcuEHzHJLq9DBwpgcsCBGXf5iw4OwVZWHfc82RCSFfxc7lG8KMmcJC4I_EECAeWpuMbfTW5w2aBD33PqrTfheOcXFmEJM2QvoNuTxSv4N5KhD2ndtcoib9O9iEGJa8cBBxoaEkA4RxiC26VzefISvM8Jo-o8TqX081HPtHn8GxYz3tIYYyewAE8sAIZu27ZUyNp2RwbFqixqszG5lEiLbxZ_G0uI1OW2fEzUtIM818sLhMx9oXYF2JX_yKjPFGN9wdWNZrCYH5H_Qs&t=101',
+      's=3.--3RBVWRMW_bMBCF_4px8xkQabsIuHXIEMBDhgYZBA0Mc1YPoo4qeXJiG_nvBQUlTcHp8N59j49s4ZrSQDRR3sYUBsA9WjQNtndoG6xH80wd3qBQKZzkF4-UZgVnmqZByBSSCAX9eVLK4A4NQohMovfvE2cq4CoAISbpqegjS_8gSvns4z_GOQX_EgncycdCCMphqEHg7OJgYT3yyEssQrlIWMcDQpi1gIPCkSQQIJxYfOQrPfvqsBUQ0jiyKr0eU79u7ixCET-V30nvz5Qv4H7sEV65DEevJOGy0KeclIJyEnCgaSABhLeUB3C7Sn7LrLSWN7WL5ss6Lsk9n-lp-jQc1sIlzTkQOIAPbEHmGLcjeSlb33sW6LBtzZ2tVTJtgtl8PXOVzH5fGX9mKlrF-nGb90Ux9ptivyl299_KLJ9Sh7cPbDs0jcF6j-4v&t=101',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2244,7 +2244,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0.2,
     seed: 4,
     fragment:
-      's=2.oIMPdzWQTWvDMAyG_0rQWYU4Xcfm2w699bixQ8ghqFonksiZrbRNS__7cEgxCPTxPtLrGm4hdMwjx00fqAOs0GGFtSvRlZifxYkbvEPilCTopwwcJgPvyrJEiExBlck-fowj-F2JQL2w2v46SuQEPgMQTKjLWvDVIhQVO8ggCwkhzUprukOgyRJ4SNKzEgPCj2jby42_2zxRZQCFYRAzPh7CaVVuK4Sk7Zh-g-3PHGfwry8IR0ndoTVWmhf6GIMxmQQFDxY6VkC4hNiB32byJYrx6sdlixbnNV02n-TMX-NzYLf-QwpTJAYP8MAaTpMcocG6dvn4yIW64mki1917lUV_EycryBU0U8_FdWktncS5vlGHOVbQNHh_YN2ge0Od-r75Bw&t=18',
+      's=3.Jf8goUWPQWvDMAyF_0rQWYU4Xcfm2w49DHrYYWOHkEPmqpmIK2e20jYt_e_DIWMYDJKevqdXwzWEnmiguPLB9YAVGqywNiWaEvPTOFKDN0iUEgd55yOFUcGasiwRIrkgQk5fDkoR7KZEcJ5JdHsZOFICmwEIPkhHSd9YuldRiqfW_zNOwbVfnsAeWp8IQdn12QhsNStYWHd85NkWIU3ilnKD4EZNYCGxJ3EECAeW1vOVPtusqDLAheORVWm_C92yua4QkrRD-g66PVGcwD4-IOw59btWSdw004cYlJxyELCgoScBhHOIPdh1Jp8jKy3hTc6icVrK2bnjE30Mf4LNEjiFMToCC3DHGrqR99BgXZt8fKRCTPEXIvfNc5WXfkZKWjhTuMl5Ki7zaJ4kyv2VGMx_BU2DtzvWDZonlNH75hc&t=18',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2256,7 +2256,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: null,
     fragment:
-      's=2.qEn2uDWQzU7DMBCEX6Wa81bKT4vANw699QjiEOUQmW1ZJV0He9M2IN4dOQRZsjT2zLfaafAVQs88ctwOwfegBlqBoHW-dmippJKaR6oKysfixC19I3FKEvRFLhwmgyuLoiBE9kGVvT2fjCPcviD4QVjtcB8lcoLLAIKJ73MWrso5UbGjXGQBEdKsfpV7gp8swSHJwOoZhJNoN8gXv3XZsQB8uFzEjN-P4bwm64qQtBvTR7DDleMM97AjvEvqj52x-nmhjzEYe5OgcLDQs4JwC7GHqzP5FsV4XafMG1qcV7lMPsuVX8d_w36tIYUpeoYDfqhBuOl2LWwbdJjRUtPs_5yfEyfb-HKT69_c89fSWuzSx0brrMuirBaoddGWt5a-f6hpqXyqSadhaH8B&t=193',
+      's=3.OVOvRUWRzWrrMBCFXyXMegL-acqtdl10Uciii3vpwnihqpNksDLjSuOkbum7X-S6FIHgSEff4Yw6-FAdiEZK26hhAOxAGkCQtmw30GONNXZ_sKmwLEsT9fgJmXJmlb98Jp0MXF1VFUKioCIU7P5glMDtKoQQmcQe3kdOlMEVAEJUOVK2J5bjoxili4-_jIsG_xIJ3MHHTAjGYShB4JpiYGHb85mXVIQ8S1jlDiFMlsFB5kgSCBAOLD7yBz374lgAQc9nNqPXvR7Xl22DkMWP-aT2cKE0g7u9QXjlPOy9kYR5oY9JjYKxCjgwHUgA4appANcW8jWx0dq9LlUszatcko98oX_jj2G39s06pUDgAL6wA73Kdp3uViXO0GPX7b6dbxNl24R6U_5q816ulhEnn08baYuuq7pZoOaTLWc9fn5h12N916JMMfb_AQ&t=193',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2268,7 +2268,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: null,
     fragment:
-      's=2.DnxnjE2RMW_CMBCF_0p08yHFoYHKWwc2xlYdogyROegpjp3aZyAg_nvlEKTK07Pf-87PbuDmfU80UlhZb3rACitU2KgSVYl5SUjU4h0ixcjeffJAPgloVZYlQiDjnSMjH0ehALouEYxlcrK7jhwogs4ABGHT5yzoKufYsex54BmEECdnFlkjmCQRNES25AwBwpFdZ_lG3112zADjh4FF6LD3pyW5rhCi68b442V3pjCB3rwhHDj2-07ImWmmj8ELGWHvQIP4nhwgXHzoQa8z-RJYaKmjckMJ0yLnySc-09f4MtTLM0SfgiHQAA9s4ECWhFb-4lbOHwhabBqVewQqnCpeffL--zzjN1GUwqjCTMZScc0n9QZh7FKkwqis19t_zqrI__U0qmpbz3dIw9Pb4v2BTYvbEl2ytv0D&t=70',
+      's=3.FUSWi02RQW_bMAyF_4rBMwNYztwMuu3Qw4Acduiwg-GDpzAZYZl0JTqpW_S_D3JTbNDpSR_f0wM7eFUdiWZKu6hhBGywQYedq9HVWI6lhXp8g0w5s8oTT6SLgXd1XSMkCipCwb6djRL4tkYIkUns8WXmRBl8MUCIKhfK9oPl8l2M0nWI_zyuGobfkcCfh5gJwTiMJQh8UwAWtiNPvKUi5FXCXbYIYbEMHjJHkkCAcGYZIr_Sr6EQm0HQaWIzOh31cp_cNwhZhjn_UXu8UlrBP3xBOHEej4ORhHVzn5MaBWMV8GA6kgDCTdMIfl-cb4mN7t1dqWJpvcst-cJX-jl_Au29b9YlBQIP8I4dnCiS0U5vshM9EfTYda70SFSJqz77lPuvW8bzQtmq4KqwhkjVS3lpHxDmYclUBVf0_vAf2VRluR-gaw7t9odl-mB7fHvHrsdDjbLE2P8F&t=70',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2280,7 +2280,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0.6,
     seed: 6,
     fragment:
-      's=2.6CUv4TWQMWvDQAyF_4rRLIPPiUO5odAhW8aWDsaDOSupsK1z7-QkTsh_L2dcNAm994n3anh43xNNFPLBux7QoMEd1qZAU2AaDTM1-IRIMbKXTx7JzwrWFEWBEMh5EXL6cVYKYKsCwQ1Mosf7xIEi2ARAUHZ98oItk4-F9cQjryCEuIjb1grBzRrBQuSBxBEgnFnagR_03SbFCnB-HFmVupO_bM5diRClneKP1-OVwgL2sEfoOPanVkncstKn4JWcshewoL4nAYSbDz3YXSLfAittcUxKqGHZ1vXzha_0Nf0Lqq2G6OfgCCzAC2uI6qf89kOSdxy3hqiDBuu6fCuT_nemqJkz72Ky1Hx2T9fqsKbPnMnFQNPg84V1g_sDyjwMzR8&t=46',
+      's=3.b5HdZ0WRMWvDQAyF_0rQrIAvaUK5odAhQyFDh5YOxoN7URLhs-TeyUnT0v9ezrgUTUJP3-NJNXypdkQDpWXU0AE6dLjG2lXoKixlaaQGvyFTzqzywj3paOBdVVUIiYKKULDHo1ECv6kQQmQS230OnCiDLwCEqHKibM8spycxSpc2_jMuGtr3SOCPbcyEYBy6YgR-VQQsbHvueXJFyDcJc7tBCKNl8JA5kgQChCNLG_mL3tqimABB-57N6LDX07y5XiFkaYd8VttdKN3Ab-8QDpy7fWsk4TbRh6RGwVgFPJh2JIBw1dSBXxfyNbHRnN2VKJZuczs5n_hCr8OfYDPnzTqmQOABfrCGbDosr2eS5YHzfE46QIN1vbpfFf3HSNkWwT2IW5Q3LT7LdLOd0i-CW4qDpsHvH6wbvNuijDE2vw&t=46',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2292,7 +2292,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0.1,
     seed: 2,
     fragment:
-      's=2.84At801RQW7jMAz8ijFnFrCcZtHqsEAPveW4RQ-GD4bCJIQdyivRTd2if1_ITbeFAAHkaGY0ZIu3GAfmidPNGMMAaqENCLop1y06ashR62pyNZVjaeaO3pE5Z4n6R84cZ4N3dV0TEoeoysEeDsYJ3m1rQhiF1R5fJ0mc4YsCwSQMhQzfFKKo2E7OsioR8qLhWm4JYbYMjywja2AQDqL9KG_83JcXq0CI57OY8X4Xj1fmpiFk7ad8ivb4wmmB_3VL2Esedr2xhmVVn1I0DiZR4WFxYAXhEtMAvynKlyTGX3lKREvLtVydj_LCT9N34M855DinwPDAB7W49BZOnG_6Yy-KjtrWlZgHSVxpU33lKYi7W03-zpytCk0VljBy9bpC7u4H5H5C91vCKY77Spvfuimdz1-wfXcad3UMrvq_KHQdvX9Q29G9I53HsfsH&t=91',
+      's=3.Xr9e2E2RQU_jMBCF_0o050GKU7oCH5A4cEDqYQ-gPUQ5GHeajuKOs_akJSD-O3IoFFmyNPPG7_mzW3iLcSAaKV2F6AfAFqQBBFmV7Ro6bNBga2o0NZalaaIO3yFTzhzliQ8UJwVr6rpGSOSjCHm93yklsGZdI_jAJPrwOnKiDLY4IIQoPWX9y9I_ilI6unAxOUbvXgKB3bmQCUHZDyUJbFMGWFg3fOAlFiHP4s_lGsFPmsFC5kDiCRB2LC7wG_1zZWIx8PFwYFXabmJ_PrlqELK4Me-jPhwpzWD_XCNsOQ8bpyR-XtzHFJW8chSwoHEgAYRTTAPYVXE-JVb6hi8omuZzuST3fKTn8fI6X7w5TskTWIAPbOHk1O8pX7nesUCHbWsK5o4TVdJU3zxFMTdLyP-Jsla-qfzsA1Wvi2Rufknmt3S7RtjHsK2kuZNV6XzdgvTSacw50Zvq51eh6_D9A9sObw3KFEL3CQ&t=91',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2304,7 +2304,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: 2,
     fragment:
-      's=2.87OQ1zWQzWrDQAyEX8XorIDX-SnsrYfccmzpwfhgNkoqbEvOrpw0CXn3ssZBp4GZTxrV8FDtiEaKq15DB1ihQ4e1K9GVmMfiRA0-IVFKrPLFA-lk4F1ZlgiRgopQsM-TUQS_LRFCzyS2_xs5UgKfAQjGoctZ8NUcZGE78MAzCSHdJSxyixAmS-AhcU8SCBBOLG3PD_pps6PKgKDDwGZ0POh5Sa4rhCTtmH7V9leKd_C7DcKRU3dojSTcZ_oY1SgYq4AH044EEG4aO_DrTL5FNlr6uFzR4n2R8-YzX-l7fBu2yx-STjEQeIAX1pDoMuXbV6eow2psI4lBg3U9Ay8TJSuCK_LWXttjsdtthpQNZS4bqRBXvEtD0-DzhXWD1QfK1PfNPw&t=27',
+      's=3.hZ6_fUWPsU7DQAyGXyXy7EpJSot0GwMDUgcGEEOU4bi6xcrFDndOoSDeHV0UhDxZ-v39_jr4Uh2IJkqbqGEAbLHBBrumxqbGMpZm6vEbMuXMKk88ks4GrqnrGiFRUBEKdncySuB2NUKITGL3nxMnyuAKACGqnCnbI8v5QYzSxcd_xkWDf40E7uRjJgTjMJQicO2SYGE78MhLLUK-SljXHUKYLYODzJEkECCcWHzkL3rxJdEWQNBxZDM6HvS8Xm5bhCx-ym9q9xdKV3D7G4Qj5-HgjSRcF_qU1CgYq4AD04EEED40DeC2hfyR2GiVb4qLpeu6Ls1nvtDz9BfYrcJZ5xQIHMAPdpDpfS6_b05Jx83kE4lBj123AN9nylaFpiqtUf2x2u9vxlwCdZFNVElT_UlD3-P3D3Y9trcoc4z9Lw&t=27',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2316,7 +2316,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: null,
     fragment:
-      's=2.BmkmZDWQvWrDQBCEXyVMvQb9RCG5LoU7lwkphArlvHYWSbfibmVHNn73IKGw1cDMt8zUuKl2zCPHXa--A5WUU071KxUZLWdx4obuSJySaPiQgXUyuDzLMkJkryGwt_eTcYSrMoLvhYPtf0eJnOAWAMHEd0sWrliDEsQOMshKIqQ5-E1WBD9ZgkOSnoNnEE4S2l5u_NUujmIBeB0GMePjQc9bsiwIKbRj-lHbXzjOcC_PhKOk7tAaBz-v9DGqsTfRAAfTjgMIV40dXLmQr1GMtz75UtHivMn181ku_Dn-G6pth6RT9AwHPKgGr-133_Ou1zMaqutynSa26efJ52gauj-obqh6ozD1ffMH&t=59',
+      's=3.XObU0kWQvWrDQBCEXyVsvQb9RCG5LoWLgIsUCSmEivNlLS863Yq7lRzZ-N2DhELYamD2G2ZquIp0RAPFnRfXAZaYY471MxYZLqdxpAZvkCgllvDBPcmoYPIsyxAiOQmBnL6elCKYKkNwnino_mfgSAnMAkDwElpK-s6hfQtKcbL-nzGJs0dPYE7WJ0JQdt0SBKZYHRxYD9zzGouQ5uA2WSG4URMYSOwpOAKEEwfr-UpfdnEUC8BJ37MqfR-k3T7LAiEFO6Sz6H6iOIN5ekT45tQdrFJw80ofoig5ZQlgQKWjAAgXiR2YciFfIitt5fOli8Z5k2tyyxN9Dn-GaiucZIyOwADcsQZap9od552XFhqs63LdMdp0fnA5NA3e7lg3WL1gGL1vfgE&t=59',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2328,7 +2328,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: null,
     fragment:
-      's=2.IK06jEWQMW-DQAyF_wrybCQgIWpv65AtY6sOiAFdTGpx3FGfSUKi_PfqaKrK05P9vqfnBm4hDEQTSe6CHQC3WGKJzQtWBaZRmanFO0SKkYN_55HCrGDKoigQhGzwnqy-9UoCpqwLBOuYvO6vEwtFMImAoGyHZAazS0b2rAceeSUhxMXbp6wR7KwRDER25C0BQs--c3yjzy5dVAlgwziyKh0P4fR0biqE6LspfgXdn0kWMLstwpHjcOiUvF1W-iRBySoHDwY0DOQB4RJkALNJ5Iuw0l-fVFFleco1-cRn-pj-C__-IYZZLIEBeGAD_excriRj3gfJPV1yR92RBFpsmqpeHd8zRc1smaXHZ9e0WvOtdPEr8xtoW7w_sGnxtUY_O9f-AA&t=95',
+      's=3.Rf4psUWRMU_DQAyF_0rl2ZGSliK4jYEBqQMDiCHKcFydYuVihzunpSD-O7pQhDxZfv6ent3Cp-pANFGqooYB8AobbLC9wXWNpSzN1OEXZMqZVZ54JJ0NXFPXNUKioCIU7K43SuCabY0QIpPY_cfEiTK4QkCIKgfK9shyeBCjdPTxH3LU4F8jget9zIRgHIbiBO66CFjYdjzyYouQzxIu7RYhzJbBQeZIEggQehYf-ZNefFGsCyDoOLIZ7Xd6uGxu1ghZ_JTf1O6PlM7grq8Q9pyHnTeScF7oU1KjYKwCDkwHEkA4aRrAbQr5lNjoL3yJYul8aRfnAx_pefq_zm_erHMKBA7gG1vo5xgrozRWvaZK6FRF8ntK0GHbrrfLxvtM2VahWZUvrT7KaPEPyee3lWyg6_DrG9sOb7coc4zdDw&t=95',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2340,7 +2340,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0.2,
     seed: 4,
     fragment:
-      's=2.ErDIFTWQQW_CMAyF_wry2UgNDLblMGkHbhw37VD1UAUDVtO4SxygIP77lKqTT89677P8ariLdEQDxaUX1wGu0eAKa1OhqbCMxkwNPiBRSizhi3uSrGBNVVUIkZyEQE4_j0oR7KYsnWcKursNHCmBLQQEZdeVMNht8XBg3XPPEwkhjcHNcoPgsiawkNhTcAQIRw6t5zv9tMWxmo5I37MqHfZympPrFUIK7ZDOorsLxRHs9gXhwKnbt0rBjRN9iKLklCWABZWOAiBcJXZg14V8jaw0_2PKixrHWU6XT3yh7-HfsJl7SJKjI7AAT6xBJbszpaXG9kIeGqzr1_cJ9psp6cKZj2AWpfLFDZoGH0-sG3yrMGTvmz8&t=80',
+      's=3.8Qwte0WRP2vDQAzFv0rQrIKdNP1zQ6FDhkKGDi0djAf3ojjCF8m9k90mId-9nHEpmiSefk8PVXBW7Yh6ijdBfQe4whKXWJUFlgXmsjhQjRdIlBKrvPGRdDBwZVEUCJG8ipC3571RBLfOQx-YxDY_PUdK4DIBIai0lOyVpX0Rozg24R8yqm8-A4HbNyERgrHvshO4uyxgYdvykSdbhHQSP7drBD9YAgeJA4knQNizNIHP9NFkxXK6SI9HNqPdVtt5c7VESNL06aC2GSmewN3dIuw4ddvGSPxpovdRjbyxCjgw7UgA4VtjB26Vyd-RjebwZY5i8TS3k3PLI733f4L1nDfpED2BA7hiBaaDP1C6sdiMFKDGqrp_nGBfAyVb-PJJykX-z-IH6hovV6xqfChQhhDqXw&t=80',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2352,7 +2352,43 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: null,
     fragment:
-      's=2.GcErWG2RPW_CQAyG_0rk2ZFyR-nHDUgdujG26hBlQIdprQRfeucAAfHfqwuhU-XJH-9jvXYN5xBaop5i2QXfAj6gQYO1qdBUmEPjQA1eIFFKHOSd9xQGBWeqqkKI5IMIeX3dKUVwywrBd0yib6eeIyVwGYCg7NusBWezjoV1zXueQAhpFD-nSwQ_aAIHiTsST4CwY9l0fKbPTZ6YAD7s96xK23X4mpULi5Bk06fvoG8HiiO4xweELad2vVESP070PgYlrxwEHGhoSQDhGGILbpHJx8hKsx2THWoc53Ta_MUH-ujvA8v5DCkM0RM4gCvWIHSkWCaKB4plkG6EBuvaZKs7jlSIKe6ecse-VAjfodsWYlayyKUblLQQU8oCxZa3urHmf4Z5niQ_AyUtvFmJLfJHi1NuPv3hvCnFQtPg5Yp1g8ZalKHrml8&t=122',
+      's=3.swpTg22RMW_cMAyF_4rBmQYsXa5NNQTokKHADR0SdDA8ODrehbCOciXaFyfIfy_kOO1ScCL5-D08sIXXGAeikVIdoh8Ab9CgwdY0aBospWmiDt8gU84c5YEvFCcFZ5qmQUjkowh5_X5SSuD2DYIPTKL3LyMnyuAKACFEOVPWnyznH6KU5j78Y8zR90-BwJ36kAlB2Q_FCJwtAhbWA194dUXIi_it3SP4STM4yBxIPAHCiaUP_Eq_-qJYAT5eLqxKx0M8b5c7i5ClH_Nz1PuZ0gLuyw3CkfNw6JXELyt9TFHJK0cBBxoHEkC4xjSA2xXyNbHSlt2UKJqWrV2dzzzT4_gp2G95c5ySJ3AA79iC0JVSnSnNlOooYYEO29aUqCdOVImpPjOVjf3WIDzHcKzE3MmujD6gpJWYWnYotv6YG2v-zzC368nvibJW3tyJrcr7q5ey_PoX500tFroO396x7dBYizKF0P0B&t=122',
+  },
+  {
+    protocol: 'zookeeper-lock',
+    rule: 'event-before-news',
+    law: 'EventBeforeData',
+    events: 156,
+    choices: 3,
+    found: 'plan',
+    seconds: 0,
+    seed: null,
+    fragment:
+      's=3.e3jr1V2RMW_bQAyF_4rArjRwJ1sebijQIUMBDx1SdBA0KGfaIXTiKXeUHCXIfy_OVRCg4ES8x-_hgS28xTgQTZR2IfoB8IA1WmytQWuwjKaZOnyHTDlzlEceKc4KzhpjEBL5KEJef1yUErjGIPjAJPrwOnGiDK4AEEKUK2X9xXL9KUpp6cMXY4m-fwr06VX2Q8kBVxedhfXEI99DEfIqflsbBD9rBgeZA4knQLiw9IHf6E9fHHeAj-PIqnQ-xet2ua8RsvRTfo76sFBawR0PCGfOw6lXEr_e6VOKSl45CjjQOJAAwi2mAdy-kG-JlbbqtjTRtG7rPfnKC_2ePg3NVjfHOXkCB_CBLdBCorsnusREO6Fbhg7btvlnfZkpa-VtVb5TvRap_k-Z5Us7GoQzhX6txH739tv-UNXGjBm6Dt8_sO3QNkeUOYTuLw&t=156',
+  },
+  {
+    protocol: 'zookeeper-lock',
+    rule: 'session-password',
+    law: 'OwnSession',
+    events: 112,
+    choices: 1,
+    found: 'plan',
+    seconds: 0,
+    seed: null,
+    fragment:
+      's=3.Dk6zx0WQMW_bQAyF_4rxZhqQZLvDbR0yFPCQIUUHQYNypl1C56NypOw6Qf57IEFBwYnAx-_hscW76sA8ctkmjQNoTy1iA0LcoaOa2rqiuqJ5vEzc0QeMzUTzi1xZJ0eoq6oiFI6aM0f_eXYuCIeKEJNw9qd_oxQ2hFlASJovbP4s-fIrO5dbn_47bhr718QI5z4ZE1ziMAchNDMgWfwoV1lSCfbIcV0PhDi5IcAkcY4Mwllyn-Sd__QzsQiiXq_izqejXtbLXUOw3I_2V_3pxuWB8GNPOIkNx945x8diH4s6RxfNCHAdOINw1zIg7GbzvYjz2r2eq3h5rOuSfJEb_x6_gcPa13QqkRGAT2q_P7sde7O7lhM6atv9YSHfJjbfxGYzGW9XcNOg6-jjk9qO6rqhPKXUfQE&t=112',
+  },
+  {
+    protocol: 'zookeeper-lock',
+    rule: 'acknowledge-election',
+    law: 'LeaderKnows',
+    events: 16,
+    choices: 4,
+    found: 'plan',
+    seconds: 0,
+    seed: null,
+    fragment:
+      's=3.1hDprWWPPW_jMAyG_4rBmQX8cQlQbR06HJDhhjt0MDyoDOMSViifRCdNiv73QoaLGw6aKD58Xrw93GOcmGdODyHSBNhgD9QCAnUw4CP2TY1NjeVZWnjAD8ics0T9LWeOi4Fr6rpGSExRlcmeTsYJ3K5GoCCs9vw-S-IMrggQQtSRs_0SHX-qcbr48M9xieRfA4M7-ZAZwYSmEgSuLYCo2EHOsqYi5JvSNu4QaLEMDrIEVmJAOIn6IHd-8YVYBRTPZzHj4yGO22XXImT1c36L9nzhdAO3_4FwlDwdvLHSbbXPKRqTSVRwYHFiBYRrTBO4rpivSYy37k2pYum2jWvyKBf-M38Du61vjksiBgfwiT14mjReAx9HfuCwpQ3Y900pk7jSpvouVf67XXH8XThbRW21nlTvZVMjzH7JXFH7H9hVgf2RUyEH_PjEfsBmj7qEMHwB&t=16',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2364,7 +2400,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0,
     seed: null,
     fragment:
-      's=2.A03aFU2QsW7DMAxEf8XgzACSW6eotg7dMrboYHgwGCYlbEuuRCdxgvx7IcMBAk2U7h7vVMM1hI555LjpA3WAJZZosbYGrcF8NE7c4A0SpyTBf8nAYVJw1hiDEJmC90z6cVCO4CqDQL2w18_LKJETuAxAUKEue8GV2SdedCeDLCCENHtaxwqBJk3gIEnPnhgQDuLbXq7802bFAqAwDKLK-104rs6XEiH5dky_QT9PHGdw21eEvaRu1yp7mhf6GIMyqQQPDjR07AHhHGIH7iWTz1GU1zo2N9Q4r-Oy-Sgn_h4fgmr9hhSmSAwO4I41HHLwzUJK0GBd21wicuFt8SiT76vF-zdx0oJsQTP1XFzyy1tO2k6JC7J5LqsnZfmstNZslwTT8BCbdRuVxVKsafB2x7rB7Tv6qe-bfw&t=69',
+      's=3.CTkqn02PMW_cMAyF_4rBmQEsp74i2jpkKHBDhwQZDA8Ow7sSlilHoi9xgvz3QoYPDTQ98fF7fB18xDgyz5xuQqQRsMEGHXauRldjeZYW7vETMucsUR9k4rgYeFfXNUJiiqpM9utknMC3NQIFYbX791kSZ_AFgBCinjnbH9HzbzVOlyH8Z1wiDc-BwZ-GkBnBhMYSBL4pBlGxo0yypSLkVWmXLQItlsFDlsBKDAgn0SHIBz8NxbEBKE6TmPHLMZ73zdsGIesw57_R7i-cVvCHHwgvksfjYKy0bvQ5RWMyiQoeLI6sgPAW0wj-tpDfkhjv3V2pYmnd5ZZ8lgs_zldDu_fNcUnE4AG-sINTOfxmI2XosetcKZG4Ulddy5T_dtt9XThbRa6ilQJX72Xys1w6LJkrckU37Tdn893pXH3YLlimq7ne06iptmJ9j59f2PV4uENdQuj_AQ&t=69',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2376,7 +2412,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 2.2,
     seed: 18,
     fragment:
-      's=2.ZFXjJ22RQU_DMAyF_0rls5GatNu63Dhw2xHEoeqhyjyw2iYlcTcG4r-jlMKY4Gj7e8_PSQ1v3ndEI4Wb3tsOsMACNdYKdYE55ihhogbfIVKM7N09D-QnAaPyPEcIZL1zZOX2IBTArHIE2zM5uXsdOVAEkwwQhG2XtGB00rFj2fHAsxFCPDu7lCsEO0kEA5F7cpYA4cCu7fmNHttEzAbWDwOL0H7nnxZloRGia8f47OXuSOEMZl0i7Dl2u1bI2fPsPgYvZIW9AwPiO3KAcPKhA1NtEE6BhZZrVDpQwnkp58VPfKSH8RtYLa8Q_RQsgQH4wBoOKfdNoHYfocG6VjPzMlGUzBZZWtb7dp9tSj3MxEbrX4TKQvqL7DWNlFqvEcZ2ipRZlTpaffnFafhpXakv_ov97_X6Ml6V1d_5f_H0evsToZhDlaq8RPhqVUV1DW231RXT4PsH1g0qlVfopr5vPgE&t=1108',
+      's=3.jsbFF22RMW_jMAyF_4rBmQUs2UkcbR06HJChQ4sOhgedwqSCZckn0WnTov_9INfXNLiOJD--9wi28BZCTzRSvHHB9IAVViixFSgrLLFEjhN1-A6JUrLBP9iBwsSgRFmWCJFM8J4M3x6YIqhViWCcJc93r6ONlEBlAQQX_JES31t__OWZ4km7i8YpGP3bEaiDdokQ2Jo-G4GSGbDe8s4OdnZFSGdvlnKFYCZOoCBZR94QIBys186-0ZPOxCxgwjBYZtrvwnHZrCRC8npMz4HvThTPoNY1wt6mfqeZvDnP6mMMTIZt8KCAQ08eEF5C7EE1G4SXaJmW00W-hON5KWfjoz3R4_gPWC3npjBFQ6AAPrCFQ859E0nvE3TYtmJm_kyUuDBVkc1c0PtiU8thJjZSfiNEEfPjitc8EmK9Rhj1lKgwInek-NRL0_DVutq-6C_y3-3lZbyqm__nP8WT6-1XhGoOVYv6EuGz1VTNNbTdNldMh-8f2HYoRNmgn5zr_gI&t=1108',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2388,7 +2424,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 0.2,
     seed: 4,
     fragment:
-      's=2.wZCUo01RTW-cQAz9K6N3diRg2XTDrYfc9tgqB8QBTby7FjBDxyYJifLfqyG0inyy34f17BbvMQ7MM6e7MfoB1CKUIIQaHR2opPZEVUG5LC3c0QeUVSWGXzJxXAzNqSgIiX0Mgb39vBgnNMeC4EfhYI9vsyRWNFlPMPFDlqKpsk6C2FkmMTRlQdA1-L09EvxiigYqIwfPIFwk9KO881OfGZuBj9MkZvx8jtddeagIGvpZb9EeXzitaO5rwrPocO6Ng1839zlFY28SAxpYHDiA8BrTgKasHwivSYz3OGVOaGnd223zVV749_yPcCy-zqBxSZ7RAJ_UYuakonZ3k-uN1dBR2x4fMu_PwmrOH5xf_cjuLUPFN6D6DtR1RZj7Rdn5amdeJLELpeN83zUPT2VF8KnXmwu1G6OyK__bqvXJ3PbWdkujy_Tl1tHHJ7UdlcUPCss4dn8B&t=107',
+      's=3.iyfh_02SMW_cMAyF_4rAmQFsn6-9aMuQocANHVp0MDyoCs9HWJZckb7ECfLfCzluEWii3vce8SB18JrSSDRTvgvJj4AdxBoQYgs9HrDG7oRNheVoXqjHNxAS4RR_8ERpUbCnqkLI5FOM5PXhopTBHisEH5iiPr7MnEnAFj9CSHEg0e8ch29RKd9cAFtXHxm35N3vQGAvLgghKPux7AHbFIAj65kn1uJAkDX6fTwi-EUFLAgHip4A4cLRBX6lX64QW4BP08Sq9HROw-48NAgS3SzXpI83yivYLy3CE8t4dkrRr1v6nJOSV04RLGgaKQLCc8oj2Lq9R3jOrLR3r0sVzes-bpsHvtHP-R9w3PtKWrInsADv2MFMWVj07srDlUShx6473hfuz0Kixh-MX30g81Kk6pPQfBbatkGY3SJkfLOTF85kYm2oPMZaLk91g-Czk6uJrQlJyNT_Y0VdVrP9gW5rI8v0kdbj2zt2PdbVV4xLCP1f&t=107',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2400,7 +2436,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 2.5,
     seed: 18,
     fragment:
-      's=2.fn6raE2QMW_CQAyF_0rk2UhJSqDc1oGNsVWHKENkDFhJ7tI7BwiI_15dSCvkyX7Pn_Vcws25hrlnv2gdNYA55lhgmaWYpRhL_cAV3iFwCOLsp3TsBgWTpWmK4JmctUz6cVD2YIo4pFbY6vbai-cAJhIQVKiJy2Dy6BErupNOJhJCGC3NbYFAgwYwEKRlSwwIB7F1Kzf-rqNjApDrOlHl_c4d5823HCHYug8np9sz-xHMaomwl9DsamVL40TvvVMmFWfBgLtY9oBwcb4Bs4nkixflOU8WI6of53a6fJQzf_V_hmL-Q3CDJwYD8MDyiV3QiamBCsuy2Kyj6WfgoAllCY3UcnKNWpZmL1L-KuXrJUJfD4ETyp7ezWo6NnT_o_gdz3FzylBVeH9gWeH7Gu3QttUv&t=87',
+      's=3.1rehEU2QQU_DMAyF_8rks5HaQhnLjcMOSDtwAHGoeiiet1lNk5K4GwXtv6N0Baac7Pf8Pb1U8OV9y9xzuLGeWsACCyyxyjPMM0xPw8A1fkPkGMW7F-nYDwomz7IMITB555j0caccwJRpSVbY6fqzl8ARTCIgWO_2HPVZ3P7JKYdjY_8hR0_Nu2Uwu8ZGRlChNiWBKZJBnOhGOpliEeLoaB5LBBo0goEolh0xIOzENVa--K1JjglAvutElbcbv58vbwuE6Jo-HryujxxGMPd3CFuJ7aZRdjRO9D54ZVLxDgz4k-MACCcfWjCrRD4FUZ7L56mKhnEep-S9HPm1_zWUc9_oh0AMBuCM1QV7QwemFmqsqnK1TKaPgaMuKF_QSJYXn0nLs_xKKq6lYnmH0DdD5AXlF-_qfgobur9V-p3A6XLqUNf4fcaqxoclusHa-gc&t=87',
   },
   {
     protocol: 'zookeeper-lock',
@@ -2412,7 +2448,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
     seconds: 2.5,
     seed: 18,
     fragment:
-      's=2.Mjf5uk2QMW_CQAyF_0rk2UhJSqDc1oGNsVWHKENkDFhJ7tI7BwiI_15dGirkyX7Pn_Vcws25hrlnv2gdNYA55lhgmaWYpRhL_cAV3iFwCOLsp3TsBgWTpWmK4JmctUz6cVD2YIo4pFbY6vbai-cAJhIQVKiJy2Dy6BErupNOJhJCGC3NbYFAgwYwEKRlSwwIB7F1Kzf-rqNjApDrOlHl_c4d5823HCHYug8np9sz-xHMaomwl9DsamVL40TvvVMmFWfBwJl9jAUIF-cbMJvIvnhRnhNlMaT6cW6n20c581f_NBTzJ4IbPDEYgAeWT_CCTkwNVFiWxWYdbT8DB00oS2iklpNr1LI0e5HyVylfLxH6egicUPbn3aymc0P3P4of8hw3pxRVhfcHlhW-r9EObVv9Ag&t=87',
+      's=3.bJNRv02QMU_DQAyF_0rl2UhJIJTexsCA1IEBxBBlCMZtrVzuwp0TSKv-d3QhBeTJ9vP39FzB0fuWuedwZT21gAUWWGKVZ5hnmErDwDWeIHKM4t2zdOwHBZNnWYYQmLxzTHq_Uw5gyjQkK-z04auXwBFMIiBY7_Yc9Unc_tEph7Gxf5DRU_NmGcyusZERVKhNTmCKJBAnupVOZluEODla2hKBBo1gIIplRwwIO3GNlSO_NkkxA8h3najy-9bvl8vrAiG6po8Hrw8jhwnM7Q3Cu8R22yg7mmZ6H7wyqXgHBkYO6QeA8OlDC2aT2J9BlJf4eQqjYVra2XsvI7_0F0G5JI5-CMRgAM5YXcBXdGBqocaqKjfrJPsYOOqK8hVNZHn1lXZ5lv9bFf9XxfoGoW-GyCvKf7Sb29lu6H5H6UOB0-Wcoq7xdMaqxrs1usHa-hs&t=87',
   },
   {
     protocol: 'etcd-lock',

@@ -7,7 +7,7 @@ import type { Exhibit } from '#model/exhibit.ts';
 import type { Plain, Protocol } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 
-export const NEWEST_FORMAT = 2;
+export const NEWEST_FORMAT = 3;
 
 /** The values of settings that a format does not know. */
 export function unknownSettings({ settings }: Protocol, format: number): { readonly [key: string]: Plain } {

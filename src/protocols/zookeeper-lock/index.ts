@@ -11,6 +11,7 @@ import { ZOOKEEPER_LESSONS } from './lessons/lessons.ts';
 import { ZOOKEEPER_NOTES } from './node/notes.ts';
 import { CLIENT_TIMERS, SERVER_TIMERS } from './node/state.ts';
 import { transactionText } from './node/tree.ts';
+import { zookeeperCommands } from './text/commands.ts';
 import { transactionLabel, zookeeperReport, zookeeperView } from './view/view.ts';
 import { zookeeperWords } from './words/words.ts';
 import { zookeeperLock } from './zookeeper-lock.ts';
@@ -22,6 +23,7 @@ export default lockExhibit({
   rules: ZOOKEEPER_RULES,
   notes: ZOOKEEPER_NOTES,
   timers: [...SERVER_TIMERS, ...CLIENT_TIMERS],
+  commands: zookeeperCommands,
   lessons: ZOOKEEPER_LESSONS,
   words: zookeeperWords,
   view: zookeeperView,

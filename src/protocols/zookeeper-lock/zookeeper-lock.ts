@@ -1,4 +1,5 @@
 /** ZooKeeper's lock recipe on ZAB, for the workers that run it. */
+import { ruleOn } from '#model/protocol.ts';
 import { lockProtocol } from '#protocols/locks/protocol.ts';
 import type { ZabMessage, ZabState } from '#protocols/zab/node/group.ts';
 import { library } from './node/library.ts';
@@ -6,6 +7,7 @@ import { server } from './node/server.ts';
 import { PROTECTIONS, ZOOKEEPER_SETTINGS } from './node/settings.ts';
 import type { ServerState, ZookeeperTypes } from './node/state.ts';
 import { zookeeperLog } from './node/tree.ts';
+import { zookeeperCommands } from './text/commands.ts';
 
 const ofLog = zookeeperLog.connections!;
 
@@ -13,14 +15,16 @@ export const zookeeperLock = lockProtocol<ZookeeperTypes>({
   name: 'zookeeper-lock',
   settings: [...ZOOKEEPER_SETTINGS, ...zookeeperLog.settings],
   protections: PROTECTIONS,
+  commands: zookeeperCommands,
   server,
   library,
   connections: {
     ...ofLog,
-    channel: (message, sender) =>
-      message.type === 'Log'
-        ? ofLog.channel(message.message as ZabMessage, (sender as ServerState).log as ZabState)
-        : 'connection',
+    channel(message, sender) {
+      if (message.type === 'Log')
+        return ofLog.channel(message.message as ZabMessage, (sender as ServerState).log as ZabState);
+      return message.type === 'WatchEvent' && !ruleOn(sender.env, 'event-before-news') ? 'datagram' : 'connection';
+    },
     peers(state) {
       if (state.kind === 'client') return state.library.server === null ? [] : [state.library.server];
       return [...ofLog.peers(state.log as ZabState), ...Object.keys(state.local.connections)];

@@ -7,7 +7,7 @@ import { tickOf, ticksOfTerm, timeoutOf } from '#protocols/zookeeper-lock/node/s
 import { isSameWatch, statusOf, treeOf } from '#protocols/zookeeper-lock/node/state.ts';
 import type { ServerState, ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
 import { directoryOf, nameOf, type Session } from '#protocols/zookeeper-lock/node/tree.ts';
-import { observer, type Observed } from './observer.ts';
+import { connectionOf, observer, type Observed } from './observer.ts';
 
 type World = LockWorld<ZookeeperTypes>;
 
@@ -31,11 +31,9 @@ export function endOfSession(world: World, { env, local }: ServerState, session:
 
 /** A client whose connection is gone will notice that, and set its watch again or not: it is judged then. */
 function willWake(world: World, client: NodeId): boolean {
-  const { connected, server, pending, watch } = clientOf(world.nodes[client])!.library;
-  if (!connected || pending !== null) return true;
-  const connection = serverOf(world.nodes[server!])?.local.connections[client];
-  const isReset = world.packets.some(({ from, to, reset }) => reset === true && from === server && to === client);
-  if (connection === undefined || isReset) return true;
+  const { pending, watch } = clientOf(world.nodes[client])!.library;
+  const connection = connectionOf(world, client);
+  if (connection === null || pending !== null) return true;
   if (watch === null) return false;
   return (
     connection.watches.some((one) => isSameWatch(one, watch)) ||

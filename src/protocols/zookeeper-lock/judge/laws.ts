@@ -1,13 +1,14 @@
-/** The laws of ZooKeeper itself, on which the recipe relies. */
+/** The laws of ZooKeeper itself, on which the recipes rely, and those of its elections and revocable locks. */
 import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/judge/laws.ts';
+import { MOST_LATENCY } from '#protocols/locks/judge/disturbances.ts';
 import { serviceLawMakers } from '#protocols/locks/judge/laws.ts';
-import { clientOf, serverOf, type LockMoment, type LockWorld } from '#protocols/locks/judge/records.ts';
-import { GUIDE } from '#protocols/zookeeper-lock/node/notes.ts';
+import { clientOf, serverOf, wantedBy, type LockMoment, type LockWorld } from '#protocols/locks/judge/records.ts';
+import { GUIDE, RECIPES, type NoteTerms } from '#protocols/zookeeper-lock/node/notes.ts';
 import { statusOf, treeOf, type ServerState, type ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
 import { allNodes, directoryOf, nameOf, sequenceIn } from '#protocols/zookeeper-lock/node/tree.ts';
 import type { Observed } from './observer.ts';
 
-const { always } = serviceLawMakers<ZookeeperTypes, Observed>();
+const { always, timed } = serviceLawMakers<ZookeeperTypes, Observed>();
 
 /** The server that has acted, if it serves clients and its tree or its connections have changed. */
 function changedServer({ node, world }: LockMoment<ZookeeperTypes>, was: LockWorld<ZookeeperTypes>) {
@@ -68,6 +69,54 @@ const LAWS = {
     const behind = server !== null && client! in server.local.connections && statusOf(server).applied < library.seen;
     return behind ? { client: client!, server: library.tried } : null;
   }),
+
+  /** While a client waits for its predecessor it asks nothing about that node, so only its own nodes are in question. */
+  EventBeforeData: always(GUIDE, ({ packet }, was) => {
+    if (packet?.message.type !== 'Answer') return null;
+    const { to: client, message } = packet;
+    const library = clientOf(was.nodes[client])?.library;
+    if (library?.pending !== message.xid || (message.of !== 'Delete' && message.of !== 'SetData')) return null;
+    return firstViolation(message.nodes, ({ lock, sequence, czxid }) =>
+      library.marks[lock]?.watched && library.nodes[lock]!.czxid === czxid ? { client, lock, sequence } : null,
+    );
+  }),
+
+  /** A connection is served once the leader has decided on it. */
+  OwnSession: always('ZooKeeperServer.java', (moment, was) => {
+    const state = changedServer(moment, was);
+    if (state === null) return null;
+    return firstViolation(Object.entries(state.local.connections), ([client, { session, xid }]) => {
+      const owner = session === null || xid !== null ? undefined : treeOf(state).sessions[session];
+      return owner === undefined || owner === client ? null : { server: state.env.self, client, session, owner };
+    });
+  }),
+
+  /** As for a waiting client, a round trip without a watch is the harm. */
+  RevocationArrives: timed(RECIPES, ({ world: { now } }, _was, { cluster, own }) =>
+    firstViolation(cluster.clients, (client) => {
+      const unheard = own.unheard[client];
+      return now - (unheard?.since ?? now) > 2 * MOST_LATENCY ? { client, lock: unheard!.lock } : null;
+    }),
+  ),
+
+  LeaderIsFirst: always(RECIPES, (moment, was) => {
+    const state = changedServer(moment, was);
+    if (state === null) return null;
+    const tree = treeOf(state);
+    return firstViolation(Object.values(tree.leaders ?? {}), ({ lock, guid, client }) =>
+      directoryOf(tree, lock).children[0]?.guid === guid ? null : { server: state.env.self, lock, leader: client },
+    );
+  }),
+
+  LeaderKnows: always(RECIPES, ({ node, effects, world }) =>
+    firstViolation(effects, (effect) => {
+      if (effect.type !== 'note' || effect.note !== 'learns-leader') return null;
+      const { lock, leader, guid } = effect.with as NoteTerms['learns-leader'];
+      const named = leader === null ? null : clientOf(world.nodes[leader]);
+      const waits = named !== null && wantedBy(named) !== null && named.current!.attempt.id === guid;
+      return waits ? { client: node!, lock, leader: leader! } : null;
+    }),
+  ),
 };
 
 export type LawTerms = LawTermsOf<typeof LAWS>;

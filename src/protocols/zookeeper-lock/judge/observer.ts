@@ -1,9 +1,17 @@
-/** What is remembered of a ZooKeeper lock beside the ledger: the numbers given out, and when clients had no connection. */
+/** What is remembered of a ZooKeeper lock beside the ledger: numbers, connections, and revocations not heard of. */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { LockObserved } from '#protocols/locks/judge/observed.ts';
-import { clientOf, remember, type LockMoment, type LockWorld } from '#protocols/locks/judge/records.ts';
-import type { ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
-import { sequenceIn } from '#protocols/zookeeper-lock/node/tree.ts';
+import {
+  clientOf,
+  remember,
+  serverOf,
+  type Cluster,
+  type LockMoment,
+  type LockWorld,
+} from '#protocols/locks/judge/records.ts';
+import { switchedOn } from '#protocols/zookeeper-lock/node/settings.ts';
+import { treeOf, type Connection, type ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
+import { directoryOf, nameOf, sequenceIn, type Znode } from '#protocols/zookeeper-lock/node/tree.ts';
 
 /** expired: the client has given up a session, and has no new one yet. */
 export interface Stretch {
@@ -20,16 +28,54 @@ export interface Observed {
   /** The first node whose number was not above all before it. */
   readonly repeated: { readonly lock: string; readonly client: NodeId; readonly sequence: number } | null;
   readonly stretches: readonly Stretch[];
+  /** Clients that are asked to unlock and watch for that, and that nothing will tell. */
+  readonly unheard: { readonly [client: NodeId]: { readonly lock: string; readonly since: Millis } };
 }
 
 type Moment = LockMoment<ZookeeperTypes>;
 type World = LockWorld<ZookeeperTypes>;
 
 export const observer = {
-  initial: (): Observed => ({ highest: {}, repeated: null, stretches: [] }),
+  initial: (): Observed => ({ highest: {}, repeated: null, stretches: [], unheard: {} }),
   observe: (observed: LockObserved<Observed>, moment: Moment, was: World) =>
-    withStretch(withNumbers(observed), moment, was),
+    withUnheard(withStretch(withNumbers(observed), moment, was), moment.world, observed.cluster),
 };
+
+/** The server's end of a client's connection; null: one of the two has lost it, or is about to hear so. */
+export function connectionOf(world: World, client: NodeId): Connection | null {
+  const { connected, server } = clientOf(world.nodes[client])!.library;
+  if (!connected) return null;
+  const isReset = world.packets.some(({ from, to, reset }) => reset === true && from === server && to === client);
+  return isReset ? null : (serverOf(world.nodes[server!])?.local.connections[client] ?? null);
+}
+
+function unheardLock(world: World, client: NodeId): string | undefined {
+  const library = clientOf(world.nodes[client])?.library;
+  const isLost = ({ lock, czxid }: Znode) => {
+    const { watched, revoked } = library!.marks[lock] ?? {};
+    if (!watched || revoked || connectionOf(world, client) === null) return false;
+    const { children } = directoryOf(treeOf(serverOf(world.nodes[library!.server!])!), lock);
+    const node = children.find((one) => one.czxid === czxid);
+    return (
+      node?.revoked !== undefined &&
+      !world.packets.some(
+        ({ to, message }) => to === client && message.type === 'WatchEvent' && message.name === nameOf(node),
+      )
+    );
+  };
+  return Object.values(library?.nodes ?? {}).find(isLost)?.lock;
+}
+
+function withUnheard(own: Observed, world: World, cluster: Cluster): Observed {
+  if (!switchedOn(cluster, 'revocable')) return own;
+  const entries = cluster.clients.flatMap((client) => {
+    const [lock, known] = [unheardLock(world, client), own.unheard[client]];
+    return lock === undefined ? [] : [[client, known?.lock === lock ? known : { lock, since: world.now }] as const];
+  });
+  return entries.length + Object.keys(own.unheard).length === 0
+    ? own
+    : { ...own, unheard: Object.fromEntries(entries) };
+}
 
 function withNumbers({ own, ledger, before }: LockObserved<Observed>): Observed {
   if (before === null) return own;

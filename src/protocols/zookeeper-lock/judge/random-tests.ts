@@ -1,5 +1,9 @@
 /** Random tests of a ZooKeeper lock. */
+import { Dice } from '#base/dice.ts';
 import type { RandomTests } from '#model/exhibit.ts';
+import type { RuleId } from '#model/protocol.ts';
+import { parsePlan } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
 import { lockTests, type Fault } from '#protocols/locks/judge/random-tests.ts';
 import { PROTECTIONS } from '#protocols/zookeeper-lock/node/settings.ts';
 
@@ -55,14 +59,43 @@ const tests = lockTests({
     'full-term-for-new-leader': ['crashServer', 'moveClient'],
     'touches-travel': ['moveClient'],
     'newer-server-only': ['leaveBehind', 'moveClient', 'resetClients'],
+    'event-before-news': ['slowLink'],
+    'acknowledge-election': ['pauseClient'],
   },
 });
+
+const OF_OTHER_RECIPES: readonly RuleId[] = ['event-before-news', 'session-password', 'acknowledge-election'];
+
+/** Elections, revocations and requests for a session by its number, among the cycles of the run. */
+function withOtherRecipes(scenario: Scenario, until: number): Scenario {
+  const dice = new Dice(scenario.seed + 0x5eed);
+  const lines = Array.from({ length: 16 }, () => {
+    const [at, client, lock] = [
+      dice.below(Math.floor((2 * until) / 3)),
+      dice.pick(scenario.clients),
+      dice.pick(['x', 'y']),
+    ];
+    const ask = (command: string, after = 0) => `${at + after} request ${client} ${command}`;
+    const election = [ask(`elect ${lock}`), ask(`unlock ${lock}`, 1 + dice.below(Math.floor(until / 8)))];
+    const calls = [
+      `leader ${lock}`,
+      `leader ${lock}`,
+      `revoke ${lock}`,
+      `revoke ${lock}`,
+      `use-session ${1 + dice.below(6)}`,
+    ];
+    return dice.once(4) ? election : [ask(dice.pick(calls))];
+  });
+  const plan = [...scenario.plan, ...parsePlan(lines.flat().join('\n'))].toSorted(([a], [b]) => a - b);
+  return { ...scenario, config: { ...scenario.config, revocable: !dice.once(4) }, plan };
+}
 
 /** A step that is torn behind a snapshot would keep its transactions from the observer: such runs take few snapshots. */
 export const randomZookeeperLock: RandomTests = (seed, off) => {
   const test = tests(seed, off);
-  const { scenario } = test;
-  if (test.tears === 0) return test;
+  const mixed = off.length === 0 ? seed % 3 !== 2 : off.some((rule) => OF_OTHER_RECIPES.includes(rule));
+  const scenario = mixed ? withOtherRecipes(test.scenario, test.until) : test.scenario;
+  if (test.tears === 0) return { ...test, scenario };
   const config = { ...scenario.config, snapshotEvery: 200 };
   return { ...test, scenario: { ...scenario, config }, tearsUntil: Math.min(test.tearsUntil ?? 0, 5_000) };
 };

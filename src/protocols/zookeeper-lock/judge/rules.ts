@@ -11,12 +11,15 @@ const RULES: RuleTable<ZookeeperRule, LockLaw | keyof LawTerms> = {
   'own-session-only': guarded(DYING_NODE, 'BeliefInside'),
   'delete-own-node': guarded(RECIPES, 'EndsRightly', 'BeliefInside'),
   'stop-when-disconnected': guarded(GUIDE, 'BeliefInside'),
-  'watches-again': guarded(GUIDE, 'Watched', 'HandedOn'),
+  'watches-again': guarded(GUIDE, 'Watched', 'HandedOn', 'RevocationArrives', 'EventBeforeData'),
   'sequence-from-parent': guarded('PrepRequestProcessor.java', 'SequenceOnce', 'OneHolder', 'InLine'),
   'expire-by-log': guarded('SessionTrackerImpl.java', 'SameTree', 'BeliefInside'),
   'full-term-for-new-leader': guarded('SessionTrackerImpl.java', 'EndsRightly'),
   'touches-travel': guarded('LearnerHandler.java', 'BeliefInside'),
   'newer-server-only': guarded(GUIDE, 'NoOlderView'),
+  'event-before-news': guarded(GUIDE, 'EventBeforeData', 'Watched', 'RevocationArrives', 'HandedOn'),
+  'session-password': { ...guarded('ZooKeeperServer.java', 'OwnSession'), since: 3 },
+  'acknowledge-election': guarded(RECIPES, 'LeaderKnows'),
 };
 
 export const ZOOKEEPER_RULES = rulesIn(RULES);

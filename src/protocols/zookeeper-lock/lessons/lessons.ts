@@ -25,6 +25,24 @@ const leaderCrashes = lesson(2_800)`
   600ms request c2 lock x
   1100ms crash n3`;
 
+const election = lesson(2_000, THREE)`
+  500ms request c1 elect x
+  600ms request c2 elect x
+  800ms request c3 leader x
+  1000ms pause c2
+  1050ms request c1 unlock x
+  1250ms request c3 leader x
+  1450ms resume c2
+  1700ms request c3 leader x`;
+
+const REVOCABLE = { config: { revocable: true } };
+
+const otherSession = lesson(3_900, THREE)`
+  500ms request c1 lock x
+  600ms request c3 lock x
+  800ms crash c1
+  900ms request c2 use-session 2`;
+
 const SPECS = {
   ...commonLessons(1_400, true),
   'waiting-in-line': queue,
@@ -126,6 +144,39 @@ const SPECS = {
     500ms request c1>n3 lock x
     600ms request c2 lock x
     1000ms cut c1-n1,c1-n2,c1-n3`,
+  election,
+  'leader-unaware': without('acknowledge-election', 'LeaderKnows', election),
+  'lock-revoked': lesson(1_600, { ...THREE, ...REVOCABLE })`
+    500ms request c1 lock x
+    600ms request c2 lock x
+    800ms request c1 cycle x
+    900ms request c3 revoke x`,
+  'revocation-needs-consent': lesson(1_700, { ...THREE, ...REVOCABLE })`
+    500ms request c1 lock x
+    600ms request c2 lock x
+    850ms pause c1
+    900ms request c3 revoke x
+    1400ms resume c1`,
+  'session-needs-password': { ...otherSession, until: 2_300 },
+  'session-taken-over': without('session-password', 'OwnSession', otherSession),
+  'answer-overtakes-event': without(
+    'event-before-news',
+    'EventBeforeData',
+    lesson(1_200, REVOCABLE)`
+      500ms request c1 lock x
+      700ms request c1 unlock x
+      760ms delay n1>c1#34 200ms`,
+  ),
+  'event-overtakes-answer': without(
+    'event-before-news',
+    'Watched',
+    lesson(1_500)`
+      500ms request c1 lock x
+      800ms request c2 lock x
+      885ms slow n2>c2 200ms
+      900ms slow n2>c2 off
+      900ms request c1 unlock x`,
+  ),
 };
 
 export type LessonId = keyof typeof SPECS;

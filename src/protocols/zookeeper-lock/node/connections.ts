@@ -1,5 +1,6 @@
 /** A server's clients: their connections, and the watches that go with each (ServerCnxn.java, WatchManager.java). */
-import type { NodeId } from '#model/protocol.ts';
+import { fmix32 } from '#base/prng.ts';
+import { ruleOn, type NodeId } from '#model/protocol.ts';
 import { timeoutOf } from './settings.ts';
 import {
   isSameWatch,
@@ -32,11 +33,17 @@ export function isAwaited({ local }: ServerTurn, client: NodeId, xid: string): b
   return local.connections[client]?.xid === xid;
 }
 
+const SECRET = 0x5e55_1011;
+
+/** ZooKeeperServer.java: a password is computed from the session's id, so every server can check it and none stores it. */
+export const passwordOf = (session: Session): string => (fmix32(session ^ SECRET) >>> 0).toString(16).padStart(8, '0');
+
 export function accept(turn: ServerTurn, client: NodeId, xid: string, session: Session): void {
   const timeout = timeoutOf(turn.env);
   setConnection(turn, client, { session, xid: null });
   turn.note('accepts-client', { client, session, timeout });
-  turn.send(client, { type: 'Connected', xid, session, timeout });
+  const password = ruleOn(turn.env, 'session-password') && { password: passwordOf(session) };
+  turn.send(client, { type: 'Connected', xid, session, ...password, timeout });
 }
 
 export function answer(turn: ServerTurn, client: NodeId, { of, xid, nodes }: Pick<Answer, 'of' | 'xid' | 'nodes'>) {
@@ -67,15 +74,18 @@ export function keepWatch(turn: ServerTurn, client: NodeId, watch: Watch): void 
 
 /** `missed`: the change came while the client had no connection. */
 export function fire(turn: ServerTurn, client: NodeId, watch: Watch, deleted: string | null, missed = false): void {
-  turn.note('fires-watch', { ...termsOf(client, watch), missed });
+  turn.note('fires-watch', { ...termsOf(client, watch), deleted: deleted !== null, missed });
   turn.send(client, { type: 'WatchEvent', ...watch, deleted });
 }
 
 /** In the step that makes the change, so that the event precedes every answer that shows it. A watch fires once. */
 export function fireWatches(turn: ServerTurn, { type, node }: NodeChange): void {
+  if (type === 'acknowledged') return;
   const deleted = type === 'deleted' ? nameOf(node) : null;
+  const isHit = ({ lock, name }: Watch) =>
+    lock === node.lock && (name === null ? type !== 'changed' : type !== 'created' && name === nameOf(node));
   for (const [client, { watches }] of Object.entries(turn.local.connections)) {
-    const fired = watches.filter(({ lock, name }) => lock === node.lock && (name === null || name === deleted));
+    const fired = watches.filter(isHit);
     if (fired.length > 0) setConnection(turn, client, { watches: watches.filter((one) => !fired.includes(one)) });
     for (const watch of fired) fire(turn, client, watch, deleted);
   }

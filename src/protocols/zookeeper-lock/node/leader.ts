@@ -93,7 +93,9 @@ export function onForwarded(
   } else if (request.type !== 'Sync') {
     const asked = { ...origin, session, lock: request.lock, guid: request.guid };
     if (request.type === 'Create') propose(turn, { op: 'create', ...asked, mode: request.mode });
-    else propose(turn, { op: 'delete', ...asked, name: request.name });
+    else if (request.type === 'Delete') propose(turn, { op: 'delete', ...asked, name: request.name });
+    else if (request.type === 'SetData') propose(turn, { op: 'setData', ...asked, name: request.name });
+    else propose(turn, { op: 'acknowledge', ...asked, sequence: request.sequence });
   } else if (outstanding === 0) decide(turn, origin, 'synced');
   else track(turn, { syncs: [...syncs, { ...origin, after: outstanding }] });
 }

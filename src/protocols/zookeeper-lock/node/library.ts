@@ -2,13 +2,16 @@
 import { ruleOn, type NodeId } from '#model/protocol.ts';
 import type { ClientLibrary } from '#protocols/locks/node/client-turn.ts';
 import { lockServers, nextServer } from '#protocols/locks/node/cluster.ts';
+import * as election from './election.ts';
 import type { NoteTerms } from './notes.ts';
-import { nextXid, onAnswer, onWatchEvent, proceed, send } from './recipe.ts';
-import { amount, switchedOn, tickOf, timeoutOf } from './settings.ts';
-import type { Library, LibraryTurn, Message, ZookeeperTypes } from './state.ts';
+import * as recipe from './recipe.ts';
+import { callOf, nextXid, send } from './requests.ts';
+import * as revocation from './revocation.ts';
+import { amount, pingIntervalOf, switchedOn, tickOf, timeoutOf } from './settings.ts';
+import type { Answer, Connected, Library, LibraryTurn, Message, ZookeeperTypes } from './state.ts';
 import type { Session } from './tree.ts';
 
-const NO_SESSION = { session: null, nodes: {}, predecessor: null, watch: null };
+const NO_SESSION = { session: null, password: null, nodes: {}, marks: {}, predecessor: null, watch: null };
 const NO_CONNECTION = { server: null, connected: false, pending: null };
 
 export const library: ClientLibrary<Library, ZookeeperTypes['message'], LibraryTurn> = {
@@ -16,13 +19,19 @@ export const library: ClientLibrary<Library, ZookeeperTypes['message'], LibraryT
   initial(env) {
     const servers = lockServers(env);
     const tried = servers[env.clients.indexOf(env.self) % servers.length]!;
-    return { ...NO_SESSION, ...NO_CONNECTION, tried, seen: 0, requests: 0, unsure: false };
+    const idle = { purpose: null, unsure: false, revoking: null };
+    return { ...NO_SESSION, ...NO_CONNECTION, ...idle, tried, seen: 0, requests: 0 };
   },
   start: (turn) => connect(turn, turn.library.tried),
-  acquire(turn, _attempt, to) {
-    if (to === null || to === turn.library.server || !lockServers(turn.env).includes(to)) return proceed(turn);
-    disconnect(turn, 'moves');
-    connect(turn, to);
+  acquire: (turn, _attempt, to) => proceedAt(turn, to),
+  files: {
+    begin(turn) {
+      const { command, to } = turn.state.current!;
+      turn.update({ revoking: null });
+      if (command.op === 'use-session') nameSession(turn, Number(command.options![0]));
+      proceedAt(turn, to);
+    },
+    giveUp: (turn) => turn.answered(callOf(turn)?.op === 'leader' ? 'fail' : 'unknown', null),
   },
   release(turn) {
     turn.update({ watch: null });
@@ -47,12 +56,59 @@ export const library: ClientLibrary<Library, ZookeeperTypes['message'], LibraryT
   },
 };
 
+/** `to`: the server that a person wants to be asked. */
+function proceedAt(turn: LibraryTurn, to: NodeId | null): void {
+  if (to === null || to === turn.library.server || !lockServers(turn.env).includes(to)) return proceed(turn);
+  disconnect(turn, 'moves');
+  connect(turn, to);
+}
+
+/** In the order in which they get the connection. Each makes a request if it has one to make. */
+const RECIPES: readonly ((turn: LibraryTurn) => void)[] = [
+  revocation.watchOwnNode,
+  election.acknowledge,
+  revocation.revoke,
+  election.askForLeader,
+  (turn) => turn.wanted !== null && turn.library.watch === null && recipe.acquire(turn, turn.wanted),
+];
+
+/** Makes the next request, if there is one and the client can make it. */
+function proceed(turn: LibraryTurn): void {
+  if (turn.library.connected && turn.library.pending !== null) return;
+  if (turn.releasing !== null) recipe.release(turn, turn.releasing);
+  for (const next of RECIPES) if (turn.library.connected && turn.library.pending === null) next(turn);
+}
+
+/** The answer for an operation that was given up is dropped. */
+function onAnswer(turn: LibraryTurn, answer: Answer): void {
+  const { purpose } = turn.library;
+  turn.update({ pending: null, seen: answer.zxid });
+  if (purpose === null) recipe.onAnswer(turn, answer);
+  else if ('lock' in purpose) {
+    if (answer.of === 'GetData') revocation.onOwnNode(turn, purpose.lock, answer.nodes[0]);
+    else election.onAcknowledged(turn, purpose.lock);
+  } else if (purpose.seq === turn.state.current?.seq) {
+    if (callOf(turn)!.op === 'revoke') revocation.onAnswer(turn, answer);
+    else election.onLeader(turn, answer.nodes[0]);
+  }
+}
+
+/** `use-session`: the client connects again, and names that session. It has the password of its own session only. */
+function nameSession(turn: LibraryTurn, session: Session): void {
+  const own = session === turn.library.session;
+  turn.note('names-session', { session, own });
+  if (own) return disconnect(turn, 'moves');
+  leaveSession(turn);
+  turn.update({ session });
+}
+
 /** Each server gets its share of the timeout to answer, and at least the time for a transaction. */
 function connect(turn: LibraryTurn, server: NodeId): void {
   const { env, library: known } = turn;
   const xid = nextXid(turn);
+  const password = known.password !== null && { password: known.password };
   turn.update({ server, tried: server, pending: xid });
-  turn.send(server, { type: 'Connect', xid, session: known.session, seen: known.seen });
+  turn.send(server, { type: 'Connect', xid, session: known.session, ...password, seen: known.seen });
   turn.cancelTimer('reconnect');
   turn.setTimer('silence', Math.max(Math.floor(timeoutOf(env) / lockServers(env).length), 2 * tickOf(env)));
 }
@@ -73,10 +129,15 @@ function hangUp(turn: LibraryTurn): void {
   turn.setTimer('reconnect', amount(turn.env, 'reconnectAfter'));
 }
 
-/** A request that has no lock yet goes on in the next session, as Curator retries it. */
 function giveUpSession(turn: LibraryTurn, told: boolean): void {
+  turn.note('gives-up-session', { session: turn.library.session!, told });
+  leaveSession(turn);
+  if (callOf(turn)?.op === 'use-session') turn.answered('fail', null);
+}
+
+/** A request that has no lock yet goes on in the next session, as Curator retries it. */
+function leaveSession(turn: LibraryTurn): void {
   const { wanted, library: known } = turn;
-  turn.note('gives-up-session', { session: known.session!, told });
   turn.update({ ...NO_SESSION, unsure: wanted !== null && (known.unsure || wanted.lock in known.nodes) });
   turn.cancelTimer('session');
   turn.lost();
@@ -95,20 +156,25 @@ function onMessage(turn: LibraryTurn, message: Message): void {
   if ('xid' in message ? message.xid !== pending : !connected) return;
   if (message.type === 'Refused') hangUp(turn);
   else if (message.type === 'Expired') giveUpSession(turn, true);
-  else if (message.type === 'Connected') onConnected(turn, message.session, message.timeout);
+  else if (message.type === 'Connected') onConnected(turn, message);
   else {
     heard(turn);
     if (message.type === 'Answer') onAnswer(turn, message);
-    else if (message.type === 'WatchEvent') onWatchEvent(turn, message);
+    else if (message.type === 'WatchEvent') {
+      revocation.onWatchEvent(turn, message);
+      recipe.onWatchEvent(turn, message);
+    }
   }
 }
 
-function onConnected(turn: LibraryTurn, session: Session, timeout: number): void {
+function onConnected(turn: LibraryTurn, { session, password }: Connected): void {
   const { watch, seen, tried: server } = turn.library;
-  turn.update({ session, connected: true, pending: null });
+  turn.update({ session, password: password ?? null, connected: true, pending: null });
   heard(turn);
-  turn.setTimer('ping', Math.floor(timeout / 3));
+  turn.setTimer('ping', pingIntervalOf(turn.env));
   turn.doubts(false);
+  if (callOf(turn)?.op === 'use-session') turn.answered('ok', null);
+  if (ruleOn(turn.env, 'watches-again')) revocation.onReconnected(turn);
   if (watch === null) return;
   if (!ruleOn(turn.env, 'watches-again')) return turn.note('forgets-watch', { lock: watch.lock, server });
   turn.note('sets-watch-again', { lock: watch.lock, server });

@@ -19,7 +19,10 @@ export type ZookeeperRule =
   | 'guid'
   | 'own-session-only'
   | 'delete-own-node'
-  | 'stop-when-disconnected';
+  | 'stop-when-disconnected'
+  | 'event-before-news'
+  | 'session-password'
+  | 'acknowledge-election';
 
 const note = noteSources<ZookeeperRule>();
 
@@ -31,7 +34,10 @@ type Node = Lock & { sequence: number };
 export const ZOOKEEPER_NOTES = {
   'refuses-client': note<Client>('ZooKeeperServer.java'),
   'client-knows-more': notable(note<Client & { refused: boolean }>(GUIDE, 'newer-server-only')),
-  'asks-leader': note<Client & { leader: NodeId; request: 'Connect' | 'Create' | 'Delete' | 'Sync' }>(GUIDE),
+  'wrong-password': notable(note<OfSession>('ZooKeeperServer.java', 'session-password')),
+  'asks-leader': note<
+    Client & { leader: NodeId; request: 'Connect' | 'Create' | 'Delete' | 'SetData' | 'Acknowledge' | 'Sync' }
+  >(GUIDE),
   'accepts-client': note<OfSession & { timeout: number }>(GUIDE),
   'closes-connections': note<{ clients: readonly NodeId[] }>(GUIDE),
   'reports-touches': note<{ clients: readonly NodeId[]; leader: NodeId }>('LearnerHandler.java', 'touches-travel'),
@@ -49,8 +55,13 @@ export const ZOOKEEPER_NOTES = {
   'session-closed': notable(note<OfSession & { locks: readonly string[] }>(GUIDE, 'expire-by-log')),
   'node-created': note<Client & Node & { token: number }>('PrepRequestProcessor.java', 'sequence-from-parent'),
   'node-deleted': note<Client & Node & { owner: NodeId; own: boolean }>(RECIPES, 'delete-own-node'),
+  'node-changed': notable(note<Client & Node & { owner: NodeId }>(RECIPES)),
+  'leader-node-created': notable(note<Client & Node>(RECIPES, 'acknowledge-election')),
   'keeps-watch': note<Client & Lock & { sequence: number | null }>(GUIDE),
-  'fires-watch': note<Client & Lock & { sequence: number | null; missed: boolean }>(GUIDE),
+  'fires-watch': note<Client & Lock & { sequence: number | null; deleted: boolean; missed: boolean }>(
+    GUIDE,
+    'event-before-news',
+  ),
 
   'loses-server': notable(
     note<{ server: NodeId; why: 'silence' | 'closed' | 'moves'; holds: boolean }>(GUIDE, 'stop-when-disconnected'),
@@ -70,6 +81,16 @@ export const ZOOKEEPER_NOTES = {
   ),
   'predecessor-gone': notable(note<Lock & { again: boolean }>(RECIPES, 'null-means-again')),
   woken: note<Lock>(RECIPES, 'watch-predecessor'),
+  'early-event': notable(note<Node>(GUIDE, 'event-before-news')),
+  'names-session': notable(note<{ session: number; own: boolean }>(GUIDE, 'session-password')),
+
+  'reads-own-node': note<Node>(RECIPES),
+  'asks-to-unlock': notable(note<Lock & { holders: readonly NodeId[] }>(RECIPES)),
+  consents: notable(note<Lock & { busy: boolean }>(RECIPES)),
+  'wins-election': notable(note<Lock & { acknowledges: boolean }>(RECIPES, 'acknowledge-election')),
+  'learns-leader': notable(
+    note<Lock & { leader: NodeId | null; guid: string | null }>(RECIPES, 'acknowledge-election'),
+  ),
 };
 
 export type NoteTerms = TermsOf<typeof ZOOKEEPER_NOTES>;

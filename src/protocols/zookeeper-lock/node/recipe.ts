@@ -4,40 +4,16 @@
  */
 import { ruleOn } from '#model/protocol.ts';
 import type { Attempt } from '#protocols/locks/node/client-turn.ts';
-import { switchedOn, timeoutOf } from './settings.ts';
-import { isSameWatch, type Answer, type Call, type LibraryTurn, type Message, type WatchEvent } from './state.ts';
-import { nameOf, predecessorOf, type Znode } from './tree.ts';
-
-/** A client pings when it has sent nothing for a third of the timeout. */
-export function send(turn: LibraryTurn, message: Message): void {
-  turn.send(turn.library.server!, message);
-  turn.setTimer('ping', Math.floor(timeoutOf(turn.env) / 3));
-}
-
-/** Unlike that of any other request of this client, also after a restart. */
-export function nextXid(turn: LibraryTurn): string {
-  const requests = turn.library.requests + 1;
-  turn.update({ requests });
-  return `${turn.state.boots}-${requests}`;
-}
-
-function call(turn: LibraryTurn, request: Call): void {
-  const xid = nextXid(turn);
-  turn.update({ pending: xid });
-  send(turn, { ...request, xid });
-}
-
-/** Makes the next call, if there is one and the client can make it. */
-export function proceed(turn: LibraryTurn): void {
-  const { wanted, releasing, library } = turn;
-  if (library.connected && library.pending !== null) return;
-  if (releasing !== null) release(turn, releasing);
-  else if (wanted !== null && library.connected && library.watch === null) acquire(turn, wanted);
-}
+import { onFirst } from './election.ts';
+import { call, forgetNode } from './requests.ts';
+import { consent } from './revocation.ts';
+import { switchedOn } from './settings.ts';
+import { isSameWatch, type Answer, type LibraryTurn, type WatchEvent } from './state.ts';
+import { nameOf, predecessorOf, sequenceIn, type Znode } from './tree.ts';
 
 const mustSearch = ({ library, env }: LibraryTurn) => library.unsure && ruleOn(env, 'guid');
 
-function acquire(turn: LibraryTurn, attempt: Attempt): void {
+export function acquire(turn: LibraryTurn, attempt: Attempt): void {
   const { id: guid, lock, mode } = attempt;
   const { nodes, unsure } = turn.library;
   if (nodes[lock] !== undefined)
@@ -55,7 +31,7 @@ function search(turn: LibraryTurn, { id: guid, lock }: Attempt): void {
 }
 
 /** A node of an earlier session is left to end with it. */
-function release(turn: LibraryTurn, attempt: Attempt): void {
+export function release(turn: LibraryTurn, attempt: Attempt): void {
   const { id: guid, lock } = attempt;
   const { nodes, connected } = turn.library;
   const node = nodes[lock];
@@ -73,12 +49,11 @@ function released(turn: LibraryTurn, lock: string): void {
 }
 
 function setNode(turn: LibraryTurn, lock: string, node: Znode | undefined): void {
-  const { [lock]: _, ...others } = turn.library.nodes;
-  turn.update({ nodes: node === undefined ? others : { ...others, [lock]: node }, unsure: false });
+  forgetNode(turn, lock);
+  turn.update({ nodes: { ...turn.library.nodes, ...(node && { [lock]: node }) }, unsure: false });
 }
 
-export function onAnswer(turn: LibraryTurn, { of, zxid, nodes }: Answer): void {
-  turn.update({ pending: null, seen: zxid });
+export function onAnswer(turn: LibraryTurn, { of, nodes }: Answer): void {
   const attempt = (turn.wanted ?? turn.releasing)!;
   const { lock } = attempt;
   if (of === 'Create') setNode(turn, lock, nodes[0]);
@@ -110,7 +85,9 @@ function onChildren(turn: LibraryTurn, node: Znode, children: readonly Znode[]):
   const before = predecessorOf(node, children);
   if (before === undefined) {
     turn.note('first-in-line', { lock, sequence, mode });
-    return turn.acquired({ id: nameOf(node), token: czxid, timer: timerOfBelief(turn) });
+    turn.acquired({ id: nameOf(node), token: czxid, timer: timerOfBelief(turn) });
+    onFirst(turn, lock);
+    return consent(turn, lock);
   }
   const all = !ruleOn(turn.env, 'watch-predecessor');
   turn.note('waits-in-line', { lock, sequence, before: before.sequence, owner: before.client, mode, all });
@@ -135,7 +112,10 @@ function onExists(turn: LibraryTurn, lock: string, node: Znode | undefined): voi
 
 /** The predecessor may have given up or crashed without ever holding the lock, so the client lists the children again. */
 export function onWatchEvent(turn: LibraryTurn, event: WatchEvent): void {
-  const { watch } = turn.library;
+  const { watch, pending, predecessor } = turn.library;
+  const asks = turn.wanted !== null && watch === null && pending !== null;
+  if (asks && predecessor !== null && event.name === predecessor && !ruleOn(turn.env, 'event-before-news'))
+    turn.note('early-event', { lock: event.lock, sequence: sequenceIn(predecessor) });
   if (watch === null || !isSameWatch(watch, event)) return;
   turn.update({ watch: null });
   turn.note('woken', { lock: event.lock });

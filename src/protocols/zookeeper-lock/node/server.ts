@@ -6,7 +6,7 @@ import { replicatedServer, type Log, type ReplicaRules } from '#protocols/locks/
 import type { ZabMessage } from '#protocols/zab/node/group.ts';
 import * as clients from './connections.ts';
 import * as leader from './leader.ts';
-import { SERVER_TIMERS, treeOf } from './state.ts';
+import { isForwarded, SERVER_TIMERS, treeOf } from './state.ts';
 import type { Connect, Forwarded, Local, Message, ServerTurn, Watch } from './state.ts';
 import { directoryOf, nameOf, zookeeperLog } from './tree.ts';
 import type { NodeChange, Session, Transaction, Tree, TreeEvent } from './tree.ts';
@@ -45,7 +45,12 @@ function onConnect(turn: ServerTurn, client: NodeId, connect: Connect): void {
   if (!ready) turn.note('refuses-client', { client });
   if (behind) turn.note('client-knows-more', { client, refused });
   if (refused) return turn.send(client, { type: 'Refused', xid: connect.xid });
-  clients.setConnection(turn, client, { session: connect.session, xid: null, watches: [] });
+  const { xid, session, password } = connect;
+  if (session !== null && ruleOn(turn.env, 'session-password') && password !== clients.passwordOf(session)) {
+    turn.note('wrong-password', { client, session });
+    return turn.send(client, { type: 'Expired', xid });
+  }
+  clients.setConnection(turn, client, { session, xid: null, watches: [] });
   forward(turn, client, connect);
 }
 
@@ -64,14 +69,16 @@ function onRequest(turn: ServerTurn, client: NodeId, request: Message): void {
   if (session === null) return;
   touch(turn, session);
   if (request.type === 'Ping') turn.send(client, { type: 'Pong' });
-  else if (request.type === 'Create' || request.type === 'Delete' || request.type === 'Sync')
-    forward(turn, client, request);
+  else if (isForwarded(request)) forward(turn, client, request);
   else if (request.type === 'SetWatches') watchAgain(turn, client, request, request.seen);
-  else if (request.type === 'GetChildren' || request.type === 'Exists') {
+  else if (request.type === 'GetLeader') {
+    const node = treeOf(turn.state).leaders?.[request.lock];
+    clients.answer(turn, client, { of: request.type, xid: request.xid, nodes: node === undefined ? [] : [node] });
+  } else if (request.type === 'GetChildren' || request.type === 'Exists' || request.type === 'GetData') {
     const { type: of, xid, lock } = request;
-    const name = of === 'Exists' ? request.name : null;
+    const name = of === 'GetChildren' ? null : request.name;
     const nodes = directoryOf(treeOf(turn.state), lock).children.filter((one) => name === null || nameOf(one) === name);
-    if (of === 'Exists' ? nodes.length > 0 : request.watch) clients.keepWatch(turn, client, { lock, name });
+    if (of === 'GetChildren' ? request.watch : nodes.length > 0) clients.keepWatch(turn, client, { lock, name });
     clients.answer(turn, client, { of, xid, nodes });
   }
 }
@@ -79,8 +86,9 @@ function onRequest(turn: ServerTurn, client: NodeId, request: Message): void {
 /** DataTree.java, setWatches: a watch fires at once if the client has missed the change. */
 function watchAgain(turn: ServerTurn, client: NodeId, { lock, name }: Watch, seen: number): void {
   const { pzxid, children } = directoryOf(treeOf(turn.state), lock);
-  const missed = name === null ? pzxid > seen : !children.some((node) => nameOf(node) === name);
-  if (missed) clients.fire(turn, client, { lock, name }, name, true);
+  const node = children.find((one) => nameOf(one) === name);
+  const missed = name === null ? pzxid > seen : node === undefined || (node.revoked ?? 0) > seen;
+  if (missed) clients.fire(turn, client, { lock, name }, node === undefined ? name : null, true);
   else clients.keepWatch(turn, client, { lock, name });
 }
 
@@ -101,6 +109,8 @@ function reportTouches(turn: ServerTurn, to: NodeId): void {
   turn.send(to, { type: 'Touches', sessions });
 }
 
+const CALL_OF = { create: 'Create', delete: 'Delete', setData: 'SetData', acknowledge: 'Acknowledge' } as const;
+
 /** FinalRequestProcessor.java. Every server applies a transaction; the leader says so, and the client's server answers. */
 function onApplied(turn: ServerTurn, { command, result, events }: Applied<TreeEvent>): void {
   const txn = command as Transaction;
@@ -115,7 +125,7 @@ function onApplied(turn: ServerTurn, { command, result, events }: Applied<TreeEv
   if (txn.op === 'closeSession' || !clients.isAwaited(turn, txn.client, txn.xid)) return;
   if (txn.op === 'createSession') return clients.accept(turn, txn.client, txn.xid, result as Session);
   const nodes = changes.map(({ node }) => node);
-  clients.answer(turn, txn.client, { of: txn.op === 'create' ? 'Create' : 'Delete', xid: txn.xid, nodes });
+  clients.answer(turn, txn.client, { of: CALL_OF[txn.op], xid: txn.xid, nodes });
 }
 
 function noteChanges(turn: ServerTurn, txn: Transaction, changes: readonly NodeChange[]): void {
@@ -126,6 +136,8 @@ function noteChanges(turn: ServerTurn, txn: Transaction, changes: readonly NodeC
   }
   for (const { lock, sequence, czxid: token, client: owner, guid } of changes.map(({ node }) => node))
     if (txn.op === 'delete') turn.note('node-deleted', { client, lock, sequence, owner, own: guid === txn.guid });
+    else if (txn.op === 'setData') turn.note('node-changed', { client, lock, sequence, owner });
+    else if (txn.op === 'acknowledge') turn.note('leader-node-created', { client, lock, sequence });
     else turn.note('node-created', { client, lock, sequence, token });
 }
 

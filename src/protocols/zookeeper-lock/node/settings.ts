@@ -9,6 +9,16 @@ export const ZOOKEEPER_SETTINGS = [
   { key: 'sessionTimeout', kind: 'number', value: 1_000, min: 20, max: 600_000, unit: 'ms' },
   { key: 'reconnectAfter', kind: 'number', value: 50, min: 10, max: 10_000, unit: 'ms' },
   { key: 'clientExpires', kind: 'switch', value: true },
+  {
+    key: 'longestPingInterval',
+    kind: 'number',
+    value: 1_000,
+    min: 20,
+    max: 600_000,
+    unit: 'ms',
+    later: { since: 3, before: 600_000 },
+  },
+  { key: 'revocable', kind: 'switch', value: false },
 ] as const satisfies readonly Setting[];
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version'];
@@ -20,6 +30,11 @@ export const tickOf = ({ config }: Config): Millis => config['tickTime'] as numb
 /** What a server allows of the timeout that a client asks for. */
 export function timeoutOf(env: Config): Millis {
   return Math.min(Math.max(amount(env, 'sessionTimeout'), 2 * tickOf(env)), 20 * tickOf(env));
+}
+
+/** ClientCnxn.java: for so long a client may send nothing. */
+export function pingIntervalOf(env: Config): Millis {
+  return Math.min(Math.floor(timeoutOf(env) / 3), amount(env, 'longestPingInterval'));
 }
 
 /** ExpiryQueue.java: a deadline is rounded up, so the tick that has begun does not count. */

@@ -16,23 +16,43 @@ export type Connect = {
   readonly type: 'Connect';
   readonly xid: string;
   readonly session: Session | null;
+  readonly password?: string;
   readonly seen: number;
 };
 
-/** `Exists` leaves a watch if the node is there. */
+export type Connected = {
+  readonly type: 'Connected';
+  readonly xid: string;
+  readonly session: Session;
+  readonly password?: string;
+  readonly timeout: Millis;
+};
+
+/**
+ * `Exists` and `GetData` leave a watch if the node is there. `SetData` writes "unlock". `Acknowledge` creates the leader node,
+ * and `GetLeader` reads it.
+ */
 export type Call =
   | { readonly type: 'Create'; readonly lock: string; readonly guid: OpId; readonly mode: Mode }
   | { readonly type: 'Delete'; readonly lock: string; readonly guid: OpId; readonly name: string | null }
   | { readonly type: 'Sync' }
   | { readonly type: 'GetChildren'; readonly lock: string; readonly watch: boolean }
-  | { readonly type: 'Exists'; readonly lock: string; readonly name: string };
+  | { readonly type: 'Exists'; readonly lock: string; readonly name: string }
+  | { readonly type: 'GetData'; readonly lock: string; readonly name: string }
+  | { readonly type: 'SetData'; readonly lock: string; readonly guid: OpId; readonly name: string }
+  | { readonly type: 'Acknowledge'; readonly lock: string; readonly guid: OpId; readonly sequence: number }
+  | { readonly type: 'GetLeader'; readonly lock: string };
 
 export type Request = Call & { readonly xid: string };
 
 /** What only the leader can decide. */
-export type Forwarded = Connect | Extract<Request, { readonly type: 'Create' | 'Delete' | 'Sync' }>;
+const FORWARDED = ['Connect', 'Create', 'Delete', 'SetData', 'Acknowledge', 'Sync'] as const;
 
-/** `nodes`: those that were created, deleted, listed or found, each with its stat. */
+export type Forwarded = Extract<Connect | Request, { readonly type: (typeof FORWARDED)[number] }>;
+
+export const isForwarded = (message: Message): message is Forwarded => FORWARDED.some((type) => type === message.type);
+
+/** `nodes`: those that were created, changed, deleted, listed or found, each with its stat. */
 export type Answer = {
   readonly type: 'Answer';
   readonly of: Call['type'];
@@ -52,7 +72,7 @@ export type Message =
   | Request
   | ({ readonly type: 'SetWatches'; readonly seen: number } & Watch)
   | { readonly type: 'Ping' }
-  | { readonly type: 'Connected'; readonly xid: string; readonly session: Session; readonly timeout: Millis }
+  | Connected
   | { readonly type: 'Refused'; readonly xid: string }
   | { readonly type: 'Expired'; readonly xid: string }
   | { readonly type: 'Pong' }
@@ -89,6 +109,18 @@ export interface Local {
   readonly dropped: readonly Session[];
 }
 
+/** What a client knows of one of its nodes. */
+export interface Marks {
+  /** It has read the node's data, and the watch that it left has not fired. */
+  readonly watched?: boolean;
+  /** It has read "unlock" there. */
+  readonly revoked?: boolean;
+  readonly leader?: 'elected' | 'acknowledged';
+}
+
+/** What a request is made for, if not for taking or giving back a lock: an own node, or the operation with that number. */
+export type Purpose = { readonly lock: string } | { readonly seq: number };
+
 export interface Library {
   /** null: between two attempts to connect. */
   readonly server: NodeId | null;
@@ -96,16 +128,21 @@ export interface Library {
   readonly tried: NodeId;
   readonly connected: boolean;
   readonly session: Session | null;
+  readonly password: string | null;
   readonly seen: number;
   readonly requests: number;
   /** The request that is not answered yet: a client makes one at a time. */
   readonly pending: string | null;
+  readonly purpose: Purpose | null;
   readonly nodes: { readonly [lock: string]: Znode };
+  readonly marks: { readonly [lock: string]: Marks };
   /** The present request may have a node that the client does not know. */
   readonly unsure: boolean;
   /** The name of the node that it last found before its own. */
   readonly predecessor: string | null;
   readonly watch: Watch | null;
+  /** Of a `revoke` that has listed the nodes: those that it has still to write to, and the clients that it has asked. */
+  readonly revoking: { readonly left: readonly Znode[]; readonly asked: readonly NodeId[] } | null;
 }
 
 export const SERVER_TIMERS = ['expiry'] as const;

@@ -19,6 +19,8 @@ export type Znode = {
   readonly owner: Session;
   readonly client: NodeId;
   readonly czxid: number;
+  /** The zxid at which "unlock" was last written into it; absent: it has no data. */
+  readonly revoked?: number;
 };
 
 /** `cversion`: how many children were ever created; `pzxid`: when the children last changed. */
@@ -28,6 +30,8 @@ export interface Tree {
   readonly lastSession: Session;
   readonly sessions: { readonly [session: Session]: NodeId };
   readonly locks: { readonly [lock: string]: Directory };
+  /** By lock: the ephemeral node `/x.leader`, in which an elected client names its lock node. */
+  readonly leaders?: { readonly [lock: string]: Znode };
 }
 
 /** `via`: the server that answers the client. */
@@ -40,9 +44,12 @@ export type Transaction =
   | ({ readonly op: 'createSession' } & Origin)
   | { readonly op: 'closeSession'; readonly client: NodeId; readonly session: Session; readonly why: Ending }
   | ({ readonly op: 'create'; readonly mode: Mode } & Asked)
-  | ({ readonly op: 'delete'; readonly name: string | null } & Asked);
+  | ({ readonly op: 'delete'; readonly name: string | null } & Asked)
+  | ({ readonly op: 'setData'; readonly name: string } & Asked)
+  | ({ readonly op: 'acknowledge'; readonly sequence: number } & Asked);
 
-export type NodeChange = { readonly type: 'created' | 'deleted'; readonly node: Znode };
+/** `acknowledged`: of a leader node; the others are of lock nodes. */
+export type NodeChange = { readonly type: 'created' | 'deleted' | 'changed' | 'acknowledged'; readonly node: Znode };
 export type TreeEvent = NodeChange | LockChange;
 
 type Changed = Transition<Tree, TreeEvent>;
@@ -65,15 +72,18 @@ export function predecessorOf(node: Znode, children: readonly Znode[]): Znode | 
   return children.findLast(({ sequence, mode }) => sequence < node.sequence && conflict(mode, node.mode));
 }
 
+export const holdersAmong = (children: readonly Znode[]): readonly Znode[] =>
+  children.filter((node) => predecessorOf(node, children) === undefined);
+
 /** Without the rule the children are counted, so a number comes again after a deletion. */
 function nextSequence({ cversion, children }: Directory, env: Env): number {
   return ruleOn(env, 'sequence-from-parent') ? cversion : children.length;
 }
 
 function grantsBetween(before: readonly Znode[], after: readonly Znode[]): readonly LockChange[] {
-  const holds = (node: Znode, children: readonly Znode[]) => predecessorOf(node, children) === undefined;
-  return after
-    .filter((node) => holds(node, after) && !(before.includes(node) && holds(node, before)))
+  const held = holdersAmong(before);
+  return holdersAmong(after)
+    .filter((node) => !held.includes(node))
     .map((node) => ({ type: 'granted', ...placeOf(node), token: node.czxid }));
 }
 
@@ -108,11 +118,35 @@ function removed(tree: Tree, nodes: readonly Znode[], pzxid: number, why: Ending
   return { state: { ...tree, locks }, result: null, events };
 }
 
+function setData(tree: Tree, lock: string, name: string, zxid: number): Changed {
+  const before = directoryOf(tree, lock);
+  const old = before.children.find((one) => nameOf(one) === name);
+  if (old === undefined) return { state: tree, result: null, events: [] };
+  const node = { ...old, revoked: zxid };
+  const children = before.children.map((one) => (one === old ? node : one));
+  const locks = { ...tree.locks, [lock]: { ...before, children } };
+  return { state: { ...tree, locks }, result: null, events: [{ type: 'changed', node }] };
+}
+
+/** A create that is repeated finds the node there. */
+function acknowledge(tree: Tree, asked: Asked & { readonly sequence: number }, czxid: number): Changed {
+  const { lock, guid, sequence, session: owner, client } = asked;
+  if (tree.leaders?.[lock] !== undefined) return { state: tree, result: null, events: [] };
+  const node = { lock, guid, mode: 'exclusive', sequence, owner, client, czxid } as const;
+  const leaders = { ...tree.leaders, [lock]: node };
+  return { state: { ...tree, leaders }, result: null, events: [{ type: 'acknowledged', node }] };
+}
+
+function withoutLeaders(tree: Tree, goes: (node: Znode) => boolean): Tree {
+  if (tree.leaders === undefined) return tree;
+  return { ...tree, leaders: Object.fromEntries(Object.entries(tree.leaders).filter(([, node]) => !goes(node))) };
+}
+
 /** The session and all its nodes go at one zxid. */
 export function closed(tree: Tree, session: Session, zxid: number, why: Ending): Changed {
   const { [session]: _, ...sessions } = tree.sessions;
   const nodes = allNodes(tree).filter(({ owner }) => owner === session);
-  return removed({ ...tree, sessions }, nodes, zxid, why);
+  return removed({ ...withoutLeaders(tree, ({ owner }) => owner === session), sessions }, nodes, zxid, why);
 }
 
 function apply(tree: Tree, command: Plain, zxid: number, env: Env): Changed {
@@ -129,8 +163,14 @@ function apply(tree: Tree, command: Plain, zxid: number, env: Env): Changed {
       return create(tree, txn, zxid, env);
     case 'delete': {
       const node = directoryOf(tree, txn.lock).children.find((one) => txn.name === null || nameOf(one) === txn.name);
-      return removed(tree, node ? [node] : [], zxid, node?.guid === txn.guid ? 'released' : 'removed', txn.client);
+      // A leader that resigns deletes both its nodes in one transaction, a `multi`.
+      const resigned = withoutLeaders(tree, ({ guid }) => guid === txn.guid);
+      return removed(resigned, node ? [node] : [], zxid, node?.guid === txn.guid ? 'released' : 'removed', txn.client);
     }
+    case 'setData':
+      return setData(tree, txn.lock, txn.name, zxid);
+    case 'acknowledge':
+      return acknowledge(tree, txn, zxid);
   }
 }
 

@@ -18,8 +18,18 @@ export function messageLooks({ labels }: ZookeeperWords['view']): MessageLooks<M
     GetChildren: { letter: 'L', label: ({ lock, watch }) => labels.list(lock, watch) },
     Exists: { letter: 'E', label: ({ lock, name }) => labels.watch(lock, sequenceIn(name)) },
     SetWatches: { letter: 'E', label: ({ lock, name }) => labels.watch(lock, numberIn(name)) },
-    Answer: { letter: 'a', label: ({ of, nodes }) => labels.answers[of](nodes.map(({ sequence }) => sequence)) },
-    WatchEvent: { letter: '!', label: ({ name }) => labels.event(numberIn(name)) },
+    GetData: { letter: 'G', label: ({ lock, name }) => labels.read(lock, sequenceIn(name)) },
+    SetData: { letter: 'U', label: ({ lock, name }) => labels.write(lock, sequenceIn(name)) },
+    Acknowledge: { letter: 'N', label: ({ lock }) => labels.acknowledge(lock) },
+    GetLeader: { letter: 'G', label: ({ lock }) => labels.leader(lock) },
+    Answer: {
+      letter: 'a',
+      label: ({ of, nodes }) =>
+        of === 'GetData' && nodes[0]?.revoked !== undefined
+          ? labels.unlock
+          : labels.answers[of](nodes.map(({ sequence }) => sequence)),
+    },
+    WatchEvent: { letter: '!', label: ({ name, deleted }) => labels.event(numberIn(name), deleted !== null) },
     Ping: { letter: 'P', label: () => labels.ping, kind: 'heartbeat' },
     Pong: { letter: 'p', label: () => labels.pong, kind: 'heartbeatReply' },
     Touches: { letter: 't', label: ({ sessions }) => labels.touches(sessions), kind: 'heartbeatReply' },

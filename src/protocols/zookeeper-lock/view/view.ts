@@ -11,15 +11,26 @@ import { endOfSession, leaderIn } from '#protocols/zookeeper-lock/judge/judge.ts
 import type { Observed } from '#protocols/zookeeper-lock/judge/observer.ts';
 import { isSameWatch, statusOf, treeOf } from '#protocols/zookeeper-lock/node/state.ts';
 import type { ServerState, Watch, ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
-import { allNodes, directoryOf, nameOf, sequenceIn, type Transaction } from '#protocols/zookeeper-lock/node/tree.ts';
+import {
+  allNodes,
+  directoryOf,
+  nameOf,
+  sequenceIn,
+  type Transaction,
+  type Znode,
+} from '#protocols/zookeeper-lock/node/tree.ts';
 import type { ZookeeperWords } from '#protocols/zookeeper-lock/words/types.ts';
 import { messageLooks } from './messages.ts';
 
 type World = LockWorld<ZookeeperTypes>;
 type Words = ZookeeperWords['view'];
 
+const pathOf = (node: Znode) => `/${node.lock}/${nameOf(node)}`;
+
 export function zookeeperView({ view: words }: ZookeeperWords): ServiceView<ZookeeperTypes, Observed> {
   const watchText = ({ lock, name }: Watch) => words.node(lock, name === null ? null : sequenceIn(name));
+  const nodeText = ({ lock, sequence }: Znode) => words.node(lock, sequence);
+  const withData = (node: Znode) => (node.revoked === undefined ? pathOf(node) : words.revokedNode(pathOf(node)));
   const joined = (texts: readonly string[]) => texts.join(', ') || words.none;
   return {
     server(record) {
@@ -29,22 +40,36 @@ export function zookeeperView({ view: words }: ZookeeperWords): ServiceView<Zook
       const connections = Object.entries(state.local.connections);
       const fields = titled(words.fields, 'memory', {
         sessions: joined(Object.entries(tree.sessions).map(([id, client]) => words.sessionOf(Number(id), client))),
-        nodes: joined(allNodes(tree).map((node) => `/${node.lock}/${nameOf(node)}`)),
+        nodes: joined(allNodes(tree).map(withData)),
+        leaders:
+          tree.leaders && joined(Object.values(tree.leaders).map((node) => `/${node.lock}.leader → ${nameOf(node)}`)),
         clients: joined(connections.map(([client]) => client)),
         watches: joined(connections.flatMap(([id, { watches }]) => watches.map((one) => `${id} → ${watchText(one)}`))),
       });
       if (state.local.tracker === null) return { fields };
       return { fields, acts: endSessionActs([...new Set(Object.values(tree.sessions))].toSorted()) };
     },
-    client: ({ library: { session, server, connected, nodes, watch } }) => ({
-      badges: connected ? [] : [words.states[session === null ? 'expired' : 'disconnected']],
-      fields: titled(words.fields, 'memory', {
-        session: session === null ? words.none : String(session),
-        server: connected ? server! : words.none,
-        nodes: joined(Object.values(nodes).map(({ lock, sequence }) => words.node(lock, sequence))),
-        watches: watch === null ? words.none : watchText(watch),
-      }),
-    }),
+    client({ library: { session, password, server, connected, nodes, marks, watch }, beliefs, current }) {
+      const held = Object.keys(beliefs);
+      const watched = Object.values(nodes).filter(({ lock }) => connected && marks[lock]?.watched);
+      const lock = held[0] ?? (current?.attempt.lock || 'x');
+      return {
+        badges: [
+          ...(connected ? [] : [words.states[session === null ? 'expired' : 'disconnected']]),
+          ...held.filter((one) => marks[one]?.leader !== undefined).map(words.leads),
+          ...held.filter((one) => marks[one]?.revoked).map(words.revoked),
+        ],
+        fields: titled(words.fields, 'memory', {
+          session: session === null ? words.none : String(session),
+          password: password ?? undefined,
+          server: connected ? server! : words.none,
+          nodes: joined(Object.values(nodes).map(nodeText)),
+          watches: joined([...(watch === null ? [] : [watchText(watch)]), ...watched.map(nodeText)]),
+        }),
+        ...(current?.phase === 'calling' && { doing: words.doing(current.command) }),
+        acts: [...(held.length === 0 ? [`elect ${lock}`, `revoke ${lock}`] : []), `leader ${lock}`],
+      };
+    },
     messages: messageLooks(words),
     placeLabel: (id) => words.number(sequenceIn(id)),
     watches: (world, { cluster }) =>
@@ -62,7 +87,7 @@ export function zookeeperView({ view: words }: ZookeeperWords): ServiceView<Zook
           });
         return bars.length === 0 ? [] : [{ node, label: words.fields.session, bars }];
       }),
-    panels: ({ world }) => [sessionsPanel(world, words)],
+    panels: ({ world }) => [sessionsPanel(world, words), electionsPanel(world, words)],
   };
 }
 
@@ -96,17 +121,39 @@ function sessionsPanel(world: World, words: Words): Panel {
   return tablePanel(words, 'sessions', ['session', 'client', 'server', 'expires', 'nodes'], rows);
 }
 
+/** A queue is an election while a client stands in it by `elect`, or a leader node is left of one. */
+function electionsPanel(world: World, words: Words): Panel {
+  const leader = leaderIn(world);
+  const tree = leader === null ? null : treeOf(leader);
+  const isCandidate = ({ client, lock, guid }: Znode) => {
+    const state = clientOf(world.nodes[client]);
+    const asks = state?.current?.command.op === 'elect' && state.current.attempt.id === guid;
+    return asks || state?.library.marks[lock]?.leader !== undefined;
+  };
+  const rows = Object.entries(tree?.locks ?? {}).flatMap(([lock, { children }]) => {
+    const [first, named] = [children[0], tree!.leaders?.[lock]];
+    if (first === undefined || (named === undefined && !children.some(isCandidate))) return [];
+    const knows = clientOf(world.nodes[first.client])?.beliefs[lock]?.grant.id === nameOf(first);
+    return [
+      { node: first.client, cells: [lock, first.client, knows ? words.yes : words.no, named?.client ?? words.none] },
+    ];
+  });
+  return tablePanel(words, 'elections', ['election', 'first', 'knows', 'named'], rows);
+}
+
 export function zookeeperReport(record: LockRecord<ZookeeperTypes>): Report {
   const state = serverOf(record);
   if (state === null) return { role: 'down' };
   const { role, epoch, applied } = statusOf(state);
   const tree = treeOf(state);
-  const nodes = allNodes(tree).map((node) => `/${node.lock}/${nameOf(node)}`);
+  const nodes = allNodes(tree).map(pathOf);
   return { role, epoch, applied, sessions: tree.sessions, nodes, clients: Object.keys(state.local.connections) };
 }
 
-/** For a cell of the log: `+c1` and `−c1` of sessions, `x+c1` and `x−c1` of nodes. */
+const SIGNS = { createSession: '+', closeSession: '−', create: '+', delete: '−', setData: '!', acknowledge: '=' };
+
+/** For a cell of the log: `+c1` and `−c1` of sessions, `x+c1` and `x−c1` of nodes, `x!c1` of a write, `x=c1` of a leader. */
 export function transactionLabel(command: Plain): string {
   const txn = command as Transaction;
-  return `${'lock' in txn ? txn.lock : ''}${txn.op === 'create' || txn.op === 'createSession' ? '+' : '−'}${txn.client}`;
+  return `${'lock' in txn ? txn.lock : ''}${SIGNS[txn.op]}${txn.client}`;
 }

@@ -16,6 +16,16 @@ export const englishLaws = lawTexts<LawTerms>(
       A server keeps no watch on a node that it has deleted.`,
     NoOlderView: `A client never sees an older state
       A client is served only by a server that has applied every transaction that the client has seen.`,
+    EventBeforeData: `The event comes before the data
+      A client that watches a node gets the event before any answer that shows a change of that node.`,
+    OwnSession: `A session has one client
+      A server serves a session only to the client that opened it.`,
+    RevocationArrives: `A revocation reaches its holder
+      If a connected client watches its node, and its server has “unlock” there, the client has read that or an event is on its way.`,
+    LeaderIsFirst: `The leader node names the first candidate
+      On every server, the leader node of an election names the lock node with the lowest number.`,
+    LeaderKnows: `A leader knows that it leads
+      A client that asks who leads is never told of a candidate that still waits to be elected.`,
   },
   {
     SameTree: ({ server, other }) =>
@@ -27,6 +37,15 @@ export const englishLaws = lawTexts<LawTerms>(
     WatchTruth: ({ server, client, lock, sequence }) =>
       `${server} still watches ${nodeText(lock, sequence)} for ${client}, although that node is gone.`,
     NoOlderView: ({ client, server }) => `${server} serves ${client}, and has an older state than ${client} has seen.`,
+    EventBeforeData: ({ client, lock, sequence }) =>
+      `An answer shows ${client} a change of ${nodeText(lock, sequence)}, and its watch on that node has not fired yet.`,
+    OwnSession: ({ server, client, session, owner }) => `${server} serves session ${session} of ${owner} to ${client}.`,
+    RevocationArrives: ({ client, lock }) =>
+      `“unlock” is written in the node of ${client} in ${lock}, and nothing will tell ${client}.`,
+    LeaderIsFirst: ({ server, lock, leader }) =>
+      `On ${server} the leader node of ${lock} names ${leader}, and that candidacy is not the first.`,
+    LeaderKnows: ({ client, lock, leader }) =>
+      `${client} takes ${leader} for the leader of ${lock}, and ${leader} does not know that it is elected.`,
   },
 );
 
@@ -55,4 +74,10 @@ export const englishRules = titledTexts<ZookeeperRule>({
     A follower tells the leader which sessions it has heard of, whenever it answers the leader’s ping.`,
   'newer-server-only': `Refuse a client that has seen more
     A client names the latest zxid that it has seen, and a server that has not applied it refuses the connection.`,
+  'event-before-news': `Keep events and answers in order
+    A server sends watch events on the connection that carries its answers. Without the rule an event travels alone: it can be early, late or lost.`,
+  'session-password': `A session has a password
+    A client gets a password with its session, and needs it to connect to that session again. Without the rule the session’s number is enough.`,
+  'acknowledge-election': `A leader acknowledges its election
+    An elected client creates a second node, and others read that one. Without the rule they take the first candidate for the leader.`,
 });

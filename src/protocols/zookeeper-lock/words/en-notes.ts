@@ -8,6 +8,8 @@ const FOR_THE_LEADER = {
   Connect: 'Only the leader opens a session, or knows whether one still lives.',
   Create: 'A new node is a transaction, and only the leader gives it its number.',
   Delete: 'A deletion is a transaction, which only the leader proposes.',
+  SetData: 'A write is a transaction, which only the leader proposes.',
+  Acknowledge: 'A new node is a transaction, which only the leader proposes.',
   Sync: 'The leader answers when all that it has proposed so far is committed.',
 };
 
@@ -20,7 +22,7 @@ const CHECKED = {
 const LOST = {
   silence: 'It has heard nothing for two thirds of its session timeout.',
   closed: 'The connection has been closed.',
-  moves: 'It was told to use another server.',
+  moves: 'A command has told it to connect anew.',
 };
 
 export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
@@ -29,6 +31,8 @@ export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
   'client-knows-more': ({ client, refused }, node) => `${node} knows less than ${client}
     ${client} has seen a transaction that ${node} has not applied.
     ${refused ? 'It refuses the connection, and the client tries another server.' : 'It goes on all the same, and may show the client an older state.'}`,
+  'wrong-password': ({ client, session }, node) => `${node} refuses session ${session} to ${client}
+    The request does not carry the password of that session. The answer is the same as for a session that has expired.`,
   'asks-leader': ({ client, leader, request }, node) => `${node} hands the request of ${client} to ${leader}
     ${FOR_THE_LEADER[request]}`,
   'accepts-client': ({ client, session, timeout }, node) => `${node} serves session ${session} of ${client}
@@ -53,10 +57,14 @@ export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
     ${allOn(off, 'sequence-from-parent') ? 'Its number comes from a counter of the directory, which only rises.' : 'Its number is the count of the nodes that were there.'} The zxid of its creation is its fencing token: ${token}.`,
   'node-deleted': ({ client, lock, sequence, owner, own }) => `The node ${nodeText(lock, sequence)} is deleted
     ${own ? `${client} has given up its place.` : `${client} has asked for that, although the node belonged to ${owner === client ? 'another of its requests' : owner}.`}`,
+  'node-changed': ({ client, lock, sequence, owner }) => `“unlock” is written into ${nodeText(lock, sequence)}
+    ${client} asks ${owner === client ? 'itself' : owner} to give up the lock. The node stays, and so does the lock.`,
+  'leader-node-created': ({ client, lock, sequence }) => `${client} has acknowledged its election in ${lock}
+    The leader node names its lock node #${sequence}. Both are deleted together, when it resigns or its session ends.`,
   'keeps-watch': ({ client, lock, sequence }, node) => `${node} watches ${nodeText(lock, sequence)} for ${client}
     The watch fires once. It is in the memory of ${node} alone, and ends with the connection.`,
-  'fires-watch': ({ client, lock, sequence, missed }, node) => `${node} notifies ${client}
-    ${sequence === null ? `The nodes of ${lock} have changed` : `${nodeText(lock, sequence)} has been deleted`}${missed ? ' since the client last heard of it' : ''}. The watch is used up.`,
+  'fires-watch': ({ client, lock, sequence, deleted, missed }, node) => `${node} notifies ${client}
+    ${sequence === null ? `The nodes of ${lock} have changed` : `${nodeText(lock, sequence)} has been ${deleted ? 'deleted' : 'written to'}`}${missed ? ' since the client last heard of it' : ''}. The watch is used up.`,
 
   'loses-server': ({ server, why, holds }, node, off) => `${node} is disconnected from ${server}
     ${LOST[why]} Its session may still live, and it connects again.
@@ -101,4 +109,25 @@ export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
     ${again ? 'It lists the nodes again.' : 'It waits for the deletion all the same.'}`,
   woken: ({ lock }, node) => `${node} is woken by its watch
     An event does not say who has the lock, so it lists the nodes of ${lock} again.`,
+  'early-event': ({ lock, sequence }, node) => `${node} ignores an event about ${nodeText(lock, sequence)}
+    It knows of no watch on that node: a watch counts from the answer that confirms it.`,
+  'names-session': ({ session, own }, node, off) => `${node} asks for session ${session}
+    ${own ? 'That is its own session.' : 'It leaves the session that it had, if any, to expire.'}
+    ${!allOn(off, 'session-password') ? 'No password is needed.' : own ? 'It has the password.' : 'It does not have the password.'}`,
+
+  'reads-own-node': ({ lock, sequence }, node) => `${node} reads its node ${nodeText(lock, sequence)}
+    It looks for the word “unlock”, and leaves a watch so that it hears of the next write.`,
+  'asks-to-unlock': ({ lock, holders }, node) =>
+    holders.length === 0
+      ? `${node} finds no holder of ${lock}
+    The list is empty, so there is nobody to ask.`
+      : `${node} asks ${list(holders)} to unlock ${lock}
+    It writes “unlock” into each node that holds the lock. Only a client that watches its own node will notice.`,
+  consents: ({ lock, busy }, node) => `${node} agrees to give up ${lock}
+    It has read “unlock” in its node. ${busy ? 'It first finishes the operation that it has begun.' : 'It unlocks now.'}`,
+  'wins-election': ({ lock, acknowledges }, node) => `${node} learns that it is the leader of ${lock}
+    ${acknowledges ? 'Others cannot tell from the queue that it knows, so it creates the leader node.' : 'It tells nobody.'}`,
+  'learns-leader': ({ lock, leader }, node, off) =>
+    `${node} ${leader === null ? `finds no leader of ${lock}` : `takes ${leader} for the leader of ${lock}`}
+    ${allOn(off, 'acknowledge-election') ? `Its server has ${leader === null ? 'no leader node' : `a leader node of ${leader}`}.` : `Its server lists ${leader === null ? 'no candidate' : `${leader} as the first candidate`}.`} That server may be behind the others.`,
 });

@@ -1,5 +1,6 @@
 /** English for what stands beside ZooKeeper's servers and clients, on their messages and in the table of sessions. */
 import type { NodeId } from '#model/protocol.ts';
+import type { LockCommand } from '#protocols/locks/node/commands.ts';
 
 const number = (sequence: number) => `#${sequence}`;
 
@@ -14,6 +15,15 @@ export const englishView = {
   number,
   node: nodeText,
   sessionOf: (session: number, client: NodeId) => `${session} of ${client}`,
+  revokedNode: (path: string) => `${path} “unlock”`,
+  leads: (lock: string) => `leader of ${lock}`,
+  revoked: (lock: string) => `asked to unlock ${lock}`,
+  doing: ({ op, lock, options }: LockCommand) =>
+    op === 'revoke'
+      ? `revokes ${lock}`
+      : op === 'leader'
+        ? `asks who leads ${lock}`
+        : `asks for session ${options![0]!}`,
   closing: 'being closed',
   states: { disconnected: 'disconnected', expired: 'no session' },
   stretches: {
@@ -25,6 +35,8 @@ export const englishView = {
     session: 'session',
     nodes: 'lock nodes',
     clients: 'connected clients',
+    password: 'session password',
+    leaders: 'leader nodes',
     server: 'connected to',
     watches: 'watches',
   },
@@ -38,20 +50,45 @@ export const englishView = {
     sync: 'sync',
     list: (lock: string, watch: boolean) => `list ${watch ? 'and watch ' : ''}${lock}`,
     watch: (lock: string, sequence: number | null) => `watch ${sequence === null ? lock : nodeText(lock, sequence)}`,
+    read: (lock: string, sequence: number) => `read and watch ${nodeText(lock, sequence)}`,
+    write: (lock: string, sequence: number) => `write “unlock” to ${nodeText(lock, sequence)}`,
+    acknowledge: (lock: string) => `create leader node of ${lock}`,
+    leader: (lock: string) => `read leader node of ${lock}`,
+    unlock: '“unlock”',
     answers: {
       Create: ([sequence]: Numbers) => `created ${number(sequence!)}`,
       Delete: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : `deleted ${number(sequence)}`),
       Sync: () => 'synced',
       GetChildren: (all: Numbers) => (all.length > 4 ? `${all.length} nodes` : all.map(number).join(' ') || 'no nodes'),
       Exists: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : `${number(sequence)} exists`),
+      GetData: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : 'no data'),
+      SetData: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : `wrote to ${number(sequence)}`),
+      Acknowledge: ([sequence]: Numbers) => (sequence === undefined ? 'node exists' : 'leader node created'),
+      GetLeader: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : `${number(sequence)} leads`),
     },
-    event: (sequence: number | null) => (sequence === null ? 'nodes changed' : `${number(sequence)} is gone`),
+    event: (sequence: number | null, deleted: boolean) =>
+      sequence === null ? 'nodes changed' : `${number(sequence)} ${deleted ? 'is gone' : 'changed'}`,
     ping: 'ping',
     pong: 'ping answered',
     touches: (sessions: Numbers) => `heard of session ${sessions.join(', ')}`,
     forward: (request: string, client: NodeId) => `${request.toLowerCase()} for ${client}`,
     outcomes: { valid: 'session lives', synced: 'synced', expired: 'session expired', moved: 'session moved' },
   },
-  panels: { sessions: { title: 'Sessions', empty: 'No leader is timing a session.' } },
-  columns: { session: 'session', client: 'client', server: 'server', expires: 'expires at', nodes: 'lock nodes' },
+  panels: {
+    sessions: { title: 'Sessions', empty: 'No leader is timing a session.' },
+    elections: { title: 'Elections', empty: 'No election is under way, or no server leads.' },
+  },
+  columns: {
+    session: 'session',
+    client: 'client',
+    server: 'server',
+    expires: 'expires at',
+    nodes: 'lock nodes',
+    election: 'election',
+    first: 'first in line',
+    knows: 'knows that it leads',
+    named: 'leader node names',
+  },
+  yes: 'yes',
+  no: 'no',
 };

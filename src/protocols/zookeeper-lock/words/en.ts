@@ -62,6 +62,22 @@ export const english: ZookeeperWords = {
         n3 does not know that the others have a new leader. c1 moves to n3, and its own node is missing from the list.`,
       'fast-leader-clock': `The leader’s clock runs twice as fast
         c1 is cut off, and its session ends after about half its timeout. c2 gets the lock while c1 still relies on it; nobody was paused.`,
+      election: `Clients elect a leader
+        Candidates queue as for a lock. c2 comes first while it is paused, and nobody is named as leader until it wakes up and acknowledges.`,
+      'leader-unaware': `A leader that does not know
+        c3 takes the first candidate for the leader. That is c2, which is paused and has not learned of its election.`,
+      'lock-revoked': `A lock is revoked
+        c3 writes “unlock” into the node of c1. c1 watches that node, finishes its update and unlocks, and c2 gets the lock.`,
+      'revocation-needs-consent': `A revocation needs consent
+        The holder is paused when it is asked to unlock. It keeps the lock until it wakes up and deletes its node.`,
+      'session-needs-password': `A session needs its password
+        c1 crashes, and c2 asks for its session by number. The server refuses, the session expires, and c3 gets the lock.`,
+      'session-taken-over': `A session is taken over
+        Without passwords c2 gets the session of the crashed c1, and keeps it alive. The node of c1 stays, and c3 goes on waiting.`,
+      'answer-overtakes-event': `An answer overtakes an event
+        c1 watches its own node, and deletes it. The event is delayed, so c1 sees the deletion before its watch has fired.`,
+      'event-overtakes-answer': `An event overtakes an answer
+        c2 gets the event before the answer that confirms its watch, and ignores it. Then it waits for a watch that is used up.`,
     }),
   },
   settings: titledTexts({
@@ -71,6 +87,10 @@ export const english: ZookeeperWords = {
       How long a client waits before it tries the next server. ZooKeeper’s client waits a random time of up to 1 s.`,
     clientExpires: `Client gives up its session by itself
       On: after four thirds of the timeout without contact, as recent clients of ZooKeeper do. Off: only when a server says that the session has ended.`,
+    longestPingInterval: `Longest time between pings
+      A client pings after so long without a request, if a third of its session timeout is longer. ZooKeeper’s client has 10 s.`,
+    revocable: `Locks are revocable
+      On: a client watches its own node, and unlocks when “revoke” has written “unlock” there. That takes one more read for each lock. Off: nobody reads it.`,
   }),
   values: {},
   timers: {

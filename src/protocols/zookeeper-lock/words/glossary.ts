@@ -11,6 +11,14 @@ const en = glossary({
   'session timeout': 'How long the leader keeps a session of which it hears nothing.',
   'lock node, lock nodes, write node, read node':
     'A client’s place in the queue of a lock: an entry in ZooKeeper’s tree that is ephemeral and sequential.',
+  'leader node, leader nodes':
+    'An ephemeral node that an elected client creates, to show that it knows. It has nothing to do with the leader of the servers.',
+  'leader, leaders':
+    'Of the servers: the one that orders all transactions and times the sessions. Of an election among clients: the first candidate.',
+  'candidate, candidates': 'A client that has a node in the queue of an election. The first one leads.',
+  'session password':
+    'Comes with a session, and is needed to connect to it again. Servers compute it from the session’s number.',
+  revocable: 'Of a lock: its holder watches its own node, and unlocks when another client writes “unlock” there.',
   ephemeral: 'Of a node: it is deleted when the session that created it ends.',
   sequential: 'Of a node: the leader appends a rising number to its name.',
   directory: 'The node of a lock in ZooKeeper’s tree. Its children are the lock nodes.',

@@ -265,6 +265,70 @@ const en: Guides = {
       next: [{ text: 'All lock services under the same faults', opens: '#locks' }],
     },
   },
+  election: {
+    question: {
+      before: 3,
+      ask: 'c2 is first in line now, and still paused. c3 asks who leads. What is it told?',
+      options: [
+        { say: 'c1', comes: 'reply c3.2 ok c1' },
+        { say: 'c2', comes: 'reply c3.2 ok c2' },
+        { say: 'Nobody leads', comes: 'reply c3.2 ok nobody' },
+      ],
+    },
+    stops: [
+      {
+        when: 'note leader-node-created client=c1',
+        say: 'c1 is the first candidate, and says so in a second node.',
+        within: 5,
+      },
+      { when: 'reply c3.1 ok c1', say: 'c3 reads that node: c1 leads. c2 waits in line.', within: 4 },
+      { when: 'note node-deleted client=c1', say: 'c2 is paused. c1 resigns, and deletes both its nodes.', within: 4 },
+      {
+        when: 'note learns-leader c3',
+        say: 'There is no leader node: c2 does not know that it is elected.',
+        within: 3,
+      },
+      { when: 'note leader-node-created client=c2', say: 'c2 has woken up, and acknowledges its election.', within: 4 },
+      { when: 'reply c3.3 ok c2', say: 'Now c3 is told that c2 leads.', within: 3 },
+    ],
+    tasks: [
+      withoutRule('acknowledge-election', 'Let c3 take the first candidate for the leader, and watch again.', {
+        when: 'broken LeaderKnows',
+        say: 'c3 takes c2 for the leader, and c2 does not know.',
+        within: 8,
+      }),
+    ],
+    end: {
+      saw: ['An election is the queue of a lock.', 'Being first does not mean knowing it. A second node shows that.'],
+      next: [open('A lock is revoked', 'lock-revoked')],
+    },
+  },
+  'lock-revoked': {
+    question: {
+      before: 2,
+      ask: 'c1 is asked to unlock while it is still at work. What happens first?',
+      options: [
+        { say: 'c1 writes its update', comes: 'note resource-written' },
+        { say: 'c2 gets the lock', comes: 'note has-lock c2' },
+      ],
+    },
+    stops: [
+      { when: 'note works c1', say: 'c1 holds the lock, watches its own node, and works. c2 waits.', within: 6 },
+      {
+        when: 'note node-changed',
+        say: 'c3 wants the lock to be free. It writes “unlock” into the node of c1.',
+        within: 4,
+      },
+      { when: 'note consents c1', say: 'The watch of c1 has fired, and c1 has read the request.', within: 3 },
+      { when: 'note gives-back-lock c1', say: 'c1 has finished its update. Only now does it unlock.', within: 4 },
+      { when: 'note has-lock c2', say: 'c2 is next in line, and gets the lock.', within: 3 },
+    ],
+    tasks: [],
+    end: {
+      saw: ['A revocation is a request. The holder decides when the lock ends.'],
+      next: [open('A revocation needs consent', 'revocation-needs-consent')],
+    },
+  },
 };
 
 export const zookeeperGuides: { readonly [language in Language]: Guides } = { en };

@@ -1,0 +1,42 @@
+/**
+ * The election recipe: candidates queue as for a lock, and the first leads. Its place does not show that it knows, so it
+ * creates a second node, and others read that one.
+ */
+import { ruleOn } from '#model/protocol.ts';
+import { call, callOf, mark, NOBODY } from './requests.ts';
+import type { LibraryTurn } from './state.ts';
+import type { Znode } from './tree.ts';
+
+/** The client has found its node first in line. */
+export function onFirst(turn: LibraryTurn, lock: string): void {
+  if (turn.state.current!.command.op !== 'elect') return;
+  turn.note('wins-election', { lock, acknowledges: ruleOn(turn.env, 'acknowledge-election') });
+  mark(turn, lock, { leader: 'elected' });
+}
+
+export function acknowledge(turn: LibraryTurn): void {
+  const { nodes, marks } = turn.library;
+  const node = Object.values(nodes).find(({ lock }) => marks[lock]?.leader === 'elected');
+  if (node === undefined || !ruleOn(turn.env, 'acknowledge-election')) return;
+  const { lock, guid, sequence } = node;
+  call(turn, { type: 'Acknowledge', lock, guid, sequence }, { lock });
+}
+
+export function onAcknowledged(turn: LibraryTurn, lock: string): void {
+  mark(turn, lock, { leader: 'acknowledged' });
+}
+
+/** `leader x`. Without the rule the first of the candidates is taken for the leader. */
+export function askForLeader(turn: LibraryTurn): void {
+  const command = callOf(turn);
+  if (command?.op !== 'leader') return;
+  const [{ lock }, { seq }] = [command, turn.state.current!];
+  if (ruleOn(turn.env, 'acknowledge-election')) call(turn, { type: 'GetLeader', lock }, { seq });
+  else call(turn, { type: 'GetChildren', lock, watch: false }, { seq });
+}
+
+export function onLeader(turn: LibraryTurn, node: Znode | undefined): void {
+  const leader = node?.client ?? null;
+  turn.note('learns-leader', { lock: callOf(turn)!.lock, leader, guid: node?.guid ?? null });
+  turn.answered('ok', leader ?? NOBODY);
+}

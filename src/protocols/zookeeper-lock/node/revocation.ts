@@ -1,0 +1,70 @@
+/**
+ * The recipe for revocable locks: a client watches the data of its own node, and whoever wants the lock back writes "unlock"
+ * there. That is a request: the lock stays its holder's until the holder deletes the node.
+ */
+import { call, callOf, forgetNode, mark, NOBODY } from './requests.ts';
+import { switchedOn } from './settings.ts';
+import type { Answer, LibraryTurn, WatchEvent } from './state.ts';
+import { holdersAmong, nameOf, type Znode } from './tree.ts';
+
+/** Right after the create, and again whenever the watch has fired or ended. */
+export function watchOwnNode(turn: LibraryTurn): void {
+  const { nodes, marks } = turn.library;
+  const node = Object.values(nodes).find(({ lock }) => !marks[lock]?.watched);
+  if (node === undefined || !switchedOn(turn.env, 'revocable')) return;
+  const { lock, sequence } = node;
+  turn.note('reads-own-node', { lock, sequence });
+  call(turn, { type: 'GetData', lock, name: nameOf(node) }, { lock });
+}
+
+export function onWatchEvent(turn: LibraryTurn, { lock, name }: WatchEvent): void {
+  const node = turn.library.nodes[lock];
+  if (node !== undefined && nameOf(node) === name) mark(turn, lock, { watched: false });
+}
+
+/** Reading a node again sets its watch, and shows what was written meanwhile. */
+export function onReconnected(turn: LibraryTurn): void {
+  for (const lock of Object.keys(turn.library.marks)) mark(turn, lock, { watched: false });
+}
+
+export function onOwnNode(turn: LibraryTurn, lock: string, node: Znode | undefined): void {
+  if (node === undefined) {
+    forgetNode(turn, lock);
+    return turn.lost(lock);
+  }
+  const known = turn.library.marks[lock]?.revoked;
+  mark(turn, lock, { watched: true, revoked: node.revoked !== undefined });
+  if (!known) consent(turn, lock);
+}
+
+/** If it holds the lock and is asked for it, `unlock` is its next operation. A cycle that took the lock unlocks by itself. */
+export function consent(turn: LibraryTurn, lock: string): void {
+  const { beliefs, current, queue, library, env } = turn.state;
+  const belief = beliefs[lock];
+  if (belief === undefined || !library.marks[lock]?.revoked) return;
+  const took = current !== null && belief.attempt.id === `${env.self}.${current.seq}`;
+  const inCycle = took && current.command.op === 'cycle';
+  turn.note('consents', { lock, busy: inCycle || (current !== null && !took) });
+  if (!inCycle) turn.state.queue = [{ command: { op: 'unlock', lock }, to: null }, ...queue];
+}
+
+/** `revoke x`: lists the nodes, and writes to those that hold the lock, one after the other. */
+export function revoke(turn: LibraryTurn): void {
+  const command = callOf(turn);
+  if (command?.op !== 'revoke') return;
+  const [{ lock }, { seq, attempt }] = [command, turn.state.current!];
+  const node = turn.library.revoking?.left[0];
+  if (node === undefined) call(turn, { type: 'GetChildren', lock, watch: false }, { seq });
+  else call(turn, { type: 'SetData', lock, guid: attempt.id, name: nameOf(node) }, { seq });
+}
+
+/** The result names the clients into whose nodes it has written. */
+export function onAnswer(turn: LibraryTurn, { nodes }: Answer): void {
+  const { revoking } = turn.library;
+  const clientsOf = (some: readonly Znode[]) => some.map(({ client }) => client);
+  const left = revoking === null ? holdersAmong(nodes) : revoking.left.slice(1);
+  const asked = revoking === null ? [] : [...revoking.asked, ...clientsOf(nodes)];
+  if (revoking === null) turn.note('asks-to-unlock', { lock: callOf(turn)!.lock, holders: clientsOf(left) });
+  turn.update({ revoking: left.length === 0 ? null : { left, asked } });
+  if (left.length === 0) turn.answered('ok', asked.join(' ') || NOBODY);
+}

@@ -1,0 +1,149 @@
+/** Elections, revocable locks, session passwords and the order of events: their scenarios, and what goes wrong on the way. */
+import { parsePlan } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import type { LockRun } from '#testing/lock-service.ts';
+import { describe, expect, test } from 'vitest';
+import zookeeperLock from './index.ts';
+import type { NoteTerms } from './node/notes.ts';
+import { treeOf, type ServerState } from './node/state.ts';
+
+const run = (id: string, changes: Partial<Scenario> = {}): LockRun => replayLesson(zookeeperLock, id, changes);
+/** Three clients, until 3900 ms. */
+const planned = (plan: string, changes: Partial<Scenario> = {}) =>
+  run('session-taken-over', { off: [], plan: parsePlan(plan.replaceAll('; ', '\n')), ...changes });
+const REVOCABLE = { config: { revocable: true } };
+const notes = notesIn<NoteTerms>();
+const answers = (played: LockRun, client: string) => answersTo(zookeeperLock, played, client);
+const grants = ({ observed }: LockRun) =>
+  observed.ledger.grants.map(({ client, end }) => `${client} ${end?.why ?? 'holds'}`);
+
+describe('elections', () => {
+  test('a leader is named only once it has acknowledged; without the rule while it sleeps', () => {
+    expect(answers(run('election'), 'c3')).toEqual(['leader x → c1', 'leader x → nobody', 'leader x → c2']);
+    expect(answers(run('leader-unaware'), 'c3')[1]).toBe('leader x → c2');
+  });
+
+  test('the panel shows who is first, and that it does not know', () => {
+    const { moments, observed } = run('election');
+    const rowsAt = (at: number) => {
+      const panels = zookeeperLock.views.en.panels(
+        moments.findLast(({ world }) => world.now <= at)!,
+        observed,
+      );
+      return panels.flatMap((one) =>
+        one.type === 'table' && one.id === 'elections' ? one.rows.map(({ cells }) => cells) : [],
+      );
+    };
+    expect([400, 900, 1_300].map(rowsAt)).toEqual([[], [['x', 'c1', 'yes', 'c1']], [['x', 'c2', 'no', '–']]]);
+  });
+
+  test('the leader node ends with the session of a leader that has crashed', () => {
+    const played = planned('500 request c1 elect x; 600 request c2 elect x; 800 crash c1; 2500 request c3 leader x');
+    expect([answers(played, 'c3'), played.broken]).toEqual([['leader x → c2'], []]);
+  });
+
+  test.each([590, 635])('an acknowledgement whose connection is reset at %i ms makes one node', (at) => {
+    const played = planned(`500 request c1 elect x; ${at} reset c1-n1; 1000 request c3 leader x`);
+    expect([notes(played, 'leader-node-created').length, answers(played, 'c3')]).toEqual([1, ['leader x → c1']]);
+  });
+
+  test('a leader node that names another than the first candidate is caught', () => {
+    const { moments, observed, world } = run('election');
+    const n1 = world.nodes['n1']!;
+    const state = n1.state as ServerState;
+    const log = state.log as { machine: object };
+    const tree = treeOf(state);
+    const verdict = (guid: string) => {
+      const store = { ...tree, leaders: { x: { ...tree.leaders!['x']!, guid } } };
+      const planted = { ...n1, state: { ...state, log: { ...log, machine: { ...log.machine, store } } } };
+      const moment = { ...moments.at(-1)!, node: 'n1', world: { ...world, nodes: { ...world.nodes, n1: planted } } };
+      return zookeeperLock.laws.find(({ name }) => name === 'LeaderIsFirst')!.check(moment, world, observed);
+    };
+    expect([verdict('c2.1'), verdict('c1.1')]).toEqual([null, { server: 'n1', lock: 'x', leader: 'c2' }]);
+  });
+});
+
+describe('revocable locks', () => {
+  test('a holder finishes its update, and then unlocks', () => {
+    const played = run('lock-revoked');
+    expect(answers(played, 'c1').slice(1)).toEqual(['cycle x → null', 'unlock x → null']);
+    expect([answers(played, 'c3'), grants(played)]).toEqual([['revoke x → c1'], ['c1 released', 'c2 holds']]);
+  });
+
+  test('a paused holder keeps the lock until it wakes up, and one that does not watch keeps it for good', () => {
+    const played = run('revocation-needs-consent');
+    expect(played.observed.ledger.grants[0]!.end).toMatchObject({ why: 'released', at: 1_465 });
+    expect(grants(run('revocation-needs-consent', { config: {} }))).toEqual(['c1 holds']);
+  });
+
+  test('all readers are asked, and no client that waits; of a free lock nobody', () => {
+    const readers = '500 request c1 rlock x; 550 request c2 rlock x; 800 request c3 revoke x; 1500 request c3 revoke x';
+    expect(answers(planned(readers, REVOCABLE), 'c3')).toEqual(['revoke x → c1 c2', 'revoke x → nobody']);
+    const waiter = '500 request c1 lock x; 600 request c2 lock x; 800 request c3 revoke x';
+    expect(grants(planned(waiter, REVOCABLE))).toEqual(['c1 released', 'c2 holds']);
+  });
+
+  test('a cycle that took the lock unlocks once', () => {
+    const played = planned('500 request c1 cycle x; 650 request c3 revoke x', REVOCABLE);
+    expect([notes(played, 'consents').length, answers(played, 'c1')]).toEqual([1, ['cycle x → null']]);
+  });
+
+  test('a client that is asked before it knows of its lock unlocks when it does', () => {
+    const plan = '500 request c1 lock x; 560 pause c1; 600 request c3 revoke x; 800 resume c1';
+    expect(grants(planned(plan, REVOCABLE))).toEqual(['c1 released']);
+  });
+
+  test('a request that comes between two connections is read afterwards, unless watches are not set again', () => {
+    const plan = '500 request c1 lock x; 800 request c3 revoke x; 830 reset c1-n1';
+    expect(grants(planned(plan, REVOCABLE))).toEqual(['c1 released']);
+    expect(planned(plan, { ...REVOCABLE, off: ['watches-again'] }).broken).toEqual(['RevocationArrives']);
+  });
+
+  test('the late answer for a revocation that was given up does not reach the next operation', () => {
+    const plan = '500 hold n1>c1; 510 request c1 revoke x; 520 request c1 lock x; 830 release n1>c1';
+    const played = planned(plan, { config: { giveUpAfter: 300 } });
+    expect([answers(played, 'c1')[0], grants(played)]).toEqual(['revoke x → unknown', ['c1 holds']]);
+  });
+});
+
+describe('sessions', () => {
+  test('another client’s session is refused; without passwords it is kept alive with its lock', () => {
+    const [refused, taken] = [run('session-needs-password'), run('session-taken-over')];
+    expect([answers(refused, 'c2'), grants(refused)]).toEqual([['use-session 2 → fail'], ['c1 expired', 'c3 holds']]);
+    expect([answers(taken, 'c2'), grants(taken)]).toEqual([['use-session 2 → null'], ['c1 holds']]);
+  });
+
+  test('a client has the password of its own session, at every server', () => {
+    const played = planned('500 request c1 lock x; 700 request c1>n3 use-session 2');
+    expect([answers(played, 'c1')[1], grants(played)]).toEqual(['use-session 2 → null', ['c1 holds']]);
+  });
+
+  test.each(['use-session', 'use-session 0', 'use-session c1', 'elect', 'revoke a/b'])('“%s” is no command', (text) => {
+    expect(() => zookeeperLock.commands.parse(text)).toThrow(/write|use up to/);
+  });
+
+  test('a client with a long timeout pings every second all the same', () => {
+    const { moments } = planned('', { config: { sessionTimeout: 4_000 } });
+    const pings = moments.filter(
+      ({ packet }) => packet?.from === 'c1' && (packet.message as { type: string }).type === 'Ping',
+    );
+    expect(pings[1]!.world.now - pings[0]!.world.now).toBe(1_000);
+  });
+});
+
+describe('events and answers', () => {
+  test('an answer waits behind a delayed event, unless the rule is off', () => {
+    const answeredAt = ({ moments }: LockRun) =>
+      moments.findLast(({ effects }) => effects.some(({ type }) => type === 'reply'))!.world.now;
+    expect([answeredAt(run('answer-overtakes-event')), answeredAt(run('answer-overtakes-event', { off: [] }))]).toEqual(
+      [765, 965],
+    );
+  });
+
+  test('an event that comes before its watch is confirmed leaves the first in line asleep', () => {
+    const asleep = run('event-overtakes-answer');
+    expect([notes(asleep, 'early-event').length, answers(asleep, 'c2')]).toEqual([1, ['lock x → …']]);
+    expect(notes(run('event-overtakes-answer', { off: [] }), 'first-in-line')).toHaveLength(2);
+  });
+});
