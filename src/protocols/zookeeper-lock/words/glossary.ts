@@ -15,6 +15,8 @@ const en = glossary({
     'An ephemeral node that an elected client creates, to show that it knows. It has nothing to do with the leader of the servers.',
   'leader, leaders':
     'Of the servers: the one that orders all transactions and times the sessions. Of an election among clients: the first candidate.',
+  'election, elections':
+    'Among the servers: they agree on a leader by votes. Among clients: they queue as for a lock, and the first one leads.',
   'candidate, candidates': 'A client that has a node in the queue of an election. The first one leads.',
   'session password':
     'Comes with a session, and is needed to connect to it again. Servers compute it from the session’s number.',
