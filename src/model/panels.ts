@@ -1,5 +1,6 @@
 /** What the panels of a protocol show, as data: for each kind what stands where, never how it is drawn. */
 import type { Millis, NodeId } from './protocol.ts';
+import type { Ruler } from './ruler.ts';
 
 /** What a node is doing. leading: crown; seeking: dashed; following: ring; learning: dotted; blocked: hatched. */
 export type Tone = 'idle' | 'following' | 'seeking' | 'leading' | 'learning' | 'blocked';
@@ -22,7 +23,10 @@ export type Panel =
   | GridPanel
   | StatementsPanel
   | RingPanel
-  | LockPanel;
+  | LockPanel
+  | RulerPanel;
+
+export type RulerPanel = PanelBase & Ruler;
 
 interface PanelBase {
   readonly id: string;
@@ -312,10 +316,7 @@ export interface RingArc {
   readonly text: string;
 }
 
-/**
- * A stored key, and how its copies agree. siblings: several values stand side by side; hinted: kept for a server that
- * cannot be reached.
- */
+/** A stored key, and how its copies agree. siblings: it has several values; hinted: kept for a server out of reach. */
 export interface RingKey {
   readonly at: number;
   readonly label: string;

@@ -12,6 +12,7 @@ const Lanes = lazyPart(async () => (await import('./kinds/lanes/Lanes.tsx')).Lan
 const QuorumGrid = lazyPart(async () => (await import('./kinds/grid/QuorumGrid.tsx')).QuorumGrid);
 const RingView = lazyPart(async () => (await import('./kinds/ring/RingView.tsx')).RingView);
 const Locks = lazyPart(async () => (await import('./kinds/locks/Locks.tsx')).Locks);
+const Ruler = lazyPart(async () => (await import('./kinds/ruler/Ruler.tsx')).Ruler);
 const Statements = lazyPart(async () => (await import('./kinds/statements/Statements.tsx')).Statements);
 const TableView = lazyPart(async () => (await import('./kinds/table/TableView.tsx')).TableView);
 
@@ -59,6 +60,8 @@ function Kind({ panel, explained }: Omit<Props, 'titled'>) {
       return <Statements panel={panel} />;
     case 'locks':
       return <Locks panel={panel} />;
+    case 'ruler':
+      return <Ruler panel={panel} />;
     case 'ring':
       return <RingView panel={panel} explained={explained} />;
   }
