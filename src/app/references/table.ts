@@ -35,10 +35,11 @@ ZooKeeper guide | Apache Software Foundation | ZooKeeper Programmer’s Guide | 
 ZooKeeper recipes | Apache Software Foundation | ZooKeeper Recipes and Solutions | | https://zookeeper.apache.org/doc/current/recipes.html
 etcd concurrency | The etcd Authors | etcd client, package concurrency: session and mutex | GitHub | https://github.com/etcd-io/etcd/tree/main/client/v3/concurrency
 etcd lessor | The etcd Authors | etcd server, package lease | GitHub | https://github.com/etcd-io/etcd/blob/main/server/lease/lessor.go
+etcd server | The etcd Authors | etcd server, package etcdserver: requests of the v3 API | GitHub | https://github.com/etcd-io/etcd/blob/main/server/etcdserver/v3_server.go
 etcd API | The etcd Authors | etcd API: key-value, watch and lease | etcd documentation | https://etcd.io/docs/v3.5/learning/api/
 Consul sessions | HashiCorp | Sessions and Distributed Locks Overview | Consul documentation | https://developer.hashicorp.com/consul/docs/dynamic-app-config/sessions
 Consul lock client | HashiCorp | Consul’s Go client: Lock | GitHub | https://github.com/hashicorp/consul/blob/main/api/lock.go
-Consul server | HashiCorp | Consul’s server: session timers and the key-value endpoint | GitHub | https://github.com/hashicorp/consul/tree/main/agent/consul
+Consul server | HashiCorp | Consul’s server: session timers, the key-value endpoint and forwarding | GitHub | https://github.com/hashicorp/consul/tree/main/agent/consul
 Redis distributed locks | Redis | Distributed Locks with Redis | | https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/
 Redis replication | Redis | Redis replication | | https://redis.io/docs/latest/operate/oss_and_stack/management/replication/
 DynamoDB lock client | Amazon Web Services | Amazon DynamoDB Lock Client | GitHub | https://github.com/awslabs/amazon-dynamodb-lock-client

@@ -79,8 +79,18 @@ test('after a pause of two seconds the write is still the holder’s', () => {
 
 test('the holder learns of an operator’s act by its read; without that at its next renewal', () => {
   const stops = (id: string) => run(id).observed.beliefs[0]!.to;
-  expect([stops('operator-ends-session'), stops('holder-not-told')]).toEqual([830, 1_110]);
+  expect([stops('operator-ends-session'), stops('holder-not-told')]).toEqual([830, 1_860]);
   expect(run('operator-ends-session').observed.own.delays).toEqual([{ lock: 'x', node: 'n1', from: 820, to: 2_320 }]);
+});
+
+test('a holder that reaches only followers keeps the lock; it gives it up where they only name the leader', () => {
+  expect(run('through-a-follower').observed.beliefs).toMatchObject([{ client: 'c1', to: null }]);
+  expect(run('through-a-follower', { config: { forwarding: false } }).observed.beliefs[0]!.to).toBe(340 + 1_500);
+});
+
+test('a blocking read is answered through the follower to which its client has turned', () => {
+  const played = playing('500ms request c1 lock x\n650ms cut c1-n1\n1400ms request n1 end-session c1');
+  expect(played.observed.beliefs[0]!.to).toBe(1_400 + COMMIT + 2 * LATENCY);
 });
 
 test('a key that its session does not give up is never handed on', () => {

@@ -1,6 +1,8 @@
 /** etcd's lock is a lock service, each of its scenarios shows what its words say, and its times are those of etcd. */
+import type { LockPanel, RulerPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import type { CallNotes } from '#protocols/locks/node/leader-client.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import { changeOwnCopy } from '#protocols/locks/node/raft-leader.ts';
 import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
@@ -67,7 +69,9 @@ test('no lease is shorter than one and a half election timeouts', () => {
 
 test('a new leader gives each lease a TTL and an election timeout, and holder and queue stay', () => {
   const played = run('leader-crashes');
-  expect(notes(played, 'lessor-promoted').map((note) => note.with)).toEqual([{ leases: 2, millis: 1_150 }]);
+  expect(notes(played, 'lessor-promoted').map((note) => note.with)).toEqual([
+    { leases: 2, millis: 1_150, checkpoints: 0 },
+  ]);
   expect([believers(played), played.observed.ledger.queue.length]).toEqual([['c1'], 2]);
   expect(notes(run('no-extension'), 'lease-revoked')).toHaveLength(2);
 });
@@ -78,6 +82,83 @@ test('a dead holder’s lease ends only when a leader lasts', () => {
   expect(promotions).toHaveLength(4);
   expect(notes(played, 'lease-ran-out').map(({ at }) => at)).toEqual([promotions[3]!.at + 1_150]);
   expect(believers(played)).toEqual(['c2']);
+});
+
+test('each leader goes on from the latest checkpoint, so a dead holder’s lease ends although none lasts', () => {
+  const played = run('lease-checkpoints');
+  const used = notes(played, 'checkpoint-used').filter((note) => note.with.client === 'c1');
+  expect(used.map((note) => [note.with.remaining, note.with.millis])).toEqual([
+    [400, 550],
+    [350, 500],
+  ]);
+  expect(notes(played, 'lease-ran-out')).toMatchObject([{ at: used[1]!.at + 500, with: { client: 'c1' } }]);
+  expect([believers(played), holders(run('lease-checkpoints', { config: {} }))]).toEqual([['c2'], ['c1']]);
+});
+
+test('a keep-alive is answered only when its lease’s checkpoint is cleared, also one that is not committed yet', () => {
+  for (const checkpointEvery of [200, 345]) {
+    const played = run('two-clients', { config: { checkpointEvery } });
+    const [clears, renews] = [notes(played, 'checkpoint-cleared')[0]!, notes(played, 'lease-renewed')[0]!];
+    const { world } = played.moments.findLast((moment) => moment.world.now === renews.at)!;
+    const { leases } = etcdLog.machine((world.nodes['n1']!.state as { log: unknown }).log);
+    expect([renews.at - clears.at, renews.with.cleared, leases[2]!.remaining]).toEqual([20, true, undefined]);
+  }
+});
+
+test('a jump of the leader’s clock changes no checkpoint', () => {
+  const played = playing('400ms crash c1\n450ms clock n1 jump 10s', { config: { checkpointEvery: 300 } });
+  const written = notes(played, 'checkpoint-proposed').filter((note) => note.with.client === 'c1');
+  expect(written.map((note) => note.with.remaining)).toEqual([700, 400, 100]);
+});
+
+test('a holder that reaches only followers keeps the lock; it loses it where they only name the leader', () => {
+  const played = run('through-a-follower');
+  expect([holders(played), believers(played)]).toEqual([['c1'], ['c1']]);
+  expect(notesIn<CallNotes>()(played, 'relays-answer')[0]).toMatchObject({ node: 'n2', with: { client: 'c1' } });
+  expect(believers(run('through-a-follower', { config: { forwarding: false } }))).toEqual(['c2']);
+});
+
+test('a follower keeps a watch itself, and tells of a deletion that a snapshot brings', () => {
+  const plan = (fault: string) => `400ms cut c2-n1\n500ms request c1 lock x\n900ms request c2 lock x\n${fault}`;
+  const direct = playing(plan('1200ms request c1 unlock x'));
+  expect(notes(direct, 'watch-fires')).toMatchObject([{ node: 'n2', with: { client: 'c2', snapshot: false } }]);
+  const cut = '1150ms cut n1>n2\n1150ms request c1 unlock x\n1170ms request c1 lock y\n1250ms mend n1>n2';
+  const behind = playing(plan(cut), { config: { snapshotEvery: 1 } });
+  expect(notes(behind, 'watch-fires')).toMatchObject([{ node: 'n2', with: { snapshot: true } }]);
+  expect(believers(behind)).toContain('c2');
+});
+
+test('tokens of either kind rise, and of a mix the holder’s may be refused', () => {
+  const outcome = (headerTokens: string) => {
+    const played = run('mixed-tokens', { config: { headerTokens } });
+    return [played.observed.beliefs.map(({ token }) => token), ...answersTo(etcd, played, 'c3')];
+  };
+  expect(['', 'c1, c2 c3', 'c2'].map(outcome)).toEqual([
+    [[2, 3, 4], 'cycle x → c2.1'],
+    [[2, 5, 6], 'cycle x → c2.1'],
+    [[2, 5, 4], 'cycle x → fail'],
+  ]);
+});
+
+const panelsOf = ({ moments, observed }: LockRun) => etcd.views.en.panels(moments.at(-1)!, observed);
+
+test('the ruler has each key at its create revision, the oldest crowned, and leaves out long gaps', () => {
+  const drawn = (played: LockRun) => {
+    const { ticks, rows } = panelsOf(played).find(({ type }) => type === 'ruler') as RulerPanel;
+    const keys = rows.flatMap(({ items }) => items.map((key) => [key.node, ticks[key.tick]!.label, key.crowned]));
+    return [ticks.map(({ label }) => label).join(' '), ...keys];
+  };
+  expect(drawn(run('queue'))).toEqual(['… 4 5 6 7', ['c3', '4', true], ['c4', '5', false]]);
+  expect(drawn(run('two-clients'))).toEqual(['… 5']);
+});
+
+test('the bar of a lease has a tick at each keep-alive, also where its client only waits', () => {
+  const played = run('leader-crashes');
+  const { lanes } = panelsOf(played)[0] as LockPanel;
+  const { marks } = lanes.findLast(({ node }) => node === 'c2')!.rows[0]!;
+  const renewed = notes(played, 'lease-renewed').filter((note) => note.with.client === 'c2');
+  expect(renewed.length).toBeGreaterThan(3);
+  expect(marks.map(({ at }) => at)).toEqual(renewed.map(({ at }) => at));
 });
 
 test('a watch from the revision of the read tells of a deletion that came before it', () => {
@@ -91,7 +172,7 @@ test('a repeated request keeps its place; without the comparison its client wait
 });
 
 test('a client whose lease ended while it waited fails; without the check two believe', () => {
-  expect(believers(run('expired-while-waiting'))).toEqual(['c2', 'c3']);
+  expect(believers(run('expired-while-waiting'))).toEqual(['c3', 'c2']);
   const checked = run('expired-while-waiting', { off: [] });
   expect([believers(checked), answersTo(etcd, checked, 'c2')]).toEqual([['c3'], ['lock x → fail']]);
 });
@@ -128,7 +209,7 @@ test('a late copy of a request does not put a key again that its client has dele
     500ms request c1 lock x
     510ms slow c1>n1 off
     800ms request c1 unlock x`);
-  expect(notes(played, 'key-deleted')).toMatchObject([{ at: 830 }]);
+  expect(notes(played, 'key-deleted')).toMatchObject([{ at: 840 }]);
   const puts = notesIn<{ proposed: { value: string } }>()(played, 'proposed').filter(
     (note) => note.with.value === 'put x/2',
   );

@@ -9,13 +9,15 @@ import { begunGrants } from '#protocols/locks/judge/breaches.ts';
 import { DISTURBANCES, MOST_DRIFT, MOST_LATENCY } from '#protocols/locks/judge/disturbances.ts';
 import { serviceLawMakers } from '#protocols/locks/judge/laws.ts';
 import { grantNamed } from '#protocols/locks/judge/ledger.ts';
+import type { Cluster } from '#protocols/locks/judge/records.ts';
+import { forwards } from '#protocols/locks/node/forwarding.ts';
 import { allCopies, changedCopy, copyAt, wentThrough } from '#protocols/locks/judge/sessions.ts';
 import type { ConsulObserved } from './judge.ts';
 
 const { always, timed } = serviceLawMakers<ConsulTypes, ConsulObserved>();
 
-/** At worst the answer to an acquire, the holder's read and its answer follow one another. */
-const TOLD_WITHIN = 4 * MOST_LATENCY;
+/** At worst the answer to an acquire, the holder's read and its answer follow one another; through a follower each takes two messages. */
+const toldWithin = (cluster: Cluster) => (forwards(cluster) ? 8 : 4) * MOST_LATENCY;
 
 const FAULTS = DISTURBANCES.filter((kind) => kind !== 'operator');
 
@@ -54,7 +56,8 @@ const LAWS = {
   HolderTold: timed(CLIENT, ({ world: { now } }, _was, observed) =>
     firstViolation(observed.beliefs, (belief) => {
       const ended = isSure(belief) ? grantNamed(observed.ledger, belief.grant)?.end?.at : undefined;
-      if (ended === undefined || now - ended <= TOLD_WITHIN || wentThrough(observed, ...FAULTS)) return null;
+      if (ended === undefined || now - ended <= toldWithin(observed.cluster) || wentThrough(observed, ...FAULTS))
+        return null;
       return { client: belief.client, lock: belief.lock, after: now - ended };
     }),
   ),

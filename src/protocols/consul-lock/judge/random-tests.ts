@@ -1,7 +1,8 @@
 /** Random tests of Consul's lock. */
-import { PROTECTIONS } from '#protocols/consul-lock/node/settings.ts';
-import { raftCluster, withoutTornSnapshots } from '#protocols/locks/judge/raft-tests.ts';
+import { PROTECTIONS, TTL_MULTIPLIER } from '#protocols/consul-lock/node/settings.ts';
+import { pauseUntilRestart, raftCluster, withoutTornSnapshots } from '#protocols/locks/judge/raft-tests.ts';
 import { lockTests } from '#protocols/locks/judge/random-tests.ts';
+import { protectionFor } from '#protocols/locks/judge/rules.ts';
 
 export const randomConsulLock = withoutTornSnapshots(
   lockTests({
@@ -15,13 +16,17 @@ export const randomConsulLock = withoutTornSnapshots(
         lockDelay: dice.pick(off.length > 0 ? [300, 1_500] : [0, 300, 1_500]),
         behavior: dice.once(4) ? 'delete' : 'release',
         nodeCheck: dice.once(4),
+        forwarding: !dice.once(4),
         blockFor: dice.pick([400, 1_500]),
         acquireAgain: 50 + dice.below(500),
       };
-      // A pause of up to four of these outlasts the session and most lock-delays.
-      return { servers, config: { ...config, ...own }, term: ttl };
+      // A pause lasts up to four terms. The resource's rules matter only if it outlasts the session and the lock-delay.
+      const term = protectionFor(off) === undefined ? ttl : TTL_MULTIPLIER * ttl + own.lockDelay;
+      return { servers, config: { ...config, ...own }, term };
     },
+    faults: { pauseUntilRestart },
     byRule: {
+      'persist-highest': ['pauseUntilRestart'],
       'lock-delay': ['endSession', 'crashClient'],
       'delay-at-the-leader': ['endSession', 'pauseServer'],
       'invalidate-releases': ['endSession', 'crashClient'],

@@ -1,15 +1,15 @@
 /** Runs of Consul's lock that are worth showing. */
 import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/lessons/lesson-spec.ts';
 import { lessonsOf, without } from '#protocols/kit/lessons/lessons.ts';
-import { commonLessons, holderGone } from '#protocols/locks/lessons/lessons.ts';
+import { commonLessons, holderGone, leaderOutOfReach } from '#protocols/locks/lessons/lessons.ts';
 
 /** The holder's last renewal comes 300 ms before it is gone. */
 const common = commonLessons(4_200, true);
 
-const operatorEnds = lesson(3_000)`
+const operatorEnds = (at: string) => lesson(3_000)`
   500ms request c1 lock x
   600ms request c2 lock x
-  800ms request n1 end-session c1`;
+  ${at} request n1 end-session c1`;
 
 const falseAlarm = lesson(4_200, { config: { nodeCheck: true, work: 900 } })`
   500ms request c1 cycle x
@@ -25,6 +25,7 @@ const SPECS = {
     800ms request c4 lock x
     900ms slow c2>n1 30ms
     1100ms request c1 unlock x`,
+  'through-a-follower': leaderOutOfReach(4_200),
   'acquire-overwrites': without(
     'acquire-if-free',
     'OneHolder',
@@ -33,8 +34,8 @@ const SPECS = {
       503ms request c2 lock x`,
   ),
   'short-pause': { plan: `${holderGone('pause c1')}\n2650ms resume c1`, until: 3_400 },
-  'operator-ends-session': operatorEnds,
-  'holder-not-told': without('watch-own-lock', 'HolderTold', operatorEnds),
+  'operator-ends-session': operatorEnds('800ms'),
+  'holder-not-told': without('watch-own-lock', 'HolderTold', operatorEnds('1100ms')),
   'dead-session-holds': without('invalidate-releases', 'HolderExists', common['holder-crashes']),
   'false-alarm': falseAlarm,
   'no-lock-delay': without('lock-delay', 'DelayHeld', falseAlarm),

@@ -44,6 +44,6 @@ const OWN_NOTES = {
   'sees-loss': notable(note<{ lock: string }>(CLIENT, 'watch-own-lock')),
 };
 
-export const CONSUL_NOTES = { ...callNotes(CLIENT), ...OWN_NOTES };
+export const CONSUL_NOTES = { ...callNotes(CLIENT, SERVER), ...OWN_NOTES };
 
 export type NoteTerms = TermsOf<typeof OWN_NOTES>;

@@ -1,6 +1,7 @@
 /** What a Consul server does beside its log: the leader times sessions and holds blocking reads; every server times lock-delays. */
 import { ruleOn, type NodeId } from '#model/protocol.ts';
-import type { Called } from '#protocols/locks/node/leader-client.ts';
+import { answerTo, unwrap, type Origin } from '#protocols/locks/node/forwarding.ts';
+import type { Called, CallNotes } from '#protocols/locks/node/leader-client.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import {
   answerFrom,
@@ -28,7 +29,7 @@ import {
 } from './state.ts';
 import { consulLog, hasDelay, heldBy, keyOf, type Event } from './store.ts';
 
-type Turn = ReplicaTurn<Store, Memory, Message, NoteTerms & OperatorNotes, ServerTimer>;
+type Turn = ReplicaTurn<Store, Memory, Message, NoteTerms & CallNotes & OperatorNotes, ServerTimer>;
 
 const destruction = (session: number, why: SessionEnd): Command => ({ type: 'SessionDestroy', session, why });
 const lifeOf = ({ env }: Turn) => TTL_MULTIPLIER * amount(env, 'ttl');
@@ -37,12 +38,12 @@ const rules: ReplicaRules<Memory, Message, Event, Turn> = {
   timers: SERVER_TIMERS,
   initial: () => ({ delays: {}, ending: [], blocked: {} }),
   message(turn, from, message) {
-    if (message.type === 'ProbeAck') return onProbeAck(turn, from);
-    if (message.type === 'Probe' || !serves(turn, from, message)) return;
-    if (message.type === 'SessionRenew') renew(turn, from, message.session, message.call);
-    else if (message.type === 'KeyRead') read(turn, from, message);
-    else if (message.type !== 'Acquire' || !refusesForDelay(turn, from, message))
-      turn.propose({ ...message, client: from });
+    const asked = unwrap(turn, from, message);
+    if (asked?.type === 'ProbeAck') return onProbeAck(turn, from);
+    if (asked === null || asked.type === 'Probe' || !serves(turn, asked)) return;
+    if (asked.type === 'SessionRenew') renew(turn, asked);
+    else if (asked.type === 'KeyRead') read(turn, asked);
+    else if (asked.type !== 'Acquire' || !refusesForDelay(turn, asked)) turn.propose(asked);
   },
   timer(turn, kind, about) {
     if (kind === 'probe') probe(turn);
@@ -100,14 +101,15 @@ function stepDown(turn: Turn): void {
   for (const session of sessionsIn(turn.machine.sessions)) stopTimers(turn, session);
   for (const [reader, open] of Object.entries(turn.local.blocked)) {
     turn.cancelTimer(`block:${reader}`);
-    serves(turn, open.client, open);
+    serves(turn, open);
   }
   turn.cancelTimer('probe');
   turn.update({ ending: [], blocked: {} });
 }
 
 /** Consul does not look whether the session's end is under way. Such a renewal is answered, and changes nothing. */
-function renew(turn: Turn, client: NodeId, session: number, call: number): void {
+function renew(turn: Turn, asked: Called<{ readonly session: number }> & Origin): void {
+  const { client, session, call } = asked;
   const exists = session in turn.machine.sessions;
   const ending = turn.local.ending.includes(session);
   if (!exists) turn.note('session-not-found', { session, client });
@@ -117,7 +119,7 @@ function renew(turn: Turn, client: NodeId, session: number, call: number): void 
     claimRenewal(turn, session, client, grants);
     turn.setTimer(`ttl:${session}`, lifeOf(turn));
   }
-  turn.send(client, { type: 'Session', call, session, ttl: exists ? amount(turn.env, 'ttl') : 0 });
+  answerTo(turn, asked, { type: 'Session', call, session, ttl: exists ? amount(turn.env, 'ttl') : 0 });
 }
 
 function expire(turn: Turn, session: number, failed: boolean): void {
@@ -159,20 +161,24 @@ function endDelay(turn: Turn, lock: string): void {
 }
 
 /** Before the log: the servers' delays end at different times, and all must apply an entry alike. */
-function refusesForDelay(turn: Turn, client: NodeId, { lock, call }: Called<{ readonly lock: string }>): boolean {
+function refusesForDelay(turn: Turn, asked: Called<{ readonly lock: string }> & Origin): boolean {
+  const { client, lock, call } = asked;
   const left = (turn.local.delays[lock] ?? -Infinity) - turn.clock;
   if (!(left > 0) || !ruleOn(turn.env, 'delay-at-the-leader')) return false;
   turn.note('delay-refuses', { client, lock, left });
-  turn.send(client, { type: 'AcquireResult', call, acquired: false, key: keyOf(turn.machine, lock) });
+  answerTo(turn, asked, { type: 'AcquireResult', call, acquired: false, key: keyOf(turn.machine, lock) });
   return true;
 }
 
-function read(turn: Turn, client: NodeId, request: Called<KeyRead>): void {
-  const { lock, seen, call } = request;
+function read(turn: Turn, request: Called<KeyRead> & Origin): void {
+  const { client, lock, seen, call } = request;
   const [key, reader] = [keyOf(turn.machine, lock), `${client}/${lock}`];
-  if (seen === null || key.modifyIndex > seen.modifyIndex) return turn.send(client, { type: 'KeyValue', call, key });
-  if (call <= (turn.local.blocked[reader]?.call ?? 0)) return;
-  turn.update({ blocked: { ...turn.local.blocked, [reader]: { ...request, client } } });
+  if (seen === null || key.modifyIndex > seen.modifyIndex)
+    return answerTo(turn, request, { type: 'KeyValue', call, key });
+  const known = turn.local.blocked[reader];
+  // A client that has turned to another server is answered through that one.
+  if (known !== undefined && (call < known.call || (call === known.call && request.via === known.via))) return;
+  turn.update({ blocked: { ...turn.local.blocked, [reader]: request } });
   turn.setTimer(`block:${reader}`, amount(turn.env, 'blockFor'));
 }
 
@@ -186,8 +192,8 @@ function wakeReaders(turn: Turn, lock: string, key: Key): void {
 }
 
 function answerRead(turn: Turn, reader: string, key: Key): void {
-  const { client, call } = turn.local.blocked[reader]!;
+  const request = turn.local.blocked[reader]!;
   turn.update({ blocked: omit(turn.local.blocked, reader) });
   turn.cancelTimer(`block:${reader}`);
-  turn.send(client, { type: 'KeyValue', call, key });
+  answerTo(turn, request, { type: 'KeyValue', call: request.call, key });
 }

@@ -1,6 +1,7 @@
 /** The settings of Consul's lock. Times are a tenth of those of its Go client. */
 import type { Env, Setting } from '#model/protocol.ts';
 import { settingsOf } from '#protocols/kit/node/settings.ts';
+import { FORWARDING } from '#protocols/locks/node/forwarding.ts';
 import type { Protection } from '#protocols/locks/node/settings.ts';
 
 export const CONSUL_SETTINGS = [
@@ -10,6 +11,7 @@ export const CONSUL_SETTINGS = [
   { key: 'nodeCheck', kind: 'switch', value: false },
   { key: 'blockFor', kind: 'number', value: 1_500, min: 100, max: 60_000, unit: 'ms' },
   { key: 'acquireAgain', kind: 'number', value: 500, min: 20, max: 60_000, unit: 'ms' },
+  FORWARDING,
 ] as const satisfies readonly Setting[];
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version'];

@@ -1,5 +1,6 @@
 /** What Consul's servers and clients keep, and the messages between them. */
-import type { Env, Millis, NodeId } from '#model/protocol.ts';
+import type { Env, Millis } from '#model/protocol.ts';
+import type { Forwarding, Origin } from '#protocols/locks/node/forwarding.ts';
 import {
   CALL_TIMERS,
   type Called,
@@ -38,7 +39,7 @@ export interface Memory {
   /** Sessions whose end it has proposed. */
   readonly ending: readonly number[];
   /** Reads that wait for a change, by `c1/x`. */
-  readonly blocked: { readonly [reader: string]: Called<KeyRead> & { readonly client: NodeId } };
+  readonly blocked: { readonly [reader: string]: Called<KeyRead> & Origin };
 }
 
 type Own = { readonly lock: string; readonly session: number };
@@ -62,12 +63,13 @@ export type Answer =
 /** The entries of the log. */
 export type Command =
   | { readonly type: 'SessionDestroy'; readonly session: number; readonly why: SessionEnd }
-  | ({ readonly client: NodeId } & Called<Exclude<Request, { type: 'SessionRenew' | 'KeyRead' }>>);
+  | (Origin & Called<Exclude<Request, { type: 'SessionRenew' | 'KeyRead' }>>);
 
 export type Message =
   | Called<Request | Answer>
   | { readonly type: 'Probe' }
   | { readonly type: 'ProbeAck' }
+  | Forwarding
   | NotLeader
   | SessionAnswer;
 

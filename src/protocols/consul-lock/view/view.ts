@@ -40,8 +40,7 @@ export function consulView({ view: words }: ConsulWords): ServiceView<ConsulType
       return { fields, acts: consulLog.status(state.log).ready ? endSessionActs([...clients]) : [] };
     },
     client: ({ library }) => ({ fields: callFields(library, words.calls, none) }),
-    messages: {
-      ...callLooks(words.calls),
+    messages: callLooks<ConsulTypes['message']>(words.calls, {
       SessionCreate: { letter: 'S', label: () => labels.create },
       SessionRenew: { letter: 'K', label: ({ session }) => labels.renew(session), kind: 'heartbeat' },
       KeyRead: { letter: 'G', label: ({ lock, seen }) => (seen === null ? labels.read(lock) : labels.block(lock)) },
@@ -56,7 +55,7 @@ export function consulView({ view: words }: ConsulWords): ServiceView<ConsulType
       Released: { letter: 'u', label: () => labels.done, answer: () => 'yes' },
       Probe: { letter: 'H', label: () => labels.probe, kind: 'heartbeat' },
       ProbeAck: { letter: 'h', label: () => labels.alive, kind: 'heartbeatReply' },
-    },
+    }),
     watches: (world, { cluster, own }) =>
       cluster.servers.flatMap((at) =>
         Object.values(serverOf(world.nodes[at])?.local.blocked ?? {}).flatMap(({ client, lock, seen, call }) => {

@@ -24,6 +24,7 @@ export const englishView = {
   },
   sessionBar: {
     row: 'session',
+    renewed: (at: number) => `The leader renewed the session at ${at} ms.`,
     label: (session: number) => `session ${session}`,
     text: (session: number, client: NodeId, ended: boolean) =>
       `Session ${session} of ${client}, ${ended ? 'until it was invalidated' : 'until the leader’s deadline for it, if there is one'}.`,

@@ -44,7 +44,7 @@ export const english: ConsulWords = {
       DelayHeld: `The lock-delay is kept
         A leader that has applied an invalidation accepts no acquire of that key for the lock-delay. Not promised across a change of leader, nor with wrong clocks.`,
       HolderTold: `The holder is told
-        In a run without faults, a holder whose session an operator ends learns of it within two round trips.`,
+        In a run without faults, a holder whose session an operator ends learns of it within two round trips to the leader.`,
     },
     {
       HolderExists: ({ node, lock, session }) =>
@@ -63,6 +63,8 @@ export const english: ConsulWords = {
     ...lessonTexts({
       'all-wake': `All wake, and one wins
         There is no queue. c2 has waited longest, but its messages take a little longer.`,
+      'through-a-follower': `Through a follower
+        c1 is cut off from the leader alone. A follower forwards its renewals, and it keeps the lock.`,
       'acquire-overwrites': `An acquire that does not look
         Both clients read that the key is free, and both acquire it.`,
       'short-pause': `A pause of two seconds does no harm
@@ -96,6 +98,8 @@ export const english: ConsulWords = {
       How long the leader keeps a read that waits for a change. Consul’s lock client asks for 15 s.`,
     acquireAgain: `Acquire again after
       How long a client waits after a lock-delay has refused it. Consul’s lock client waits 5 s.`,
+    forwarding: `Followers forward requests
+      On, as in Consul: a follower hands each request to the leader, and passes the answer on. Off: it names the leader, and the client asks there.`,
   }),
   values: asTyped('release', 'delete'),
   timers: {

@@ -1,6 +1,6 @@
 /** Random tests of etcd's lock. */
 import { PROTECTIONS } from '#protocols/etcd-lock/node/settings.ts';
-import { raftCluster, withoutTornSnapshots } from '#protocols/locks/judge/raft-tests.ts';
+import { pauseUntilRestart, raftCluster, withoutTornSnapshots } from '#protocols/locks/judge/raft-tests.ts';
 import { lockTests } from '#protocols/locks/judge/random-tests.ts';
 
 export const randomEtcdLock = withoutTornSnapshots(
@@ -11,9 +11,16 @@ export const randomEtcdLock = withoutTornSnapshots(
       const { servers, config } = raftCluster(dice);
       const ttl = dice.pick([600, 1_000, 1_500]);
       const protection = off.includes('guard-writes') ? { protection: 'transaction' } : {};
-      return { servers, config: { ...config, ttl, ...protection }, term: ttl };
+      const own = {
+        ttl,
+        forwarding: !dice.once(4),
+        checkpointEvery: dice.pick([0, 0, ttl / 4, ttl / 2]),
+        headerTokens: dice.once(4) ? 'c1 c2 c3 c4' : '',
+      };
+      return { servers, config: { ...config, ...own, ...protection }, term: ttl };
     },
     faults: {
+      pauseUntilRestart,
       /** Keep-alives that arrive about when their lease runs out. */
       lateKeepAlives({ dice, clients, lockServers, term }) {
         const client = dice.pick(clients);
@@ -28,6 +35,7 @@ export const randomEtcdLock = withoutTornSnapshots(
       'expired-is-expired': ['lateKeepAlives'],
       'create-once': ['cutLink', 'crashServer'],
       'check-key-after-wait': ['isolateClient'],
+      'persist-highest': ['pauseUntilRestart'],
       'guard-writes': ['pauseClient'],
     },
   }),

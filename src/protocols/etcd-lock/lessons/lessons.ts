@@ -1,7 +1,7 @@
 /** Runs of etcd's lock that are worth showing. */
 import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/lessons/lesson-spec.ts';
 import { lessonsOf, without } from '#protocols/kit/lessons/lessons.ts';
-import { commonLessons } from '#protocols/locks/lessons/lessons.ts';
+import { commonLessons, leaderOutOfReach } from '#protocols/locks/lessons/lessons.ts';
 
 const common = commonLessons(1_200, true);
 const THREE = { clients: ['c1', 'c2', 'c3'] };
@@ -18,6 +18,14 @@ const leaderCrashes = lesson(2_800)`
   500ms request c1 lock x
   700ms request c2 lock x
   1500ms crash leader`;
+
+const TWO_LEADERS_CRASH = `500ms request c1 lock x
+  650ms crash c1
+  700ms request c2 lock x
+  1000ms crash n1
+  1500ms restart n1
+  1800ms crash n2
+  2300ms restart n2`;
 
 const SPECS = {
   ...common,
@@ -64,17 +72,18 @@ const SPECS = {
   'leader-crashes': leaderCrashes,
   'no-extension': without('extend-on-promotion', 'EndsRightly', leaderCrashes),
   'renewed-for-ever': lesson(5_400)`
+    ${TWO_LEADERS_CRASH}
+    2600ms crash n3
+    3100ms restart n3
+    3400ms crash n1
+    3900ms restart n1`,
+  'lease-checkpoints': { plan: TWO_LEADERS_CRASH, config: { checkpointEvery: 200 }, until: 2_900 },
+  'through-a-follower': leaderOutOfReach(2_600),
+  'mixed-tokens': lesson(1_900, { ...THREE, config: { headerTokens: 'c2' } })`
     500ms request c1 lock x
-    650ms crash c1
-    700ms request c2 lock x
-    1000ms crash n1
-    1500ms restart n1
-    1800ms crash n3
-    2300ms restart n3
-    2600ms crash n2
-    3100ms restart n2
-    3400ms crash n3
-    3900ms restart n3`,
+    600ms request c2 cycle x
+    700ms request c3 cycle x
+    900ms request c1 unlock x`,
   'revoked-on-one-server': without('revoke-by-log', 'RevisionRises', common['holder-crashes']),
   'late-keep-alive': without(
     'expired-is-expired',
@@ -82,15 +91,15 @@ const SPECS = {
     lesson(2_200)`
       500ms request c1 lock x
       700ms request c2 lock x
-      800ms hold c1>n1
-      1685ms release c1>n1`,
+      800ms hold c1>n1,c1>n2,c1>n3
+      1665ms release c1>n1,c1>n2,c1>n3`,
   ),
   'old-leader-revokes': without(
     'revoke-only-as-leader',
     'EndsRightly',
     lesson(3_000)`
       500ms request c1 lock x
-      800ms pause n1
+      700ms pause n1
       2300ms resume n1`,
   ),
 };

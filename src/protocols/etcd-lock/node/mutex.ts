@@ -4,7 +4,7 @@ import type { ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import { call, isInSession, leaderLibrary, type Calls } from '#protocols/locks/node/leader-client.ts';
 import type { ResourceRequest } from '#protocols/locks/node/resource.ts';
 import type { NoteTerms } from './notes.ts';
-import { ttlOf } from './settings.ts';
+import { ttlOf, usesHeader } from './settings.ts';
 import { nameOf, placeOf, type Answer, type Key, type Message, type Request } from './state.ts';
 
 type Turn = ClientTurn<Calls<Request>, Message, NoteTerms, never>;
@@ -17,13 +17,13 @@ export const library = {
     acquire: (turn, { id, lock }, lease) => ask(turn, { type: 'Txn', lock, lease, attempt: id }),
     release: (_turn, { lock }, lease) => ({ type: 'Delete', lock, lease }),
     answered(turn, request, answer) {
-      if (answer.type === 'TxnResult') onPut(turn, answer.mine, answer.owner);
+      if (answer.type === 'TxnResult') onPut(turn, answer);
       else if (request.type === 'Watch') {
         turn.woke(placeOf(request.key));
         lookForOlder(turn, request.mine);
       } else if (request.type === 'Get' && answer.type === 'GetResult') {
-        if (request.which === 'own') take(turn, request.mine, answer.key !== null);
-        else if (answer.key === null) endWait(turn, request.mine);
+        if (request.which === 'own') take(turn, request.mine, answer.key !== null, answer.revision);
+        else if (answer.key === null) endWait(turn, request.mine, answer.revision);
         else waitFor(turn, answer.key, answer.revision, request.mine);
       }
     },
@@ -35,9 +35,9 @@ export const library = {
 
 const ask = (turn: Turn, request: Request, blocks = 0) => call<Request>(turn, 'lock', request, blocks);
 
-function onPut(turn: Turn, mine: Key | null, owner: Key | null): void {
+function onPut(turn: Turn, { mine, owner, revision }: Extract<Answer, { type: 'TxnResult' }>): void {
   if (mine === null) turn.failed();
-  else if (owner!.createRevision === mine.createRevision) take(turn, mine, true);
+  else if (owner!.createRevision === mine.createRevision) take(turn, mine, true, revision ?? mine.createRevision);
   else lookForOlder(turn, mine);
 }
 
@@ -54,19 +54,22 @@ function waitFor(turn: Turn, key: Key, revision: number, mine: Key): void {
 }
 
 /** Nothing has told a waiting client if its own key was deleted. */
-function endWait(turn: Turn, mine: Key): void {
+function endWait(turn: Turn, mine: Key, revision: number): void {
   const checks = ruleOn(turn.env, 'check-key-after-wait');
   turn.note('no-older-key', { key: nameOf(mine), checks });
   if (checks) ask(turn, { type: 'Get', which: 'own', mine });
-  else hold(turn, mine);
+  else hold(turn, mine, revision);
 }
 
-function take(turn: Turn, mine: Key, exists: boolean): void {
-  if (exists && isInSession(turn, mine.lock)) return hold(turn, mine);
+function take(turn: Turn, mine: Key, exists: boolean, revision: number): void {
+  if (exists && isInSession(turn, mine.lock)) return hold(turn, mine, revision);
   turn.note('own-key-lost', { key: nameOf(mine), exists });
   turn.failed();
 }
 
-function hold(turn: Turn, mine: Key): void {
-  turn.acquired({ id: placeOf(mine), token: mine.createRevision, timer: 'session' });
+/** `revision`: the store's, as the latest answer gives it. */
+function hold(turn: Turn, mine: Key, revision: number): void {
+  const header = usesHeader(turn.env, turn.env.self);
+  if (header) turn.note('header-token', { key: nameOf(mine), created: mine.createRevision, revision });
+  turn.acquired({ id: placeOf(mine), token: header ? revision : mine.createRevision, timer: 'session' });
 }

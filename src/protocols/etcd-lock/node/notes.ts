@@ -5,6 +5,7 @@ import { callNotes } from '#protocols/locks/node/leader-client.ts';
 
 export const MUTEX = 'etcd concurrency';
 export const LESSOR = 'etcd lessor';
+const SERVER = 'etcd server';
 export const API = 'etcd API';
 
 export type EtcdRule =
@@ -26,26 +27,33 @@ type Asked = { client: NodeId; key: string };
 
 export const OWN_NOTES = {
   'lease-granted': note<Lease & { ttl: number }>(API),
-  'lease-renewed': note<Lease & { ttl: number; expired: boolean }>(LESSOR, 'expired-is-expired'),
+  'lease-renewed': note<Lease & { ttl: number; expired: boolean; cleared: boolean }>(LESSOR, 'expired-is-expired'),
   'keep-alive-waits': notable(note<Lease>(LESSOR, 'expired-is-expired')),
   'lease-not-found': note<Lease>(API),
   'lease-ran-out': notable(note<Lease & { logged: boolean }>(LESSOR, 'revoke-by-log')),
   'lease-revoked': notable(note<Lease & { keys: readonly string[]; revision: number; operator: boolean }>(API)),
   'revocation-dropped': notable(note<Lease>(LESSOR, 'revoke-only-as-leader')),
   'revocation-forwarded': notable(note<Lease & { leader: NodeId }>(LESSOR, 'revoke-only-as-leader')),
-  'lessor-promoted': note<{ leases: number; millis: number | null }>(LESSOR, 'extend-on-promotion'),
+  'lessor-promoted': note<{ leases: number; millis: number | null; checkpoints: number }>(
+    LESSOR,
+    'extend-on-promotion',
+  ),
+  'checkpoint-proposed': note<Lease & { remaining: number }>(LESSOR),
+  'checkpoint-cleared': note<Lease>(LESSOR),
+  'checkpoint-used': notable(note<Lease & { remaining: number; millis: number }>(LESSOR)),
   'lessor-demoted': note<Record<string, never>>(LESSOR, 'revoke-only-as-leader'),
   'key-created': note<Asked & { revision: number; owner: string }>(MUTEX, 'oldest-owns'),
   'key-exists': notable(note<Asked & { created: number; again: number | null }>(MUTEX, 'create-once')),
   'key-deleted': note<Asked & { revision: number | null }>(MUTEX),
   'guard-skipped': note<{ client: NodeId; lock: string }>(MUTEX, 'guard-writes'),
   'watch-set': note<Asked & { gone: boolean }>(API, 'watch-from-revision'),
-  'watch-fires': note<Asked & { past: boolean }>(API, 'watch-from-revision'),
+  'watch-fires': note<Asked & { past: boolean; snapshot: boolean }>(API, 'watch-from-revision'),
   'waits-for-key': note<{ key: string; revision: number }>(MUTEX, 'wait-for-next-older'),
   'no-older-key': note<{ key: string; checks: boolean }>(MUTEX, 'check-key-after-wait'),
+  'header-token': note<{ key: string; created: number; revision: number }>(MUTEX),
   'own-key-lost': notable(note<{ key: string; exists: boolean }>(MUTEX, 'check-key-after-wait')),
 };
 
-export const ETCD_NOTES = { ...callNotes(MUTEX), ...OWN_NOTES };
+export const ETCD_NOTES = { ...callNotes(MUTEX, SERVER), ...OWN_NOTES };
 
 export type NoteTerms = TermsOf<typeof OWN_NOTES>;

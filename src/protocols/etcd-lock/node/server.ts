@@ -1,8 +1,8 @@
 /** What an etcd server does beside its log: the lessor keeps the deadlines of leases, and watches tell of deleted keys. */
-import { ruleOn, type NodeId } from '#model/protocol.ts';
+import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import { changed, isLockChange } from '#protocols/locks/node/claims.ts';
+import { answerTo, forwards, unwrap, type Origin } from '#protocols/locks/node/forwarding.ts';
 import type { Called } from '#protocols/locks/node/leader-client.ts';
-import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import {
   answerFrom,
   changeOwnCopy,
@@ -13,38 +13,47 @@ import {
   serves,
   sessionsIn,
 } from '#protocols/locks/node/raft-leader.ts';
-import { replicatedServer, type ReplicaRules, type ReplicaTurn } from '#protocols/locks/node/replicated.ts';
-import type { NoteTerms } from './notes.ts';
+import { replicatedServer, type ReplicaRules } from '#protocols/locks/node/replicated.ts';
+import {
+  checkpoint,
+  clearsCheckpoint,
+  onCheckpointApplied,
+  scheduleCheckpoint,
+  stopCheckpoints,
+} from './checkpoints.ts';
 import { diskLatency, electionTimeout, REVOKE_AGAIN, ttlOf } from './settings.ts';
 import {
   nameOf,
   placeOf,
   SERVER_TIMERS,
+  type Command,
+  type KeepAlive,
   type Lessor,
   type Message,
   type Revoke,
-  type ServerTimer,
-  type Store,
+  type Turn,
   type Watch,
 } from './state.ts';
 import { etcdLog, keyNamed, revoke, type Event } from './store.ts';
-
-type Turn = ReplicaTurn<Store, Lessor, Message, NoteTerms & OperatorNotes, ServerTimer>;
 
 const revocation = (lease: number, why: Revoke['why']): Revoke => ({ type: 'LeaseRevoke', lease, why });
 
 const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
   timers: SERVER_TIMERS,
-  initial: () => ({ primary: false, expired: {}, granted: {}, watches: {} }),
+  initial: () => ({ primary: false, expired: {}, granted: {}, countdowns: {}, watches: {} }),
   message(turn, from, message) {
     if (message.type === 'LeaseRevoke') return turn.propose(message);
-    if (!serves(turn, from, message)) return;
-    if (message.type === 'LeaseKeepAlive') keepAlive(turn, from, message.lease, message.call);
-    else if (message.type === 'Watch') watch(turn, from, message);
-    else turn.propose({ ...message, client: from });
+    const asked = unwrap(turn, from, message);
+    if (asked === null) return;
+    // A watch needs no leader: every server applies the deletion.
+    if (!(asked.type === 'Watch' && forwards(turn.env)) && !serves(turn, asked)) return;
+    if (asked.type === 'LeaseKeepAlive') keepAlive(turn, asked, false);
+    else if (asked.type === 'Watch') watch(turn, asked);
+    else turn.propose(asked);
   },
   timer(turn, kind, lease) {
     if (kind === 'demote') demote(turn);
+    else if (kind === 'checkpoint') checkpoint(turn, Number(lease));
     else expire(turn, Number(lease));
   },
   operator(turn, command) {
@@ -54,12 +63,23 @@ const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
   applied(turn, entry) {
     answerFrom(turn, entry);
     follow(turn, entry.events);
+    const command = entry.command as Command;
+    if (command.type !== 'LeaseCheckpoint' || !turn.status.ready || entry.epoch !== turn.status.epoch) return;
+    if ('remaining' in command) onCheckpointApplied(turn, command.lease);
+    else keepAlive(turn, command.keepAlive, true);
+  },
+  // A snapshot brings deletions without their entries.
+  overheard(turn) {
+    if (!forwards(turn.env)) return;
+    for (const open of Object.values(turn.local.watches)) if (isPast(turn, open)) fire(turn, open, 'snapshot');
   },
   changed(turn, before) {
     if (turn.status.ready) return promote(turn);
     if (!before.ready) return;
-    for (const [client, open] of Object.entries(turn.local.watches)) serves(turn, client, open);
-    turn.update({ watches: {} });
+    if (!forwards(turn.env)) {
+      for (const open of Object.values(turn.local.watches)) serves(turn, open);
+      turn.update({ watches: {} });
+    }
     // The lessor hears of it when the disk write under way has ended.
     turn.setTimer('demote', Math.max(1, diskLatency(turn.env)));
   },
@@ -70,31 +90,37 @@ export const server = replicatedServer(etcdLog, rules);
 function follow(turn: Turn, events: readonly Event[]): void {
   for (const event of events) {
     if (event.type === 'session' && event.what === 'opened') onGranted(turn, event.session);
-    else if (event.type === 'session') onRevoked(turn, event.session, event.client);
+    else if (event.type === 'session') onRevoked(turn, event.session);
     else if (event.type === 'deleted')
-      for (const [client, open] of Object.entries(turn.local.watches))
+      for (const open of Object.values(turn.local.watches))
         if (nameOf(open.key) === nameOf(event.key) && event.revision > (open.fromRevision ?? 0))
-          fire(turn, client, open, false);
+          fire(turn, open, 'entry');
   }
 }
 
 function onGranted(turn: Turn, lease: number): void {
   if (!ruleOn(turn.env, 'extend-on-promotion'))
     turn.update({ granted: { ...turn.local.granted, [lease]: turn.clock } });
-  if (turn.local.primary) turn.setTimer(`ttl:${lease}`, ttlOf(turn.env));
+  if (turn.local.primary) setDeadline(turn, lease, ttlOf(turn.env));
 }
 
-function onRevoked(turn: Turn, lease: number, client: NodeId): void {
-  const { primary, expired, granted } = turn.local;
-  const call = expired[lease]?.waiting ?? null;
-  if (call !== null) turn.send(client, { type: 'Session', call, session: lease, ttl: 0 });
+function setDeadline(turn: Turn, lease: number, millis: Millis): void {
+  turn.setTimer(`ttl:${lease}`, millis);
+  scheduleCheckpoint(turn, lease, millis);
+}
+
+function onRevoked(turn: Turn, lease: number): void {
+  const { primary, expired, granted, countdowns } = turn.local;
+  const waiting = expired[lease]?.waiting ?? null;
+  if (waiting !== null) answerTo(turn, waiting, { type: 'Session', call: waiting.call, session: lease, ttl: 0 });
   if (primary) stopTimers(turn, lease);
-  turn.update({ expired: omit(expired, lease), granted: omit(granted, lease) });
+  turn.update({ expired: omit(expired, lease), granted: omit(granted, lease), countdowns: omit(countdowns, lease) });
 }
 
 function stopTimers(turn: Turn, lease: number): void {
   turn.cancelTimer(`ttl:${lease}`);
   turn.cancelTimer(`revoke:${lease}`);
+  stopCheckpoints(turn, lease);
 }
 
 /** Keep-alives are not in the log, and for an election timeout clients may still send them to the old leader. */
@@ -103,13 +129,26 @@ function promote(turn: Turn): void {
   const leases = sessionsIn(turn.machine.leases);
   const millis = ruleOn(env, 'extend-on-promotion') ? ttlOf(env) + electionTimeout(env) : null;
   turn.cancelTimer('demote');
-  turn.update({ primary: true, expired: {} });
-  if (leases.length > 0) turn.note('lessor-promoted', { leases: leases.length, millis });
+  turn.update({ primary: true, expired: {}, countdowns: {} });
+  const checkpoints = Object.values(turn.machine.leases).filter(({ remaining }) => remaining !== undefined).length;
+  if (leases.length > 0) turn.note('lessor-promoted', { leases: leases.length, millis, checkpoints });
   for (const lease of leases) {
     const sinceGrant = clock - (turn.local.granted[lease] ?? clock);
     turn.cancelTimer(`revoke:${lease}`);
-    turn.setTimer(`ttl:${lease}`, millis ?? Math.max(1, ttlOf(env) - sinceGrant));
+    setDeadline(
+      turn,
+      lease,
+      millis === null ? Math.max(1, ttlOf(env) - sinceGrant) : (byCheckpoint(turn, lease) ?? millis),
+    );
   }
+}
+
+function byCheckpoint(turn: Turn, lease: number): Millis | null {
+  const { client, remaining } = turn.machine.leases[lease]!;
+  if (remaining === undefined) return null;
+  const millis = remaining + electionTimeout(turn.env);
+  turn.note('checkpoint-used', { lease, client, remaining, millis });
+  return millis;
 }
 
 function demote(turn: Turn): void {
@@ -118,22 +157,25 @@ function demote(turn: Turn): void {
   for (const lease of sessionsIn(turn.machine.leases)) stopTimers(turn, lease);
 }
 
-function keepAlive(turn: Turn, client: NodeId, lease: number, call: number): void {
+/** `cleared`: it has waited for the entry that clears its lease's checkpoint. */
+function keepAlive(turn: Turn, asked: KeepAlive, cleared: boolean): void {
+  const { client, lease, call } = asked;
   const { env, machine, local } = turn;
   const expired = lease in local.expired;
   if (!(lease in machine.leases)) {
     turn.note('lease-not-found', { lease, client });
-    return turn.send(client, { type: 'Session', call, session: lease, ttl: 0 });
+    return answerTo(turn, asked, { type: 'Session', call, session: lease, ttl: 0 });
   }
   if (expired && ruleOn(env, 'expired-is-expired')) {
     turn.note('keep-alive-waits', { lease, client });
-    return turn.update({ expired: { ...local.expired, [lease]: { waiting: call } } });
+    return turn.update({ expired: { ...local.expired, [lease]: { waiting: asked } } });
   }
+  if (clearsCheckpoint(turn, asked)) return;
   const ttl = ttlOf(env);
-  turn.note('lease-renewed', { lease, client, ttl, expired });
+  turn.note('lease-renewed', { lease, client, ttl, expired, cleared });
   claimRenewal(turn, lease, client, machine.keys.filter((key) => key.lease === lease).map(placeOf));
-  turn.setTimer(`ttl:${lease}`, ttl);
-  turn.send(client, { type: 'Session', call, session: lease, ttl });
+  setDeadline(turn, lease, ttl);
+  answerTo(turn, asked, { type: 'Session', call, session: lease, ttl });
 }
 
 /** Raft forwards the proposals of a follower, so a deposed leader's lessor could revoke what its successor renews. */
@@ -158,27 +200,36 @@ function expire(turn: Turn, lease: number): void {
 }
 
 function revokeAlone(turn: Turn, lease: number, client: NodeId): void {
-  const { state, events } = revoke(turn.machine, revocation(lease, 'expired'));
+  const { state, events } = revoke(turn.machine, revocation(lease, 'expired'), turn.env);
   changeOwnCopy(turn, state);
   claimSession(turn, { type: 'session', what: 'expired', session: lease, client });
   turn.fact(changed(...events.filter((event) => isLockChange(event))));
   follow(turn, events);
 }
 
-/** The key existed at the revision of the client's read: if it is gone or younger now, it was deleted after that. */
-function watch(turn: Turn, client: NodeId, request: Called<Watch>): void {
-  const { machine, local } = turn;
-  const { key, fromRevision, call } = request;
-  const known = local.watches[client]?.call ?? 0;
-  if (call <= known) return;
-  const gone = keyNamed(machine, key)?.createRevision !== key.createRevision;
-  if (gone && fromRevision !== null && machine.revision > fromRevision) return fire(turn, client, request, true);
-  turn.note('watch-set', { client, key: nameOf(key), gone: gone && fromRevision === null });
-  turn.update({ watches: { ...local.watches, [client]: request } });
+type OpenWatch = Called<Watch> & Origin;
+
+/** A follower may not have come to the key's creation yet. */
+function isGone({ machine }: Turn, { key }: Watch): boolean {
+  return machine.revision >= key.createRevision && keyNamed(machine, key)?.createRevision !== key.createRevision;
 }
 
-function fire(turn: Turn, client: NodeId, { key, call }: Called<Watch>, past: boolean): void {
-  turn.note('watch-fires', { client, key: nameOf(key), past });
+/** The key existed at the revision of the client's read: if it is gone or younger now, it was deleted after that. */
+function isPast(turn: Turn, request: Watch): boolean {
+  return request.fromRevision !== null && turn.machine.revision > request.fromRevision && isGone(turn, request);
+}
+
+function watch(turn: Turn, request: OpenWatch): void {
+  const { client, key, fromRevision, call } = request;
+  const { watches } = turn.local;
+  if (call <= (watches[client]?.call ?? 0)) return;
+  if (isPast(turn, request)) return fire(turn, request, 'past');
+  turn.note('watch-set', { client, key: nameOf(key), gone: fromRevision === null && isGone(turn, request) });
+  turn.update({ watches: { ...watches, [client]: request } });
+}
+
+function fire(turn: Turn, { client, key, call }: OpenWatch, by: 'entry' | 'past' | 'snapshot'): void {
+  turn.note('watch-fires', { client, key: nameOf(key), past: by === 'past', snapshot: by === 'snapshot' });
   turn.update({ watches: omit(turn.local.watches, client) });
   turn.send(client, { type: 'WatchEvent', call, key });
 }

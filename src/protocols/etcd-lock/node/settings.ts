@@ -1,10 +1,14 @@
-/** The settings of etcd's lock: the TTL of a lease, and those of its Raft. */
-import type { Env, Millis, Setting } from '#model/protocol.ts';
+/** The settings of etcd's lock: leases, tokens, and those of its Raft. */
+import type { Env, Millis, NodeId, Setting } from '#model/protocol.ts';
 import { settingsOf } from '#protocols/kit/node/settings.ts';
+import { FORWARDING } from '#protocols/locks/node/forwarding.ts';
 import type { Protection } from '#protocols/locks/node/settings.ts';
 
 export const ETCD_SETTINGS = [
   { key: 'ttl', kind: 'number', value: 1_000, min: 100, max: 60_000, unit: 'ms' },
+  { key: 'checkpointEvery', kind: 'number', value: 0, min: 0, max: 60_000, unit: 'ms' },
+  { key: 'headerTokens', kind: 'text', value: '' },
+  FORWARDING,
 ] as const satisfies readonly Setting[];
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version', 'transaction'];
@@ -18,6 +22,12 @@ export const diskLatency = ({ config }: Config) => config['diskLatency'] as Mill
 
 /** etcd grants no lease that is shorter than one and a half election timeouts. */
 export const ttlOf = (env: Config): Millis => Math.max(amount(env, 'ttl'), Math.ceil(1.5 * electionTimeout(env)));
+
+export const checkpointEvery = (env: Config): Millis => amount(env, 'checkpointEvery');
+
+/** This client's token is the store's revision when it got the lock, not its key's create revision. */
+export const usesHeader = ({ config }: Config, client: NodeId) =>
+  (config['headerTokens'] as string).split(/[\s,]+/).includes(client);
 
 /** How soon the revocation of an expired lease is proposed again: 3 s in etcd. */
 export const REVOKE_AGAIN = 300;

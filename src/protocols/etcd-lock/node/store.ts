@@ -5,7 +5,7 @@ import type { Ending } from '#protocols/locks/node/claims.ts';
 import { omit, onRaft, type EntryEvent } from '#protocols/locks/node/raft-leader.ts';
 import { NO_LISTS, serveInService } from '#protocols/locks/node/resource.ts';
 import type { NoteTerms } from './notes.ts';
-import { ttlOf } from './settings.ts';
+import { ttlOf, usesHeader } from './settings.ts';
 import { nameOf, placeOf, type Command, type Key, type Revoke, type Store } from './state.ts';
 
 export type Event = EntryEvent<NoteTerms> | { readonly type: 'deleted'; readonly key: Key; readonly revision: number };
@@ -25,7 +25,9 @@ const application: Application<Store, Event> = {
       case 'LeaseGrant':
         return grant(store, command, index, env);
       case 'LeaseRevoke':
-        return revoke(store, command);
+        return revoke(store, command, env);
+      case 'LeaseCheckpoint':
+        return { state: withCheckpoint(store, command), result: null, events: [] };
       case 'Get':
         return get(store, command, env);
       case 'GuardedTxn':
@@ -46,6 +48,8 @@ export function commandText(plain: Plain): string {
       return `grant ${command.client}`;
     case 'LeaseRevoke':
       return `revoke ${command.lease}`;
+    case 'LeaseCheckpoint':
+      return 'remaining' in command ? `ttl ${command.lease} ${command.remaining}ms` : `renew ${command.lease}`;
     case 'Txn':
       return `put ${nameOf(command)}`;
     case 'Get':
@@ -75,12 +79,19 @@ function grant(store: Store, { client, call }: Of<'LeaseGrant'>, lease: number, 
   };
 }
 
+function withCheckpoint(store: Store, command: Of<'LeaseCheckpoint'>): Store {
+  const known = store.leases[command.lease];
+  if (known === undefined) return store;
+  const record = 'remaining' in command ? { ...known, remaining: command.remaining } : omit(known, 'remaining');
+  return { ...store, leases: { ...store.leases, [command.lease]: record } };
+}
+
 /** All keys of the lease go at one revision. */
-export function revoke(store: Store, { lease, why }: Revoke): Result {
+export function revoke(store: Store, { lease, why }: Revoke, env: Env): Result {
   const client = store.leases[lease]?.client;
   if (client === undefined) return { state: store, result: null, events: [] };
   const keys = store.keys.filter((key) => key.lease === lease);
-  const { state, events } = remove(store, keys, why);
+  const { state, events } = remove(store, keys, why, env);
   const terms = { lease, client, keys: keys.map(nameOf), revision: state.revision, operator: why === 'operator' };
   return {
     state: { ...state, leases: omit(state.leases, lease) },
@@ -89,7 +100,7 @@ export function revoke(store: Store, { lease, why }: Revoke): Result {
   };
 }
 
-function remove(store: Store, keys: readonly Key[], why: Ending): Omit<Result, 'result'> {
+function remove(store: Store, keys: readonly Key[], why: Ending, env: Env): Omit<Result, 'result'> {
   if (keys.length === 0) return { state: store, events: [] };
   const revision = store.revision + 1;
   const state = { ...store, revision, keys: store.keys.filter((key) => !keys.includes(key)) };
@@ -98,7 +109,7 @@ function remove(store: Store, keys: readonly Key[], why: Ending): Omit<Result, '
     return [
       { type: 'deleted', key, revision },
       { type: 'ended', lock: key.lock, id: placeOf(key), why },
-      ...(oldest !== undefined && oldest.createRevision > key.createRevision ? [granted(state, oldest)] : []),
+      ...(oldest !== undefined && oldest.createRevision > key.createRevision ? [granted(state, oldest, env)] : []),
     ];
   });
   return { state, events };
@@ -108,11 +119,11 @@ function place({ leases }: Store, key: Key) {
   return { lock: key.lock, id: placeOf(key), client: leases[key.lease]!.client, mode: 'exclusive' } as const;
 }
 
-const granted = (store: Store, key: Key): Event => ({
-  type: 'granted',
-  ...place(store, key),
-  token: key.createRevision,
-});
+/** A token from the header of a later answer is not known yet. */
+function granted(store: Store, key: Key, env: Env): Event {
+  const held = place(store, key);
+  return { type: 'granted', ...held, token: usesHeader(env, held.client) ? null : key.createRevision };
+}
 
 function write(store: Store, command: Of<'Txn' | 'Delete'>, env: Env): Result {
   const { type, client, call, lease } = command;
@@ -122,8 +133,11 @@ function write(store: Store, command: Of<'Txn' | 'Delete'>, env: Env): Result {
     return { state: store, result, events: [said('lease-not-found', { lease, client })] };
   }
   if (call < known.latest) return { state: store, result: null, events: [] };
-  const next = { ...store, leases: { ...store.leases, [lease]: { client, latest: call } } };
-  return command.type === 'Txn' ? put(next, command, env) : deleteKey(next, command);
+  const next = { ...store, leases: { ...store.leases, [lease]: { ...known, latest: call } } };
+  if (command.type === 'Delete') return deleteKey(next, command, env);
+  const done = put(next, command, env);
+  const header = usesHeader(env, client) ? { revision: done.state.revision } : {};
+  return { ...done, result: { ...(done.result as object), ...header } };
 }
 
 function put(store: Store, command: Of<'Txn'>, env: Env): Result {
@@ -140,7 +154,7 @@ function put(store: Store, command: Of<'Txn'>, env: Env): Result {
     events: [
       said('key-created', { client, key: nameOf(mine), revision, owner: nameOf(owner) }),
       { type: 'queued', ...place(state, mine), attempt },
-      ...(owner === mine ? [granted(state, mine)] : []),
+      ...(owner === mine ? [granted(state, mine, env)] : []),
     ],
   };
 }
@@ -162,10 +176,10 @@ function ownerOf(store: Store, lock: string, env: Env): Key {
   return (ruleOn(env, 'oldest-owns') ? queue : queue.toSorted((a, b) => a.lease - b.lease))[0]!;
 }
 
-function deleteKey(store: Store, command: Of<'Delete'>): Result {
+function deleteKey(store: Store, command: Of<'Delete'>, env: Env): Result {
   const { client, call } = command;
   const key = keyNamed(store, command);
-  const { state, events } = remove(store, key === null ? [] : [key], 'released');
+  const { state, events } = remove(store, key === null ? [] : [key], 'released', env);
   const terms = { client, key: nameOf(command), revision: key === null ? null : state.revision };
   return { state, result: { type: 'Deleted', call }, events: [said('key-deleted', terms), ...events] };
 }

@@ -1,19 +1,21 @@
 /** What etcd adds to the picture: keys by their revisions, leases, and who watches whom. */
-import type { Panel } from '#model/panels.ts';
 import type { EtcdObserved } from '#protocols/etcd-lock/judge/judge.ts';
-import { nameOf, type EtcdTypes, type Store } from '#protocols/etcd-lock/node/state.ts';
-import { etcdLog, queueOf } from '#protocols/etcd-lock/node/store.ts';
+import { checkpointEvery } from '#protocols/etcd-lock/node/settings.ts';
+import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
+import { etcdLog } from '#protocols/etcd-lock/node/store.ts';
 import type { EtcdWords } from '#protocols/etcd-lock/words/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
-import { clientOf, serverOf, type LockRecord } from '#protocols/locks/judge/records.ts';
+import type { LockObserved } from '#protocols/locks/judge/observed.ts';
+import { clientOf, serverOf, type LockRecord, type LockWorld } from '#protocols/locks/judge/records.ts';
 import { newestCopy } from '#protocols/locks/judge/sessions.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { callFields, callLooks, sessionCells, sessionRows } from '#protocols/locks/view/sessions.ts';
+import { rulerPanel } from './ruler.ts';
 
-type Words = EtcdWords['view'];
+const COLUMNS = ['lease', 'client', 'renewed', 'ends'] as const;
 
 export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, EtcdObserved> {
   const { labels, none } = words;
@@ -40,8 +42,7 @@ export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, Etc
       return { fields, acts: primary ? endSessionActs([...clients]) : [] };
     },
     client: ({ library }) => ({ fields: callFields(library, words.calls, none) }),
-    messages: {
-      ...callLooks(words.calls),
+    messages: callLooks<EtcdTypes['message']>(words.calls, {
       LeaseGrant: { letter: 'L', label: () => labels.grant },
       LeaseKeepAlive: { letter: 'K', label: ({ lease }) => labels.keepAlive(lease), kind: 'heartbeat' },
       LeaseRevoke: { letter: 'V', label: ({ lease }) => labels.revoke(lease) },
@@ -61,7 +62,7 @@ export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, Etc
         letter: 'X',
         label: ({ request }) => labels.guarded(request.type === 'ResourceWrite', request.lock),
       },
-    },
+    }),
     placeLabel: (id) => words.key(id.slice(0, id.lastIndexOf('@')), Number(id.slice(id.lastIndexOf('@') + 1))),
     watches: (world, { cluster, own }) =>
       cluster.servers.flatMap((at) =>
@@ -72,21 +73,22 @@ export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, Etc
         }),
       ),
     rows: ({ world }, { own, cluster }) => sessionRows(world, own, cluster, words.leaseBar),
-    panels: ({ world }, { own }) => [
-      keysPanel(newestCopy(etcdLog, world)?.store, words),
-      tablePanel(words, 'leases', ['lease', 'client', 'renewed', 'ends'], sessionCells(world, own, words)),
-    ],
+    panels: ({ world }, observed) => panelsOf(world, observed, words),
   };
 }
 
-function keysPanel(store: Store | undefined, words: Words): Panel {
-  const rows = (store?.keys ?? []).map((key) => {
-    const node = store!.leases[key.lease]?.client ?? null;
-    const place = queueOf(store!, key.lock).indexOf(key);
-    const standing = place === 0 ? ({ text: words.owns(key.lock), mood: 'good' } as const) : words.behind(place);
-    return { node, cells: [String(key.createRevision), nameOf(key), node ?? words.none, standing] };
+function panelsOf(world: LockWorld, { own, cluster }: LockObserved<EtcdObserved>, words: EtcdWords['view']) {
+  const copy = newestCopy(etcdLog, world);
+  const leases = sessionCells(world, own, words).map(({ node, cells }) => {
+    const remaining = copy?.store.leases[Number(cells[0])]?.remaining;
+    const checkpoint = remaining === undefined ? words.none : words.left(remaining);
+    return { node, cells: checkpointEvery(cluster) > 0 ? [...cells, checkpoint] : cells };
   });
-  return tablePanel(words, 'keys', ['created', 'key', 'client', 'place'], rows);
+  const columns = checkpointEvery(cluster) > 0 ? ([...COLUMNS, 'checkpoint'] as const) : COLUMNS;
+  return [
+    { ...rulerPanel(copy, cluster.clients, words.ruler), tab: words.tab },
+    { ...tablePanel(words, 'leases', columns, leases), tab: words.tab },
+  ];
 }
 
 export function etcdReport(record: LockRecord<EtcdTypes>): Report {

@@ -6,8 +6,8 @@ import { allOn, noteTexts } from '#protocols/kit/words/texts.ts';
 export const englishNotes = noteTexts<NoteTerms, EtcdRule>({
   'lease-granted': ({ lease, client, ttl }, node) => `${node} grants lease ${lease} to ${client}
     It runs out after ${ttl} ms without a keep-alive. The lease is in the log; its deadline is the leader’s alone.`,
-  'lease-renewed': ({ lease, client, ttl, expired }, node) => `${node} renews lease ${lease} of ${client}
-    ${expired ? `It promises ${ttl} ms more, although it has proposed to revoke this lease.` : `The deadline is ${ttl} ms from now. Nothing is written to the log.`}`,
+  'lease-renewed': ({ lease, client, ttl, expired, cleared }, node) => `${node} renews lease ${lease} of ${client}
+    ${expired ? `It promises ${ttl} ms more, although it has proposed to revoke this lease.` : `The deadline is ${ttl} ms from now. ${cleared ? 'Its checkpoint is cleared.' : 'Nothing is written to the log.'}`}`,
   'keep-alive-waits': ({ lease, client }, node) => `${node} does not renew lease ${lease}
     Its revocation is under way. When that is applied, ${client} is told that the lease has ended.`,
   'lease-not-found': ({ lease, client }, node) => `${node} does not find lease ${lease} of ${client}
@@ -20,8 +20,17 @@ export const englishNotes = noteTexts<NoteTerms, EtcdRule>({
     Its own deadline for the lease has passed, but Raft says that it no longer leads. Keep-alives may go to another server.`,
   'revocation-forwarded': ({ lease, client, leader }, node) => `${node} proposes to revoke lease ${lease} of ${client}
     Its lessor does not know yet that ${leader} leads, and its old deadline has passed. The proposal is forwarded to ${leader}.`,
-  'lessor-promoted': ({ leases, millis }, node) => `${node} takes over ${quantity(leases, 'lease')}
-    It does not know when the last keep-alives came. ${millis === null ? 'It counts each TTL from when it learned of the lease.' : `So each lease gets ${millis} ms: a whole TTL and an election timeout.`}`,
+  'lessor-promoted': ({ leases, millis, checkpoints }, node) => `${node} takes over ${quantity(leases, 'lease')}
+    It does not know when the last keep-alives came. ${millis === null ? 'It counts each TTL from when it learned of the lease.' : `So each lease${checkpoints > 0 ? ' without a checkpoint' : ''} gets ${millis} ms: a whole TTL and an election timeout.`}`,
+  'checkpoint-proposed': ({ lease, client, remaining }, node) => `${node} proposes a checkpoint of lease ${lease}
+    The lease of ${client} has at most ${remaining} ms left. With that in the log, the next leader need not begin its TTL anew.`,
+  'checkpoint-cleared': ({ lease, client }, node) => `${node} proposes to clear the checkpoint of lease ${lease}
+    The keep-alive of ${client} waits for that entry. Otherwise the next leader would shorten a lease that has been renewed.`,
+  'checkpoint-used': (
+    { lease, client, remaining, millis },
+    node,
+  ) => `${node} gives lease ${lease} of ${client} ${millis} ms
+    That is the ${remaining} ms of its latest checkpoint and an election timeout.`,
   'lessor-demoted': (_, node) => `${node} drops the deadlines of all leases
     Its lessor has now learned that it no longer leads.`,
   'key-created': ({ client, key, revision, owner }, node, off) => `${node} creates ${key} for ${client}
@@ -34,12 +43,14 @@ export const englishNotes = noteTexts<NoteTerms, EtcdRule>({
     The key with which it got ${lock} is gone, but its transaction has no comparison.`,
   'watch-set': ({ client, key, gone }, node) => `${node} watches ${key} for ${client}
     ${gone ? 'The key that the client saw is gone already, and the watch tells only of what happens from now on.' : 'When it applies the deletion of that key, it tells the client.'}`,
-  'watch-fires': ({ client, key, past }, node) => `${node} tells ${client} that ${key} is deleted
-    ${past ? 'That happened before the watch arrived, but after the revision at which the watch begins.' : `${client} has a watch on that key.`}`,
+  'watch-fires': ({ client, key, past, snapshot }, node) => `${node} tells ${client} that ${key} is deleted
+    ${past ? 'That happened before the watch arrived, but after the revision at which the watch begins.' : `${client} has a watch on that key${snapshot ? ', and the snapshot that has just come no longer has it' : ''}.`}`,
   'waits-for-key': ({ key, revision }, node, off) => `${node} waits for the deletion of ${key}
     At revision ${revision} that was the ${allOn(off, 'wait-for-next-older') ? 'next older' : 'oldest'} key under the prefix.`,
   'no-older-key': ({ key, checks }, node) => `${node} finds no older key
     ${checks ? `It reads its own key ${key}: its lease may have ended while it waited.` : `It does not look whether its own key ${key} still exists.`}`,
+  'header-token': ({ key, created, revision }, node) => `${node} takes revision ${revision} as its token
+    That is the store’s revision in the header of the latest answer. Its key ${key} was created at revision ${created}.`,
   'own-key-lost': ({ key, exists }, node) => `${node} does not take the lock
     ${exists ? `It has given up the lease of its key ${key}.` : `Its key ${key} is gone: the lease ended while it waited.`}`,
 });

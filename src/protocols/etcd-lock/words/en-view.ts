@@ -1,5 +1,6 @@
 /** English for what stands beside etcd's servers, on messages and in its tables. */
 import type { NodeId } from '#model/protocol.ts';
+import { quantity } from '#protocols/kit/words/en-phrases.ts';
 import { callViewEnglish } from '#protocols/locks/words/en-calls.ts';
 
 export const englishView = {
@@ -7,8 +8,19 @@ export const englishView = {
   calls: callViewEnglish,
   key: (name: string, revision: number) => `${name}, rev ${revision}`,
   time: (millis: number) => `${millis} ms`,
-  owns: (lock: string) => `oldest: owns ${lock}`,
-  behind: (keys: number) => `behind ${keys} ${keys === 1 ? 'key' : 'keys'}`,
+  left: (millis: number) => `${millis} ms left`,
+  tab: 'Keys',
+  ruler: {
+    title: 'Keys by revision',
+    unit: 'revision',
+    skipped: '…',
+    prefix: (lock: string) => `${lock}/`,
+    key: (key: string, client: NodeId, revision: number, older: number) =>
+      `${key} of ${client}, created at revision ${revision}: ${older === 0 ? 'the oldest key under its prefix' : `behind ${quantity(older, 'older key')}`}.`,
+    store: (node: NodeId, revision: number, keys: number) =>
+      `${node} is at revision ${revision}. ${keys === 0 ? 'It has no key.' : 'Each key stands at its create revision. The crown marks the oldest key of a lock.'}`,
+    empty: 'No server is running.',
+  },
   primary: 'keeps the deadlines',
   secondary: 'keeps no deadlines',
   fields: { revision: 'revision', keys: 'keys', leases: 'leases', lessor: 'lessor', watches: 'watches' },
@@ -30,21 +42,19 @@ export const englishView = {
   },
   leaseBar: {
     row: 'lease',
+    renewed: (at: number) => `The leader renewed the lease at ${at} ms.`,
     label: (lease: number) => `lease ${lease}`,
     text: (lease: number, client: NodeId, ended: boolean) =>
       `Lease ${lease} of ${client}, ${ended ? 'until it was revoked' : 'until the leader’s deadline for it, if there is one'}.`,
   },
   panels: {
-    keys: { title: 'Keys by revision', empty: 'No running server has a key.' },
     leases: { title: 'Leases', empty: 'There is no lease.' },
   },
   columns: {
-    created: 'create revision',
-    key: 'key',
     client: 'client',
-    place: 'place',
     lease: 'lease',
     renewed: 'last keep-alive',
     ends: 'deadline',
+    checkpoint: 'checkpoint',
   },
 };

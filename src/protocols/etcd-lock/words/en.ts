@@ -21,7 +21,8 @@ export const english: EtcdWords = {
     'lost or late keep-alives: a client counts the TTL from the arrival of an answer, so it may rely on a lease that has ended',
     'a deposed leader that does not know it yet: it still answers keep-alives',
     'a leader whose clock runs fast: leases end early',
-    'leaders that change more often than the TTL: a dead holder’s lease does not end',
+    'leaders that change more often than the TTL: without checkpoints a dead holder’s lease does not end',
+    'clients with different kinds of tokens: the resource may refuse the holder',
   ],
   rules: titledTexts({
     'revoke-by-log': `Revoke through the log
@@ -90,6 +91,12 @@ export const english: EtcdWords = {
         It has seen none of the keep-alives, so every lease looks expired.`,
       'renewed-for-ever': `Elections keep a dead holder’s lease alive
         c1 has crashed. A leader crashes every 800 ms, and each new one extends the lease. c2 waits until that stops.`,
+      'lease-checkpoints': `Checkpoints end a dead holder’s lease
+        c1 crashes, and so do two leaders. Each leader writes to the log how long the lease of c1 has left. The next one goes on from there.`,
+      'through-a-follower': `Through a follower
+        c1 is cut off from the leader alone. A follower forwards its keep-alives, and it keeps the lock.`,
+      'mixed-tokens': `Two kinds of tokens
+        c2 shows the revision at which it got the lock, c3 the lower one at which it joined the queue. The resource refuses c3, which holds the lock.`,
       'revoked-on-one-server': `A lease ends on the leader alone
         The leader deletes the key of c1 without an entry in the log. From then on the servers differ.`,
       'late-keep-alive': `A keep-alive for a lease that has run out
@@ -101,12 +108,19 @@ export const english: EtcdWords = {
   settings: titledTexts({
     ttl: `TTL of a lease
       How long a lease lasts without a keep-alive; a client sends one every third of it. A session of etcd’s client has 60 s. No lease is shorter than one and a half election timeouts.`,
+    checkpointEvery: `Lease checkpoint every
+      The leader logs how long a lease has left, this often after its latest renewal, and a new leader goes on from there. 0: never, as in etcd unless checkpoints are enabled; then it writes them every 5 minutes.`,
+    headerTokens: `Clients with header tokens
+      These clients, such as “c1 c2”, show the resource the store’s revision at which they got the lock. The others show the create revision of their key. Either kind rises from holder to holder; a mix does not.`,
+    forwarding: `Followers forward requests
+      On, as in etcd: a follower keeps watches itself, hands all other requests to the leader, and passes the answers on. Off: it names the leader, and the client asks there.`,
   }),
   values: {},
   timers: {
     ...callTimersEnglish,
     ttl: 'deadline of lease',
     revoke: 'next revocation of lease',
+    checkpoint: 'next checkpoint of lease',
     demote: 'demotion of the lessor',
   },
   view: englishView,

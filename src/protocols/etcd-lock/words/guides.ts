@@ -48,12 +48,8 @@ const en: Guides = {
       { when: 'cut c2>n1', say: 'c1 holds the lock; c2 and c3 wait. Now c2 is cut off.', within: 4 },
       { when: 'note lease-revoked client=c2', say: 'The lease of c2 has run out, and its key is deleted.', within: 2 },
       { when: 'mend c2>n1', say: 'c2 is connected again, and still watches the key of c1.', within: 1 },
-      {
-        when: 'broken TakenWithKey',
-        say: 'c2 finds no older key, and takes the lock. Its own key is long gone.',
-        within: 3,
-      },
-      { when: 'note has-lock c3', say: 'c3 has the oldest key, and takes the lock too.' },
+      { when: 'note has-lock c3', say: 'c3 has the oldest key, and takes the lock.', within: 3 },
+      { when: 'broken TakenWithKey', say: 'c2 finds no older key, and takes the lock too. Its own key is long gone.' },
     ],
     tasks: [
       withRule('check-key-after-wait', {
@@ -98,7 +94,58 @@ const en: Guides = {
     tasks: [],
     end: {
       saw: ['The TTL is the least time that a lease lasts. Each election extends it.'],
+      next: [{ text: 'Checkpoints end a dead holder’s lease', opens: 'etcd-lock/lease-checkpoints' }],
+    },
+  },
+  'lease-checkpoints': {
+    question: {
+      before: 2,
+      ask: 'The leader is about to crash. Will its successor give the lease of c1 a whole TTL?',
+      options: [
+        { say: 'Yes', comes: 'else' },
+        { say: 'No: less', comes: 'note checkpoint-used client=c1' },
+      ],
+    },
+    stops: [
+      { when: 'down c1', say: 'c1 holds the lock, and crashes. It will send no more keep-alives.', within: 4 },
+      { when: 'note checkpoint-proposed client=c1', say: 'Every 200 ms the leader logs how long the lease has left.' },
+      {
+        when: 'note checkpoint-used client=c1',
+        say: 'The new leader goes on from the latest checkpoint, and adds an election timeout.',
+        within: 4,
+      },
+      {
+        when: 'note lease-revoked client=c1',
+        say: 'No leader has lasted a whole TTL, and the lease ends all the same.',
+        within: 6,
+      },
+      { when: 'note has-lock c2', say: 'c2 has the lock. Its own checkpoints were cleared by its keep-alives.' },
+    ],
+    tasks: [],
+    end: {
+      saw: ['With checkpoints an election no longer begins the TTL anew. They cost entries of the log.'],
       next: [{ text: 'A new leader that extends no lease', opens: 'etcd-lock/no-extension' }],
+    },
+  },
+  'mixed-tokens': {
+    question: {
+      before: 3,
+      ask: 'c3 holds the lock, and nobody else believes so. Will the resource serve it?',
+      options: [
+        { say: 'Yes', comes: 'else' },
+        { say: 'No', comes: 'note stale-token client=c3' },
+      ],
+    },
+    stops: [
+      { when: 'note key-created client=c3', say: 'The keys of c1, c2 and c3 have the create revisions 2, 3 and 4.' },
+      { when: 'note header-token c2', say: 'c2 gets the lock at revision 5, and takes that as its token.' },
+      { when: 'note has-lock c3', say: 'c3 is next. Its token is the create revision of its key: 4.' },
+      { when: 'note stale-token client=c3', say: 'The resource has seen token 5, and refuses the holder.' },
+    ],
+    tasks: [],
+    end: {
+      saw: ['Either kind of revision rises from holder to holder. All clients of a lock must use the same kind.'],
+      next: [{ text: 'Through a follower', opens: 'etcd-lock/through-a-follower' }],
     },
   },
   'old-leader-revokes': {

@@ -1,6 +1,7 @@
 /** What the random tests of lock services on Raft have alike. */
 import type { Dice } from '#base/dice.ts';
 import type { RandomTests } from '#model/exhibit.ts';
+import type { Fault } from './random-tests.ts';
 
 export function raftCluster(dice: Dice) {
   const electionTimeout = dice.pick([150, 300, 400, 400]);
@@ -10,6 +11,12 @@ export function raftCluster(dice: Dice) {
     config: { electionTimeout, heartbeat: electionTimeout / 2, snapshotEvery },
   };
 }
+
+/** The resource restarts just before a paused client goes on, so that no other client has shown it a token since. */
+export const pauseUntilRestart: Fault = ({ dice, clients, resource }) => {
+  const client = dice.pick(clients);
+  return [[`pause ${client}`], [`crash ${resource}`, `restart ${resource}`, `resume ${client}`]];
+};
 
 /** A torn step may lose the claims of an entry, and after a snapshot no server would make them again. */
 export function withoutTornSnapshots(tests: RandomTests): RandomTests {

@@ -22,9 +22,11 @@ export interface Sessions {
   /** The latest that was ready. It may have crashed since. */
   readonly leader: { readonly node: NodeId; readonly epoch: number } | null;
   readonly sessions: readonly SessionSpan[];
+  /** The latest, of all sessions. */
+  readonly renewals: readonly { readonly client: NodeId; readonly at: Millis }[];
 }
 
-export const NO_SESSIONS: Sessions = { leader: null, sessions: [] };
+export const NO_SESSIONS: Sessions = { leader: null, sessions: [], renewals: [] };
 
 /** A running server's copy of the application's state. */
 export interface Copy<S> {
@@ -63,10 +65,13 @@ export function withSessions<O extends Sessions>(log: AnyLog<unknown>, known: O,
   if (status === undefined) return known;
   const leads = status.ready && status.epoch > (known.leader?.epoch ?? 0);
   const leader = leads ? { node: node!, epoch: status.epoch } : known.leader;
-  let { sessions } = known;
-  for (const change of claims<SessionChange>(moment, 'session'))
-    if (change.what !== 'renewed' || change.epoch === leader?.epoch) sessions = withChange(sessions, change, world.now);
-  return leader === known.leader && sessions === known.sessions ? known : { ...known, leader, sessions };
+  let { sessions, renewals } = known;
+  for (const change of claims<SessionChange>(moment, 'session')) {
+    if (change.what === 'renewed' && change.epoch !== leader?.epoch) continue;
+    sessions = withChange(sessions, change, world.now);
+    if (change.what === 'renewed') renewals = remember(renewals, { client: change.client, at: world.now });
+  }
+  return leader === known.leader && sessions === known.sessions ? known : { ...known, leader, sessions, renewals };
 }
 
 /** Every server claims what an entry does, and again after a restart: the first time counts. */

@@ -10,6 +10,11 @@ export function holderGone(fault: string): string {
   return `500ms request c1 cycle x\n650ms ${fault}\n700ms request c2 cycle x`;
 }
 
+/** For services whose followers forward requests: the holder reaches every server but the leader. */
+export function leaderOutOfReach(until: Millis): LessonSpec<never, never> {
+  return { plan: '500ms request c1 lock x\n650ms cut c1-n1\n700ms request c2 lock x', until };
+}
+
 /** `handOver`: how long the service takes at most to give a silent holder's lock to the next client. */
 export function commonLessons(
   handOver: Millis,

@@ -1,11 +1,12 @@
 /**
- * The client library of a service whose leader answers: it finds the leader, repeats a request until it is answered, and
- * keeps a session alive. What it asks for a lock is the service's recipe.
+ * The client library of a service whose leader answers: it finds a server that serves it, repeats a request until it is
+ * answered, and keeps a session alive. What it asks for a lock is the service's recipe.
  */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
 import type { Attempt, ClientLibrary, ClientTurn } from './client-turn.ts';
 import { lockServers, nextServer } from './cluster.ts';
+import { forwards } from './forwarding.ts';
 import { amount } from './settings.ts';
 
 type Typed = { readonly type: string };
@@ -18,12 +19,17 @@ export type NotLeader = Called<{ readonly type: 'NotLeader'; readonly leader: No
 /** A session is named by the index of the entry that opened it. `ttl` 0: it has ended. */
 export type SessionAnswer = Called<{ readonly type: 'Session'; readonly session: number; readonly ttl: Millis }>;
 
+/** `blocks`: for how long the server may keep it on purpose; `again`: it is about to be repeated at the same server. */
+type Call<R> = { readonly request: Called<R>; readonly blocks: Millis; readonly again?: boolean };
+
 /** `R`: the requests of the service. */
 export interface Calls<R = Typed> {
   readonly server: NodeId;
   readonly serial: number;
-  /** Without an answer, by what they are for. `blocks`: for how long the server may keep one on purpose. */
-  readonly calls: { readonly [purpose: string]: { readonly request: Called<R>; readonly blocks: Millis } };
+  /** Without an answer, by what they are for. */
+  readonly calls: { readonly [purpose: string]: Call<R> };
+  /** How often in a row its server has said that there is no leader. */
+  readonly refusals: number;
   readonly session: number | null;
   /** The session in which each lock was asked for. */
   readonly askedIn: { readonly [lock: string]: number };
@@ -34,9 +40,11 @@ export type CallTimer = `call:${string}` | 'renew' | 'session';
 
 const note = noteSources<never>();
 
-export function callNotes(source: string) {
+export function callNotes(source: string, server: string) {
   return {
-    'not-the-leader': note<{ client: NodeId; leader: NodeId | null }>(source),
+    'not-the-leader': note<{ client: NodeId; leader: NodeId | null }>(server),
+    'forwards-request': note<{ client: NodeId; leader: NodeId }>(server),
+    'relays-answer': note<{ client: NodeId; leader: NodeId }>(server),
     'asks-other-server': note<{ server: NodeId; named: boolean }>(source),
     'has-session': note<{ session: number; ttl: number; every: number }>(source),
     'gives-up-session': notable(note<{ session: number; told: boolean }>(source)),
@@ -64,6 +72,9 @@ export interface Recipe<R, A, T> {
 /** How soon a client asks again while no server knows a leader. */
 const ELECTION_PAUSE = 50;
 
+/** A server that forwards is as good as any other, so a client stays with it for so many refusals: about an election. */
+const MOST_REFUSALS = 5;
+
 /** So that no answer from before a crash fits a later request. */
 const CALLS_PER_START = 1_000_000;
 
@@ -73,7 +84,7 @@ export function leaderLibrary<R extends Typed, A extends Typed, T extends Caller
   const recipe = given as unknown as AnyRecipe;
   const library: ClientLibrary<Calls, Typed, Turn> = {
     sharedLocks: false,
-    initial: (env) => ({ server: lockServers(env)[0]!, serial: 0, calls: {}, session: null, askedIn: {} }),
+    initial: (env) => ({ server: lockServers(env)[0]!, serial: 0, calls: {}, refusals: 0, session: null, askedIn: {} }),
     start(turn) {
       turn.update({ serial: (turn.state.boots - 1) * CALLS_PER_START });
       call(turn, 'session', recipe.open);
@@ -126,20 +137,27 @@ export function isInSession({ library }: Caller<Typed>, lock: string): boolean {
 }
 
 function send(turn: Turn, purpose: string): void {
-  const { request, blocks } = turn.library.calls[purpose]!;
+  const { request, blocks, again } = turn.library.calls[purpose]!;
+  if (again) setAgain(turn, purpose, false);
   turn.send(turn.library.server, request);
   turn.setTimer(`call:${purpose}`, blocks + amount(turn.env, 'retryAfter'));
 }
 
+function setAgain(turn: Turn, purpose: string, again: boolean): void {
+  const { calls } = turn.library;
+  turn.update({ calls: { ...calls, [purpose]: { ...calls[purpose]!, again } } });
+}
+
 function turnTo(turn: Turn, server: NodeId): void {
-  turn.update({ server });
+  turn.update({ server, refusals: 0 });
   for (const purpose in turn.library.calls) send(turn, purpose);
 }
 
 /** Whether a server has failed is told by the requests that it should answer at once. */
 function onSilence(turn: Turn, purpose: string): void {
   const server = nextServer(turn.env, turn.library.server);
-  if (turn.library.calls[purpose]!.blocks > 0 || server === turn.library.server) return send(turn, purpose);
+  const { blocks, again } = turn.library.calls[purpose]!;
+  if (blocks > 0 || again || server === turn.library.server) return send(turn, purpose);
   turn.note('asks-other-server', { server, named: false });
   turnTo(turn, server);
 }
@@ -149,6 +167,7 @@ function onAnswer(turn: Turn, recipe: AnyRecipe, from: NodeId, answer: Called<Ty
   if (answer.type === 'NotLeader') return onNotLeader(turn, from, answer as NotLeader, purpose);
   if (purpose === undefined) return;
   dropCall(turn, purpose);
+  turn.update({ refusals: 0 });
   if (purpose === 'session') onSession(turn, recipe, answer as SessionAnswer);
   else if (purpose === 'lock' && turn.releasing !== null) turn.released();
   else recipe.answered(turn, open!.request, answer, purpose);
@@ -159,7 +178,14 @@ function onNotLeader(turn: Turn, from: NodeId, { leader }: NotLeader, purpose: s
   if (leader !== null && leader !== from) {
     turn.note('asks-other-server', { server: leader, named: true });
     turnTo(turn, leader);
-  } else if (purpose !== undefined) turn.setTimer(`call:${purpose}`, ELECTION_PAUSE);
+  } else if (purpose !== undefined) {
+    const { refusals } = turn.library;
+    if (forwards(turn.env) && refusals < MOST_REFUSALS && lockServers(turn.env).length > 1) {
+      turn.update({ refusals: refusals + 1 });
+      setAgain(turn, purpose, true);
+    }
+    turn.setTimer(`call:${purpose}`, ELECTION_PAUSE);
+  }
 }
 
 /** As the clients of etcd and Consul do, it counts the TTL from the arrival of the answer. */

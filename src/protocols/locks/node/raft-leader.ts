@@ -4,6 +4,7 @@ import type { NodeId, Plain, Terms } from '#model/protocol.ts';
 import type { Applied } from '#protocols/kit/node/group.ts';
 import { raftGroup, withStore, type RaftState } from '#protocols/raft/node/group.ts';
 import { changed, type LockChange } from './claims.ts';
+import { answerTo, forwards, type Forwarding, type Origin } from './forwarding.ts';
 import type { CallNotes, Called, NotLeader } from './leader-client.ts';
 import type { OperatorNotes } from './notes.ts';
 import type { Log, ReplicaTurn } from './replicated.ts';
@@ -36,16 +37,23 @@ export const placeName = (lock: string, session: number, at: number) => `${lock}
 
 export const sessionOfPlace = (id: string) => Number(id.slice(id.lastIndexOf('/') + 1, id.lastIndexOf('@')));
 
-type Turn = ReplicaTurn<unknown, unknown, NotLeader, CallNotes & OperatorNotes, string>;
+type Turn = ReplicaTurn<unknown, unknown, NotLeader | Forwarding, CallNotes & OperatorNotes, string>;
 type Server = Pick<Turn, 'status' | 'fact'> & { readonly state: { log: unknown } };
 
-/** False: the client has been told whom to ask instead. */
-export function serves(server: Server, client: NodeId, { call }: Called<unknown>): boolean {
+/** False: the request has been forwarded or refused. Each further hop leads to a higher term, so none goes in a circle. */
+export function serves(server: Server, asked: Called<{ readonly type: string }> & Origin): boolean {
   const turn = server as Turn;
   const { ready, leader } = turn.status;
   if (ready) return true;
-  turn.note('not-the-leader', { client, leader });
-  turn.send(client, { type: 'NotLeader', call, leader });
+  const { env } = turn;
+  const { client, via = env.self, ...request } = asked;
+  if (forwards(env) && leader !== null && leader !== env.self) {
+    turn.note('forwards-request', { client, leader });
+    turn.send(leader, { type: 'Forwarded', client, via, request });
+  } else {
+    turn.note('not-the-leader', { client, leader });
+    answerTo(turn, asked, { type: 'NotLeader', call: request.call, leader: forwards(env) ? null : leader });
+  }
   return false;
 }
 
@@ -57,7 +65,7 @@ export function answerFrom(server: Server, { epoch, command, result, events }: A
     if (event.type === 'session') claimSession(turn, event);
     else if (event.type === 'said' && proposed) turn.note(event.note as never, event.with as never);
   }
-  if (proposed && result !== null) turn.send((command as { client: NodeId }).client, result as NotLeader);
+  if (proposed && result !== null) answerTo(turn, command as Origin, result as NotLeader);
 }
 
 export function claimSession(turn: Pick<Turn, 'fact'>, change: SessionChange): void {

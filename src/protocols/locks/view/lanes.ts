@@ -53,14 +53,17 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     })),
   );
 
-  const own = (scene.service.rows?.(scene.moment, scene.observed) ?? []).map(({ node, label, bars }) => {
+  const own = (scene.service.rows?.(scene.moment, scene.observed) ?? []).map(({ node, label, bars, renewals = [] }) => {
     const drawn = recent(bars).map(({ kind, client, ...bar }): LockBar => {
       const shown = kind === 'lease' ? 'granted' : kind === 'unknown' ? 'doubt' : kind;
       return { ...bar, kind: shown, client: colourOf(scene, client) };
     });
     // Its label may name the node, and a client's pauses stand in the client's own lane.
     const isClient = node !== null && cluster.clients.includes(node);
-    const rows = [{ label, bars: drawn, marks: [] }];
+    const marks = renewals
+      .filter(({ at }) => at >= since)
+      .map((one): LockMark => ({ ...one, kind: 'renewed', client: colourOf(scene, node), label: '' }));
+    const rows = [{ label, bars: drawn, marks }];
     return { node: node !== null && label.includes(node) ? null : node, rows, outages: isClient ? [] : outages(node) };
   });
   return [...clients, lane(keeperOf(scene), resource), ...own];

@@ -43,6 +43,8 @@ export interface ServiceRow {
     readonly label: string;
     readonly text: string;
   }[];
+  /** Ticks on the bars, in the colour of `node`. */
+  readonly renewals?: readonly { readonly at: Millis; readonly text: string }[];
 }
 
 export interface ServiceView<T extends ServiceTypes = ServiceTypes, O = unknown> {

@@ -4,9 +4,10 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import { titled } from '#protocols/kit/view/view.ts';
 import type { Cluster, LockWorld } from '#protocols/locks/judge/records.ts';
 import { sessionDeadline, type Sessions } from '#protocols/locks/judge/sessions.ts';
+import type { Forwarding } from '#protocols/locks/node/forwarding.ts';
 import type { Calls, NotLeader, SessionAnswer } from '#protocols/locks/node/leader-client.ts';
 import type { callViewEnglish } from '#protocols/locks/words/en-calls.ts';
-import type { MessageLooks, ServiceRow } from './service-view.ts';
+import type { MessageLook, MessageLooks, ServiceRow } from './service-view.ts';
 
 type Words = typeof callViewEnglish;
 
@@ -15,8 +16,28 @@ export function callFields({ server, session, calls }: Calls, words: Words, none
   return titled(words.fields, 'memory', { server, session: String(session ?? none), calls: open.join(', ') || none });
 }
 
-export function callLooks(words: Words): MessageLooks<NotLeader | SessionAnswer> {
-  return {
+type Typed = { readonly type: string };
+type Shared = NotLeader | SessionAnswer | Forwarding;
+
+/** `own`: of the service's requests and answers. What is forwarded looks like what it carries. */
+export function callLooks<M extends Typed>(words: Words, own: MessageLooks<Exclude<M, Shared>>): MessageLooks<M> {
+  const lookOf = ({ type }: Typed) => (all as unknown as MessageLooks<Typed>)[type] as MessageLook<Typed>;
+  const kindOf = (inner: Typed) => {
+    const { kind = 'client' } = lookOf(inner);
+    return typeof kind === 'function' ? kind(inner) : kind;
+  };
+  const shared: MessageLooks<Shared> = {
+    Forwarded: {
+      letter: 'F',
+      label: ({ client, request }) => words.from(client, lookOf(request).label(request)),
+      kind: ({ request }) => kindOf(request),
+    },
+    Relayed: {
+      letter: 'f',
+      label: ({ client, answer }) => words.to(client, lookOf(answer).label(answer)),
+      kind: ({ answer }) => kindOf(answer),
+      answer: ({ answer }) => lookOf(answer).answer?.(answer) ?? null,
+    },
     NotLeader: { letter: 'n', label: ({ leader }) => words.notLeader(leader), answer: () => 'no' },
     Session: {
       letter: 'k',
@@ -25,11 +46,14 @@ export function callLooks(words: Words): MessageLooks<NotLeader | SessionAnswer>
       answer: ({ ttl }) => (ttl === 0 ? 'no' : 'yes'),
     },
   };
+  const all = { ...own, ...shared } as unknown as MessageLooks<M>;
+  return all;
 }
 
 export interface SessionBarWords {
   readonly row: string;
   label(session: number): string;
+  renewed(at: Millis): string;
   text(session: number, client: NodeId, ended: boolean): string;
 }
 
@@ -48,6 +72,7 @@ export function sessionRows(world: LockWorld, known: Sessions, { clients }: Clus
         label: words.label(session),
         text: words.text(session, client, end !== null),
       })),
+    renewals: known.renewals.filter((one) => one.client === client).map(({ at }) => ({ at, text: words.renewed(at) })),
   }));
 }
 

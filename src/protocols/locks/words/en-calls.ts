@@ -6,6 +6,10 @@ import type { CallNotes } from '#protocols/locks/node/leader-client.ts';
 export const callNotesEnglish = noteTexts<CallNotes>({
   'not-the-leader': ({ client, leader }, node) => `${node} does not serve ${client}
     ${leader === null ? 'It knows no leader.' : leader === node ? 'It leads, but has not committed an entry of its term yet.' : `It names ${leader} as the leader.`}`,
+  'forwards-request': ({ client, leader }, node) => `${node} forwards a request of ${client} to ${leader}
+    It takes ${leader} for the leader. The client need not know which server leads.`,
+  'relays-answer': ({ client, leader }, node) => `${node} passes an answer on to ${client}
+    It comes from ${leader}, for a request that ${node} has forwarded.`,
   'asks-other-server': ({ server, named }, node) => `${node} turns to ${server}
     ${named ? `It was told that ${server} leads.` : 'The server that it asked has not served it.'} It sends its open requests there.`,
   'has-session': ({ session, ttl, every }, node) => `${node} has session ${session}
@@ -22,6 +26,8 @@ export const callTimersEnglish = {
 
 export const callViewEnglish = {
   notLeader: (leader: NodeId | null) => (leader === null ? 'no leader' : `leader ${leader}`),
+  from: (client: NodeId, request: string) => `${client}: ${request}`,
+  to: (client: NodeId, answer: string) => `for ${client}: ${answer}`,
   alive: (ttl: number) => (ttl === 0 ? 'has ended' : `TTL ${ttl} ms`),
   fields: { server: 'server that it asks', session: 'session', calls: 'open requests' },
 };
