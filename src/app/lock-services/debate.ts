@@ -1,7 +1,7 @@
 /** The questions of the debate about Redlock, each with the scenarios that bear on it. */
 import type { LockService } from './experiments.ts';
 
-export const QUESTIONS = ['token', 'slow-answers', 'pause', 'clock-jump', 'delay'] as const;
+export const QUESTIONS = ['token', 'slow-answers', 'pause', 'clock-jump', 'delay', 'verdict'] as const;
 
 export type DebateQuestion = (typeof QUESTIONS)[number];
 
@@ -19,5 +19,9 @@ export const DEBATE: { readonly [id in DebateQuestion]: readonly (readonly [Lock
   delay: [
     ['redlock', 'slow-links'],
     ['row-lock', 'late-packet'],
+  ],
+  verdict: [
+    ['redis-lock', 'paused-holder'],
+    ['etcd-lock', 'paused-holder-unprotected'],
   ],
 };

@@ -41,4 +41,12 @@ export const debate: { readonly [id in DebateQuestion]: { readonly [part in Part
     shows:
       'Slow links to the lock servers give no second holder; a clock that runs fast does. A write that is delayed on its way to the resource is late with any service.',
   },
+  verdict: {
+    question: 'Which lock should one use?',
+    kleppmann:
+      'One Redis server where a lock only saves work; consensus and fencing tokens where correctness depends on it. Redlock suits neither.',
+    sanfilippo: 'That does not follow from these arguments. Redlock should be tested, for example with Jepsen.',
+    shows:
+      'The choice of the service does not decide it. When the holder is paused, one Redis server with a resource that checks loses nothing, and etcd with one that does not loses an update.',
+  },
 };
