@@ -1,7 +1,7 @@
 /** A lock row: scenarios with a written guide. */
 import type { Guides } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
-import { withRule } from '#protocols/kit/words/guides.ts';
+import { withRule, withVariation } from '#protocols/kit/words/guides.ts';
 
 const en: Guides = {
   'late-packet': {
@@ -19,7 +19,18 @@ const en: Guides = {
       { when: 'reply c2.1 ok', say: 'c2 has taken the row after the lease, and has written with token 2.', within: 5 },
       { when: 'note stale-token client=c1', say: 'The write of c1 carries token 1, and is refused.' },
     ],
-    tasks: [],
+    tasks: [
+      withVariation(
+        'Let the resource check no tokens, and watch again.',
+        'Switch the rule off',
+        'rule fence-writes off',
+        {
+          when: 'broken NoLostUpdate',
+          say: 'The write of c1 is accepted, long after its crash, and erases the update of c2.',
+          within: 10,
+        },
+      ),
+    ],
     end: {
       saw: ['No check in the client can stop a write that it has sent already.'],
       next: [{ text: 'Tokens on writes only', opens: 'row-lock/writes-fenced-only' }],
