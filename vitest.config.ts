@@ -35,7 +35,12 @@ export default defineConfig({
         plugins: [buildId],
         cacheDir: 'node_modules/.cache/vitest-browser',
         worker: { format: 'es' },
-        optimizeDeps: { include: ['fast-check'] },
+        // React as it is shipped: its build for development records a stack for every element.
+        oxc: { jsx: { development: false } },
+        optimizeDeps: {
+          include: ['fast-check', 'react/jsx-runtime'],
+          rolldownOptions: { transform: { define: { 'process.env.NODE_ENV': '"production"' } } },
+        },
         test: {
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],

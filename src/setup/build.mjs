@@ -18,11 +18,11 @@ const DECLARATIONS = [
 ];
 
 /** Resolves to whether all could be built. */
-export async function build() {
+export async function build(run = tool) {
   const quietly = ['--logLevel', 'warn'];
-  const site = tool('vite', ['build', ...quietly]);
+  const site = run('vite', ['build', ...quietly]);
   // One after the other, for each build empties its folder first.
-  const programs = tool('vite', ['build', '--ssr', ...quietly]).then((code) => code || tool('tsc', DECLARATIONS));
+  const programs = run('vite', ['build', '--ssr', ...quietly]).then((code) => code || run('tsc', DECLARATIONS));
   const codes = await Promise.all([site, programs]);
   const done = codes.every((code) => code === 0);
   if (done) writeFileSync(builtFrom, buildId());

@@ -10,7 +10,7 @@ const all = [
 ];
 
 /** Runs all gates beside each other; resolves to the names of those that failed. */
-export async function gates() {
-  const codes = await Promise.all(all.map(([, name, parameters]) => tool(name, parameters)));
+export async function gates(run = tool) {
+  const codes = await Promise.all(all.map(([, name, parameters]) => run(name, parameters)));
   return all.flatMap(([name], index) => (codes[index] === 0 ? [] : [name]));
 }

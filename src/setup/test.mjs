@@ -1,4 +1,4 @@
-// `npm test`: sets up everything it needs, then the gates, unit and worker tests, the build and the browser tests.
+// `npm test`: sets up everything it needs, then the gates, the build, the unit tests and the browser tests.
 // Runs on after a failure, so that one run tells everything; the last line is always `N passed, N failed`.
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { ensureBrowser } from './browser.mjs';
 import { build } from './build.mjs';
 import { ensureDependencies, root } from './dependencies.mjs';
 import { gates } from './gates.mjs';
-import { tool } from './tool.mjs';
+import { tool, toolInBackground } from './tool.mjs';
 
 const reports = join(root, 'node_modules/.cache/reports');
 const tally = { passed: 0, failed: 0 };
@@ -27,21 +27,28 @@ console.log(`${tally.passed} passed, ${tally.failed} failed`);
 async function run() {
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
-  for (const name of await gates()) gate(name, false);
-  const vitestReport = join(reports, 'vitest.json');
-  const vitest = await tool('vitest', [
-    'run',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${vitestReport}`,
-  ]);
-  suite('unit tests', vitest, vitestReport, ({ numPassedTests, numFailedTests }) => [numPassedTests, numFailedTests]);
-  const built = await build();
+  // The unit tests in Chromium run one after the other and wait for frames: the gates and the build use what they leave.
+  const [, [failed, built]] = await Promise.all([unitTests('browser', 'unit tests in Chromium'), gatesAndBuild()]);
+  for (const name of failed) gate(name, false);
+  await unitTests('unit', 'unit tests');
   gate('build', built);
   if (!built) return;
   const playwrightReport = join(reports, 'playwright.json');
   const playwright = await tool('playwright', ['test'], { PLAYWRIGHT_JSON_OUTPUT_FILE: playwrightReport });
   suite('browser tests', playwright, playwrightReport, ({ stats }) => [stats.expected, stats.unexpected + stats.flaky]);
+}
+
+/** @returns {Promise<[failed: string[], built: boolean]>} */
+async function gatesAndBuild() {
+  return [await gates(toolInBackground), await build(toolInBackground)];
+}
+
+/** @param {string} project of `vitest.config.ts` @param {string} name */
+async function unitTests(project, name) {
+  const report = join(reports, `vitest-${project}.json`);
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const code = await tool('vitest', ['run', '--project', project, ...reporters]);
+  suite(name, code, report, ({ numPassedTests, numFailedTests }) => [numPassedTests, numFailedTests]);
 }
 
 /** A step that is not made of tests counts only when it fails. @param {string} name @param {boolean} passed */

@@ -1,6 +1,7 @@
 // Runs an installed tool by its own script with this Node: the same on every system, no shell and no npx in between.
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { root } from './dependencies.mjs';
 
@@ -24,6 +25,8 @@ const scripts = {
   vitest: () => script('vitest'),
 };
 
+/** @typedef {typeof tool} Tool */
+
 /**
  * Starts the tool and resolves to its exit code; null stands for a signal. What stops us stops the tool.
  * @param {keyof typeof scripts} name
@@ -32,12 +35,27 @@ const scripts = {
  * @returns {Promise<number | null>}
  */
 export function tool(name, parameters, environment = {}) {
+  return started(name, parameters, environment, false);
+}
+
+/** The same at the lowest priority: it takes only processor time that nothing else wants. @type {Tool} */
+export const toolInBackground = (name, parameters, environment = {}) => started(name, parameters, environment, true);
+
+/**
+ * @param {keyof typeof scripts} name
+ * @param {string[]} parameters
+ * @param {NodeJS.ProcessEnv} environment
+ * @param {boolean} inBackground
+ * @returns {Promise<number | null>}
+ */
+function started(name, parameters, environment, inBackground) {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [scripts[name](), ...parameters], {
       cwd: root,
       stdio: ['ignore', 'inherit', 'inherit'],
       env: { ...process.env, ...environment },
     });
+    if (inBackground && child.pid !== undefined) lower(child.pid);
     const pass = (/** @type {NodeJS.Signals} */ signal) => child.kill(signal);
     for (const signal of signals) process.on(signal, pass);
     child.on('error', reject);
@@ -46,4 +64,13 @@ export function tool(name, parameters, environment = {}) {
       resolve(code);
     });
   });
+}
+
+/** @param {number} pid */
+function lower(pid) {
+  try {
+    setPriority(pid, constants.priority.PRIORITY_LOW);
+  } catch {
+    // A sandbox may forbid it; the tool does the same work at the usual priority.
+  }
 }
