@@ -167,6 +167,11 @@ export class Turn<S extends object, M, D> {
   declare readonly clock: Millis;
   declare private readonly was: S;
   declare private readonly effects: Effect<M, D>[];
+  /**
+   * The latest turn of each class; never read. No other turn outlives its step, and a full garbage collection that finds
+   * none drops the hidden class, and with it the compiled code of every handler.
+   */
+  declare static latest: unknown;
 
   /** `draft`: a copy of the state, for those who make one faster than a spread does. */
   constructor(state: S, clock: Millis, draft: Draft<S> = { ...state }) {
@@ -174,6 +179,7 @@ export class Turn<S extends object, M, D> {
     this.state = draft;
     this.clock = clock;
     this.effects = [];
+    new.target.latest = this;
   }
 
   persist(durable: D): void {
