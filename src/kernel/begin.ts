@@ -2,7 +2,7 @@
  * The first half of a step: what a choice does to the world by itself, and what some node must then compute. Everything
  * a host does happens between `begin` and `commit`.
  */
-import { assert } from '#base/assert.ts';
+import { assert, fail } from '#base/assert.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import type { Connections, Env, Input, Millis, NodeId, Protocol } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
@@ -84,7 +84,8 @@ function connected<S, M, D>(
 ): BegunStep<S, M, D> {
   const { choice, world, call, packet, losses, refused } = own;
   if (connections === null) return { choice, world, call, packet, losses, refused, held: NOBODY, connections };
-  const pairs = [...pairsOf(losses), ...separated(was, world, choice)];
+  const apart = separated(was, world, choice);
+  const pairs = losses.length === 0 ? apart : [...pairsOf(losses), ...apart];
   const [next, more] = pairs.length === 0 ? [world, NONE] : breakConnections(world, connections, pairs);
   // The receiver of a loss does not close that connection again: there may be a new one.
   const held =
@@ -217,7 +218,7 @@ function deliver<S, M, D>(world: Draft<World<S, M, D>>, choice: Choice & { type:
   const packet = find(world, choice.packet);
   world.packets = without(world.packets, packet);
   const record = recordOf(world, packet.to);
-  assert(record.status !== 'paused', `${packet.to} is paused`);
+  if (record.status === 'paused') fail(`${packet.to} is paused`);
   if (record.status === 'down')
     return { choice, world, call: null, packet, losses: [{ packet, why: 'down' }], refused: null };
   const clock = clockReading(record.clock, world.now);
@@ -230,8 +231,8 @@ function deliver<S, M, D>(world: Draft<World<S, M, D>>, choice: Choice & { type:
 
 function fire<S, M, D>(world: Draft<World<S, M, D>>, choice: Choice & { type: 'fire' }): OwnEffect<S, M, D> {
   const record = recordOf(world, choice.node);
-  assert(record.status === 'up', `${choice.node} is ${record.status}`);
-  assert(record.timers[choice.timer] !== undefined, `${choice.node} has no timer ${choice.timer} running`);
+  if (record.status !== 'up') fail(`${choice.node} is ${record.status}`);
+  if (record.timers[choice.timer] === undefined) fail(`${choice.node} has no timer ${choice.timer} running`);
   const fired = draftOfRecord(record);
   fired.timers = withoutTimer(record.timers, choice.timer);
   world.nodes = withRecord(world.nodes, choice.node, fired);
@@ -348,15 +349,16 @@ function altered<S, M, D>(world: World<S, M, D>, id: string, change: Partial<Pac
 
 function find<S, M, D>(world: World<S, M, D>, id: string): Packet<M> {
   for (const packet of world.packets) if (packet.id === id) return packet;
-  throw new Error(`assertion failed: no packet ${id} is in flight`);
+  return fail(`no packet ${id} is in flight`);
 }
 
+const NO_PACKETS: readonly never[] = [];
+
+/** The packet must be among them. */
 function without<M>(packets: readonly Packet<M>[], packet: Packet<M>): readonly Packet<M>[] {
-  return packets.toSpliced(packets.indexOf(packet), 1);
+  return packets.length === 1 ? NO_PACKETS : packets.toSpliced(packets.indexOf(packet), 1);
 }
 
 export function recordOf<S, M, D>(world: World<S, M, D>, id: NodeId): NodeRecord<S, D> {
-  const record = world.nodes[id];
-  assert(record !== undefined, `there is no node ${id}`);
-  return record;
+  return world.nodes[id] ?? fail(`there is no node ${id}`);
 }

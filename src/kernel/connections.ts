@@ -14,6 +14,7 @@ export type Pair = readonly [a: NodeId, b: NodeId];
 type Change<S, M, D> = readonly [world: World<S, M, D>, losses: readonly Loss<M>[]];
 
 const NOBODY: readonly NodeId[] = [];
+const NO_PAIRS: readonly Pair[] = [];
 
 /** The peers that a node holds connections to; none when it is down. */
 export function peersOf<S, M, D>(
@@ -88,6 +89,7 @@ export function pairsIn(links: readonly LinkId[]): readonly Pair[] {
 
 /** The pairs whose connection broke as these packets were lost; `reset` means that it was broken already. */
 export function pairsOf(losses: readonly Loss[]): readonly Pair[] {
+  if (losses.length === 0) return NO_PAIRS;
   const pairs = new Map<string, Pair>();
   for (const {
     why,

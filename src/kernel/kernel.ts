@@ -2,7 +2,7 @@
  * The kernel: a world, a choice, the next world. `begin` says what some node must compute, `commit` takes its answer;
  * `apply` computes in place and is the definition of what every other host must do.
  */
-import { assert } from '#base/assert.ts';
+import { fail } from '#base/assert.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis, Protocol, Step } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -30,7 +30,7 @@ export function compute<S, M, D>(
 ): NodeAnswer<S, M, D> | null {
   if (call.type === 'kill') return null;
   const { state } = recordOf(world, call.node);
-  assert(call.type === 'boot' || state !== null, `${call.node} is down`);
+  if (call.type !== 'boot' && state === null) fail(`${call.node} is down`);
   return answerOrError(() =>
     call.type === 'boot' ? protocol.boot(call.env, call.durable, call.clock) : protocol.step(state!, call.input),
   );

@@ -96,8 +96,11 @@ function hits(wire: Pick<Outbox<unknown, unknown>, 'prng'>, probability: number)
 }
 
 function lastDue(world: World, { out }: Pick<Outbox<unknown, unknown>, 'out'>, from: NodeId, to: NodeId): Millis {
-  const same = (packet: Packet): boolean => packet.from === from && packet.to === to;
-  return (out.findLast(same) ?? world.packets.findLast(same))?.due ?? 0;
+  return (lastOnLink(out, from, to) ?? lastOnLink(world.packets, from, to))?.due ?? 0;
+}
+
+function lastOnLink(packets: readonly Packet[], from: NodeId, to: NodeId): Packet | undefined {
+  return packets.findLast((packet) => packet.from === from && packet.to === to);
 }
 
 /** True if time alone will deliver the packet: nobody holds it or its link, and nothing is before it in order. */

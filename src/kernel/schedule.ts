@@ -3,9 +3,9 @@
  * at which it is made, or null when nothing can happen.
  */
 import type { Choice } from '#model/choice.ts';
-import type { Millis, Protocol } from '#model/protocol.ts';
+import type { Millis, NodeId, Protocol } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
-import type { Packet, World } from '#model/world.ts';
+import type { NodeRecord, Packet, Timer, World } from '#model/world.ts';
 import { willArrive } from './network.ts';
 import { refusal, hasNeverRun } from './permits.ts';
 
@@ -14,10 +14,11 @@ export type Scheduler = (world: World) => Next | null;
 
 /** The world as it would pass on a clock: nodes start, then whatever is due the soonest; the plan goes first at its time. */
 export function clockScheduler(scenario: Scenario): Scheduler {
+  const known: NextTimer[] = [];
   return (world) => {
     const plan = planned(scenario, world);
     const packet = firstToArrive(world, plan === null ? Infinity : plan[0]);
-    const own = firstToAct(world, packet?.due ?? (plan === null ? Infinity : plan[0]));
+    const own = firstToAct(world, known, packet?.due ?? (plan === null ? Infinity : plan[0]));
     if (own !== null) return own;
     return packet === null ? plan : [packet.due, { type: 'deliver', packet: packet.id }];
   };
@@ -47,22 +48,43 @@ function firstToArrive(world: World, limit: Millis): Packet | null {
   return first;
 }
 
-/** A node that has never run starts at once. Else the timer that fires the soonest, before `limit`; of several the first by node. */
-function firstToAct(world: World, limit: Millis): Next | null {
-  let soonest = limit;
-  let first: string | null = null;
+/** Of a node's timers the one that fires the soonest; of several the first. `timer` null: none runs. */
+interface NextTimer {
+  readonly timers: NodeRecord['timers'];
+  readonly name: string;
+  readonly timer: Timer | null;
+}
+
+function nextTimerOf(timers: NodeRecord['timers']): NextTimer {
   let name = '';
-  for (const node in world.nodes) {
-    const record = world.nodes[node]!;
-    if (hasNeverRun(record)) return [world.now, { type: 'restart', node }];
-    if (record.status !== 'up') continue;
-    const { timers } = record;
-    for (const timer in timers) {
-      if (timers[timer]!.due >= soonest) continue;
-      soonest = timers[timer]!.due;
-      first = node;
-      name = timer;
-    }
+  let timer: Timer | null = null;
+  for (const other in timers) {
+    if (timer !== null && timers[other]!.due >= timer.due) continue;
+    name = other;
+    timer = timers[other]!;
+  }
+  return { timers, name, timer };
+}
+
+/**
+ * A node that has never run starts at once. Else the timer that fires the soonest, before `limit`; of several the first by
+ * node. `known`: by the place of a node, what was found the last time; a moment changes the timers of one node at most.
+ */
+function firstToAct({ nodes, now }: World, known: NextTimer[], limit: Millis): Next | null {
+  let soonest = limit;
+  let first: NodeId | null = null;
+  let name = '';
+  let place = -1;
+  for (const node in nodes) {
+    const record = nodes[node]!;
+    place += 1;
+    if (hasNeverRun(record)) return [now, { type: 'restart', node }];
+    if (known[place]?.timers !== record.timers) known[place] = nextTimerOf(record.timers);
+    const next = known[place]!;
+    if (record.status !== 'up' || next.timer === null || next.timer.due >= soonest) continue;
+    soonest = next.timer.due;
+    first = node;
+    name = next.name;
   }
   return first === null ? null : [soonest, { type: 'fire', node: first, timer: name }];
 }

@@ -134,12 +134,14 @@ type SetTimer = Extract<Effect<never, never>, { type: 'setTimer' }>;
 
 /** The latest setting of each timer: nodes set the same intervals over and over, and effects are kept in every moment. */
 const settings = new Map<string, SetTimer>();
+/** Timers of operations have ever new names. */
+const MOST_SETTINGS = 256;
 
 function settingOf(timer: string, min: Millis, max: Millis): SetTimer {
-  if (isTimerOfOperation(timer)) return { type: 'setTimer', timer, after: [min, max] };
   const known = settings.get(timer);
   if (known !== undefined && known.after[0] === min && known.after[1] === max) return known;
   const fresh: SetTimer = { type: 'setTimer', timer, after: [min, max] };
+  if (settings.size >= MOST_SETTINGS) settings.clear();
   settings.set(timer, fresh);
   return fresh;
 }
