@@ -3,7 +3,7 @@ import type { Terms } from '#model/protocol.ts';
 import { firstViolation } from '#protocols/kit/judge/laws.ts';
 import { conflict } from '#protocols/locks/node/commands.ts';
 import { protectionOf } from '#protocols/locks/node/settings.ts';
-import { isSure } from './beliefs.ts';
+import { sureAmong } from './beliefs.ts';
 import { MOST_LATENCY } from './disturbances.ts';
 import { grantNamed, isInForce, type AccessRecord, type GrantRecord } from './ledger.ts';
 import type { LockLaw, LockObserved, ServiceJudge } from './observed.ts';
@@ -19,15 +19,22 @@ export function accessOf({ ledger, before }: LockObserved): AccessRecord | null 
   return before === null || before.accesses === ledger.accesses ? null : ledger.accesses.at(-1)!;
 }
 
+const NO_GRANTS: readonly GrantRecord[] = [];
+
 /** The grants that began in this moment. */
 export function begunGrants({ ledger, before }: LockObserved): readonly GrantRecord[] {
-  if (before === null) return [];
+  if (before === null || before.grants === ledger.grants) return NO_GRANTS;
   const last = before.grants.at(-1)?.serial ?? 0;
-  return ledger.grants.filter(({ serial }) => serial > last);
+  return ledger.grants.slice(ledger.grants.findLastIndex(({ serial }) => serial <= last) + 1);
 }
 
+/** Those that ended in it. A grant that is unchanged stood at the same place before, or at a later one. */
 export function endedGrants({ ledger, before }: LockObserved): readonly GrantRecord[] {
-  return before === null ? [] : ledger.grants.filter((grant) => !isInForce(grant) && !before.grants.includes(grant));
+  if (before === null || before.grants === ledger.grants) return NO_GRANTS;
+  const known = before.grants;
+  return ledger.grants.filter(
+    (grant, place) => grant !== known[place] && !isInForce(grant) && !known.includes(grant, place),
+  );
 }
 
 /** Whether the resource can tell which of two grants is the later one. */
@@ -55,13 +62,13 @@ export const BREACHES = {
   ResourceExclusive(observed) {
     const access = accessOf(observed);
     if (access === null) return null;
-    const earlier = observed.ledger.accesses.filter((one) => one !== access && one.lock === access.lock);
-    const [first, last] = [earlier.find(({ grant }) => grant === access.grant), earlier.at(-1)];
-    if (first === undefined) return null;
-    const lasted = access.at - first.at;
-    return last!.grant === access.grant
+    const { accesses } = observed.ledger;
+    const last = accesses.findLast((one) => one !== access && one.lock === access.lock);
+    if (last === undefined || last.grant === access.grant) return null;
+    const first = accesses.find((one) => one !== access && one.grant === access.grant && one.lock === access.lock);
+    return first === undefined
       ? null
-      : { client: access.client, lock: access.lock, other: last!.client, lasted };
+      : { client: access.client, lock: access.lock, other: last.client, lasted: access.at - first.at };
   },
 
   /** A step may apply several entries, so a grant can begin and end before a later one of the same moment. */
@@ -75,8 +82,7 @@ export const BREACHES = {
 
   /** A client and a server may end a lease in the same millisecond, in either order. */
   BeliefInside: ({ beliefs, ledger }, { world: { now } }) =>
-    firstViolation(beliefs, (belief) => {
-      if (!isSure(belief)) return null;
+    firstViolation(sureAmong(beliefs), (belief) => {
       const { client, lock } = belief;
       const grant = grantNamed(ledger, belief.grant);
       const ended = grant === undefined ? null : (grant.end?.at ?? Infinity);
@@ -84,8 +90,8 @@ export const BREACHES = {
     }),
 
   LeaseInside: (observed, { world }, judge) =>
-    firstViolation(observed.beliefs, (belief) => {
-      if (!isSure(belief) || belief.timer === null) return null;
+    firstViolation(sureAmong(observed.beliefs), (belief) => {
+      if (belief.timer === null) return null;
       const { client, lock } = belief;
       const grant = grantNamed(observed.ledger, belief.grant);
       const believed = dueOf(world, client, belief.timer);

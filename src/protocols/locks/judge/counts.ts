@@ -2,7 +2,7 @@
 import type { Millis } from '#model/protocol.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import { conflict } from '#protocols/locks/node/commands.ts';
-import { isSure, type BeliefSpan } from './beliefs.ts';
+import { sureAmong, type BeliefSpan } from './beliefs.ts';
 import { accessOf, begunGrants } from './breaches.ts';
 import type { Counts, LockObserved } from './observed.ts';
 import type { LockMoment } from './records.ts';
@@ -23,10 +23,10 @@ export const NO_COUNTS: Counts = {
 export function withCounts(was: LockObserved, is: LockObserved, moment: LockMoment): Counts {
   const { counts } = was;
   const messages = messagesIn(moment, is);
-  if (is.before === null && is.beliefs === was.beliefs)
-    return messages === 0 ? counts : { ...counts, messages: counts.messages + messages };
-  const sure = is.beliefs.filter((belief) => isSure(belief) && !was.beliefs.includes(belief));
-  const overlaps = sure.filter((belief) => is.beliefs.some((other) => isSure(other) && rivals(belief, other)));
+  if (is.before === null && is.beliefs === was.beliefs && messages === 0) return counts;
+  const all = sureAmong(is.beliefs);
+  const sure = is.beliefs === was.beliefs ? [] : all.filter((belief) => !was.beliefs.includes(belief));
+  const overlaps = sure.filter((belief) => all.some((other) => rivals(belief, other)));
   const access = accessOf(is);
   const write = access?.kind === 'write' ? access : null;
   const wakeup = is.ledger.wakeups === was.ledger.wakeups ? null : is.ledger.wakeups.at(-1)!;

@@ -68,8 +68,9 @@ export function withDisturbances(
 ): readonly Disturbance[] {
   const { choice, refused, world } = moment;
   if (choice === null || refused !== null) return known;
-  const kinds = [...ofChoice(choice, cluster, moment), ...ofCrash(cluster, moment, was)];
+  const kinds = ofChoice(choice, cluster, moment).concat(ofCrash(cluster, moment, was));
   if (choice.type === 'fire' && isEarly(choice.timer, was.nodes[choice.node]!, world.now)) kinds.push('clock-rate');
+  if (kinds.length === 0) return known;
   const node = 'node' in choice ? choice.node : moment.node;
   const fresh = [...new Set(kinds)].filter(
     (kind) => !known.some((one) => one.kind === kind && (kind !== 'client-pause' || one.node === node)),
@@ -86,9 +87,12 @@ function ofCrash(cluster: Cluster, { node, choice, world }: LockMoment, was: Loc
     : ['server-crash'];
 }
 
+function cutOf(link: string, servers: readonly NodeId[]): DisturbanceKind {
+  return endsOf(link).every((end) => servers.includes(end)) ? 'server-cut' : 'client-cut';
+}
+
 function ofChoice(choice: Choice, cluster: Cluster, { world }: LockMoment): readonly DisturbanceKind[] {
   const servers = lockServers(cluster);
-  const cut = (link: string) => (endsOf(link).every((end) => servers.includes(end)) ? 'server-cut' : 'client-cut');
   switch (choice.type) {
     case 'pause':
       if (cluster.clients.includes(choice.node)) return ['client-pause'];
@@ -112,13 +116,13 @@ function ofChoice(choice: Choice, cluster: Cluster, { world }: LockMoment): read
     case 'loss':
       return ofNetwork(world.network);
     case 'drop':
-      return [cut(choice.packet)];
+      return [cutOf(choice.packet, servers)];
     case 'cut':
     case 'reset':
     case 'lossy':
-      return choice.links.map(cut);
+      return choice.links.map((link) => cutOf(link, servers));
     case 'partition':
-      return Object.entries(world.links).flatMap(([link, state]) => (state.cut ? [cut(link)] : []));
+      return Object.entries(world.links).flatMap(([link, state]) => (state.cut ? [cutOf(link, servers)] : []));
     case 'deliver':
     case 'fire':
     case 'crash':

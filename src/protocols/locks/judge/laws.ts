@@ -4,7 +4,7 @@ import type { NodeId, Terms } from '#model/protocol.ts';
 import { firstViolation, lawMakers } from '#protocols/kit/judge/laws.ts';
 import { KLEPPMANN } from '#protocols/locks/node/notes.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from '#protocols/locks/node/service.ts';
-import { isSure } from './beliefs.ts';
+import { sureAmong } from './beliefs.ts';
 import { accessOf, begunGrants, BREACHES, endedGrants, knowsOrder, type BreachTerms } from './breaches.ts';
 import type { DisturbanceKind } from './disturbances.ts';
 import type { LockLaw, LockObserved, ServiceJudge } from './observed.ts';
@@ -27,7 +27,7 @@ const LEASES = 'Gray and Cheriton 1989';
 
 const writes = (observed: LockObserved) => accessOf(observed)?.kind === 'write';
 const grants = (observed: LockObserved) => begunGrants(observed).length > 0;
-const believes = ({ beliefs }: LockObserved) => beliefs.some(isSure);
+const believes = ({ beliefs }: LockObserved) => sureAmong(beliefs).length > 0;
 const waits = ({ asking }: LockObserved) => Object.keys(asking).length > 0;
 
 /** Where each comes from, when it has something to judge, and whether it speaks of time. */
@@ -99,6 +99,7 @@ export function lockLaws(judge: ServiceJudge): readonly ServiceLaw[] {
 
 function lawNamed(name: LockLaw, judge: ServiceJudge): ServiceLaw {
   const [source, judges, timed] = LAWS[name];
+  const breach = BREACHES[name];
   return {
     name,
     kind: 'always',
@@ -107,7 +108,7 @@ function lawNamed(name: LockLaw, judge: ServiceJudge): ServiceLaw {
     judges: (_moment, _was, observed) => judges(observed),
     excused: (observed) => observed.unpromised.some(({ law }) => law === name),
     check(moment, _was, observed) {
-      const terms = BREACHES[name](observed, moment, judge);
+      const terms = breach(observed, moment, judge);
       return terms === null || excuseFor(judge, name, terms, observed) !== null ? null : terms;
     },
   };

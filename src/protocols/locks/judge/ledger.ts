@@ -1,4 +1,5 @@
 /** Who holds and who waits by the truth of the service, and what came to the resource: from the claims of nodes alone. */
+import { rememberLatest } from '#base/latest.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { claims } from '#protocols/kit/judge/laws.ts';
 import type { Access, Ending, LockChange, LockClaims } from '#protocols/locks/node/claims.ts';
@@ -55,6 +56,29 @@ export const EMPTY_LEDGER: Ledger = { index: 0, grants: [], queue: [], renewals:
 
 export const isInForce = ({ end }: GrantRecord): boolean => end === null;
 
+/** Asked at every moment, and most of the grants are over. */
+export const inForceAmong = rememberLatest((grants: readonly GrantRecord[]): readonly GrantRecord[] =>
+  grants.filter(isInForce),
+);
+
+/** Spelled out: a spread takes several times as long. */
+function changedLedger(ledger: Ledger, change: Partial<Ledger>): Ledger {
+  return {
+    index: change.index ?? ledger.index,
+    grants: change.grants ?? ledger.grants,
+    queue: change.queue ?? ledger.queue,
+    renewals: change.renewals ?? ledger.renewals,
+    accesses: change.accesses ?? ledger.accesses,
+    wakeups: change.wakeups ?? ledger.wakeups,
+  };
+}
+
+/** Spelled out: a spread would give it another hidden class, and slow all that look through the list. */
+function changedGrant(grant: GrantRecord, renewed: Millis, end: GrantRecord['end']): GrantRecord {
+  const { serial, id, lock, client, mode, token, from } = grant;
+  return { serial, id, lock, client, mode, token, from, renewed, end };
+}
+
 export function grantNamed({ grants }: Ledger, id: string): GrantRecord | undefined {
   return grants.findLast((grant) => grant.id === id);
 }
@@ -66,7 +90,7 @@ export function withClaims(before: Ledger, moment: LockMoment): Ledger {
   for (const { index, changes } of claims<LockClaims['locks']>(moment, 'locks')) {
     // Every server applies each entry, and again after a restart: the first time counts.
     if (index !== null && index <= ledger.index) continue;
-    ledger = withChanges(index === null ? ledger : { ...ledger, index }, changes, world.now);
+    ledger = withChanges(index === null ? ledger : changedLedger(ledger, { index }), changes, world.now);
   }
   for (const woke of claims<LockClaims['woke']>(moment, 'woke')) ledger = withWakeup(ledger, node!, woke);
   return ledger;
@@ -85,7 +109,7 @@ function withChange(ledger: Ledger, change: LockChange, at: Millis): Ledger {
     case 'queued': {
       const { client, mode, attempt } = change;
       if (queue.some((place) => place.id === id)) return ledger;
-      return { ...ledger, queue: [...queue, { id, lock, client, mode, attempt, granted: false }] };
+      return changedLedger(ledger, { queue: [...queue, { id, lock, client, mode, attempt, granted: false }] });
     }
     case 'granted': {
       const { client, mode, token } = change;
@@ -101,41 +125,45 @@ function withChange(ledger: Ledger, change: LockChange, at: Millis): Ledger {
         renewed: at,
         end: null,
       };
-      return {
-        ...ledger,
+      return changedLedger(ledger, {
         grants: remember<GrantRecord>(grants, grant, (old) => !isInForce(old)),
         queue: queue.map((place) => (place.id === id ? { ...place, granted: true } : place)),
-      };
+      });
     }
     case 'ended': {
       const end = { at: change.at ?? at, why: change.why, by: change.by ?? null };
-      return {
-        ...ledger,
-        grants: grants.map((grant) => (grant.id === id && isInForce(grant) ? { ...grant, end } : grant)),
+      return changedLedger(ledger, {
+        grants: grants.map((grant) =>
+          isInForce(grant) && grant.id === id ? changedGrant(grant, grant.renewed, end) : grant,
+        ),
         queue: queue.filter((place) => place.id !== id),
-      };
+      });
     }
   }
 }
 
 function withRenewal(ledger: Ledger, { client, id }: { client: NodeId; id?: string }, at: Millis): Ledger {
-  const isMeant = (grant: GrantRecord) => isInForce(grant) && grant.client === client && (id ?? grant.id) === grant.id;
-  return {
-    ...ledger,
-    grants: ledger.grants.map((grant) => (isMeant(grant) ? { ...grant, renewed: at } : grant)),
-    renewals: remember(ledger.renewals, { client, at, ...(id !== undefined && { id }) }),
-  };
+  return changedLedger(ledger, {
+    grants: ledger.grants.map((grant) =>
+      isInForce(grant) && grant.client === client && (id ?? grant.id) === grant.id
+        ? changedGrant(grant, at, null)
+        : grant,
+    ),
+    renewals: remember(ledger.renewals, id === undefined ? { client, at } : { client, at, id }),
+  });
 }
 
 function withAccess(ledger: Ledger, access: Access, at: Millis): Ledger {
   const grant = grantNamed(ledger, access.grant);
-  const record = { ...access, at, serial: grant?.serial ?? null, stale: grant?.end !== null };
-  return { ...ledger, accesses: remember(ledger.accesses, record) };
+  const record = { at, serial: grant?.serial ?? null, stale: grant?.end !== null, ...access };
+  return changedLedger(ledger, { accesses: remember(ledger.accesses, record) });
 }
 
 function withWakeup(ledger: Ledger, client: NodeId, { lock, by, mode }: LockClaims['woke']): Ledger {
   const known = ledger.wakeups.find((one) => one.lock === lock && one.by === by);
   if (known?.clients.some((one) => one.client === client)) return ledger;
   const others = ledger.wakeups.filter((one) => one !== known);
-  return { ...ledger, wakeups: remember(others, { lock, by, clients: [...(known?.clients ?? []), { client, mode }] }) };
+  return changedLedger(ledger, {
+    wakeups: remember(others, { lock, by, clients: [...(known?.clients ?? []), { client, mode }] }),
+  });
 }

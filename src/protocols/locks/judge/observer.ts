@@ -51,7 +51,10 @@ export function lockObserver(
       for (const grant of endedGrants(next))
         if (grant.end!.why === 'expired' && judge.expiredEarly?.(grant, moment, next)) next.expiredEarly = grant.id;
       next.counts = withCounts(observed, next, moment);
-      Object.assign(next, waitingIn(moment.world, next, judge));
+      const { asking, stalled, unwatched } = waitingIn(moment.world, next, judge);
+      next.asking = asking;
+      next.stalled = stalled;
+      next.unwatched = unwatched;
       next.periods = withPeriods(observed.periods, moment, was);
       if (next.disturbances.length > 0) next.unpromised = withUnpromised(judge, conditional, next, moment);
       return shallowEqual(observed, next) ? observed : next;
@@ -68,7 +71,7 @@ export function observeLedger(
   moment: LockMoment,
   was: LockWorld,
 ): LockObserved {
-  const next = { ...observed };
+  const next = draftOf(observed);
   if (log !== undefined)
     next.log = log.judge.observe(observed.log, logProjection.moment(moment), logProjection.world(was));
   next.disturbances = withDisturbances(observed.disturbances, observed.cluster, moment, was, isEarly);
@@ -78,6 +81,26 @@ export function observeLedger(
   next.before = next.ledger === observed.ledger ? null : observed.ledger;
   if (judge.observer !== undefined) next.own = judge.observer.observe(next, moment, was);
   return next;
+}
+
+/** Spelled out: one is made at every moment, and a spread takes several times as long. */
+function draftOf(observed: LockObserved): Draft<LockObserved> {
+  return {
+    cluster: observed.cluster,
+    ledger: observed.ledger,
+    before: observed.before,
+    beliefs: observed.beliefs,
+    periods: observed.periods,
+    expiredEarly: observed.expiredEarly,
+    disturbances: observed.disturbances,
+    unpromised: observed.unpromised,
+    stalled: observed.stalled,
+    unwatched: observed.unwatched,
+    asking: observed.asking,
+    counts: observed.counts,
+    own: observed.own,
+    log: observed.log,
+  };
 }
 
 function withUnpromised(

@@ -19,23 +19,36 @@ export function withPeriods(known: readonly Period[], moment: LockMoment, was: L
   const [before, after] = node === null ? [] : [was.nodes[node], world.nodes[node]];
   if (node === null || before === undefined || after === undefined) return known;
   let periods = known;
-  const end = (waiting: boolean) => {
-    const ends = (one: Period) => one.node === node && one.to === null && (one.kind === 'waiting') === waiting;
-    if (periods.some(ends)) periods = periods.map((one) => (ends(one) ? { ...one, to: world.now } : one));
-  };
-  const begin = (kind: Period['kind'], lock: string | null) => {
-    periods = remember<Period>(periods, { node, kind, lock, from: world.now, to: null }, ({ to }) => to !== null);
-  };
   if (after.status !== before.status) {
-    end(false);
-    if (after.status !== 'up') begin(after.status, null);
+    periods = ended(periods, node, false, world.now);
+    if (after.status !== 'up') periods = begun(periods, node, after.status, null, world.now);
   }
   const lock = wanted(after);
   if (lock !== wanted(before)) {
-    end(true);
-    if (lock !== null) begin('waiting', lock);
+    periods = ended(periods, node, true, world.now);
+    if (lock !== null) periods = begun(periods, node, 'waiting', lock, world.now);
   }
   return periods;
+}
+
+function begun(
+  periods: readonly Period[],
+  node: NodeId,
+  kind: Period['kind'],
+  lock: string | null,
+  now: Millis,
+): readonly Period[] {
+  return remember<Period>(periods, { node, kind, lock, from: now, to: null }, ({ to }) => to !== null);
+}
+
+/** A node has at most one period of waiting that goes on, and one other. */
+function ended(periods: readonly Period[], node: NodeId, waiting: boolean, now: Millis): readonly Period[] {
+  const place = periods.findLastIndex(
+    (one) => one.to === null && one.node === node && (one.kind === 'waiting') === waiting,
+  );
+  if (place < 0) return periods;
+  const { kind, lock, from } = periods[place]!;
+  return periods.with(place, { node, kind, lock, from, to: now });
 }
 
 function wanted(record: LockRecord): string | null {

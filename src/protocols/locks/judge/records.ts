@@ -1,4 +1,5 @@
 /** What the observer and the views read of nodes, whatever the lock service. */
+import { withLast } from '#base/copies.ts';
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import type { ClientState } from '#protocols/locks/node/client-turn.ts';
@@ -42,7 +43,7 @@ export function trueTimeOf({ clock }: Pick<NodeRecord, 'clock'>, reading: Millis
 const REMEMBERED = 64;
 
 /** The list with one more; if it is full, without the oldest that is over. */
-export function remember<T>(list: readonly T[], item: T, isOver: (old: T) => boolean = () => true): readonly T[] {
-  const oldest = list.length < REMEMBERED ? -1 : list.findIndex(isOver);
-  return [...(oldest < 0 ? list : list.toSpliced(oldest, 1)), item];
+export function remember<T>(list: readonly T[], item: T, isOver?: (old: T) => boolean): readonly T[] {
+  const oldest = list.length < REMEMBERED ? -1 : isOver === undefined ? 0 : list.findIndex(isOver);
+  return withLast(oldest < 0 ? list : list.toSpliced(oldest, 1), item);
 }

@@ -10,17 +10,10 @@ import { clientOf, wantedBy, type Cluster, type LockWorld } from './records.ts';
 type Waiting = Pick<LockObserved, 'asking' | 'stalled' | 'unwatched'>;
 
 export function waitingIn(world: LockWorld, observed: LockObserved, judge: ServiceJudge): Waiting {
-  const { cluster, beliefs } = observed;
-  const wanted = (client: NodeId) => {
-    const state = clientOf(world.nodes[client]);
-    return state === null ? null : wantedBy(state);
-  };
-  const asking = cluster.clients.filter((client) => wanted(client) !== null);
+  const { cluster } = observed;
+  const asking = cluster.clients.filter((client) => wantedIn(world, client) !== null);
   const running = asking.filter((client) => isRunning(world, client));
-  const isUsed = (lock: string | null) =>
-    beliefs.some((one) => one.lock === lock && one.to === null && world.nodes[one.client]!.status === 'up') ||
-    begunGrants(observed).some((grant) => grant.lock === lock);
-  const idle = running.filter((client) => !isUsed(wanted(client)));
+  const idle = running.filter((client) => !isUsed(world, observed, wantedIn(world, client)));
   const asleep = running.filter(
     (client) => clientOf(world.nodes[client])!.current!.phase === 'waiting' && !judge.willWake(world, client, observed),
   );
@@ -30,6 +23,18 @@ export function waitingIn(world: LockWorld, observed: LockObserved, judge: Servi
     stalled: since(observed.stalled, isStalled ? idle : [], world.now),
     unwatched: since(observed.unwatched, asleep, world.now),
   };
+}
+
+function wantedIn({ nodes }: LockWorld, client: NodeId): string | null {
+  const state = clientOf(nodes[client]);
+  return state === null ? null : wantedBy(state);
+}
+
+function isUsed({ nodes }: LockWorld, observed: LockObserved, lock: string | null): boolean {
+  return (
+    observed.beliefs.some((one) => one.to === null && one.lock === lock && nodes[one.client]!.status === 'up') ||
+    begunGrants(observed).some((grant) => grant.lock === lock)
+  );
 }
 
 /** The same object if the same clients are named. */

@@ -89,6 +89,11 @@ export class ClientTurn<C, M, N extends Notes<N>, T extends string> extends Name
   /** What the library has reported in this step; the cycle goes on from it once the library has returned. */
   reported: 'acquired' | 'failed' | 'released' | null = null;
 
+  constructor(state: ClientState<C>, clock: Millis) {
+    const { kind, operations, boots, env, current, queue, beliefs, workload, library } = state;
+    super(state, clock, { kind, operations, boots, env, current, queue, beliefs, workload, library });
+  }
+
   get env(): Env {
     return this.state.env;
   }

@@ -83,7 +83,8 @@ function onAcquired(turn: CycleTurn, library: Library, { command, grant }: Opera
 }
 
 function enter({ state }: CycleTurn, phase: Phase): Operation {
-  return (state.current = { ...state.current!, phase });
+  const { seq, command, attempt, to, grant, read: value } = state.current!;
+  return (state.current = { seq, command, attempt, to, phase, grant, read: value });
 }
 
 function toResource(turn: CycleTurn, library: Library, request: ResourceRequest): void {

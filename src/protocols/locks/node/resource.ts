@@ -2,6 +2,7 @@
  * The protected resource: a list for each lock, which clients read and write. It takes no part in the lock service, and
  * knows only what a request carries: a fencing token, the name of a grant, a version.
  */
+import { withField } from '#base/copies.ts';
 import { ruleOn, type Env, type Input, type Millis, type NodeId, type Step, type Terms } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import { changed, type LockChange, type LockClaims } from './claims.ts';
@@ -65,7 +66,8 @@ export function bootResource(env: Env, disk: ResourceDisk | null, clock: Millis)
 }
 
 export function stepResource(state: ResourceState, input: Input<{ readonly type: string }>): Result {
-  const turn: ResourceTurn = new NamedTurn(state, input.clock);
+  const { kind, items, latest, env } = state;
+  const turn: ResourceTurn = new NamedTurn(state, input.clock, { kind, items, latest, env });
   if (input.type === 'request') turn.note('not-a-lock-server', { text: input.command });
   if (input.type === 'message' && isResourceMessage(input.message) && 'lock' in input.message)
     onRequest(turn, input.from, input.message, true);
@@ -186,7 +188,8 @@ function isStale(turn: ResourceTurn, client: NodeId, write: Write, { highest, ow
 }
 
 function missingIn(value: string, before: string): readonly string[] {
-  if (before === '' || value.startsWith(`${before} `)) return [];
+  // Not `startsWith`: it compares character by character, and the list grows with the run.
+  if (before === '' || (value[before.length] === ' ' && value.slice(0, before.length) === before)) return [];
   const kept = new Set(value.split(' '));
   return before.split(' ').filter((op) => !kept.has(op));
 }
@@ -206,7 +209,7 @@ function store(
 ): void {
   const { state } = turn;
   state.items = { ...state.items, [lock]: item };
-  state.latest = { ...state.latest, [client]: { seq, did } };
+  state.latest = withField(state.latest, client, { seq, did });
   const items = ruleOn(state.env, 'persist-highest')
     ? state.items
     : Object.fromEntries(Object.entries(state.items).map(([name, one]) => [name, { ...one, highest: 0 }]));

@@ -1,4 +1,5 @@
 /** What the observer knows of keys on Redis servers: when each will end, and which there have been. */
+import { withField } from '#base/copies.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { MOST_LATENCY } from '#protocols/locks/judge/disturbances.ts';
@@ -45,15 +46,25 @@ export type KeySpans = { readonly [node: NodeId]: readonly KeySpan[] };
 /** How many spans and rounds of each node are kept for the picture. */
 export const KEPT = 32;
 
+/** The latest spans, and older ones that still go on. */
+export function recent<S extends { readonly to: Millis | null }>(spans: readonly S[]): readonly S[] {
+  if (spans.length <= KEPT) return spans;
+  return spans
+    .slice(0, -KEPT)
+    .filter(({ to }) => to === null)
+    .concat(spans.slice(-KEPT));
+}
+
 /** `keys`: those that the node has now; undefined: it is down. */
 export function withKeySpans(spans: KeySpans, node: NodeId, keys: Keys | undefined, now: Millis): KeySpans {
   const known = (spans[node] ?? []).map((span) => {
     if (span.to !== null) return span;
-    const key = keys?.[span.lock];
-    return key?.grant === span.key.grant ? { ...span, key } : { ...span, to: now };
+    const { lock, from } = span;
+    const key = keys?.[lock];
+    return key?.grant === span.key.grant ? { lock, key, from, to: null } : { lock, key: span.key, from, to: now };
   });
   const begun = Object.entries(keys ?? {})
-    .filter(([lock]) => !known.some((span) => span.lock === lock && span.to === null))
+    .filter(([lock]) => !known.some((span) => span.to === null && span.lock === lock))
     .map(([lock, key]) => ({ lock, key, from: now, to: null }));
-  return { ...spans, [node]: [...known, ...begun].filter(({ to }, i, all) => to === null || all.length - i <= KEPT) };
+  return withField(spans, node, recent(known.concat(begun)));
 }

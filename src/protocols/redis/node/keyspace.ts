@@ -1,4 +1,5 @@
 /** The keys of a Redis master: each command is one atomic step, and a key ends by itself after its TTL. */
+import { setOwn } from '#base/own.ts';
 import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import type { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { Ending, LockChange } from '#protocols/locks/node/claims.ts';
@@ -27,8 +28,10 @@ export interface Keyspace {
 const FSYNC_EVERY = 1_000;
 
 export function withKey(keys: Keys, lock: string, key: Key | null): Keys {
-  const { [lock]: _, ...others } = keys;
-  return key === null ? others : { ...others, [lock]: key };
+  const next: { [lock: string]: Key } = {};
+  for (const other in keys) if (other !== lock) setOwn(next, other, keys[other]!);
+  if (key !== null) setOwn(next, lock, key);
+  return next;
 }
 
 /** The server forces it when the timer `fsync` fires. */
@@ -96,7 +99,9 @@ function leave({ turn }: Keyspace, client: NodeId, lock: string, key: Key | unde
 
 function put(space: Keyspace, lock: string, key: Omit<Key, 'expireAt'>, ttl: Millis | null, change: LockChange): void {
   const { turn } = space;
-  turn.state.keys = withKey(turn.state.keys, lock, { ...key, expireAt: ttl === null ? null : turn.clock + ttl });
+  const { value, client, grant } = key;
+  const expireAt = ttl === null ? null : turn.clock + ttl;
+  turn.state.keys = withKey(turn.state.keys, lock, { value, client, grant, expireAt });
   if (ttl === null) turn.cancelTimer(`expire:${lock}`);
   else turn.setTimer(`expire:${lock}`, ttl);
   space.save(lock, change);

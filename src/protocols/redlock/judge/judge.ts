@@ -3,7 +3,7 @@
  * asked. A server that drops a key earlier does not end the grant: it makes a second holder possible.
  */
 import type { DisturbanceKind } from '#protocols/locks/judge/disturbances.ts';
-import { isInForce } from '#protocols/locks/judge/ledger.ts';
+import { inForceAmong } from '#protocols/locks/judge/ledger.ts';
 import type { ServiceJudge } from '#protocols/locks/judge/observed.ts';
 import type { LockChange } from '#protocols/locks/node/claims.ts';
 import { handOver, willAskAgain } from '#protocols/redis/judge/keys.ts';
@@ -41,7 +41,7 @@ export const redlockJudge: ServiceJudge<RedlockTypes, Seen> = {
 };
 
 function ofGrants(moment: Moment, observed: Observed): readonly LockChange[] {
-  return observed.ledger.grants.filter(isInForce).flatMap((grant): readonly LockChange[] => {
+  return inForceAmong(observed.ledger.grants).flatMap((grant): readonly LockChange[] => {
     const { lock, id, client } = grant;
     const at = promisedEnd(grant, observed);
     if (at <= moment.world.now) return [{ type: 'ended', lock, id, why: 'expired', at }];

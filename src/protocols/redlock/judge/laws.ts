@@ -3,7 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/judge/laws.ts';
 import { MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/judge/disturbances.ts';
 import { serviceLawMakers } from '#protocols/locks/judge/laws.ts';
-import { isInForce, type GrantRecord } from '#protocols/locks/judge/ledger.ts';
+import { inForceAmong, type GrantRecord } from '#protocols/locks/judge/ledger.ts';
 import { serverOf, type Cluster } from '#protocols/locks/judge/records.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import { endOfKey } from '#protocols/redis/judge/keys.ts';
@@ -37,12 +37,12 @@ export const isSilent = (world: World, node: NodeId): boolean => serverOf(world.
 
 const TABLE = {
   MajorityAlive: where(
-    (_moment, _was, { ledger }) => ledger.grants.some(isInForce),
+    (_moment, _was, { ledger }) => inForceAmong(ledger.grants).length > 0,
     timed(REDIS_LOCKS, ({ world }, _was, observed) => {
       if (isAfter(observed, EARLY_ENDS)) return null;
       const { cluster, ledger } = observed;
       const servers = lockServers(cluster);
-      return firstViolation(ledger.grants.filter(isInForce), (grant) => {
+      return firstViolation(inForceAmong(ledger.grants), (grant) => {
         const kept = servers.filter((node) => isSilent(world, node) || keeps(world, node, grant, cluster)).length;
         return kept >= majorityOf(servers.length)
           ? null

@@ -1,11 +1,12 @@
 /** What is remembered of a run of Redlock: no server knows a grant, so the observer follows each client's rounds. */
+import { withField } from '#base/copies.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { MOST_DRIFT } from '#protocols/locks/judge/disturbances.ts';
-import { isInForce, type GrantRecord } from '#protocols/locks/judge/ledger.ts';
+import { inForceAmong, type GrantRecord } from '#protocols/locks/judge/ledger.ts';
 import type { LockObserved } from '#protocols/locks/judge/observed.ts';
 import { clientOf, serverOf, type LockMoment, type LockWorld } from '#protocols/locks/judge/records.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
-import { KEPT, withKeySpans, type KeySpans } from '#protocols/redis/judge/keys.ts';
+import { KEPT, recent, withKeySpans, type KeySpans } from '#protocols/redis/judge/keys.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/redis/node/notes.ts';
 import { amount } from '#protocols/redis/node/settings.ts';
 import { majorityOf, type LibraryState, type Round } from '#protocols/redis/node/state.ts';
@@ -38,6 +39,22 @@ export interface Seen {
 }
 
 export const NOTHING_SEEN: Seen = { keys: {}, silences: {}, rounds: {}, since: {}, fastest: 1 };
+
+/** Spelled out: most moments change something, and a spread takes several times as long. */
+function changedSeen(seen: Seen, change: Partial<Pick<Seen, 'keys' | 'rounds' | 'since'>>): Seen {
+  const { keys = seen.keys, rounds = seen.rounds, since = seen.since } = change;
+  return { keys, silences: seen.silences, rounds, since, fastest: seen.fastest };
+}
+
+/** Spelled out, as `changedSeen` is. */
+function changedRound(
+  { lock, of, number, grant, from }: RoundSpan,
+  to: Millis | null,
+  done: number,
+  failed: boolean,
+): RoundSpan {
+  return { lock, of, number, grant, from, to, done, failed };
+}
 
 type Notes = KeyNotes & LibraryNotes;
 
@@ -85,7 +102,8 @@ export function observe(observed: Observed, moment: Moment, was: World): Seen {
   if (choice?.type === 'clock' && lockServers(observed.cluster).includes(choice.node))
     seen = { ...seen, fastest: Math.max(seen.fastest, Math.min(choice.rate ?? 1, 1 + MOST_DRIFT)) };
   if (node === null) return seen;
-  const [rounds, before] = [world, was].map(({ nodes }) => clientOf(nodes[node])?.library.rounds);
+  const rounds = clientOf(world.nodes[node])?.library.rounds;
+  const before = clientOf(was.nodes[node])?.library.rounds;
   return rounds === before ? withServer(seen, node, moment, was) : withRounds(seen, node, rounds ?? {}, moment);
 }
 
@@ -93,17 +111,17 @@ function withSince(observed: Observed, moment: Moment): Seen {
   const { own, ledger, before } = observed;
   if (before === null) return own;
   const round = acquisitionIn(moment, observed) ?? extensionIn(moment, observed);
-  const since = ledger.grants
-    .filter(isInForce)
-    .map(({ id }) => [id, Math.max(own.since[id] ?? 0, round?.grant === id ? round.from : 0)] as const);
-  return { ...own, since: Object.fromEntries(since) };
+  const since = inForceAmong(ledger.grants).map(
+    ({ id }) => [id, Math.max(own.since[id] ?? 0, round?.grant === id ? round.from : 0)] as const,
+  );
+  return changedSeen(own, { since: Object.fromEntries(since) });
 }
 
 function withServer(seen: Seen, node: NodeId, moment: Moment, was: World): Seen {
   const { now, nodes } = moment.world;
   const [state, before] = [serverOf(nodes[node]), serverOf(was.nodes[node])];
   let next = seen;
-  if (state?.keys !== before?.keys) next = { ...next, keys: withKeySpans(seen.keys, node, state?.keys, now) };
+  if (state?.keys !== before?.keys) next = changedSeen(next, { keys: withKeySpans(seen.keys, node, state?.keys, now) });
   if ((state?.silent === true) !== (before?.silent === true)) {
     const over = (seen.silences[node] ?? []).map(({ from, to }) => ({ from, to: to ?? now })).slice(-KEPT);
     next = {
@@ -113,19 +131,21 @@ function withServer(seen: Seen, node: NodeId, moment: Moment, was: World): Seen 
   }
   const [client, round] = carriedOut(moment, seen) ?? [];
   if (client === undefined) return next;
-  const counted = seen.rounds[client]!.map((one) => (one === round ? { ...one, done: one.done + 1 } : one));
-  return { ...next, rounds: { ...seen.rounds, [client]: counted } };
+  const counted = seen.rounds[client]!.map((one) =>
+    one === round ? changedRound(one, one.to, one.done + 1, one.failed) : one,
+  );
+  return changedSeen(next, { rounds: withField(seen.rounds, client, counted) });
 }
 
 function withRounds(seen: Seen, client: NodeId, open: LibraryState['rounds'], moment: Moment): Seen {
   const { now } = moment.world;
   const failed = (noteIn(moment, 'try-fails') ?? noteIn(moment, 'extension-fails')) !== null;
   const known = (seen.rounds[client] ?? []).map((span) =>
-    span.to === null && open[span.lock]?.number !== span.number ? { ...span, to: now, failed } : span,
+    span.to === null && open[span.lock]?.number !== span.number ? changedRound(span, now, span.done, failed) : span,
   );
   const begun = Object.entries(open)
-    .filter(([lock]) => !known.some((span) => span.lock === lock && span.to === null))
+    .filter(([lock]) => !known.some((span) => span.to === null && span.lock === lock))
     .map(([lock, { of, number, grant }]) => ({ lock, of, number, grant, from: now, to: null, done: 0, failed: false }));
-  const kept = [...known, ...begun].filter(({ to }, i, all) => to === null || all.length - i <= KEPT);
-  return { ...seen, rounds: { ...seen.rounds, [client]: kept } };
+  const kept = recent(known.concat(begun));
+  return changedSeen(seen, { rounds: withField(seen.rounds, client, kept) });
 }

@@ -39,7 +39,8 @@ export const master: LockServer<MasterState, RedisMessage, KeyspaceDisk> = {
     return turn.end();
   },
   step(state, input) {
-    const turn: Turn = new NamedTurn(state, input.clock);
+    const { kind, keys, env, unforced, silent } = state;
+    const turn: Turn = new NamedTurn(state, input.clock, { kind, keys, env, unforced, silent });
     if (input.type === 'message') onMessage(turn, input.from, input.message);
     else if (input.type === 'timer') onTimer(turn, ...partsOfTimer(input.timer));
     else if (input.type === 'operator') {
@@ -61,7 +62,13 @@ const diskOf = ({ state: { kind, keys } }: Turn): KeyspaceDisk => ({ kind, keys 
 function keyspaceOf(turn: Turn): Keyspace {
   const { env } = turn.state;
   const write = recoveryOf(env) === 'fsync' ? force : writeUnforced;
-  return { turn, wallClock: usesWallClock(env), save: () => write(turn, diskOf(turn)) };
+  return {
+    turn,
+    wallClock: usesWallClock(env),
+    save() {
+      write(turn, diskOf(turn));
+    },
+  };
 }
 
 function recover(turn: Turn): void {
