@@ -84,6 +84,11 @@ export function stillConnected<C extends ConnectedGroup>(
 /** Since when the whole cluster has been free of faults; null: there is one now. */
 export type FaultFreeSince = Millis | null;
 
+function hasError(nodes: World['nodes']): boolean {
+  for (const id in nodes) if (nodes[id]!.error !== null) return true;
+  return false;
+}
+
 /** A message is late after `prompt`; a clock is wrong if it runs `drift` times as fast as the others, or as slow. */
 export function observeFaultFree<S, M, D>(
   known: FaultFreeSince,
@@ -92,7 +97,7 @@ export function observeFaultFree<S, M, D>(
   { prompt, drift }: { readonly prompt: Millis; readonly drift: number },
 ): FaultFreeSince {
   const { nodes, links, network, packets, now } = world;
-  const died = nodes !== was.nodes && Object.values(nodes).some(({ error }) => error !== null);
+  const died = nodes !== was.nodes && hasError(nodes);
   if (losses.length === 0 && !died && !isInterference(choice)) return known;
   const whole =
     network.loss === 0 &&

@@ -243,12 +243,15 @@ function unwritten(message: Message & { readonly tid: string }, disk: SiteDurabl
     case 'DoCommit':
     case 'Abort':
     case 'No':
-      return disk !== null && disk.endings.chunks.some((chunk) => chunk.some((ending) => ending?.tid === message.tid))
-        ? null
-        : 'decision';
+      return disk !== null && hasDecision(disk, message.tid) ? null : 'decision';
     default:
       return null;
   }
+}
+
+/** From the end, where it mostly is: a disk has the decisions of the whole run. */
+function hasDecision({ endings }: SiteDurable, tid: string): boolean {
+  return endings.chunks.findLast((chunk) => chunk.findLast((ending) => ending?.tid === tid)) !== undefined;
 }
 
 /** The most sites that were moved to that state; with E3PC, in one attempt. */

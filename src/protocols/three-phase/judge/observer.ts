@@ -2,10 +2,11 @@
  * What the observer remembers: of every transaction the first decision; of recent ones the states of all sites over
  * time.
  */
+import { withLast } from '#base/copies.ts';
 import { append, at, replace, sequence } from '#base/sequence.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
 import type { Observer } from '#model/exhibit.ts';
-import type { Env, Millis, NodeId } from '#model/protocol.ts';
+import { shallowEqual, type Draft, type Env, type Millis, type NodeId } from '#model/protocol.ts';
 import { firesEarly, isInterference } from '#protocols/kit/interference.ts';
 import type { RecordChange } from '#protocols/kit/judge/records.ts';
 import { isTransaction, type Operation } from '#protocols/transactions/node/operations.ts';
@@ -51,15 +52,23 @@ export const INITIAL_OBSERVED = {
 };
 export type ThreePhaseObserved = Readonly<typeof INITIAL_OBSERVED>;
 
+type Next = Draft<ThreePhaseObserved>;
+
 export const threePhaseObserver: Observer<State, Message, Durable, ThreePhaseObserved> = {
   initial: () => INITIAL_OBSERVED,
   observe(observed, moment, was) {
-    let next = observed.news === NO_NEWS ? observed : { ...observed, news: NO_NEWS };
-    if (isDisturbance(moment, was)) next = { ...next, lastFault: moment.world.now };
-    const slowUntil = arrivalOfSlow(moment);
-    if (slowUntil > next.slowUntil) next = { ...next, slowUntil };
+    // Spelled out: it is made at every moment, and a spread takes several times as long.
+    const next: Next = {
+      seen: observed.seen,
+      firsts: observed.firsts,
+      news: NO_NEWS,
+      lastFault: isDisturbance(moment, was) ? moment.world.now : observed.lastFault,
+      slowUntil: Math.max(observed.slowUntil, arrivalOfSlow(moment)),
+      concurrent: observed.concurrent,
+    };
     const change = recordChange(moment, was) ?? paused(moment, was);
-    return change === null ? next : observeSite(next, moment, change);
+    if (change !== null) observeSite(next, moment, change);
+    return shallowEqual(observed, next) ? observed : next;
   },
 };
 
@@ -94,7 +103,8 @@ function arrivalOfSlow({ node, effects, world: { nodes, packets, seq } }: SiteMo
 
 /** A pause changes the record of a site, not its state. */
 function paused(moment: SiteMoment, was: SiteWorld): RecordChange<State, Durable> | null {
-  return recordChange({ ...moment, node: moment.choice === null ? null : nodeOf(moment.choice) }, was);
+  const node = moment.choice === null ? null : nodeOf(moment.choice);
+  return node === null || node === moment.node ? null : recordChange({ ...moment, node }, was);
 }
 
 type Known = SiteState | SiteDurable | null;
@@ -103,28 +113,22 @@ function undecidedIn(known: Known): object {
   return known === null ? {} : 'live' in known ? known.live : known.entries;
 }
 
-function observeSite(
-  observed: ThreePhaseObserved,
-  moment: SiteMoment,
-  change: RecordChange<State, Durable>,
-): ThreePhaseObserved {
+function observeSite(next: Next, moment: SiteMoment, change: RecordChange<State, Durable>): void {
   const { id, before, after } = change;
   const [old, now] = [latestOf(before), latestOf(after)];
   const env = memoryOf(after)?.env ?? memoryOf(before)?.env;
-  if ((old === now && before.status === after.status) || env === undefined) return observed;
-  let next = observed;
-  if (now !== null && old?.endings !== now.endings) next = observeEndings(next, moment, id, env.clients, old, now);
+  if ((old === now && before.status === after.status) || env === undefined) return;
+  if (now !== null && old?.endings !== now.endings) observeEndings(next, moment, id, env.clients, old, now);
   if (undecidedIn(old) !== undecidedIn(now))
     for (const tid of Object.keys(undecidedIn(now)))
       if (transactionSeen(next, tid) === undefined && decisionOf({ env, endings: now!.endings }, tid) === null)
-        next = begun(next, entryIn(now, tid)!, env.clients, moment);
+        begun(next, entryIn(now, tid)!, env.clients, moment);
   // A start, a crash or a pause affects all transactions.
   const whole = memoryOf(before) === null || memoryOf(after) === null || before.status !== after.status;
   next.seen.forEach((seen, place) => {
     if ((whole || touched(seen, old as SiteState, now as SiteState)) && seen.sites.includes(id))
-      next = withSeen(next, place, observeTransaction(seen, change, moment.effects, moment.world), id);
+      setSeen(next, place, observeTransaction(seen, change, moment.effects, moment.world), id);
   });
-  return next;
 }
 
 export function transactionSeen({ seen }: Pick<ThreePhaseObserved, 'seen'>, tid: string): SeenTransaction | undefined {
@@ -143,21 +147,21 @@ function touched({ tid, number }: SeenTransaction, old: SiteState, now: SiteStat
 }
 
 function observeEndings(
-  observed: ThreePhaseObserved,
+  next: Next,
   { world }: SiteMoment,
   site: NodeId,
   clients: readonly NodeId[],
   old: Known,
   now: SiteState | SiteDurable,
-): ThreePhaseObserved {
-  let { firsts } = observed;
+): void {
+  let { firsts } = next;
   const news: NewDecision[] = [];
   now.endings.chunks.forEach((is, c) => {
     const was = old?.endings.chunks[c];
     if (is === was) return;
     is.forEach((ending, i) => {
       const known = was?.[i] ?? null;
-      if (ending === null || ending.outcome === known?.outcome) return;
+      if (ending === known || ending === null || ending.outcome === known?.outcome) return;
       news.push({ site, ending, was: known });
       const index = numberOf(ending.tid, clients) - 1;
       while (firsts.length <= index) firsts = append(firsts, null);
@@ -165,7 +169,8 @@ function observeEndings(
         firsts = replace(firsts, index, { tid: ending.tid, outcome: ending.outcome, by: site, at: world.now });
     });
   });
-  return news.length === 0 ? observed : { ...observed, firsts, news };
+  next.firsts = firsts;
+  if (news.length > 0) next.news = news;
 }
 
 /** Finished ones are kept while there is room, undecided ones longer. */
@@ -173,16 +178,18 @@ const KEPT = 5;
 const MOST = 64;
 
 /** A starting disk with a yes counts as the vote of its site. */
-function begun(
-  observed: ThreePhaseObserved,
-  entry: Entry,
-  clients: readonly NodeId[],
-  moment: SiteMoment,
-): ThreePhaseObserved {
+function begun(next: Next, entry: Entry, clients: readonly NodeId[], moment: SiteMoment): void {
   const { tid, sites } = entry;
   const { node, world } = moment;
+  const { votes, endings, attempts, obeyed, coordinators, misjudged, lanes } = UNSEEN_TRANSACTION;
   const seen: SeenTransaction = {
-    ...UNSEEN_TRANSACTION,
+    votes,
+    endings,
+    attempts,
+    obeyed,
+    coordinators,
+    misjudged,
+    lanes,
     tid,
     number: numberOf(tid, clients),
     sites,
@@ -192,9 +199,9 @@ function begun(
     absent: sites.filter((site) => world.nodes[site]?.status === 'down'),
     whole: sites[0] === node || world.now === 0,
   };
-  const over = observed.seen.length < KEPT ? -1 : observed.seen.findIndex(isOver);
-  const spare = over < 0 && observed.seen.length >= MOST ? 0 : over;
-  return { ...observed, seen: [...(spare < 0 ? observed.seen : observed.seen.toSpliced(spare, 1)), seen] };
+  const over = next.seen.length < KEPT ? -1 : next.seen.findIndex(isOver);
+  const spare = over < 0 && next.seen.length >= MOST ? 0 : over;
+  next.seen = withLast(spare < 0 ? next.seen : next.seen.toSpliced(spare, 1), seen);
 }
 
 /** The whole transaction, from the client's request; otherwise this site's part. */
@@ -204,11 +211,11 @@ function opsOf({ packet }: SiteMoment, { tid, ops }: Entry): readonly Operation[
   return isTransaction(message.command) ? message.command.ops : ops;
 }
 
-function withSeen(observed: ThreePhaseObserved, place: number, seen: SeenTransaction, id: NodeId): ThreePhaseObserved {
-  const known = observed.seen[place]!;
-  if (seen === known) return observed;
-  const concurrent = seen.letters === known.letters ? observed.concurrent : together(observed.concurrent, seen, id);
-  return { ...observed, seen: observed.seen.with(place, seen), concurrent };
+function setSeen(next: Next, place: number, seen: SeenTransaction, id: NodeId): void {
+  const known = next.seen[place]!;
+  if (seen === known) return;
+  if (seen.letters !== known.letters) next.concurrent = together(next.concurrent, seen, id);
+  next.seen = next.seen.with(place, seen);
 }
 
 /** The states of the other sites while this site is in its current one. */

@@ -2,11 +2,13 @@
  * What the observer remembers of one transaction: the states of its sites over time, their votes, and the coordinators
  * that each site has followed.
  */
+import { withField, withLast } from '#base/copies.ts';
+import { getOwn } from '#base/own.ts';
 import { at } from '#base/sequence.ts';
 import { shallowEqual, type Draft, type Effect, type Millis, type NodeId, type Terms } from '#model/protocol.ts';
 import type { RecordChange } from '#protocols/kit/judge/records.ts';
 import { nextPeriod, type Period } from '#protocols/transactions/judge/periods.ts';
-import { NO_LOCKS, type LockClaim, type LockTable } from '#protocols/transactions/node/locks.ts';
+import { NO_LOCKS, type Lock, type LockTable } from '#protocols/transactions/node/locks.ts';
 import type { Operation } from '#protocols/transactions/node/operations.ts';
 import type {
   Durable,
@@ -72,6 +74,33 @@ export function isOver({ sites, endings }: SeenTransaction): boolean {
 /** A private copy to write to: one per step, however much the step changes. */
 type Sketch = Draft<SeenTransaction>;
 
+/** Spelled out: one is made at most moments, and a spread takes several times as long. */
+function sketchOf(seen: SeenTransaction): Sketch {
+  const { votes, endings, attempts, obeyed, coordinators, misjudged, lanes } = seen;
+  const { tid, number, sites, ops, began, letters, absent, whole } = seen;
+  return {
+    votes,
+    endings,
+    attempts,
+    obeyed,
+    coordinators,
+    misjudged,
+    lanes,
+    tid,
+    number,
+    sites,
+    ops,
+    began,
+    letters,
+    absent,
+    whole,
+  };
+}
+
+function mark(lane: Draft<SiteLane>, time: Millis, kind: SiteLane['marks'][number]['kind'], letter: StateLetter): void {
+  lane.marks = withLast(lane.marks, { at: time, kind, letter });
+}
+
 /** What a step has changed at a site, and in what is remembered of this transaction. */
 export function observeTransaction(
   seen: SeenTransaction,
@@ -84,11 +113,9 @@ export function observeTransaction(
   const entry = entryIn(known, seen.tid);
   const ending = known === null ? null : (at(known.endings, seen.number - 1) ?? null);
   const letter: StateLetter = ending === null ? (entry?.state ?? 'q') : ending.outcome === 'commit' ? 'c' : 'a';
-  const sketch: Sketch = { ...seen };
-  const lane: Draft<SiteLane> = { ...(seen.lanes[id] ?? EMPTY_LANE) };
-  const mark = (kind: SiteLane['marks'][number]['kind'], of = letter) => {
-    lane.marks = [...lane.marks, { at: now, kind, letter: of }];
-  };
+  const sketch = sketchOf(seen);
+  const { spans, marks, locks: periods } = seen.lanes[id] ?? EMPTY_LANE;
+  const lane: Draft<SiteLane> = { spans, marks, locks: periods };
   let disk = writtenOf(before);
   for (const effect of effects) {
     if (effect.type === 'fact') {
@@ -101,18 +128,20 @@ export function observeTransaction(
       disk = effect.durable;
       // A coordinator may change its state and decide in one step: attempts count as they reach the disk.
       if (forced && is !== undefined) observeAttempt(sketch, id, is);
-      if (is !== was && (is !== undefined || forced)) mark(forced ? 'forced' : 'unforced', is?.state);
+      if (is !== was && (is !== undefined || forced))
+        mark(lane, now, forced ? 'forced' : 'unforced', is?.state ?? letter);
     } else if (effect.type === 'send' && 'tid' in effect.message && effect.message.tid === seen.tid) {
       const { message } = effect;
       if (message.type === 'CanCommit' || message.type === 'Yes') observeVote(sketch, id, 'yes');
       if (message.type === 'No') observeVote(sketch, id, 'no');
       if (message.type === 'Ack' || message.type === 'State') observeRank(sketch, id, message.rank);
-      if (message.type === 'Yes' || message.type === 'No') mark(message.type === 'Yes' ? 'yes' : 'no');
+      if (message.type === 'Yes' || message.type === 'No')
+        mark(lane, now, message.type === 'Yes' ? 'yes' : 'no', letter);
     }
   }
   if (letter !== seen.letters[id]) {
-    sketch.letters = { ...seen.letters, [id]: letter };
-    if (ending !== null) sketch.endings = { ...seen.endings, [id]: { outcome: ending.outcome, at: now } };
+    sketch.letters = withField(seen.letters, id, letter);
+    if (ending !== null) sketch.endings = withField(seen.endings, id, { outcome: ending.outcome, at: now });
   }
   if (entry !== null && before.boots !== after.boots) observeStart(sketch, id, entry);
   // The last span of a site that has finished ends with the transaction.
@@ -121,7 +150,7 @@ export function observeTransaction(
   if (last?.letter !== letter || last.status !== status) lane.spans = nextPeriod(lane.spans, now, { letter, status });
   const locks = memoryOf(after)?.locks ?? NO_LOCKS;
   if (locks !== memoryOf(before)?.locks) lane.locks = observeLocks(lane.locks, locks, seen.tid, now);
-  if (!shallowEqual(seen.lanes[id] ?? EMPTY_LANE, lane)) sketch.lanes = { ...seen.lanes, [id]: lane };
+  if (!shallowEqual(seen.lanes[id] ?? EMPTY_LANE, lane)) sketch.lanes = withField(seen.lanes, id, lane);
   return shallowEqual(seen, sketch) ? seen : sketch;
 }
 
@@ -148,18 +177,18 @@ export function wasDown(lane: SiteLane | undefined): boolean {
 }
 
 function observeVote(sketch: Sketch, site: NodeId, vote: 'yes' | 'no'): void {
-  if (sketch.votes[site] !== vote && sketch.votes[site] !== 'no') sketch.votes = { ...sketch.votes, [site]: vote };
+  if (sketch.votes[site] !== vote && sketch.votes[site] !== 'no') sketch.votes = withField(sketch.votes, site, vote);
 }
 
 function observeRank(sketch: Sketch, site: NodeId, rank: Rank): void {
-  if ((sketch.obeyed[site] ?? 0) < rank) sketch.obeyed = { ...sketch.obeyed, [site]: rank };
+  if ((sketch.obeyed[site] ?? 0) < rank) sketch.obeyed = withField(sketch.obeyed, site, rank);
 }
 
 function observeAttempt(sketch: Sketch, id: NodeId, { state, attempt: rank }: Entry): void {
   if (state !== 'p' && state !== 'pa') return;
   const attempt = sketch.attempts[rank] ?? { goal: state, sites: [] };
   if (!attempt.sites.includes(id))
-    sketch.attempts = { ...sketch.attempts, [rank]: { ...attempt, sites: [...attempt.sites, id] } };
+    sketch.attempts = { ...sketch.attempts, [rank]: { goal: attempt.goal, sites: withLast(attempt.sites, id) } };
 }
 
 /** Its state on disk when it starts, because a scenario may have set it. */
@@ -176,17 +205,20 @@ function statusOf(record: SiteRecord, tid: string): SiteLane['spans'][number]['s
 
 /** Each key that it has or waits for is a period of its own. */
 function observeLocks(locks: SiteLane['locks'], table: LockTable, tid: string, now: Millis): SiteLane['locks'] {
-  const named = (claims: readonly LockClaim[]) => claims.some((claim) => claim.tid === tid);
-  const wanted = Object.entries(table).flatMap(([key, { held, waiting }]) =>
-    named(held) || named(waiting) ? [{ key, state: named(held) ? ('held' as const) : ('waiting' as const) }] : [],
-  );
-  const isIn = (some: readonly { key: string; state: string }[], lock: { key: string; state: string }) =>
-    some.some(({ key, state }) => key === lock.key && state === lock.state);
-  const open = locks.filter(({ to }) => to === null);
-  const fresh = wanted.filter((lock) => !isIn(open, lock));
-  if (fresh.length === 0 && open.every((lock) => isIn(wanted, lock))) return locks;
-  return [
-    ...locks.map((lock) => (lock.to === null && !isIn(wanted, lock) ? { ...lock, to: now } : lock)),
-    ...fresh.map((lock) => ({ from: now, to: null, ...lock })),
-  ];
+  let next = locks;
+  locks.forEach(({ from, to, key, state }, place) => {
+    if (to === null && stateIn(getOwn(table, key), tid) !== state)
+      next = next.with(place, { from, to: now, key, state });
+  });
+  for (const key in table) {
+    const state = stateIn(table[key], tid);
+    if (state !== null && !next.some((lock) => lock.to === null && lock.key === key))
+      next = withLast(next, { from: now, to: null, key, state });
+  }
+  return next;
+}
+
+function stateIn(lock: Lock | undefined, tid: string): 'held' | 'waiting' | null {
+  if (lock?.held.some((claim) => claim.tid === tid)) return 'held';
+  return lock?.waiting.some((claim) => claim.tid === tid) ? 'waiting' : null;
 }

@@ -1,4 +1,5 @@
 /** What went on at a node, one thing after the other: for lanes. */
+import { withLast } from '#base/copies.ts';
 import type { Millis } from '#model/protocol.ts';
 
 /** `to` null: it goes on. */
@@ -15,5 +16,5 @@ export function nextPeriod<P extends Period>(
 ): readonly P[] {
   const last = periods.at(-1);
   const ended = last?.to === null ? periods.with(-1, { ...last, to: now }) : periods;
-  return next === null ? ended : [...ended, { from: now, to: null, ...next } as unknown as P];
+  return next === null ? ended : withLast(ended, { from: now, to: null, ...next } as unknown as P);
 }

@@ -50,9 +50,10 @@ const ofClaims =
   ) =>
     where(
       (moment) => names.some((claim) => claims(moment, claim).length > 0),
-      law(source, 'facts', ({ effects, node, world }, was, observed) => {
+      law(source, 'facts', (moment, was, observed) => {
+        const { node, world } = moment;
         for (const claim of names)
-          for (const terms of claims({ effects }, claim)) {
+          for (const terms of claims(moment, claim)) {
             const said = terms as unknown as ClaimedFacts;
             const known = transactionOf(observed, said.tid);
             const broken = known && violation(said, known, { claim, node: node!, world, was, observed });
@@ -66,6 +67,8 @@ const [alwaysOf, sometimesOf] = [ofClaims(always), ofClaims(sometimes)];
 /** How many decision timeouts may pass without faults: the longest pause between two inquiries is 8 of them. */
 const MOST_WAITS = 24;
 
+const longestDoubt = (env: Env) => MOST_WAITS * amount(env, 'decisionTimeout') + 2 * amount(env, 'voteTimeout');
+
 /**
  * Participants that have waited too long without faults; `since` becomes the duration. `server`: whose settings count.
  */
@@ -76,6 +79,7 @@ function late<W extends { readonly since: Millis }>(
   server: NodeId | null | undefined,
   limit: (env: Env) => Millis,
 ): W | null {
+  if (waiting.length === 0) return null;
   const env = faultFreeSince === null || server == null ? undefined : memoryOf(nodes[server])?.env;
   if (env === undefined) return null;
   return firstViolation(waiting, (one) => {
@@ -117,8 +121,7 @@ const LAWS = {
    * failure.
    */
   AC5: timed('BHG §7.3, AC5', ({ node, world }, _was, observed) => {
-    const limit = (env: Env) => MOST_WAITS * amount(env, 'decisionTimeout') + 2 * amount(env, 'voteTimeout');
-    return node === null ? null : late(world, observed, observed.doubts, observed.doubts[0]?.node, limit);
+    return node === null ? null : late(world, observed, observed.doubts, observed.doubts[0]?.node, longestDoubt);
   }),
   /** A vote, a commit or a confirmation is on disk before it is sent. Follows the effects of a step in their order. */
   WAL: always('Gray 1978, write-ahead log', ({ node, effects, world }, was) => {

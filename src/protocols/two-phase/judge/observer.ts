@@ -3,6 +3,7 @@
  * participants have applied the outcome, and the store that committed transactions should have left. Folded from the
  * claims of servers.
  */
+import { withField, withLast } from '#base/copies.ts';
 import { getOwn } from '#base/own.ts';
 import type { Observer } from '#model/exhibit.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -90,13 +91,31 @@ export const twoPhaseObserver: Observer<State, Message, Durable, TwoPhaseObserve
       was,
       (tid) => transactionOf(next, tid)?.outcome != null,
     );
-    return faultFreeSince === next.faultFreeSince && timelines === next.timelines
-      ? next
-      : { ...next, faultFreeSince, timelines };
+    if (faultFreeSince === next.faultFreeSince && timelines === next.timelines) return next;
+    const whole = draftOf(next);
+    whole.faultFreeSince = faultFreeSince;
+    whole.timelines = timelines;
+    return whole;
   },
 };
 
 type Next = Draft<TwoPhaseObserved>;
+
+/** Spelled out: one is made at most moments, and a spread takes several times as long. */
+function draftOf(observed: TwoPhaseObserved): Next {
+  const {
+    transactions,
+    model,
+    odd,
+    guessed: hasGuessed,
+    answers,
+    doubts,
+    unended,
+    faultFreeSince,
+    timelines,
+  } = observed;
+  return { transactions, model, odd, guessed: hasGuessed, answers, doubts, unended, faultFreeSince, timelines };
+}
 
 /** The terms that claims of a server can have; each has some of them. */
 export type ClaimedFacts = Voted & {
@@ -133,11 +152,11 @@ export function observeFacts(observed: TwoPhaseObserved, moment: TwoPhaseMoment)
   let next: Next | null = observed.odd === null ? null : { ...observed, odd: null };
   for (const effect of moment.effects) {
     if (effect.type === 'fact' && effect.fact.type === 'claims')
-      OBSERVED[effect.fact.claim]?.((next ??= { ...observed }), effect.fact.with as unknown as ClaimedFacts, moment);
+      OBSERVED[effect.fact.claim]?.((next ??= draftOf(observed)), effect.fact.with as unknown as ClaimedFacts, moment);
     else if (effect.type === 'send' && effect.message.type === 'ClientReply')
-      answered((next ??= { ...observed }), effect);
+      answered((next ??= draftOf(observed)), effect);
   }
-  if (moment.choice?.type === 'restart') reconcile((next ??= { ...observed }), moment);
+  if (moment.choice?.type === 'restart') reconcile((next ??= draftOf(observed)), moment);
   return next === null || shallowEqual(observed, next) ? observed : next;
 }
 
@@ -166,19 +185,40 @@ function reconcile(next: Next, moment: TwoPhaseMoment): void {
 /** How many transactions are remembered; finished ones are dropped first. */
 const MOST = 32;
 
-function renew(next: Next, known: KnownTransaction): void {
+/** Replaces a transaction by a copy, which the caller then changes. Spelled out, as `draftOf` is. */
+function renew(next: Next, known: KnownTransaction): Draft<KnownTransaction> {
+  const copy: Draft<KnownTransaction> = {
+    begun: known.begun,
+    outcome: known.outcome,
+    decidedAt: known.decidedAt,
+    decidedBy: known.decidedBy,
+    presumed: known.presumed,
+    votes: known.votes,
+    settled: known.settled,
+    heuristics: known.heuristics,
+    tid: known.tid,
+    number: known.number,
+    client: known.client,
+    ops: known.ops,
+    participants: known.participants,
+    coordinator: known.coordinator,
+  };
   const at = next.transactions.findLastIndex(({ tid }) => tid === known.tid);
-  next.transactions = at < 0 ? [...next.transactions, known] : next.transactions.with(at, known);
+  next.transactions = at < 0 ? withLast(next.transactions, copy) : next.transactions.with(at, copy);
+  return copy;
 }
 
 function begun(next: Next, { tid, client, ops, participants }: ClaimedFacts, { node }: TwoPhaseMoment): void {
   const known = transactionOf(next, tid);
-  if (known !== undefined) return renew(next, { ...known, begun: known.begun + 1 });
+  if (known !== undefined) {
+    renew(next, known).begun += 1;
+    return;
+  }
   const over = next.transactions.findIndex(
     (other) => other.outcome !== null && !next.doubts.some((doubt) => doubt.tid === other.tid),
   );
   if (next.transactions.length >= MOST && over >= 0) next.transactions = next.transactions.toSpliced(over, 1);
-  renew(next, { ...UNDECIDED, tid, number: numberIn(tid), client, ops, participants, coordinator: node! });
+  renew(next, { tid, number: numberIn(tid), client, ops, participants, coordinator: node!, ...UNDECIDED });
 }
 
 type Ballot = Pick<ClaimedFacts, 'tid' | keyof Voted>;
@@ -190,7 +230,7 @@ function voted(next: Next, { tid, vote, ops, reads, writes }: Ballot, { node, wo
   if (known === undefined || (known.votes[node!]?.vote ?? 'no') !== 'no') return;
   const odd = vote === 'no' ? null : differs(next.model, ops, reads, writes);
   if (odd !== null) next.odd = { tid, node: node!, ...odd };
-  renew(next, { ...known, votes: { ...known.votes, [node!]: { vote, ops, reads, writes } } });
+  renew(next, known).votes = withField(known.votes, node!, { vote, ops, reads, writes });
   if (vote === 'yes') next.doubts = [...next.doubts, { tid, node: node!, since: world.now }];
 }
 
@@ -202,7 +242,7 @@ function decided(
 ): void {
   const known = transactionOf(next, tid);
   if (known === undefined || known.outcome !== null) return;
-  renew(next, { ...known, outcome: decision, decidedAt: world.now, decidedBy: node, presumed });
+  Object.assign(renew(next, known), { outcome: decision, decidedAt: world.now, decidedBy: node, presumed });
   if (!presumed && memoryOf(world.nodes[node!])?.coordinating[tid] !== undefined)
     next.unended = [...next.unended, { tid, since: world.now }];
   if (decision === 'abort') return;
@@ -220,7 +260,7 @@ function markSettled(next: Next, node: NodeId, tid: TransactionId, decision: Dec
   const known = transactionOf(next, tid);
   learned(next, node, tid);
   if (known !== undefined && known.settled[node] === undefined && !isReadOnlyVoter(known, node))
-    renew(next, { ...known, settled: { ...known.settled, [node]: decision } });
+    renew(next, known).settled = withField(known.settled, node, decision);
 }
 
 function guessed(next: Next, node: NodeId, tid: TransactionId, decision: Decision): void {
@@ -228,7 +268,7 @@ function guessed(next: Next, node: NodeId, tid: TransactionId, decision: Decisio
   if (known === undefined) return;
   learned(next, node, tid);
   next.guessed = true;
-  renew(next, { ...known, heuristics: { ...known.heuristics, [node]: decision } });
+  renew(next, known).heuristics = withField(known.heuristics, node, decision);
 }
 
 type MomentEffect = TwoPhaseMoment['effects'][number];
@@ -246,7 +286,8 @@ function answered(next: Next, effect: MomentEffect): void {
   const answer = answerIn(effect);
   if (answer === null || lookup(next.answers, answer.request) !== undefined) return;
   const { client, seq } = requestOf(answer.request);
-  const asked = next.transactions.find((known) => known.client === client && requestOf(known.tid).seq === seq);
+  // All attempts of a request have the same operations, and the latest is found soonest.
+  const asked = next.transactions.findLast((known) => known.client === client && requestOf(known.tid).seq === seq);
   if (asked === undefined || !readsOnly(asked.ops))
     next.answers = withRecent(next.answers, answer.request, answer.outcome);
 }

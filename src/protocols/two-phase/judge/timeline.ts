@@ -2,6 +2,7 @@
  * The latest transactions, each on its own time axis, for the lanes: what each node did, wrote, sent and locked, and
  * what it cost. Part of the observations; small, and shared between moments.
  */
+import { withLast } from '#base/copies.ts';
 import type { LaneMark, Span } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { memoryOf, writtenOf } from '#protocols/kit/judge/records.ts';
@@ -44,6 +45,24 @@ const NO_COUNTS = {
   acceptorForced: 0,
 };
 type Counts = typeof NO_COUNTS;
+
+/** Spelled out: one is made at most moments, and a spread takes several times as long. */
+function copyOf(counts: Counts): Counts {
+  return {
+    work: counts.work,
+    prepare: counts.prepare,
+    vote: counts.vote,
+    decision: counts.decision,
+    ack: counts.ack,
+    asking: counts.asking,
+    acceptors: counts.acceptors,
+    coordinatorForced: counts.coordinatorForced,
+    coordinatorUnforced: counts.coordinatorUnforced,
+    participantForced: counts.participantForced,
+    participantUnforced: counts.participantUnforced,
+    acceptorForced: counts.acceptorForced,
+  };
+}
 
 export interface Timeline {
   readonly tid: TransactionId;
@@ -88,11 +107,14 @@ interface Said {
 }
 type Observer = (book: Book, said: Said, state: ServerState | null) => void;
 
+const FORCED = { coordinator: 'coordinatorForced', participant: 'participantForced' } as const;
+const UNFORCED = { coordinator: 'coordinatorUnforced', participant: 'participantUnforced' } as const;
+
 const CLAIMED: { readonly [claim: string]: Observer } = {
   begins: (book, { tid }) => begin(book, tid),
   logs(book, { tid, record, forced, role }) {
     mark(book, tid, forced ? 'forced' : 'unforced', record);
-    tally(book, tid, `${role}${forced ? 'Forced' : 'Unforced'}`);
+    tally(book, tid, (forced ? FORCED : UNFORCED)[role]);
   },
   votes(book, { tid, vote }, state) {
     mark(book, tid, vote, vote);
@@ -193,7 +215,7 @@ function open(book: Book, tid: TransactionId): Draft | null {
   const at = book.timelines.findLastIndex((timeline) => timeline.tid === tid);
   if (at < 0) return null;
   const known = book.timelines[at]!;
-  book.draft = { ...known, lanes: { ...known.lanes }, counts: { ...known.counts } };
+  book.draft = { tid, from: known.from, over: known.over, lanes: { ...known.lanes }, counts: copyOf(known.counts) };
   book.timelines = book.timelines.with(at, book.draft);
   return book.draft;
 }
@@ -201,7 +223,9 @@ function open(book: Book, tid: TransactionId): Draft | null {
 function inLane(book: Book, tid: TransactionId, next: (lane: TimeLane) => Partial<TimeLane>): void {
   const draft = open(book, tid);
   const lane = draft?.lanes[book.node] ?? EMPTY;
-  if (draft !== null) draft.lanes[book.node] = { ...lane, ...next(lane) };
+  if (draft === null) return;
+  const { spans = lane.spans, locks = lane.locks, marks = lane.marks } = next(lane);
+  draft.lanes[book.node] = { spans, locks, marks };
 }
 
 function tally(book: Book, tid: TransactionId, part: keyof Counts): void {
@@ -210,7 +234,7 @@ function tally(book: Book, tid: TransactionId, part: keyof Counts): void {
 }
 
 function mark(book: Book, tid: TransactionId, kind: TimeMark['kind'], what: TimeMark['what']): void {
-  inLane(book, tid, ({ marks }) => ({ marks: [...marks.slice(-MOST.marks), { at: book.now, kind, what }] }));
+  inLane(book, tid, ({ marks }) => ({ marks: withLast(marks.slice(-MOST.marks), { at: book.now, kind, what }) }));
   // Records that are written after the end, such as the end record, still belong to the picture.
   const draft = open(book, tid);
   if (draft !== null && draft.over !== null) draft.over = book.now;
@@ -245,7 +269,7 @@ function crash(book: Book, written: ServerState['log'], kept: ServerState['log']
 
 /** A transaction as this node has it in memory now. */
 function see(book: Book, tid: TransactionId, state: ServerState, before: ServerState | null): void {
-  const lane = book.timelines.find((timeline) => timeline.tid === tid)?.lanes[book.node];
+  const lane = book.timelines.findLast((timeline) => timeline.tid === tid)?.lanes[book.node];
   const last = lane?.spans.at(-1);
   const present = presentIn(state, tid);
   const kind = present ?? endingIn(state, tid);
