@@ -3,6 +3,7 @@
  * that is believed to lead. It opens a session in advance, so that the first command need not wait for it. Generic: any
  * server that speaks `wire.ts` will do, and a service defines the commands.
  */
+import { withLast } from '#base/copies.ts';
 import type { Env, Input, Millis, NodeId, Outcome, Plain, Step, Terms } from '#model/protocol.ts';
 import { errorSentence, type Sentence } from '#model/sentence.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
@@ -159,7 +160,7 @@ function onRequest(turn: AnyTurn, text: string, to: NodeId | null, service: Rout
   }
   if (queue.length >= QUEUE_LIMIT)
     return turn.note('client-not-understood', { text, why: service.queueFull(QUEUE_LIMIT) });
-  turn.state.queue = [...queue, { command, to }];
+  turn.state.queue = withLast(queue, { command, to });
   beginNext(turn, service);
 }
 
@@ -168,7 +169,7 @@ function onWorkload(turn: AnyTurn, service: RoutedService): void {
   if (workload === null) return;
   turn.setTimer('workload', workload);
   if (queue.length >= WORKLOAD_QUEUE) return;
-  turn.state.queue = [...queue, { command: service.workload(env.self, operations + queue.length, env), to: null }];
+  turn.state.queue = withLast(queue, { command: service.workload(env.self, operations + queue.length, env), to: null });
   beginNext(turn, service);
 }
 
@@ -179,7 +180,7 @@ function beginNext(turn: AnyTurn, service: RoutedService): void {
   const seq = turn.state.operations + 1;
   turn.state.operations = seq;
   turn.state.queue = turn.state.queue.slice(1);
-  turn.state.current = { seq, attempts: 0, ...next };
+  turn.state.current = { seq, attempts: 0, command: next.command, to: next.to };
   turn.state.hops = 0;
   turn.persist({ kind: 'client', operations: seq });
   turn.invoke(`${env.self}.${seq}`, next.command);
@@ -244,7 +245,7 @@ function requestedServer(current: Operation | null, attempts: 0 | 1): NodeId | n
 
 /** Sends what is due: the operation, or the request for the session that it needs first. */
 function send(turn: LeaderTurn, service: RoutedService): void {
-  const { first = null, more = {} } = service.knows?.(turn.state) ?? {};
+  const { first = null, more } = service.knows?.(turn.state) ?? {};
   if (first !== null) turn.state.server = first;
   const { current, session, env } = turn.state;
   const to = requestedServer(current, 0) ?? turn.state.server;
@@ -258,10 +259,12 @@ function send(turn: LeaderTurn, service: RoutedService): void {
   if (current === null) return turn.cancelTimer('retry');
   const { seq, command } = current;
   const attempt = current.attempts + 1;
-  const seen = turn.state.seen === undefined ? {} : { seen: turn.state.seen };
-  turn.state.current = { ...current, attempts: attempt };
+  const { seen } = turn.state;
+  turn.state.current = { seq, attempts: attempt, command, to: current.to };
   turn.note('client-sends', { to, seq, attempt, command: service.language.print(command) });
-  turn.send(to, { type: 'ClientRequest', client: env.self, session, seq, command, ...seen, ...more });
+  const request = { type: 'ClientRequest', client: env.self, session, seq, command } as const;
+  const stamped = seen === undefined ? request : { ...request, seen };
+  turn.send(to, more === undefined ? stamped : { ...stamped, ...more });
 }
 
 function onAnswer(turn: LeaderTurn, from: NodeId, message: { readonly type: string }, service: Service): void {

@@ -3,11 +3,11 @@ import { ruleOn, type NodeId } from '#model/protocol.ts';
 import { adoptConfig, isQuorum, membersOf, votersOf } from './configuration.ts';
 import { becomeFollower } from './election.ts';
 import { appended, entryText, lastIndex } from './log.ts';
-import { sendHeartbeats, initialProgress, sendEntries } from './replication.ts';
+import { changedProgress, sendHeartbeats, initialProgress, sendEntries } from './replication.ts';
 import { beginRound } from './reads.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { amount, switchedOn } from './settings.ts';
-import type { Entry, Progress } from './state.ts';
+import type { Entry, Progress, ServerState } from './state.ts';
 
 type WithoutPlace<E> = E extends Entry ? Omit<E, 'index' | 'term'> : never;
 
@@ -92,13 +92,20 @@ export function onHeartbeatTimer(turn: ServerTurn): void {
 export function checkQuorum(turn: ServerTurn): void {
   const { env, config, currentTerm: term, leading } = turn.state;
   const { peers } = leading!;
-  const isHeard = (id: NodeId) => id === env.self || (peers[id]?.active ?? false);
-  if (switchedOn(env, 'checkQuorum') && ruleOn(env, 'check-quorum') && !isQuorum(env, config, isHeard)) {
-    turn.note('steps-down-no-quorum', { term, heard: votersOf(config).filter(isHeard) });
+  if (
+    switchedOn(env, 'checkQuorum') &&
+    ruleOn(env, 'check-quorum') &&
+    !isQuorum(env, config, (id) => isHeard(turn.state, id))
+  ) {
+    turn.note('steps-down-no-quorum', { term, heard: votersOf(config).filter((id) => isHeard(turn.state, id)) });
     return becomeFollower(turn);
   }
   turn.setTimer('quorum', amount(env, 'electionTimeout'));
   const unheard = { ...peers };
-  for (const id in peers) if (peers[id]!.active) unheard[id] = { ...peers[id]!, active: false };
+  for (const id in peers) if (peers[id]!.active) unheard[id] = changedProgress(peers[id]!, { active: false });
   turn.lead({ peers: unheard });
+}
+
+function isHeard({ env, leading }: ServerState, id: NodeId): boolean {
+  return id === env.self || (leading!.peers[id]?.active ?? false);
 }

@@ -32,7 +32,7 @@ export function entriesFrom(log: Log, index: number, limit: number): readonly En
 }
 
 export function appended(log: Log, entries: readonly Entry[]): Log {
-  return entries.length === 0 ? log : { ...log, entries: [...log.entries, ...entries] };
+  return entries.length === 0 ? log : { base: log.base, baseTerm: log.baseTerm, entries: log.entries.concat(entries) };
 }
 
 /** Without the entry at `index` and all that follow. */

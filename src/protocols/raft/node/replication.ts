@@ -18,6 +18,18 @@ export function initialProgress({ state }: ServerTurn): Progress {
   return { mode: 'probe', nextIndex, matchIndex: 0, active: true, awaits: 'nothing', round: 0 };
 }
 
+/** Spelled out: a leader does this at most answers, and a spread takes several times as long. */
+export function changedProgress(progress: Progress, change: Partial<Progress>): Progress {
+  return {
+    mode: change.mode ?? progress.mode,
+    nextIndex: change.nextIndex ?? progress.nextIndex,
+    matchIndex: change.matchIndex ?? progress.matchIndex,
+    active: change.active ?? progress.active,
+    awaits: change.awaits ?? progress.awaits,
+    round: change.round ?? progress.round,
+  };
+}
+
 function setProgress(turn: ServerTurn, id: NodeId, progress: Progress): void {
   turn.lead({ peers: withField(turn.state.leading!.peers, id, progress) });
 }
@@ -36,7 +48,7 @@ export function sendEntries(turn: ServerTurn, to: NodeId, evenIfNone = false): b
   const advance = mode === 'replicate' ? entries.length : 0;
   if (entries.length > 0 || mode === 'probe') {
     const awaited = awaits === 'nothing' ? 'answer' : awaits;
-    setProgress(turn, to, { ...progress, nextIndex: nextIndex + advance, awaits: awaited });
+    setProgress(turn, to, changedProgress(progress, { nextIndex: nextIndex + advance, awaits: awaited }));
   }
   if (advance > 0) sendEntries(turn, to);
   return true;
@@ -53,7 +65,7 @@ function appendAfter({ state }: ServerTurn, prevLogIndex: number, entries: reado
 function sendSnapshot(turn: ServerTurn, to: NodeId, progress: Progress): true {
   const { currentTerm: term, snapshot, leading } = turn.state;
   turn.note('snapshot-sent', { to, index: snapshot.lastIndex, nextIndex: progress.nextIndex });
-  setProgress(turn, to, { ...progress, mode: 'snapshot', awaits: 'answer' });
+  setProgress(turn, to, changedProgress(progress, { mode: 'snapshot', awaits: 'answer' }));
   turn.send(to, { type: 'InstallSnapshot', term, snapshot, round: leading!.round });
   return true;
 }
@@ -86,7 +98,7 @@ export function sendHeartbeats(turn: ServerTurn): void {
     if (progress.awaits === 'late-answer') {
       sendAgain(turn, id, progress);
     } else {
-      if (progress.awaits === 'answer') setProgress(turn, id, { ...progress, awaits: 'late-answer' });
+      if (progress.awaits === 'answer') setProgress(turn, id, changedProgress(progress, { awaits: 'late-answer' }));
       if (!sendEntries(turn, id, progress.mode === 'probe')) sendHeartbeat(turn, id);
     }
   }
@@ -95,7 +107,7 @@ export function sendHeartbeats(turn: ServerTurn): void {
 function sendAgain(turn: ServerTurn, follower: NodeId, progress: Progress): void {
   const nextIndex = progress.mode === 'probe' ? progress.nextIndex : progress.matchIndex + 1;
   turn.note('sends-again', { follower, nextIndex, lastIndex: lastIndex(turn.state.log) });
-  setProgress(turn, follower, { ...progress, mode: 'probe', nextIndex, awaits: 'nothing' });
+  setProgress(turn, follower, changedProgress(progress, { mode: 'probe', nextIndex, awaits: 'nothing' }));
   sendEntries(turn, follower, true);
 }
 
@@ -105,7 +117,8 @@ export function onAppendResponse(turn: ServerTurn, from: NodeId, message: Answer
   const progress = leading?.peers[from];
   if (progress === undefined || message.term < currentTerm) return;
   const round = Math.max(progress.round, message.round);
-  const heard = progress.active && round === progress.round ? progress : { ...progress, active: true, round };
+  const heard =
+    progress.active && round === progress.round ? progress : changedProgress(progress, { active: true, round });
   const next = message.success ? onSuccess(heard, message) : onFailure(turn, from, heard, message);
   if (next === progress) return;
   setProgress(turn, from, next);
@@ -119,10 +132,10 @@ function onSuccess(progress: Progress, { matchIndex: acknowledged }: Answer): Pr
   const found = mode === 'replicate' || acknowledged >= nextIndex - 1;
   if (acknowledged <= matchIndex && (mode === 'replicate' || !found)) return progress;
   const match = Math.max(matchIndex, acknowledged);
-  if (!found) return { ...progress, matchIndex: match };
+  if (!found) return changedProgress(progress, { matchIndex: match });
   const next = Math.max(nextIndex, match + 1);
   const awaits = match === next - 1 ? 'nothing' : 'answer';
-  return { ...progress, mode: 'replicate', matchIndex: match, nextIndex: next, awaits };
+  return changedProgress(progress, { mode: 'replicate', matchIndex: match, nextIndex: next, awaits });
 }
 
 /**
@@ -142,5 +155,10 @@ function onFailure(turn: ServerTurn, follower: NodeId, progress: Progress, answe
   const candidate = Math.max(1, Math.min(rejectedIndex, agreed + 1));
   const next = careful ? Math.max(matchIndex + 1, candidate) : candidate;
   turn.note('backs-up', { follower, rejectedIndex, hintIndex, hintTerm, nextIndex: next });
-  return { ...progress, mode: 'probe', nextIndex: next, matchIndex: Math.min(matchIndex, next - 1), awaits: 'nothing' };
+  return changedProgress(progress, {
+    mode: 'probe',
+    nextIndex: next,
+    matchIndex: Math.min(matchIndex, next - 1),
+    awaits: 'nothing',
+  });
 }

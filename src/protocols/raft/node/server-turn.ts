@@ -58,7 +58,20 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
 
   /** Changes what only a leader knows. */
   lead(change: Partial<Leading>): void {
-    this.state.leading = { ...this.state.leading!, ...change };
+    // Spelled out, as `draftOf` is.
+    const {
+      peers,
+      termStart,
+      round,
+      rounds,
+      leaseFrom,
+      leasing,
+      handedOver,
+      transfer,
+      change: members,
+    } = this.state.leading!;
+    const draft = { peers, termStart, round, rounds, leaseFrom, leasing, handedOver, transfer, change: members };
+    this.state.leading = Object.assign(draft, change);
   }
 
   override end(): Step<ServerState, Message, ServerDurable> {

@@ -4,6 +4,7 @@
  * itself: only the log counts, so that the next leader can continue.
  */
 import { ruleOn } from '#model/protocol.ts';
+import { timerName } from '#protocols/kit/node/timer-name.ts';
 import { isLeader } from './group-log.ts';
 import { CONTROLLER } from './layout.ts';
 import { EVENT_NOTES } from './notes.ts';
@@ -18,7 +19,7 @@ export function onPoll(turn: ServerTurn, group: GroupId): void {
   const machine = turn.led(group)?.machine;
   if (machine === undefined) return;
   const interval = amount(turn.state.env, 'poll');
-  turn.setTimer(`poll:${group}`, interval, interval);
+  turn.setTimer(timerName('poll', group), interval, interval);
   turn.lookElsewhere(group);
   askForConfig(turn, machine);
   for (const [id, { state, other, since: config }] of Object.entries(machine.shards)) {

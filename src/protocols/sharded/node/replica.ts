@@ -5,6 +5,7 @@
 import { withField } from '#base/copies.ts';
 import type { Effect, Fact, Plain } from '#model/protocol.ts';
 import type { GroupInput, GroupStatus } from '#protocols/kit/node/group.ts';
+import { timerName } from '#protocols/kit/node/timer-name.ts';
 import type { RaftDisk, RaftMessage } from '#protocols/raft/node/group.ts';
 import { groupEnv, log } from './group-log.ts';
 import { colourOf } from './layout.ts';
@@ -59,10 +60,10 @@ function changeLeading(turn: ServerTurn, group: GroupId, { role, epoch: term }: 
     const leading = { term, contacts: {}, proposed: {}, votes: {}, acks: {}, waits: {} };
     turn.setReplica(group, { ...replica, leading });
     // Soon: what the leader before it left undone is not known to be done.
-    turn.setTimer(`poll:${group}`, 1, amount(turn.state.env, 'heartbeat'));
+    turn.setTimer(timerName('poll', group), 1, amount(turn.state.env, 'heartbeat'));
   } else if (role !== 'leader' && replica.leading !== null) {
     turn.setReplica(group, { ...replica, leading: null });
-    turn.cancelTimer(`poll:${group}`);
+    turn.cancelTimer(timerName('poll', group));
   }
 }
 
@@ -80,10 +81,10 @@ function forwardEffects(turn: ServerTurn, group: GroupId, effects: readonly Effe
         turn.send(effect.to, { type: 'Raft', group, message: effect.message });
         break;
       case 'setTimer':
-        turn.setTimer(`${effect.timer}:${group}`, ...effect.after);
+        turn.setTimer(timerName(effect.timer, group), effect.after[0], effect.after[1]);
         break;
       case 'cancelTimer':
-        turn.cancelTimer(`${effect.timer}:${group}`);
+        turn.cancelTimer(timerName(effect.timer, group));
         break;
       case 'note':
         turn.note(effect.note as never, { group, ...effect.with } as never);

@@ -1,6 +1,6 @@
 /** A server's turn: its part in each group, what it says to itself and to other groups, and what applying entries did. */
 import { withField } from '#base/copies.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import { isLeader, statusOf } from './group-log.ts';
 import { CONTROLLER, membersOf, nextOf } from './layout.ts';
@@ -12,6 +12,11 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
   readonly toSelf: Message[] = [];
   /** What entries of the own term did, on groups that this server leads, and is not drawn conclusions from yet. */
   readonly events: { readonly group: GroupId; readonly event: Event }[] = [];
+
+  constructor(state: ServerState, clock: Millis) {
+    const { kind, env, groups, disk } = state;
+    super(state, clock, { kind, env, groups, disk });
+  }
 
   get self(): NodeId {
     return this.state.env.self;
@@ -39,8 +44,18 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
   /** Changes what a leader of that group keeps in mind; nothing if it is none. */
   remember(group: GroupId, change: Partial<Leading>): void {
     const replica = this.replica(group);
-    if (replica !== null && replica.leading !== null)
-      this.setReplica(group, { ...replica, leading: { ...replica.leading, ...change } });
+    if (replica === null || replica.leading === null) return;
+    const { raft, machine, leading: known } = replica;
+    // Spelled out: a leader does this several times at every poll, and a spread takes several times as long.
+    const leading: Leading = {
+      term: change.term ?? known.term,
+      contacts: change.contacts ?? known.contacts,
+      proposed: change.proposed ?? known.proposed,
+      votes: change.votes ?? known.votes,
+      acks: change.acks ?? known.acks,
+      waits: change.waits ?? known.waits,
+    };
+    this.setReplica(group, { raft, machine, leading });
   }
 
   /**

@@ -28,7 +28,9 @@ export function decide(turn: SiteTurn, tid: TransactionId, { outcome, reads, why
   turn.conclude({ tid, outcome, reads, why });
   // With the rule off a coordinator goes on counting votes for a transaction that it has aborted.
   if (!first || why !== 'vote-timeout' || turn.on('decide-once')) turn.drop(tid);
-  if (first) turn.fact({ type: 'decides', slot: colourOf(tid), value: `${tid} ${outcome}`, epoch: colourOf(tid) });
+  if (!first) return;
+  const slot = colourOf(tid);
+  turn.fact({ type: 'decides', slot, value: `${tid} ${outcome}`, epoch: slot });
 }
 
 function messageOf({ tid, outcome, reads, why }: DecisionRecord): MessageOf<'DoCommit' | 'Abort'> {
@@ -44,9 +46,10 @@ export function decideForAll(
 ): void {
   const { tid, sites } = entry;
   decide(turn, tid, verdict);
+  const ending = turn.ending(tid)!;
   const others = sites.filter((site) => !except.includes(site));
-  turn.sendAll(others, messageOf({ tid, ...verdict }));
-  answerClient(turn, turn.ending(tid)!);
+  turn.sendAll(others, messageOf(ending));
+  answerClient(turn, ending);
 }
 
 /** The client is answered by the site that decides. */

@@ -6,6 +6,7 @@ import { append, at, replace, type Sequence } from '#base/sequence.ts';
 import { withKey, withoutKey } from '#base/table.ts';
 import { ruleOn, type Millis, type NodeId, type RuleId } from '#model/protocol.ts';
 import { NO_BALLOT } from '#protocols/ballots/node/ballot.ts';
+import { timerName } from '#protocols/kit/node/timer-name.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { TransactionId } from '#protocols/transactions/node/operations.ts';
 import { numberOf } from '#protocols/transactions/node/placement.ts';
@@ -18,6 +19,9 @@ import type { DecisionRecord, Entry, ActiveTransaction, Message, SiteDurable, Si
 const LOCKING: readonly Wait[] = ['locks', 'votes', 'preCommit'];
 
 export class SiteTurn extends NamedTurn<SiteState, Message, SiteDurable, NoteTerms, `wait:${TransactionId}`> {
+  /** The copy of `live` that this turn has made: most steps change a transaction two or three times. */
+  private ownLive: { [tid: TransactionId]: ActiveTransaction } | null = null;
+
   constructor(state: SiteState, clock: Millis) {
     const { kind, env, disk, live, endings, store, locks } = state;
     super(state, clock, { kind, env, disk, live, endings, store, locks });
@@ -41,13 +45,15 @@ export class SiteTurn extends NamedTurn<SiteState, Message, SiteDurable, NoteTer
 
   /** Changes a transaction in memory. */
   put(live: ActiveTransaction): ActiveTransaction {
-    this.state.live = withKey(this.state.live, live.entry.tid, live);
+    const { tid } = live.entry;
+    if (this.state.live === this.ownLive) this.ownLive[tid] = live;
+    else this.state.live = this.ownLive = withKey(this.state.live, tid, live);
     return live;
   }
 
   drop(tid: TransactionId): void {
     this.state.live = withoutKey(this.state.live, tid);
-    this.cancelTimer(`wait:${tid}`);
+    this.cancelTimer(timerName('wait', tid));
   }
 
   /** Changes the entry and forces it to disk, except what rules that are off leave out. */
@@ -71,6 +77,7 @@ export class SiteTurn extends NamedTurn<SiteState, Message, SiteDurable, NoteTer
   private stored(entry: Entry, kept: Entry | undefined): Entry | null {
     if (entry.state === 'w' && kept === undefined && !this.on('yes-durable') && entry.sites[0] !== this.self)
       return null;
+    if (this.on('precommit-durable') && this.on('elected-durable')) return entry;
     const { state = 'w', attempt = NO_BALLOT, reads = entry.reads, elected = entry.elected } = kept ?? {};
     const moved = entry.state === 'w' || this.on('precommit-durable') ? entry : { ...entry, state, attempt, reads };
     return this.on('elected-durable') ? moved : { ...moved, elected };
@@ -114,15 +121,24 @@ export class SiteTurn extends NamedTurn<SiteState, Message, SiteDurable, NoteTer
   ): ActiveTransaction {
     const { env } = this.state;
     const locking = LOCKING.includes(change.wait) ? amount(env, 'lockWait') : 0;
-    this.setTimer(`wait:${live.entry.tid}`, locking + min * timeoutOf(env), locking + max * timeoutOf(env));
+    const timeout = timeoutOf(env);
+    this.setTimer(timerName('wait', live.entry.tid), locking + min * timeout, locking + max * timeout);
     return this.put(changed(live, change));
   }
 }
 
 /** Spelled out: it is made at nearly every event, and a spread takes several times as long. */
 export function changed(live: ActiveTransaction, change: Partial<ActiveTransaction>): ActiveTransaction {
-  const { entry, wait, leader, recovering, said, goal, reported, heard } = live;
-  return Object.assign({ entry, wait, leader, recovering, said, goal, reported, heard }, change);
+  return {
+    entry: change.entry ?? live.entry,
+    wait: change.wait ?? live.wait,
+    leader: change.leader ?? live.leader,
+    recovering: change.recovering ?? live.recovering,
+    said: change.said ?? live.said,
+    goal: change.goal ?? live.goal,
+    reported: change.reported ?? live.reported,
+    heard: change.heard ?? live.heard,
+  };
 }
 
 type EntryChange = Partial<Omit<Entry, 'tid' | 'sites' | 'ops'>>;

@@ -8,6 +8,7 @@ import { operationText } from '#protocols/transactions/node/operation-text.ts';
 import {
   execute,
   isTransaction,
+  NOTHING,
   withReads,
   type Operation,
   type TransactionId,
@@ -59,7 +60,17 @@ function begin(turn: SiteTurn, tid: TransactionId, all: readonly Operation[]): v
 /** Nothing is promised yet, and nothing is on disk. */
 function fresh(turn: SiteTurn, begun: Pick<Entry, 'tid' | 'sites' | 'ops' | 'elected'>): ActiveTransaction {
   const { tid, sites, ops, elected } = begun;
-  const entry: Entry = { tid, sites, ops, state: 'q', writes: {}, reads: {}, elected, attempt: NO_BALLOT, up: sites };
+  const entry: Entry = {
+    tid,
+    sites,
+    ops,
+    state: 'q',
+    writes: NOTHING,
+    reads: NOTHING,
+    elected,
+    attempt: NO_BALLOT,
+    up: sites,
+  };
   const { said, goal, reported, heard } = UNANSWERED;
   return turn.put({ entry, wait: 'locks', leader: sites[0]!, recovering: false, said, goal, reported, heard });
 }

@@ -63,6 +63,7 @@ export function release(table: LockTable, tid: TransactionId): LockTable {
   const next: { [key: string]: Lock } = {};
   for (const key in table) {
     const { held, waiting } = table[key]!;
+    if (waiting.length === 0 && held.length === 1 && held[0]!.tid === tid) continue;
     const lock = granted(
       held.filter((claim) => claim.tid !== tid),
       waiting.filter((claim) => claim.tid !== tid),

@@ -47,7 +47,7 @@ export function isTransaction(command: Plain): command is Transaction {
 }
 
 /** One object for all that are empty: every moment keeps them. */
-const NOTHING: Store = {};
+export const NOTHING: Store = {};
 
 /** Executes operations in order, each on what those before it have written; the store itself stays as it is. */
 export function execute(store: Store, ops: readonly Operation[]): Executed {

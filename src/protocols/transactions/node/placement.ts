@@ -1,5 +1,6 @@
 /** Which participant owns a key: predictable, so that a person who names keys knows whom the transaction will need. */
 import { filtered } from '#base/copies.ts';
+import { rememberLatest } from '#base/latest.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
 import type { Operation } from './operations.ts';
@@ -31,11 +32,16 @@ export function shareOf(
   return filtered(ops, ({ key }) => ownerOf(key, participants) === node);
 }
 
+/** A step asks several times about one transaction, and so do the steps after it. */
+const partsOf = rememberLatest((tid: string) => {
+  const dot = tid.lastIndexOf('.');
+  return { name: tid.slice(0, dot), seq: Number.parseInt(tid.slice(dot + 1), 10) };
+});
+
 /** A small number for a transaction that everybody who knows the clients can work out: what colours it. 0: not of a client. */
 export function numberOf(tid: string, clients: readonly NodeId[]): number {
-  const dot = tid.lastIndexOf('.');
-  const client = clients.indexOf(tid.slice(0, dot));
-  const seq = Number.parseInt(tid.slice(dot + 1), 10);
+  const { name, seq } = partsOf(tid);
+  const client = clients.indexOf(name);
   return client < 0 || !(seq > 0) ? 0 : (seq - 1) * clients.length + client + 1;
 }
 

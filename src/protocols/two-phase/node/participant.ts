@@ -146,8 +146,8 @@ export function voteNo(turn: ServerTurn, known: Participation): void {
 /** To the coordinator; with Paxos Commit to every acceptor, as phase 2a of ballot 0 (Paxos Commit §4.1). */
 function sendVote(turn: ServerTurn, { tid, coordinator, participants, reads }: Participation, vote: Vote): void {
   const { env } = turn.state;
-  const whose = coordinatorsIn(env).length > 1 ? { coordinator } : {};
-  const message = { type: 'VOTE', tid, vote, reads: vote === 'no' ? {} : reads, participants, ...whose } as const;
+  const said = { type: 'VOTE', tid, vote, reads: vote === 'no' ? {} : reads, participants } as const;
+  const message = coordinatorsIn(env).length > 1 ? { ...said, coordinator } : said;
   const acceptors = switchedOn(env, 'paxosCommit') ? acceptorsIn(env) : [];
   // In ballot 0 a participant proposes one value only, whatever happens to it afterwards.
   if (acceptors.length > 0 && vote !== 'yes') turn.save(true);

@@ -5,6 +5,7 @@
 import { withLast } from '#base/copies.ts';
 import { withKey } from '#base/table.ts';
 import { ruleOn, type Millis, type NodeId, type RuleId, type Terms } from '#model/protocol.ts';
+import { timerName } from '#protocols/kit/node/timer-name.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { TransactionId } from '#protocols/transactions/node/operations.ts';
 import type { NoteTerms } from './notes.ts';
@@ -89,11 +90,11 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
   }
 
   start(timer: TimerKind, tid: TransactionId, after = amount(this.state.env, TIMEOUTS[timer])): void {
-    this.setTimer(`${timer}:${tid}`, after, after);
+    this.setTimer(timerName(timer, tid), after, after);
   }
 
   stop(timer: TimerKind, tid: TransactionId): void {
-    this.cancelTimer(`${timer}:${tid}`);
+    this.cancelTimer(timerName(timer, tid));
   }
 }
 

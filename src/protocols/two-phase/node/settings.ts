@@ -44,7 +44,8 @@ export function presumption(env: Env): Presumption {
 /** The coordinators: n1 by default. */
 export function coordinatorsIn(env: Env): Nodes {
   const first = named(env, 'coordinator')[0] ?? env.servers[0] ?? '';
-  return [first, ...named(env, 'otherCoordinators').filter((id) => id !== first)];
+  const others = named(env, 'otherCoordinators');
+  return others.length === 0 ? [first] : [first, ...others.filter((id) => id !== first)];
 }
 
 export function coordinates(env: Env): boolean {
@@ -55,6 +56,7 @@ export function coordinates(env: Env): boolean {
 export function coordinatorNear(env: Env): NodeId {
   const { servers, self } = env;
   const coordinators = coordinatorsIn(env);
+  if (coordinators.includes(self)) return self;
   const next = [...servers.slice(servers.indexOf(self)), ...servers].find((id) => coordinators.includes(id));
   return next ?? '';
 }
