@@ -89,9 +89,9 @@ export function onWorked(turn: ServerTurn, from: NodeId, { tid }: MessageOf<'WOR
   if (known?.phase !== 'working' || known.worked.includes(from)) return;
   const next = changedCoordination(known, { worked: withLast(known.worked, from) });
   const [count, of] = [next.worked.length, next.participants.length];
-  turn.coordinate(next);
   turn.note('work-done', { tid, from, count, of });
   if (count === of) askForVotes(turn, next);
+  else turn.coordinate(next);
 }
 
 /** T1: PREPARE to all. Presumed commit, R* §4: the list of participants is on disk first. */

@@ -41,7 +41,8 @@ export function bootServer(env: Env, durable: ServerDurable | null, clock: Milli
   // A setting that names no server is reported at once, not when it is needed.
   participantsIn(env);
   acceptorsIn(env);
-  const turn = new ServerTurn({ ...initialState(env, disk), participating: participationsOn(disk) }, clock);
+  const turn = new ServerTurn(initialState(env, disk), clock);
+  turn.state.participating = participationsOn(disk);
   if (coordinates(env)) {
     turn.state.incarnation += 1;
     turn.state.coordinating = coordinationsOn(disk, env);

@@ -182,8 +182,17 @@ export type ServerState = Readonly<ReturnType<typeof initialState>>;
 
 /** The state after a start with that disk: everything else was in memory and is lost. */
 export function initialState(env: Env, disk: ServerDurable) {
+  // In the order of a turn's draft, and without a spread: then the engine knows one shape of state.
   return {
-    ...disk,
+    kind: disk.kind,
+    incarnation: disk.incarnation,
+    log: disk.log,
+    store: disk.store,
+    finished: disk.finished,
+    heard: disk.heard,
+    answers: disk.answers,
+    decided: disk.decided,
+    acceptor: disk.acceptor,
     locks: NO_LOCKS,
     coordinating: {} as Table<Coordination>,
     participating: {} as Table<Participation>,
