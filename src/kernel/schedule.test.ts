@@ -29,3 +29,9 @@ test('scripted: the script goes first at its places', () => {
     ),
   ).toEqual(['restart n1', 'restart n2', 'restart n3', 'restart c1', 'crash n2', 'restart n2', 'fire n1 greet']);
 });
+
+test('timed: what a scheduler was asked before does not change its answer', () => {
+  const worlds = [...play(toy, scenario, clockScheduler(scenario), 200)].map(({ world }) => world).toReversed();
+  const used = clockScheduler(scenario);
+  expect(worlds.map((world) => used(world))).toEqual(worlds.map((world) => clockScheduler(scenario)(world)));
+});
