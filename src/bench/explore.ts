@@ -3,7 +3,7 @@ import { ExhibitSpace } from '#checks/explore/exhibit/space.ts';
 import { modelSpace, MODEL_SIZES } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { Space } from '#checks/explore/space.ts';
-import { workerThread } from '#cli/thread.ts';
+import { explorerThread } from '#cli/thread.ts';
 import { Exploration } from '#hosts/explore-pool.ts';
 import type { Subject } from '#hosts/explore-wire.ts';
 import type { Exhibit } from '#model/exhibit.ts';
@@ -101,11 +101,7 @@ async function shared(subject: Subject, states: number, workers: number): Promis
     seed: 1,
     workers,
   } as const;
-  const { statesPerSecond, bytes, distinct, error } = await new Exploration(
-    options,
-    () => {},
-    () => workerThread('hosts/explore.worker.ts'),
-  ).result;
+  const { statesPerSecond, bytes, distinct, error } = await new Exploration(options, () => {}, explorerThread).result;
   if (error !== null) throw new Error(error);
   return { speed: statesPerSecond, bytes: bytes / distinct };
 }

@@ -29,7 +29,6 @@ if (!process.argv.includes('compare')) {
   print(kernelFigures(raft!));
   print(protocolFigures(raft!, others));
   print(historyFigures());
-  print(await exploreFigures(raft!));
   print(await fuzzFigures([raft!, ...others]));
   for (const exhibit of [raft!, ...others]) {
     for (const chosen of COST_CASES[exhibit.protocol.name] ?? [])
@@ -38,6 +37,8 @@ if (!process.argv.includes('compare')) {
   print(placementFigures());
   print(ketamaFigures());
   for (const text of [...placementTable(), ...publishedLines()]) write(text);
+  // The last in this process: `explorerThread` changes how its garbage is collected.
+  print(await exploreFigures(raft!));
   print(await browserFigures(raft!));
 }
 print(await compareFigures(raft!));

@@ -12,7 +12,7 @@ import { splitList, parsed, rulesIn, settingsIn, wholeNumber, type Parsed } from
 import { BadInput, exhibitOf, EXIT, writeJson, type Command } from './command.ts';
 import { exploreDocument, exploreSummary } from './explore-document.ts';
 import { answerLiveness } from './liveness.ts';
-import { workerThread } from './thread.ts';
+import { explorerThread } from './thread.ts';
 import { cli } from './words/words.ts';
 
 const words = cli.explore;
@@ -160,11 +160,7 @@ function searched(subject: Subject, flags: Flags): Promise<ExploreResult> {
     seed: wholeNumber('--seed', flags.seed, 0) ?? 1,
     workers: wholeNumber('--workers', flags.workers, 1) ?? 1,
   };
-  return new Exploration(
-    options,
-    () => {},
-    () => workerThread('hosts/explore.worker.ts'),
-  ).result;
+  return new Exploration(options, () => {}, explorerThread).result;
 }
 
 /** Default for the steps of a walk, or of a path in depth-first order. */

@@ -1,7 +1,17 @@
 /** A worker of the page as a thread of Node: the same file, the same two words (`self.onmessage`, `self.postMessage`). */
 import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import { Worker as Thread, type TransferListItem } from 'node:worker_threads';
 import type { WorkerLike } from '#hosts/worker-link.ts';
+
+/**
+ * A thread that searches. Its heap is small and its typed arrays are large: V8 would collect the whole heap after every
+ * 8 MB of them, on the core that another worker needs. So the heap may grow by the most that V8 would choose itself.
+ */
+export function explorerThread(): WorkerLike {
+  setFlagsFromString('--heap-growing-percent=300');
+  return workerThread('hosts/explore.worker.ts');
+}
 
 /** `program`: a worker's file, such as `hosts/fuzz.worker.ts`, from `src`; in the package it stands likewise, compiled. */
 export function workerThread(program: string): WorkerLike {

@@ -212,7 +212,8 @@ class Explorer {
     const { end, violations } = this.search.progress();
     const endsAt = end === 'violation' ? violations[0]!.rank : null;
     const batch: Batch = { type: 'batch', level: this.level, encoded, sources, last, endsAt };
-    line.port.postMessage(batch, [encoded.words.buffer, encoded.news.buffer, sources.buffer]);
+    // Copied, not transferred: at the first transfer V8 discards all compiled code that reads typed arrays.
+    line.port.postMessage(batch);
     line.indices = [];
     line.sources = [];
   }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { MODEL_SIZES, type ModelName } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS } from '#checks/explore/search.ts';
-import { workerThread } from '#cli/thread.ts';
+import { explorerThread } from '#cli/thread.ts';
 import raft from '#protocols/raft/index.ts';
 import { explorerInPlace } from '#hosts/explore-in-place.ts';
 import { Exploration, type ExploreProgress } from './explore-pool.ts';
@@ -88,7 +88,7 @@ describe('several workers find what one finds', () => {
     const result = await explore('2pc', {
       workers: 2,
       size: { servers: 5 },
-      spawn: () => workerThread('hosts/explore.worker.ts'),
+      spawn: explorerThread,
     }).result;
     expect(result).toMatchObject({ distinct: 8832, generated: 58_146, depth: 17, end: 'all' });
   });

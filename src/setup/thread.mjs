@@ -2,7 +2,11 @@
 // that a worker of the page knows.
 import { parentPort, workerData } from 'node:worker_threads';
 
-if (workerData.program.endsWith('.ts')) (await import('tsx/esm/api')).register();
+if (workerData.program.endsWith('.ts')) {
+  (await import('tsx/esm/api')).register();
+  // Of a thread's errors only the message is shown, and reading the maps is a good part of its start.
+  process.setSourceMapsEnabled(false);
+}
 const self = Object.assign(globalThis, {
   self: globalThis,
   /** @type {((event: { readonly data: unknown }) => void) | null} */

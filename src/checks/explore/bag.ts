@@ -64,7 +64,8 @@ export class Bags extends Lists {
 
   private compute(bag: number, change: number): number {
     const { changes } = this;
-    const [start, end] = [this.start(bag), this.start(bag + 1)];
+    const start = this.start(bag);
+    const end = this.start(bag + 1);
     const added = changes.length(change) - 1;
     if (end - start + added > this.scratch.length) this.scratch = new Int32Array((end - start + added) * 2);
     const { scratch, items } = this;
@@ -125,7 +126,8 @@ export class Bags extends Lists {
   protected isBehind(other: number, item: number): boolean {
     if (other < this.late || item < this.late || other === item) return other > item;
     const pool = this.pool!;
-    const [a, b] = [pool.hash(other), pool.hash(item)];
+    const a = pool.hash(other);
+    const b = pool.hash(item);
     return a === b ? this.textOf(other) > this.textOf(item) : a > b;
   }
 

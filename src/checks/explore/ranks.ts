@@ -44,36 +44,53 @@ export class Origins {
 /** Stands in a queue for a state of another worker. */
 export const ELSEWHERE = -1;
 
-/** A whole level by rank: the index of each state of this worker, else ELSEWHERE. `own`, `others`: pairs of `Origins`. */
+/**
+ * A whole level by rank: the index of each state of this worker, else ELSEWHERE. `own`, `others`: pairs of `Origins`.
+ * Each long loop is a function: it runs once a level, and the engine compiles it without knowing what follows it.
+ */
 export function queueOf(indices: Int32Array, own: Int32Array, others: readonly Int32Array[]): Int32Array {
   const all = [own, ...others];
-  const { least, starts } = startsOfParents(all);
+  const least = Math.min(...all.map(leastRank));
+  // By the rank of a parent, from the least on: how many states have an earlier one. The last is the number of all.
+  const starts = new Int32Array(Math.max(...all.map(greatestRank)) - least + 2);
+  for (const pairs of all) countByParent(pairs, least, starts);
+  accumulate(starts);
   const successors = new Int32Array(starts.at(-1)!);
   const free = starts.slice();
-  for (const pairs of all)
-    for (let at = 0; at < pairs.length; at += 2) successors[free[pairs[at]! - least]!++] = pairs[at + 1]!;
+  for (const pairs of all) sortByParent(pairs, least, free, successors);
   const queue = new Int32Array(successors.length).fill(ELSEWHERE);
-  for (let i = 0; i < indices.length; i++) {
-    const parent = own[2 * i]! - least;
-    let rank = starts[parent]!;
-    for (let sibling = rank; sibling < starts[parent + 1]!; sibling++)
-      if (successors[sibling]! < own[2 * i + 1]!) rank++;
-    queue[rank] = indices[i]!;
-  }
+  for (let i = 0; i < indices.length; i++)
+    queue[rankOf(own[2 * i]! - least, own[2 * i + 1]!, starts, successors)] = indices[i]!;
   return queue;
 }
 
-/** By the rank of a parent, from the least on: how many states have an earlier one. The last is the number of all. */
-function startsOfParents(all: readonly Int32Array[]): { readonly least: number; readonly starts: Int32Array } {
-  let [least, greatest] = [0, 0];
-  for (const pairs of all) {
-    for (let at = 0; at < pairs.length; at += 2) {
-      least = Math.min(least, pairs[at]!);
-      greatest = Math.max(greatest, pairs[at]!);
-    }
-  }
-  const starts = new Int32Array(greatest - least + 2);
-  for (const pairs of all) for (let at = 0; at < pairs.length; at += 2) starts[pairs[at]! - least + 1]!++;
-  for (let parent = 1; parent < starts.length; parent++) starts[parent]! += starts[parent - 1]!;
-  return { least, starts };
+function leastRank(pairs: Int32Array): number {
+  let least = 0;
+  for (let at = 0; at < pairs.length; at += 2) least = Math.min(least, pairs[at]!);
+  return least;
+}
+
+function greatestRank(pairs: Int32Array): number {
+  let greatest = 0;
+  for (let at = 0; at < pairs.length; at += 2) greatest = Math.max(greatest, pairs[at]!);
+  return greatest;
+}
+
+function countByParent(pairs: Int32Array, least: number, starts: Int32Array): void {
+  for (let at = 0; at < pairs.length; at += 2) starts[pairs[at]! - least + 1]!++;
+}
+
+function accumulate(counts: Int32Array): void {
+  for (let at = 1; at < counts.length; at++) counts[at]! += counts[at - 1]!;
+}
+
+function sortByParent(pairs: Int32Array, least: number, free: Int32Array, successors: Int32Array): void {
+  for (let at = 0; at < pairs.length; at += 2) successors[free[pairs[at]! - least]!++] = pairs[at + 1]!;
+}
+
+/** Behind the states of earlier parents, and the earlier successors of its own. */
+function rankOf(parent: number, successor: number, starts: Int32Array, successors: Int32Array): number {
+  let rank = starts[parent]!;
+  for (let sibling = rank; sibling < starts[parent + 1]!; sibling++) if (successors[sibling]! < successor) rank++;
+  return rank;
 }

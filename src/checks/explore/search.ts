@@ -97,7 +97,9 @@ export class Search {
   private ahead: Ahead | null = null;
   /** All states are this worker's. */
   private alone: boolean;
-  /** While states are first shared out: those from this index on are kept back. Else null. */
+  /** States are first being shared out, in the middle of a level. */
+  private sharing = false;
+  /** Meanwhile the first worker keeps back those from this index on. Else null. */
   private kept: number | null = null;
   private readonly origins = new Origins();
   /** This worker's states of the next level and their origins, once all of them are here. */
@@ -178,7 +180,7 @@ export class Search {
   /** The origins of this worker's states of the next level, for the others. All those states must be here. */
   closeLevel(): Int32Array {
     const { table, origins } = this;
-    const end = Math.min(this.kept ?? Infinity, table.count);
+    const end = this.kept ?? table.count;
     const all = new Int32Array(end - origins.first);
     let count = 0;
     for (let index = origins.first; index < end; index++)
@@ -197,8 +199,9 @@ export class Search {
       return;
     }
     frontier.follow(queueOf(this.coming!.indices, this.coming!.origins, others));
-    if (kept === null) frontier.depth++;
-    origins.first = Math.min(kept ?? Infinity, table.count);
+    if (!this.sharing) frontier.depth++;
+    this.sharing = false;
+    origins.first = kept ?? table.count;
     this.coming = this.kept = null;
     for (let index = origins.first; index < table.count; index++)
       this.assign(this.ownerAt(index), index, table.parent(index), index - table.count, 0);
@@ -219,7 +222,8 @@ export class Search {
     const frontier = this.frontier as Breadth;
     frontier.depth = depth;
     this.alone = false;
-    this.kept = me === 0 ? frontier.end : Infinity; // The others have found nothing yet.
+    this.sharing = true;
+    this.kept = me === 0 ? frontier.end : null; // The others have found nothing yet.
     origins.first = frontier.cursor;
     for (let index = 0; index < frontier.end; index++) {
       const owner = this.ownerAt(index);
@@ -232,7 +236,9 @@ export class Search {
   receive(words: Int32Array, sources: Int32Array): void {
     const { table, origins } = this;
     for (let at = 0, from = 0; from < sources.length; at += table.width, from += SOURCE) {
-      const [parent, rank, successor] = [sources[from]!, sources[from + 1]!, sources[from + 2]!];
+      const parent = sources[from]!;
+      const rank = sources[from + 1]!;
+      const successor = sources[from + 2]!;
       const found = table.add(words, at, parent);
       if (found < 0) this.preferEarlier(-1 - found, parent, rank, successor);
       else if (parent === REMOTE_PARENT) this.foreign++;
@@ -318,7 +324,7 @@ export class Search {
   }
 
   private ownerOf(words: Int32Array, at: number): number {
-    return (this.space.owner(words, at) >>> 0) % this.share!.workers;
+    return (this.space.owner(words, at) & 0x3fff_ffff) % this.share!.workers;
   }
 
   private judge(words: Int32Array, at: number, parent: number, index: number): void {

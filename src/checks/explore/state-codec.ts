@@ -110,7 +110,9 @@ export class StateCodec {
     const part = (pool: Pool, id: number): number => this.received[this.numbers.get(pool)!]![id]! - 1;
     let value = 0;
     for (let at = 0; at < news.length;) {
-      const [number, id, length] = [news[at]!, news[at + 1]!, news[at + 2]!];
+      const number = news[at]!;
+      const id = news[at + 1]!;
+      const length = news[at + 2]!;
       at += 3;
       const pool = pools[number]!;
       if (pool instanceof Lists)

@@ -98,8 +98,7 @@ export class Cluster {
   }
 
   private remembered(state: unknown): object {
-    const { env: _, ...rest } = (this.terms.plainer?.(state, this.setup) ?? state) as { readonly env?: Env };
-    return rest;
+    return { ...((this.terms.plainer?.(state, this.setup) ?? state) as object), env: undefined };
   }
 
   /** The record of that number, such that the kernel can go on with it; the same object each time. */

@@ -80,7 +80,8 @@ export class PacketBags extends Bags {
   /** Alone: as in any bag; in a channel: behind what is in it. */
   protected override isBehind(other: number, packet: number): boolean {
     if (this.cluster.connections === null) return super.isBehind(other, packet);
-    const [a, b] = [this.channelOf(other), this.channelOf(packet)];
+    const a = this.channelOf(other);
+    const b = this.channelOf(packet);
     if (a === b) return a === ALONE && super.isBehind(other, packet);
     return a < this.lateChannels || b < this.lateChannels ? a > b : this.names[a]! > this.names[b]!;
   }

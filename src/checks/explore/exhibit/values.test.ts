@@ -53,6 +53,15 @@ test('a hash is that of the content: what was there before, and how it was writt
   );
 });
 
+test('what stands for a value has its fields in their order, without those that are undefined', () => {
+  const values = new Values([]);
+  const given = { to: 'n2', env: undefined, 7: [undefined, '7', 7], from: JSON.parse('{"__proto__":1}') as object };
+  const kept = values.value(values.id(structuredClone(given))) as typeof given;
+  expect(Object.keys(kept)).toEqual(['7', 'to', 'from']);
+  expect(kept[7]).toStrictEqual([undefined, '7', 7]);
+  expect(Object.entries(kept.from)).toEqual([['__proto__', 1]]);
+});
+
 test('equal parts are one object, sets in an order that their content decides', () => {
   const values = new Values(['votes']);
   const first = values.value(values.id({ votes: [{ of: 'n2' }, { of: 'n1' }], log: [1, 2] })) as {

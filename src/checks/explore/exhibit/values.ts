@@ -3,11 +3,15 @@
  * numbers, a change costs what it changed, and `log === disk.log` is true wherever their contents are equal.
  */
 import { canonical } from '#base/fingerprint.ts';
+import { Lists } from '#checks/explore/lists.ts';
 import { withCapacity, hashText, mix, type Pool } from '#checks/explore/pool.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 
-/** What a value, its key and its places in maps take, about. */
+/** What a value and its places in maps take, about. */
 const OVERHEAD = 250;
+
+/** Stands before the parts of a list, as the number of its shape does before those of an object. */
+const LIST = -1;
 
 /** A renaming of nodes; who is not named keeps its name. */
 export type Renaming = ReadonlyMap<NodeId, NodeId>;
@@ -24,19 +28,26 @@ interface Shape {
 interface Branch {
   readonly next: Map<string, Branch>;
   shape: Shape | null;
+  /** JSON of an object with these fields in this order; set with `shape`. */
+  blank: string;
 }
 
 export class Values {
-  bytes = 0;
   private readonly sets: ReadonlySet<string>;
-  /** By content, with parts by number: no long texts. */
-  private readonly ids = new Map<string, number>();
+  /** By the number of a value: its shape and its parts. */
+  private readonly contents = new Lists(() => null);
+  /** The contents that are being written: that of a part behind that of what it is part of. */
+  private open: Int32Array = new Int32Array(256);
+  private written = 0;
+  /** Texts, numbers and the like. */
+  private readonly atoms: unknown[] = [];
+  private readonly atomParts = new Map<unknown, number>();
   /** The kept objects; not what passes by, which is rarely seen again: a weak table of it costs more than it saves. Data is never written twice. */
   private readonly known = new WeakMap<object, number>();
   private readonly knownSets = new WeakMap<object, number>();
   private readonly values: object[] = [];
   private readonly hashes: number[] = [];
-  private readonly trunk: Branch = { next: new Map(), shape: null };
+  private readonly trunk: Branch = { next: new Map(), shape: null, blank: '' };
   private readonly shapes = new Map<string, Shape>();
 
   /** `sets`: the names of fields whose lists are sets. They are kept in an order that their content alone decides. */
@@ -44,7 +55,11 @@ export class Values {
     this.sets = new Set(sets);
   }
 
-  /** The number of an object or list. */
+  get bytes(): number {
+    return this.contents.bytes + (this.values.length + this.atoms.length) * OVERHEAD;
+  }
+
+  /** The number of an object or list. Fields that are undefined count as absent. */
   id(value: object): number {
     const known = this.known.get(value);
     if (known !== undefined) return known;
@@ -81,70 +96,71 @@ export class Values {
   }
 
   private list(value: readonly unknown[]): number {
-    let key = '[';
-    let own: unknown[] | null = null;
-    for (let place = 0; place < value.length; place++) {
-      const child = value[place];
-      if (child !== null && typeof child === 'object') {
-        const id = this.id(child);
-        key += `#${id},`;
-        if (this.values[id] !== child) (own ??= [...value])[place] = this.values[id];
-      } else key += `${plainText(child)},`;
-    }
-    return (
-      this.ids.get(key) ??
-      this.kept(
-        key,
-        own ?? value,
-        (own ?? value).reduce<number>((hash, child) => mix(hash, this.partHash(child)), value.length),
-      )
-    );
+    const start = this.written;
+    this.write(LIST);
+    for (let place = 0; place < value.length; place++) this.write(this.part(value[place]));
+    const id = this.close(start);
+    if (id === this.values.length) this.keepList(id);
+    return id;
   }
 
   private table(value: Table): number {
-    const { number, fields } = this.shapeOf(value);
-    // JSON has its texts in quotes, and no other word has a comma: the key is unambiguous.
-    let key = `{${number}:`;
-    let own: { [key: string]: unknown } | null = null;
+    const branch = this.branchOf(value);
+    const { number, fields } = branch.shape!;
+    const start = this.written;
+    this.write(number);
     for (const field of fields) {
       const child = value[field];
-      if (child !== null && typeof child === 'object') {
-        const id = Array.isArray(child) && this.sets.has(field) ? this.set(child) : this.id(child);
-        key += `#${id},`;
-        if (this.values[id] !== child) (own ??= { ...value })[field] = this.values[id];
-      } else key += `${plainText(child)},`;
+      this.write(Array.isArray(child) && this.sets.has(field) ? this.set(child) : this.part(child));
     }
-    return (
-      this.ids.get(key) ??
-      this.kept(
-        key,
-        own ?? value,
-        fields.reduce((hash, field) => mix(mix(hash, hashText(field)), this.partHash((own ?? value)[field])), 1),
-      )
-    );
+    const id = this.close(start);
+    if (id === this.values.length) this.keepTable(id, branch);
+    return id;
   }
 
-  /** Of a text, a number and the like; or of an object that is kept. */
-  private partHash(child: unknown): number {
-    return child !== null && typeof child === 'object'
-      ? this.hashes[this.known.get(child)!]!
-      : hashText(plainText(child));
+  /** Of an object or list its number; of anything else one below 0. */
+  private part(child: unknown): number {
+    if (child !== null && typeof child === 'object') return this.id(child);
+    return this.atomParts.get(child) ?? this.keepAtom(child);
+  }
+
+  private partValue(part: number): unknown {
+    return part >= 0 ? this.values[part] : this.atoms[~part];
+  }
+
+  private partHash(part: number): number {
+    return part >= 0 ? this.hashes[part]! : hashText(plainText(this.atoms[~part]));
+  }
+
+  private write(part: number): void {
+    this.open = withCapacity(this.open, this.written + 1);
+    this.open[this.written++] = part;
+  }
+
+  /** The number of the content that was written from `start` on. */
+  private close(start: number): number {
+    const id = this.contents.id(this.open, start, this.written - start);
+    this.written = start;
+    return id;
   }
 
   /** Which fields a value has: found by walking from name to name, so that nothing is sorted that was sorted before. */
-  private shapeOf(value: Table): Shape {
+  private branchOf(value: Table): Branch {
     let branch = this.trunk;
     for (const field in value) {
       if (value[field] === undefined) continue;
       let next = branch.next.get(field);
-      if (next === undefined) branch.next.set(field, (next = { next: new Map(), shape: null }));
+      if (next === undefined) branch.next.set(field, (next = { next: new Map(), shape: null, blank: '' }));
       branch = next;
     }
-    return (branch.shape ??= this.shaped(
-      Object.keys(value)
-        .filter((field) => value[field] !== undefined)
-        .toSorted(),
-    ));
+    if (branch.shape === null) this.complete(branch, value);
+    return branch;
+  }
+
+  private complete(branch: Branch, value: Table): void {
+    const fields = Object.keys(value).filter((field) => value[field] !== undefined);
+    branch.shape = this.shaped(fields.toSorted());
+    branch.blank = JSON.stringify(Object.fromEntries(fields.map((field) => [field, null])));
   }
 
   private shaped(fields: readonly string[]): Shape {
@@ -171,14 +187,38 @@ export class Values {
       .map((place) => parts[place]);
   }
 
-  private kept(key: string, value: object, hash: number): number {
-    const id = this.values.length;
-    this.ids.set(key, id);
-    this.values.push(value);
+  private keepAtom(atom: unknown): number {
+    // As the name of a field, a text is interned like those in the code; one that came from another worker is not.
+    const part = ~(this.atoms.push(typeof atom === 'string' ? Object.keys({ [atom]: null })[0] : atom) - 1);
+    this.atomParts.set(atom, part);
+    return part;
+  }
+
+  private keepList(id: number): void {
+    const list: unknown[] = [];
+    let hash = this.contents.length(id) - 1;
+    for (const part of this.contents.toArray(id).slice(1)) {
+      list.push(this.partValue(part));
+      hash = mix(hash, this.partHash(part));
+    }
+    this.keep(list, hash);
+  }
+
+  /** Made anew, and always in this way: code is compiled once more for each way in which the objects it reads were made. */
+  private keepTable(id: number, { shape, blank }: Branch): void {
+    const table = JSON.parse(blank) as { [key: string]: unknown };
+    let hash = 1;
+    shape!.fields.forEach((field, place) => {
+      const part = this.contents.at(id, place + 1);
+      table[field] = this.partValue(part);
+      hash = mix(mix(hash, hashText(field)), this.partHash(part));
+    });
+    this.keep(table, hash);
+  }
+
+  private keep(value: object, hash: number): void {
+    this.known.set(value, this.values.push(value) - 1);
     this.hashes.push(hash);
-    this.known.set(value, id);
-    this.bytes += OVERHEAD + key.length;
-    return id;
   }
 }
 

@@ -4,6 +4,7 @@
  * time are not asked: it stands still.
  */
 import { Memo } from '#checks/explore/memo.ts';
+import { withCapacity } from '#checks/explore/pool.ts';
 import type { BrokenLaw } from '#checks/explore/space.ts';
 import { changeKind, hasCase, isAffected } from '#checks/judge.ts';
 import type { Exhibit, Law } from '#model/exhibit.ts';
@@ -21,6 +22,12 @@ const NOTHING = {};
 
 /** Nothing more is read: the question is answered. */
 const ANSWERED = -1;
+
+/** Words of a question: the place that is read next; once it is answered, the observations and the number of the breach (0: none). */
+const READS = 0;
+const OBSERVED = 1;
+const VERDICT = 2;
+const QUESTION = 3;
 
 export class Verdicts {
   readonly observations: ValueKind<object>;
@@ -40,11 +47,9 @@ export class Verdicts {
   /** (observed, transition) -> the first question; (question, record) -> the next. */
   private readonly roots = new Memo();
   private readonly branches = new Memo();
-  /** By question: the place that is read next. */
-  private readonly reads: number[] = [];
-  /** By answered question: the observations, and the number of the breach (0: none). */
-  private readonly nextObservations: number[] = [];
-  private readonly verdicts: number[] = [];
+  /** A question is the place of its words here. Not in a list, which the garbage collector would read again and again. */
+  private questions: Int32Array = new Int32Array(256 * QUESTION);
+  private written = 0;
   private readonly readNodes: ReadNodes;
 
   constructor(exhibit: Exhibit, cluster: Cluster, steps: Steps) {
@@ -59,12 +64,12 @@ export class Verdicts {
   }
 
   get bytes(): number {
-    return this.observations.bytes + this.roots.bytes + this.branches.bytes + this.reads.length * 24;
+    return this.observations.bytes + this.roots.bytes + this.branches.bytes + this.questions.byteLength;
   }
 
   /** How many steps were judged. */
   get size(): number {
-    return this.reads.length;
+    return this.written / QUESTION;
   }
 
   /** The number of what was observed. */
@@ -89,7 +94,7 @@ export class Verdicts {
   of(observed: number, transition: number, records: Int32Array, at: number): number {
     let question = this.roots.get(observed, transition);
     while (question >= 0) {
-      const place = this.reads[question]!;
+      const place = this.questions[question + READS]!;
       if (place === ANSWERED) return question;
       question = this.branches.get(question, records[at + place]!);
     }
@@ -97,12 +102,12 @@ export class Verdicts {
   }
 
   observedAfter(answer: number): number {
-    return this.nextObservations[answer]!;
+    return this.questions[answer + OBSERVED]!;
   }
 
   /** 0: all laws hold. */
   verdict(answer: number): number {
-    return this.verdicts[answer]!;
+    return this.questions[answer + VERDICT]!;
   }
 
   private judged(observed: number, number: number, records: Int32Array, at: number): number {
@@ -117,9 +122,9 @@ export class Verdicts {
     const answer = this.path(observed, number, records, at);
     // What this looks at is no question that an answer depends on.
     this.count(moment, was, next);
-    this.reads[answer] = ANSWERED;
-    this.nextObservations[answer] = this.observed(next);
-    this.verdicts[answer] = verdict;
+    this.questions[answer + READS] = ANSWERED;
+    this.questions[answer + OBSERVED] = this.observed(next);
+    this.questions[answer + VERDICT] = verdict;
     return answer;
   }
 
@@ -135,13 +140,19 @@ export class Verdicts {
   /** The questions that were asked, each put into its place. */
   private path(observed: number, transition: number, records: Int32Array, at: number): number {
     let question = this.roots.get(observed, transition);
-    if (question < 0) question = this.roots.set(observed, transition, this.reads.push(ANSWERED) - 1);
+    if (question < 0) question = this.roots.set(observed, transition, this.newQuestion());
     for (const place of this.readNodes.read) {
-      this.reads[question] = place;
+      this.questions[question + READS] = place;
       const next = this.branches.get(question, records[at + place]!);
-      question = next >= 0 ? next : this.branches.set(question, records[at + place]!, this.reads.push(ANSWERED) - 1);
+      question = next >= 0 ? next : this.branches.set(question, records[at + place]!, this.newQuestion());
     }
     return question;
+  }
+
+  private newQuestion(): number {
+    this.questions = withCapacity(this.questions, this.written + QUESTION);
+    this.written += QUESTION;
+    return this.written - QUESTION;
   }
 
   /** The number of the breach of the first law that is broken, in the exhibit's order. */
