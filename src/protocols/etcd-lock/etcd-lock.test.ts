@@ -105,6 +105,12 @@ test('a keep-alive is answered only when its lease’s checkpoint is cleared, al
   }
 });
 
+test('a checkpoint from before the latest keep-alive does not shorten the lease at the next leader', () => {
+  const played = playing('1400ms crash c1\n1400ms crash n1', { config: { ttl: 3_000, checkpointEvery: 900 } });
+  expect([played.broken, notes(played, 'checkpoint-used')]).toEqual([[], []]);
+  expect(notes(played, 'lease-ran-out')).toMatchObject([{ with: { client: 'c1' } }]);
+});
+
 test('a jump of the leader’s clock changes no checkpoint', () => {
   const played = playing('400ms crash c1\n450ms clock n1 jump 10s', { config: { checkpointEvery: 300 } });
   const written = notes(played, 'checkpoint-proposed').filter((note) => note.with.client === 'c1');
