@@ -1,18 +1,27 @@
 /** Chubby on Multi-Paxos, for the workers that run it. */
 import { replicatedServer } from '#protocols/locks/node/replicated.ts';
 import { lockProtocol } from '#protocols/locks/protocol.ts';
-import { fileCommands } from '#protocols/locks/text/commands.ts';
 import { cell } from './node/database.ts';
 import { library } from './node/library.ts';
 import { master } from './node/master.ts';
-import { CHUBBY_SETTINGS, PROTECTIONS } from './node/settings.ts';
+import { stepCheckingResource } from './node/resource.ts';
+import { CHUBBY_SETTINGS, PROTECTIONS, switchedOn } from './node/settings.ts';
 import type { ChubbyTypes } from './node/state.ts';
+import { chubbyCommands } from './text/commands.ts';
 
-export const chubby = lockProtocol<ChubbyTypes>({
+const service = lockProtocol<ChubbyTypes>({
   name: 'chubby',
   settings: [...CHUBBY_SETTINGS, ...cell.settings],
   protections: PROTECTIONS,
-  commands: fileCommands,
+  commands: chubbyCommands,
   server: replicatedServer(cell, master),
   library,
 });
+
+export const chubby: typeof service = {
+  ...service,
+  step: (state, input) =>
+    state.kind === 'resource' && switchedOn(state.env, 'checkSequencers')
+      ? stepCheckingResource(state, input)
+      : service.step(state, input),
+};

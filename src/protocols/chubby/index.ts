@@ -1,7 +1,6 @@
 /** Chubby on Multi-Paxos, as the lab shows it. */
 import { lockExhibit } from '#protocols/locks/exhibit.ts';
 import { serviceLog } from '#protocols/locks/log.ts';
-import { fileCommands } from '#protocols/locks/text/commands.ts';
 import { multiPaxosGroupJudge } from '#protocols/multi-paxos/judge/group.ts';
 import { multiPaxosGroupView } from '#protocols/multi-paxos/view/group.ts';
 import { multiPaxosGroupGlossary, multiPaxosGroupWords } from '#protocols/multi-paxos/words/group.ts';
@@ -12,7 +11,8 @@ import { CHUBBY_RULES } from './judge/rules.ts';
 import { CHUBBY_LESSONS } from './lessons/lessons.ts';
 import { commandText } from './node/database.ts';
 import { CHUBBY_NOTES } from './node/notes.ts';
-import { LIBRARY_TIMERS, MASTER_TIMERS } from './node/state.ts';
+import { LIBRARY_TIMERS, MASTER_TIMERS, RESOURCE_TIMERS } from './node/state.ts';
+import { chubbyCommands } from './text/commands.ts';
 import { chubbyReport, chubbyView } from './view/view.ts';
 import { chubbyWords } from './words/words.ts';
 
@@ -22,8 +22,8 @@ export default lockExhibit({
   laws: CHUBBY_LAWS,
   rules: CHUBBY_RULES,
   notes: CHUBBY_NOTES,
-  timers: [...MASTER_TIMERS, ...LIBRARY_TIMERS],
-  commands: fileCommands,
+  timers: [...MASTER_TIMERS, ...LIBRARY_TIMERS, ...RESOURCE_TIMERS],
+  commands: chubbyCommands,
   lessons: CHUBBY_LESSONS,
   words: chubbyWords,
   view: chubbyView,

@@ -2,15 +2,17 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { GrantRecord } from '#protocols/locks/judge/ledger.ts';
 import { conflict } from '#protocols/locks/node/commands.ts';
-import { NO_FILE } from '#protocols/chubby/node/database.ts';
-import { CACHING, CELL, FAIL_OVERS, FILES, LOCKS, SESSIONS, type NoteTerms } from '#protocols/chubby/node/notes.ts';
-import { amount } from '#protocols/chubby/node/settings.ts';
+import { NO_FILE } from '#protocols/chubby/node/files.ts';
+import type { Right } from '#protocols/chubby/node/messages.ts';
+import { CACHING, CELL, EVENTS, FAIL_OVERS, FILES, LOCKS, SESSIONS } from '#protocols/chubby/node/notes.ts';
+import { lockDelayOf, longestLease } from '#protocols/chubby/node/settings.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
 import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/judge/laws.ts';
 import { begunGrants, endedGrants } from '#protocols/locks/judge/breaches.ts';
 import { DISTURBANCES, MOST_DRIFT, MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/judge/disturbances.ts';
 import { serviceLawMakers } from '#protocols/locks/judge/laws.ts';
 import { clientOf, dueOf, serverOf, trueTimeOf, type LockMoment } from '#protocols/locks/judge/records.ts';
+import { handleOf, isGrantOf, notesOf } from './expectations.ts';
 import { masterIn, type CellObserved, type Observed, type World } from './observer.ts';
 
 type Moment = LockMoment<ChubbyTypes>;
@@ -32,13 +34,21 @@ const grants = (_moment: Moment, _was: World, observed: Observed) => begunGrants
 const caches = ({ world }: Moment, _was: World, { cluster }: Observed) =>
   cluster.clients.some((client) => Object.keys(libraryOf(world, client)?.cache ?? {}).length > 0);
 
-function notesOf<N extends keyof NoteTerms>({ effects }: Moment, note: N): readonly NoteTerms[N][] {
-  return effects.flatMap((one) => (one.type === 'note' && one.note === note ? [one.with as NoteTerms[N]] : []));
-}
+/** The right that a command needs. */
+const NEEDS: { readonly [op: string]: Right } = {
+  get: 'read',
+  set: 'write',
+  lock: 'write',
+  rlock: 'write',
+  delete: 'write',
+  acl: 'acl',
+};
 
-/** The epoch in which a master has just extended a lease or read a file: both it does without the other replicas. */
+const ALONE = ['lease-extended', 'file-read', 'sequencer-checked'] as const;
+
+/** The epoch in which a master has just extended a lease, read a file or checked a sequencer: it does these without the other replicas. */
 function answeredAlone(moment: Moment): number | null {
-  if (notesOf(moment, 'lease-extended').length + notesOf(moment, 'file-read').length === 0) return null;
+  if (ALONE.every((note) => notesOf(moment, note).length === 0)) return null;
   return serverOf(moment.world.nodes[moment.node!])?.local.epoch ?? null;
 }
 
@@ -67,7 +77,7 @@ const LAWS = {
     timed(SESSIONS, ({ world }, _was, observed) => {
       const master = observed.disturbances.length > 0 ? null : masterIn(world, observed);
       return firstViolation(Object.entries(master?.local.sessions ?? {}), ([id, { client, events }]) => {
-        const [event] = events;
+        const event = events.find(({ kind }) => kind === undefined);
         if (event?.file == null || libraryOf(world, client)?.session !== id) return null;
         const waited = world.now - trueTimeOf(world.nodes[master!.env.self]!, event.at);
         return waited > PROMPT ? { client, file: event.file, waited } : null;
@@ -106,8 +116,10 @@ const LAWS = {
         const failed = observed.ledger.grants.filter(
           (one) => one.lock === lock && (one.end?.why === 'expired' || one.end?.why === 'operator') && !mayBeLater(one),
         );
-        const delay = amount(observed.cluster, 'lockDelay');
-        return firstViolation(failed, ({ client: other, end }) => {
+        return firstViolation(failed, (one) => {
+          const { client: other, end } = one;
+          const chosen = observed.own.expected.delays.find(({ op }) => isGrantOf(op, one));
+          const delay = lockDelayOf(observed.cluster, chosen?.delay);
           const passed = world.now - end!.at;
           return passed < Math.floor(delay * (1 - MOST_DRIFT)) ? { client, lock, other, passed, delay } : null;
         });
@@ -127,6 +139,71 @@ const LAWS = {
         const right = before == null || token === before + Number(free) || (mayJoin && token === before);
         return right ? null : { client, lock, token, before, free };
       }),
+    ),
+  ),
+
+  SequencerTrue: where(
+    (moment) => notesOf(moment, 'sequencer-checked').length > 0,
+    timed(LOCKS, (moment, _was, observed) =>
+      firstViolation(after(observed, CLOCKS) ? [] : notesOf(moment, 'sequencer-checked'), (checked) => {
+        const { file, generation, shared, valid } = checked;
+        const fits = ({ lock, token, mode }: GrantRecord) =>
+          lock === file && token === generation && shared === (mode === 'shared');
+        // The only replica of a cell may begin or end a grant in the same step.
+        if ([...begunGrants(observed), ...endedGrants(observed)].some(fits)) return null;
+        const held = observed.ledger.grants.some((grant) => grant.end === null && fits(grant));
+        return valid === held ? null : { node: moment.node!, file, generation, valid };
+      }),
+    ),
+  ),
+
+  AccessChecked: where(
+    (_moment, _was, { own }) => own.expected.denied.length > 0,
+    timed(FILES, ({ effects }, _was, observed) =>
+      firstViolation(observed.own.expected.denied, ({ client, op, command, lacks }) => {
+        const reply = effects.find((effect) => effect.type === 'reply' && effect.op === op);
+        if (reply?.type !== 'reply' || reply.outcome !== 'ok') return null;
+        // A read may come from the cache, which is true only within a lease.
+        if (after(observed, command.op === 'get' ? [...CLOCKS, 'operator'] : CLOCKS)) return null;
+        const used = command.op === 'open' ? (reply.result as string).split(' ') : [NEEDS[command.op]];
+        const right = lacks.find((one) => used.includes(one));
+        return right === undefined ? null : { client, file: command.lock, right };
+      }),
+    ),
+  ),
+
+  EphemeralKept: where(
+    (moment) => notesOf(moment, 'deletes-ephemeral').length > 0,
+    always(FAIL_OVERS, (moment, _was, { cluster, own }) =>
+      firstViolation(notesOf(moment, 'deletes-ephemeral'), ({ file, instance }) => {
+        const { world, node } = moment;
+        // What a former master proposes has no effect.
+        if (serverOf(world.nodes[node!])?.local.epoch !== own.epoch) return null;
+        const client = cluster.clients.find(
+          (id) =>
+            handleOf(world, id, file)?.instance === instance && libraryOf(world, id)!.session! in own.database.sessions,
+        );
+        return client === undefined ? null : { node: node!, client, file };
+      }),
+    ),
+  ),
+
+  EphemeralDeleted: where(
+    (_moment, _was, { own }) => own.expected.unused.length > 0,
+    timed(FILES, ({ world }, _was, { own, cluster, disturbances }) =>
+      firstViolation(disturbances.length > 0 ? [] : own.expected.unused, ({ file, since }) =>
+        // The session of a crashed client lasts for up to two leases, and then a silent cache for one.
+        world.now - since > 3 * longestLease(cluster) + 2 * PROMPT ? { file, waited: world.now - since } : null,
+      ),
+    ),
+  ),
+
+  PromptEvents: where(
+    (_moment, _was, { own }) => own.expected.untold.length > 0,
+    timed(EVENTS, ({ world }, _was, { own, disturbances }) =>
+      firstViolation(disturbances.length > 0 ? [] : own.expected.untold, ({ client, file, since }) =>
+        world.now - since > PROMPT ? { client, file, waited: world.now - since } : null,
+      ),
     ),
   ),
 

@@ -11,10 +11,11 @@ import {
   type LockRecord,
   type LockWorld,
 } from '#protocols/locks/judge/records.ts';
+import { NO_EXPECTATIONS, withExpectations, type Expectations } from './expectations.ts';
 
 /** `about`: the epoch of a master, the name of a file; `contents`: what is cached, or waits to be written. */
 type Condition = {
-  readonly kind: 'master' | 'lock-delay' | 'write' | 'cache' | 'jeopardy';
+  readonly kind: 'master' | 'lock-delay' | 'write' | 'cache' | 'jeopardy' | 'handle' | 'refresh';
   readonly about: string;
   readonly contents?: string | null;
 };
@@ -28,14 +29,22 @@ export interface CellObserved {
   /** Of the latest master. */
   readonly epoch: number;
   readonly spans: readonly Span[];
+  readonly expected: Expectations;
 }
 
 export type Observed = LockObserved<CellObserved>;
 export type World = LockWorld<ChubbyTypes>;
 
-export const NOTHING_OBSERVED: CellObserved = { database: EMPTY_DATABASE, applied: 0, epoch: 0, spans: [] };
+export const NOTHING_OBSERVED: CellObserved = {
+  database: EMPTY_DATABASE,
+  applied: 0,
+  epoch: 0,
+  spans: [],
+  expected: NO_EXPECTATIONS,
+};
 
-export function observeCell({ own }: Observed, { node, world }: LockMoment<ChubbyTypes>, was: World): CellObserved {
+export function observeCell(observed: Observed, moment: LockMoment<ChubbyTypes>, was: World): CellObserved {
+  const [{ own, cluster, ledger }, { node, world }] = [observed, moment];
   if (node === null) return own;
   const record = world.nodes[node]!;
   const next = { ...own, spans: withConditions(own.spans, node, conditionsOf(record), world.now, was) };
@@ -45,20 +54,30 @@ export function observeCell({ own }: Observed, { node, world }: LockMoment<Chubb
     if (applied > own.applied) Object.assign(next, { applied, database: cell.machine(replica.log) });
     next.epoch = Math.max(own.epoch, replica.local.epoch ?? 0);
   }
+  const master = masterIn(world, { cluster, own: next });
+  next.expected = withExpectations(own.expected, moment, {
+    database: next.database,
+    clients: cluster.clients,
+    grants: ledger.grants,
+    master,
+  });
   return shallowEqual(own, next) ? own : next;
 }
 
 function conditionsOf({ state, timers }: LockRecord<ChubbyTypes>): readonly Condition[] {
   if (state?.kind === 'client') {
-    const { jeopardy, cache } = state.library;
-    if (jeopardy) return [{ kind: 'jeopardy', about: '' }];
-    return Object.entries(cache).map(([about, { contents }]) => ({ kind: 'cache', about, contents }));
+    const { jeopardy, cache, handles } = state.library;
+    const conditions = Object.keys(handles).map((about): Condition => ({ kind: 'handle', about }));
+    if (jeopardy) conditions.push({ kind: 'jeopardy', about: '' });
+    for (const [about, { contents }] of Object.entries(cache)) conditions.push({ kind: 'cache', about, contents });
+    return conditions;
   }
   if (state?.kind !== 'server' || state.local.epoch === null) return [];
-  const { epoch, lapsed, calls } = state.local;
+  const { epoch, lapsed, calls, inherited } = state.local;
   const conditions: Condition[] = lapsed ? [] : [{ kind: 'master', about: String(epoch) }];
   for (const about of Object.keys(cell.machine(state.log).locks))
     if (`lock-delay:${about}` in timers) conditions.push({ kind: 'lock-delay', about });
+  for (const about of inherited) conditions.push({ kind: 'refresh', about });
   for (const { call, stage } of calls)
     if (call.type === 'SetContents' && stage === 'blocked')
       conditions.push({ kind: 'write', about: call.file, contents: call.contents });
@@ -86,7 +105,10 @@ function withConditions(
 }
 
 /** The latest master, if it still is one. */
-export function masterIn(world: World, { cluster, own }: Observed): ChubbyTypes['server'] | null {
+export function masterIn(
+  world: World,
+  { cluster, own }: Pick<Observed, 'cluster' | 'own'>,
+): ChubbyTypes['server'] | null {
   for (const id of cluster.servers) {
     const replica = serverOf(world.nodes[id]);
     if (replica?.local.epoch === own.epoch) return replica;

@@ -5,13 +5,20 @@ import type { LockLaw } from '#protocols/locks/judge/observed.ts';
 import type { LawTerms } from './laws.ts';
 
 const RULES: RuleTable<ChubbyRule, LockLaw | keyof LawTerms> = {
-  'keepalive-waits': guarded(SESSIONS, 'PromptInvalidation'),
+  'keepalive-waits': guarded(SESSIONS, 'PromptInvalidation', 'PromptEvents'),
   'lease-forward-only': guarded(SESSIONS, 'LeaseInside'),
   'client-lease-shorter': guarded(SESSIONS, 'LeaseInside'),
   jeopardy: guarded(SESSIONS, 'BeliefInside', 'CacheTrue'),
   'master-lease': guarded(CELL, 'OneMaster', 'LeaseInside', 'CacheTrue'),
   epoch: guarded(FAIL_OVERS, 'EndsRightly', 'CacheTrue'),
-  'conservative-fail-over': guarded(FAIL_OVERS, 'CacheTrue', 'SessionOutlivesMaster', 'LeaseInside', 'BeliefInside'),
+  'conservative-fail-over': guarded(
+    FAIL_OVERS,
+    'CacheTrue',
+    'SessionOutlivesMaster',
+    'LeaseInside',
+    'BeliefInside',
+    'EphemeralKept',
+  ),
   'invalidate-before-write': guarded(CACHING, 'CacheTrue'),
   'lock-delay': guarded(LOCKS, 'DelayHeld'),
 };

@@ -48,6 +48,53 @@ const SPECS = {
     700ms request c3 lock x
     900ms request c1 unlock x
     1100ms request c2 unlock x`,
+  'try-acquire': lesson(1_300)`
+    500ms request c1 open x events
+    560ms request c2 open x events
+    700ms request c1 lock x try
+    800ms request c2 lock x try
+    900ms request c1 set x c1
+    1100ms request c2 get x`,
+  'ephemeral-file': lesson(3_000)`
+    500ms request c2 open / events
+    600ms request c1 open e ephemeral
+    700ms request c1 set e c1
+    900ms crash c1`,
+  'handles-after-fail-over': lesson(7_600)`
+    500ms request c1 open a ephemeral
+    500ms request c1 open x
+    600ms request c2 open b ephemeral
+    800ms crash n1
+    800ms crash c2
+    2800ms request c1 set x 1`,
+  'access-control': lesson(1_300)`
+    500ms request c2 open x
+    600ms request c1 acl x write c1
+    700ms request c2 set x a
+    800ms request c2 close x
+    900ms request c2 set x b
+    1000ms request c2 lock x
+    1100ms request c2 get x`,
+  'deleted-file': lesson(1_400)`
+    500ms request c1 set x a
+    600ms request c2 open x events
+    700ms request c1 delete x
+    800ms request c1 set x b
+    900ms request c2 get x
+    1000ms request c2 close x
+    1100ms request c2 open x
+    1200ms request c2 get x`,
+  'check-sequencer': lesson(3_400, { config: { checkSequencers: true } })`
+    500ms request c1 cycle x
+    650ms hold c1>n6
+    950ms crash c1
+    3100ms release c1>n6`,
+  'own-lock-delay': lesson(3_900, THREE)`
+    500ms request c1 lock x 200ms
+    500ms request c1 lock y
+    700ms request c2 lock x
+    700ms request c3 lock y
+    900ms crash c1`,
   'jeopardy-and-back': outage(5_000, 6_000),
   'jeopardy-and-expired': outage(7_500, 9_600),
   'delayed-request': lesson(4_600)`

@@ -1,12 +1,15 @@
 /** Calls at the master: each session has one at a time, and it is blocked until its lock is free or the caches are empty. */
 import { ruleOn, type NodeId, type Plain } from '#model/protocol.ts';
-import { admits, FREE, holderIn, NO_FILE } from './database.ts';
-import type { Answer, Call } from './messages.ts';
+import { conflict } from '#protocols/locks/node/commands.ts';
+import { admits, FREE, holderIn, wasExecuted, type Lock, type LoggedCall } from './database.ts';
+import { notify, subscribers } from './events.ts';
+import { metadataOf, NO_FILE, refusalOf, rightsOf, type Metadata } from './files.ts';
+import { closeHandle, isUnused, keepHandle, recreateHandle } from './handles.ts';
+import { acquires, modifies } from './messages.ts';
+import type { Acquisition, Answer, Call, CallOf, Modification, Refusal } from './messages.ts';
 import type { NoteTerms } from './notes.ts';
-import { addEvent, livingSession, propose, updateSession } from './sessions.ts';
+import { invalidate, livingSession, propose, updateSession } from './sessions.ts';
 import type { MasterTurn, OpenCall } from './state.ts';
-
-type Of<T extends Call['type']> = Extract<Call, { readonly type: T }>;
 
 const openCallOf = ({ local }: MasterTurn, { session }: Call) =>
   local.calls.find(({ call }) => call.session === session);
@@ -20,6 +23,7 @@ export function onCall(turn: MasterTurn, client: NodeId, call: Call): void {
   if (known === undefined || known.call.seq < call.seq) {
     const others = turn.local.calls.filter((one) => one !== known);
     turn.update({ calls: [...others, { call, stage: 'new', answer: null }] });
+    if (call.handle !== undefined) recreateHandle(turn, call.session, call.handle);
   } else if (known.call.seq > call.seq) turn.note('old-call', { client });
   else if (known.answer !== null) turn.send(client, known.answer);
 }
@@ -42,7 +46,12 @@ function blockFor(turn: MasterTurn, call: Call, why: NoteTerms['call-blocked']['
   if (block(turn, call)) turn.note('call-blocked', { ...askerOf(turn, call), why });
 }
 
-function submit(turn: MasterTurn, call: Exclude<Call, Of<'GetContents'>>): void {
+function refuse(turn: MasterTurn, call: Call, why: Refusal): void {
+  turn.note('call-refused', { ...askerOf(turn, call), why, handle: call.handle !== undefined });
+  advance(turn, call, 'answered', { type: 'Refused', ...replyTo(turn, call), why });
+}
+
+function submit(turn: MasterTurn, call: LoggedCall): void {
   advance(turn, call, 'proposed', null);
   propose(turn, { op: 'call', call });
 }
@@ -51,25 +60,54 @@ export function serveCalls(turn: MasterTurn): void {
   for (const { call, stage } of turn.local.calls) {
     if (stage === 'proposed' || stage === 'answered' || turn.local.sessions[call.session]!.lease === 'ending') continue;
     if (turn.local.failingOver) blockFor(turn, call, 'fail-over');
-    else if (call.type === 'Acquire') acquire(turn, call);
-    else if (call.type === 'GetContents') read(turn, call);
-    else if (call.type === 'SetContents') write(turn, call);
-    else submit(turn, call);
+    else serveCall(turn, call);
   }
 }
 
+/** What a former master has executed already is confirmed, whatever has become of the file since. */
+function serveCall(turn: MasterTurn, call: Call): void {
+  const { machine } = turn;
+  const { client } = askerOf(turn, call);
+  if (acquires(call) && holderIn(machine.locks[call.file] ?? FREE, call.session) !== undefined)
+    return grant(turn, call);
+  const refusal = wasExecuted(machine, call) ? null : refusalOf(machine, client, call);
+  if (refusal !== null) refuse(turn, call, refusal);
+  else if (acquires(call)) acquire(turn, call);
+  else if (modifies(call)) modify(turn, call);
+  else if (call.type === 'GetContents') read(turn, call);
+  else if (call.type === 'Open') open(turn, call);
+  else if (call.type === 'Close') close(turn, call);
+  else if (call.type === 'CheckSequencer') advance(turn, call, 'answered', checkSequencer(turn, client, call));
+  else submit(turn, call);
+}
+
 /** One request for a lock is proposed at a time: the next would most often find it taken. */
-function acquire(turn: MasterTurn, call: Of<'Acquire'>): void {
+function acquire(turn: MasterTurn, call: Acquisition): void {
   const lock = turn.machine.locks[call.file] ?? FREE;
   const isAhead = ({ call: other, stage }: OpenCall) =>
-    stage === 'proposed' && other.type === 'Acquire' && other.file === call.file;
-  if (holderIn(lock, call.session) !== undefined) grant(turn, call);
-  else if (!admits(lock, call.mode)) blockFor(turn, call, lock.closed === null ? 'held' : 'lock-delay');
-  else if (!turn.local.calls.some(isAhead)) submit(turn, call);
+    stage === 'proposed' && acquires(other) && other.file === call.file;
+  if (!admits(lock, call.mode)) {
+    (call.type === 'TryAcquire' ? refuse : blockFor)(turn, call, lock.closed === null ? 'held' : 'lock-delay');
+    if (conflict(lock.mode, call.mode)) tellHolders(turn, call, lock);
+  } else if (!turn.local.calls.some(isAhead)) submit(turn, call);
+}
+
+/** Each holder hears of a request once. */
+function tellHolders(turn: MasterTurn, call: Acquisition, lock: Lock): void {
+  const known = openCallOf(turn, call)!;
+  const { told = [] } = known;
+  const holders = subscribers(turn, call.file, metadataOf(turn.machine, call.file)?.instance).filter(
+    (id) => holderIn(lock, id) !== undefined && !told.includes(id),
+  );
+  if (holders.length === 0) return;
+  notify(turn, holders, 'conflicting-request', call.file);
+  turn.update({
+    calls: turn.local.calls.map((one) => (one === known ? { ...one, told: [...told, ...holders] } : one)),
+  });
 }
 
 /** The lock may have been taken or closed since the call was proposed. */
-function grant(turn: MasterTurn, call: Of<'Acquire'>): void {
+function grant(turn: MasterTurn, call: Acquisition): void {
   const lock = turn.machine.locks[call.file] ?? FREE;
   const holder = holderIn(lock, call.session);
   if (holder === undefined) return advance(turn, call, 'new', null);
@@ -79,12 +117,11 @@ function grant(turn: MasterTurn, call: Of<'Acquire'>): void {
 }
 
 /** §2.7: a read never waits for a write. While one is under way the file may not be cached, so one round of invalidations is enough. */
-function read(turn: MasterTurn, call: Of<'GetContents'>): void {
+function read(turn: MasterTurn, call: CallOf<'GetContents'>): void {
   const { session, file } = call;
   const { calls, writing, sessions } = turn.local;
-  const changes = ({ call: other, stage }: OpenCall) =>
-    other.type === 'SetContents' && other.file === file && stage !== 'answered';
-  const cachable = !writing.includes(file) && !calls.some(changes);
+  const changes = ({ call: other, stage }: OpenCall) => modifies(other) && other.file === file && stage !== 'answered';
+  const cachable = !writing.includes(file) && !calls.some(changes) && !isUnused(turn, file);
   const { cached, eventCount: events } = sessions[session]!;
   const found = turn.machine.files[file] ?? NO_FILE;
   if (cachable && !cached.includes(file)) updateSession(turn, session, { cached: [...cached, file] });
@@ -92,32 +129,62 @@ function read(turn: MasterTurn, call: Of<'GetContents'>): void {
   advance(turn, call, 'answered', { type: 'Contents', ...replyTo(turn, call), ...found, cachable, events });
 }
 
-/** §2.7: a write waits until each session that may have cached the file has acknowledged its invalidation, or has ended. */
-function write(turn: MasterTurn, call: Of<'SetContents'>): void {
-  const { file } = call;
-  for (const [id, { cached }] of Object.entries(turn.local.sessions)) {
-    if (!cached.includes(file)) continue;
-    updateSession(turn, id, { cached: cached.filter((one) => one !== file) });
-    // The writer has dropped its own copy.
-    if (id !== call.session) addEvent(turn, id, file);
-  }
-  const caches = Object.values(turn.local.sessions)
-    .filter(({ events }) => events.some((event) => event.file === file))
-    .map(({ client }) => client);
+/** §2.7: a modification waits until each session that may have cached the file has acknowledged its invalidation, or has ended. */
+function modify(turn: MasterTurn, call: Modification): void {
+  const caches = invalidate(turn, call.file, call.session);
   if (caches.length === 0 || !ruleOn(turn.env, 'invalidate-before-write')) {
-    turn.update({ writing: [...turn.local.writing, file] });
+    turn.update({ writing: [...turn.local.writing, call.file] });
     submit(turn, call);
   } else if (block(turn, call)) turn.note('write-waits', { ...askerOf(turn, call), caches });
 }
 
-/** `ended`: it has ended a grant. */
-export function onCallApplied(turn: MasterTurn, call: Call, result: Plain, ended: boolean): void {
+/** The log is needed only to create the file, or to come after a change of it that is under way. */
+function open(turn: MasterTurn, call: CallOf<'Open'>): void {
+  const found = metadataOf(turn.machine, call.file);
+  if (found === null || turn.local.writing.includes(call.file)) submit(turn, call);
+  else giveHandle(turn, call, found, false);
+}
+
+function giveHandle(turn: MasterTurn, call: CallOf<'Open'>, found: Metadata, created: boolean): void {
+  const { client, file } = askerOf(turn, call);
+  const { instance, ephemeral } = found;
+  const { seq: number, events } = call;
+  const rights = rightsOf(found, client);
+  const handle = { file, instance, ephemeral, rights, number, epoch: turn.local.epoch!, events };
+  keepHandle(turn, call.session, handle);
+  turn.note('handle-opened', { client, file, created, ephemeral, rights, events });
+  advance(turn, call, 'answered', { type: 'Opened', ...replyTo(turn, call), handle });
+}
+
+function close(turn: MasterTurn, call: CallOf<'Close'>): void {
+  closeHandle(turn, call.session, call.handle!);
+  advance(turn, call, 'answered', { type: 'Done', ...replyTo(turn, call) });
+}
+
+/** §2.4: a sequencer is valid while the lock is held in that mode and generation. */
+export function checkSequencer(turn: MasterTurn, client: NodeId, call: CallOf<'CheckSequencer'>): Answer {
+  const { file, mode, generation } = call;
+  const lock = turn.machine.locks[file] ?? FREE;
+  const valid = lock.holders.length > 0 && lock.mode === mode && lock.generation === generation;
+  turn.note('sequencer-checked', { client, file, generation, shared: mode === 'shared', valid });
+  return { type: 'Checked', ...replyTo(turn, call), valid };
+}
+
+/** `changed`: it has ended a grant, or created the file. */
+export function onCallApplied(turn: MasterTurn, call: LoggedCall, result: Plain, changed: boolean): void {
   const { writing, sessions } = turn.local;
-  if (call.type === 'SetContents') turn.update({ writing: writing.toSpliced(writing.indexOf(call.file), 1) });
+  if (modifies(call)) turn.update({ writing: writing.toSpliced(writing.indexOf(call.file), 1) });
   if (!(call.session in sessions)) return;
-  if (call.type === 'Acquire') return grant(turn, call);
-  if (call.type === 'Release') turn.note('lock-released', { ...askerOf(turn, call), held: ended });
-  else if (call.type === 'SetContents' && typeof result === 'number')
-    turn.note('file-written', { ...askerOf(turn, call), contents: call.contents, generation: result });
+  if (acquires(call)) return grant(turn, call);
+  if (typeof result === 'string') return refuse(turn, call, result as Refusal);
+  if (call.type === 'Open') return giveHandle(turn, call, result as Metadata, changed);
+  const asker = askerOf(turn, call);
+  if (call.type === 'Release') turn.note('lock-released', { ...asker, held: changed });
+  else if (typeof result === 'number') {
+    if (call.type === 'SetContents')
+      turn.note('file-written', { ...asker, contents: call.contents, generation: result });
+    else if (call.type === 'Delete') turn.note('file-deleted', asker);
+    else turn.note('acl-changed', { ...asker, right: call.right, clients: call.clients });
+  }
   advance(turn, call, 'answered', { type: 'Done', ...replyTo(turn, call) });
 }

@@ -1,14 +1,33 @@
-/** The database that the replicas of a cell keep by Multi-Paxos: sessions, locks and the contents of files (§2.2 to §2.4). */
+/** The database that the replicas of a cell keep by Multi-Paxos: sessions, locks and files (§2.2 to §2.4). */
 import type { Application, Transition } from '#model/application.ts';
-import { ruleOn, type Env, type NodeId, type OpId, type Plain } from '#model/protocol.ts';
+import { ruleOn, type Env, type Millis, type NodeId, type OpId, type Plain } from '#model/protocol.ts';
 import type { Ending, LockChange } from '#protocols/locks/node/claims.ts';
 import { conflict, type Mode } from '#protocols/locks/node/commands.ts';
 import type { Log } from '#protocols/locks/node/replicated.ts';
 import { multiPaxosGroup } from '#protocols/multi-paxos/node/group.ts';
-import type { Call, File, KeepAlive, SessionId } from './messages.ts';
-import { amount } from './settings.ts';
+import {
+  create,
+  createIfAbsent,
+  isLocked,
+  metadataOf,
+  NO_FILE,
+  PLAIN_FILE,
+  refusalOf,
+  remove,
+  setAcl,
+} from './files.ts';
+import type { Changed, FileChange, Metadata } from './files.ts';
+import { acquires, modifies } from './messages.ts';
+import type { Acquisition, Call, CallOf, File, KeepAlive, Modification, SessionId } from './messages.ts';
+import { lockDelayOf } from './settings.ts';
 
-type Holder = { readonly session: SessionId; readonly client: NodeId; readonly attempt: OpId; readonly grant: string };
+type Holder = {
+  readonly session: SessionId;
+  readonly client: NodeId;
+  readonly attempt: OpId;
+  readonly grant: string;
+  readonly lockDelay?: Millis;
+};
 
 export type Lock = {
   readonly mode: Mode;
@@ -16,22 +35,25 @@ export type Lock = {
   readonly generation: number;
   /** The slot in which its lock-delay began; null: it has none now. */
   readonly closed: number | null;
+  /** How long that is, if a holder has chosen less than the cell's bound. */
+  readonly delay?: Millis;
   /** The grant that ended last. */
   readonly after: string | null;
 };
 
 export type Database = {
   readonly epoch: number;
-  /** `written`: the `seq` of its latest write, which a new master must not execute again. */
+  /** `written`: the `seq` of its latest modification. */
   readonly sessions: {
     readonly [id: SessionId]: { readonly client: NodeId; readonly key: string; readonly written: number };
   };
   readonly locks: { readonly [file: string]: Lock };
   readonly files: { readonly [file: string]: File };
+  /** null: deleted. */
+  readonly metadata?: { readonly [file: string]: Metadata | null };
 };
 
 export const EMPTY_DATABASE: Database = { epoch: 0, sessions: {}, locks: {}, files: {} };
-export const NO_FILE: File = { contents: null, generation: 0 };
 export const FREE: Lock = { mode: 'exclusive', holders: [], generation: 0, closed: null, after: null };
 
 export type Change =
@@ -39,22 +61,30 @@ export type Change =
   | { readonly op: 'open'; readonly client: NodeId; readonly keepAlive: KeepAlive }
   | { readonly op: 'end'; readonly session: SessionId; readonly why: 'expired' | 'operator' }
   | { readonly op: 'reopen'; readonly file: string; readonly closed: number }
-  | { readonly op: 'call'; readonly call: Exclude<Call, { readonly type: 'GetContents' }> };
+  | { readonly op: 'discard'; readonly file: string; readonly instance: number }
+  | { readonly op: 'call'; readonly call: LoggedCall };
+
+export type LoggedCall = Acquisition | Modification | CallOf<'Release' | 'Open'>;
+
+export type DatabaseEvent =
+  | LockChange
+  | FileChange
+  | { readonly type: 'locked'; readonly file: string; readonly instance: number; readonly session: SessionId };
 
 /** `epoch`: of the master that proposed it. */
 export type Command = Change & { readonly epoch: number };
 
-type Result = Transition<Database, LockChange>;
+type Result = Transition<Database, DatabaseEvent>;
 
 const only = (state: Database, result: Plain = null): Result => ({ state, result, events: [] });
 
-const application: Application<Database, LockChange> = {
+const application: Application<Database, DatabaseEvent> = {
   initial: () => EMPTY_DATABASE,
   apply: (state, command, index, env) => apply(state, command as Command, index, env),
   text: commandText,
 };
 
-export const cell = multiPaxosGroup(application) as Log<Database, LockChange>;
+export const cell = multiPaxosGroup(application) as Log<Database, DatabaseEvent>;
 
 function apply(state: Database, command: Command, index: number, env: Env): Result {
   // Paxos may still decide what a former master proposed, which knew nothing of the leases and caches since.
@@ -68,16 +98,26 @@ function apply(state: Database, command: Command, index: number, env: Env): Resu
       return only({ ...state, sessions: { ...state.sessions, [id]: { client, key, written: 0 } } }, id);
     }
     case 'end':
-      return endSession(state, command.session, command.why, hasLockDelay(env) ? index : null);
+      return endSession(state, command.session, command.why, index, env);
     case 'reopen': {
       const lock = state.locks[command.file]!;
       return only(lock.closed === command.closed ? withLock(state, command.file, { ...lock, closed: null }) : state);
     }
+    case 'discard': {
+      const { file, instance } = command;
+      const goes = metadataOf(state, file)?.instance === instance && !isLocked(state, file);
+      return goes ? { ...remove(state, file), result: null } : only(state);
+    }
     case 'call': {
       const { call } = command;
-      if (!(call.session in state.sessions)) return only(state);
-      if (call.type === 'Acquire') return acquire(state, call);
-      return call.type === 'Release' ? release(state, call) : write(state, call);
+      const client = state.sessions[call.session]?.client;
+      if (client === undefined || wasExecuted(state, call)) return only(state);
+      // The file may have been deleted, or its ACL changed, since the call was proposed.
+      const refusal = refusalOf(state, client, call);
+      if (refusal !== null) return only(state, refusal);
+      if (acquires(call)) return acquire(state, call, index);
+      if (modifies(call)) return modify(state, call, index);
+      return call.type === 'Release' ? release(state, call) : open(state, call, index);
     }
   }
 }
@@ -85,9 +125,6 @@ function apply(state: Database, command: Command, index: number, env: Env): Resu
 export function sessionNamed({ sessions }: Database, client: NodeId, key: string): SessionId | null {
   return Object.keys(sessions).find((id) => sessions[id]!.client === client && sessions[id]!.key === key) ?? null;
 }
-
-/** §2.4: a lock whose holder has failed stays closed for a while. */
-const hasLockDelay = (env: Env) => ruleOn(env, 'lock-delay') && amount(env, 'lockDelay') > 0;
 
 const withLock = (state: Database, file: string, lock: Lock) => ({ ...state, locks: { ...state.locks, [file]: lock } });
 
@@ -97,63 +134,113 @@ export function admits(lock: Lock, mode: Mode): boolean {
   return lock.closed === null && (lock.holders.length === 0 || !conflict(lock.mode, mode));
 }
 
-type Of<T extends Call['type']> = Extract<Call, { readonly type: T }>;
-
 /** §2.3: the generation rises when a lock goes from free to held. */
-function acquire(state: Database, { session, file, mode, attempt }: Of<'Acquire'>): Result {
-  const lock = state.locks[file] ?? FREE;
-  if (holderIn(lock, session) !== undefined || !admits(lock, mode)) return only(state);
+function acquire(before: Database, { session, file, mode, attempt, lockDelay }: Acquisition, index: number): Result {
+  const lock = before.locks[file] ?? FREE;
+  if (holderIn(lock, session) !== undefined || !admits(lock, mode)) return only(before);
+  const { state, events } = createIfAbsent(before, file, index);
+  const { instance } = metadataOf(state, file) ?? PLAIN_FILE;
   const generation = lock.generation + Number(lock.holders.length === 0);
-  const holder = { session, client: state.sessions[session]!.client, attempt, grant: `${attempt}/${generation}` };
+  const holder = {
+    session,
+    client: state.sessions[session]!.client,
+    attempt,
+    grant: `${attempt}/${generation}`,
+    ...(lockDelay !== undefined && { lockDelay }),
+  };
   return {
     ...only(withLock(state, file, { ...lock, mode, generation, holders: [...lock.holders, holder] })),
-    events: [{ type: 'granted', lock: file, id: holder.grant, client: holder.client, mode, token: generation }],
+    events: [
+      ...events,
+      { type: 'granted', lock: file, id: holder.grant, client: holder.client, mode, token: generation },
+      { type: 'locked', file, instance, session },
+    ],
   };
 }
 
 /** It frees whatever the session holds; the attempt only tells the observer whose release it was. */
-function release(state: Database, { session, file, attempt }: Of<'Release'>): Result {
+function release(state: Database, { session, file, attempt }: CallOf<'Release'>): Result {
   const holder = holderIn(state.locks[file] ?? FREE, session);
   if (holder === undefined) return only(state);
-  return endGrant(only(state), file, holder, holder.attempt === attempt ? 'released' : 'removed', null);
+  return endGrant(only(state), file, holder, holder.attempt === attempt ? 'released' : 'removed');
 }
 
-function endSession(state: Database, session: SessionId, why: Ending, closed: number | null): Result {
+function endSession(state: Database, session: SessionId, why: Ending, index: number, env: Env): Result {
   const { [session]: _, ...sessions } = state.sessions;
   return Object.entries(state.locks).reduce(
     (result, [file, lock]) => {
       const holder = holderIn(lock, session);
-      return holder === undefined ? result : endGrant(result, file, holder, why, closed);
+      if (holder === undefined) return result;
+      const closed = withLock(result.state, file, withDelay(lock, holder, index, env));
+      return endGrant({ ...result, state: closed }, file, holder, why);
     },
     only({ ...state, sessions }),
   );
 }
 
-function endGrant({ state, events }: Result, file: string, holder: Holder, why: Ending, closed: number | null): Result {
+/** §2.4: a lock whose holder has failed stays closed for a while. If several readers fail, the longest delay counts. */
+function withDelay(lock: Lock, { lockDelay }: Holder, index: number, env: Env): Lock {
+  const own = lockDelayOf(env, lockDelay);
+  if (own === 0 || !ruleOn(env, 'lock-delay')) return lock;
+  const { delay: earlier, ...rest } = lock;
+  const delay = lock.closed === null ? own : Math.max(own, lockDelayOf(env, earlier));
+  return { ...rest, closed: index, ...(delay < lockDelayOf(env) && { delay }) };
+}
+
+function endGrant({ state, events }: Result, file: string, holder: Holder, why: Ending): Result {
   const lock = state.locks[file]!;
   const holders = lock.holders.filter((one) => one !== holder);
   const by = why === 'removed' && { by: holder.client };
   return {
-    ...only(withLock(state, file, { ...lock, holders, closed: closed ?? lock.closed, after: holder.grant })),
+    ...only(withLock(state, file, { ...lock, holders, after: holder.grant })),
     events: [...events, { type: 'ended', lock: file, id: holder.grant, why, ...by }],
   };
 }
 
-/** The result is the new generation; null: the write was executed before. */
-function write(state: Database, { session, seq, file, contents }: Of<'SetContents'>): Result {
-  const writer = state.sessions[session]!;
-  if (seq <= writer.written) return only(state);
+/** An Open creates the file if there is none. The result is its metadata. */
+function open(state: Database, { file, ephemeral }: CallOf<'Open'>, index: number): Result {
+  const opened = metadataOf(state, file) === null ? create(state, file, index, ephemeral) : only(state);
+  return { ...opened, result: metadataOf(opened.state, file) };
+}
+
+/** A new master must not execute a modification again. */
+export const wasExecuted = ({ sessions }: Database, call: Call) =>
+  modifies(call) && call.seq <= (sessions[call.session]?.written ?? 0);
+
+/** The result is the generation of the contents. */
+function modify(before: Database, call: Modification, index: number): Result {
+  const { session, seq, file } = call;
+  const state = {
+    ...before,
+    sessions: { ...before.sessions, [session]: { ...before.sessions[session]!, written: seq } },
+  };
+  const changed =
+    call.type === 'SetContents'
+      ? write(state, call, index)
+      : call.type === 'Delete'
+        ? remove(state, file)
+        : setAcl(state, call);
+  return { ...changed, result: (changed.state.files[file] ?? NO_FILE).generation };
+}
+
+function write(before: Database, { file, contents }: CallOf<'SetContents'>, index: number): Changed {
+  const { state, events } = createIfAbsent(before, file, index);
   const generation = (state.files[file] ?? NO_FILE).generation + 1;
-  const sessions = { ...state.sessions, [session]: { ...writer, written: seq } };
-  return only({ ...state, sessions, files: { ...state.files, [file]: { contents, generation } } }, generation);
+  const { instance } = metadataOf(state, file) ?? PLAIN_FILE;
+  return {
+    state: { ...state, files: { ...state.files, [file]: { contents, generation } } },
+    events: events.length > 0 ? events : [{ type: 'file', change: 'written', file, instance }],
+  };
 }
 
 export function commandText(plain: Plain): string {
   const command = plain as Command;
   if (command.op === 'epoch') return 'epoch';
   if (command.op === 'open') return `open ${command.client}`;
-  if (command.op !== 'call') return command.op === 'end' ? `end ${command.session}` : `reopen ${command.file}`;
+  if (command.op !== 'call') return `${command.op} ${command.op === 'end' ? command.session : command.file}`;
   const { call } = command;
   if (call.type === 'SetContents') return `set ${call.file} ${call.contents}`;
+  if (call.type === 'SetACL') return `acl ${call.file} ${call.right}`;
+  if (call.type === 'Open' || call.type === 'Delete') return `${call.type.toLowerCase()} ${call.file}`;
   return `${call.type === 'Release' ? 'unlock' : call.mode === 'shared' ? 'rlock' : 'lock'} ${call.file} ${call.session}`;
 }

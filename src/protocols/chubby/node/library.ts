@@ -3,21 +3,40 @@ import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import type { ClientLibrary } from '#protocols/locks/node/client-turn.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import { amount as cycleAmount } from '#protocols/locks/node/settings.ts';
-import { abandonFileCall, beginFileCall, currentCall, dropFromCache, onAnswer, sendCall } from './client-calls.ts';
-import type { Answer, KeepAliveReply } from './messages.ts';
+import {
+  abandonFileCall,
+  beginFileCall,
+  currentCall,
+  dropFromCache,
+  onAnswer,
+  onDeadline,
+  sendCall,
+} from './client-calls.ts';
+import { DIRECTORY } from './files.ts';
+import type { Answer, Event, EventKind, KeepAliveReply } from './messages.ts';
 import type { NoteTerms } from './notes.ts';
 import { amount, MARGIN } from './settings.ts';
 import { LIBRARY_TIMERS, type ChubbyTypes, type LibraryState, type LibraryTurn } from './state.ts';
 
-const NO_SESSION = { session: null, jeopardy: false, until: 0, heard: 0, cache: {} };
+const NO_SESSION = {
+  session: null,
+  jeopardy: false,
+  until: 0,
+  heard: 0,
+  cache: {},
+  dropped: [],
+  handles: {},
+  notified: {},
+};
 
 export const library: ClientLibrary<LibraryState, ChubbyTypes['message'], LibraryTurn> = {
   sharedLocks: true,
-  initial: () => ({ ...NO_SESSION, master: null, epoch: 0, opened: 1, asked: 0, answered: 0 }),
+  initial: () => ({ ...NO_SESSION, master: null, epoch: 0, opened: 1, asked: 0, answered: 0, refused: null }),
   start: onOverdue,
   acquire: sendCall,
-  release: (turn) => (turn.library.session === null ? turn.released() : sendCall(turn)),
-  files: { begin: beginFileCall, giveUp: (turn) => abandonFileCall(turn, 'timeout') },
+  release: (turn, { id }) =>
+    turn.library.session === null || turn.library.refused === id ? turn.released() : sendCall(turn),
+  files: { begin: beginFileCall, giveUp: onDeadline },
   message(turn, from, message) {
     if (message.type === 'KeepAliveReply') onReply(turn, from, message);
     else if (message.type === 'Expired') {
@@ -64,7 +83,21 @@ function sendKeepAlive(turn: LibraryTurn, urgent: boolean, expected = cycleAmoun
   if (master === null) return;
   const number = asked + 1;
   turn.update({ asked: number });
-  turn.send(master, { type: 'KeepAlive', epoch, session, key: keyOf(turn), number, sent: turn.clock, heard, urgent });
+  // §2.9: any other handle is recreated when it is used.
+  const handles = Object.values(turn.library.handles).filter(
+    (one) => one.epoch < epoch && (one.ephemeral || one.events),
+  );
+  turn.send(master, {
+    type: 'KeepAlive',
+    epoch,
+    session,
+    key: keyOf(turn),
+    number,
+    sent: turn.clock,
+    heard,
+    urgent,
+    ...(handles.length > 0 && { handles }),
+  });
 }
 
 /** The client cannot know how long the reply travelled, so it counts from its own KeepAlive, and allows for a faster clock at the master. */
@@ -83,12 +116,7 @@ function onReply(turn: LibraryTurn, from: NodeId, reply: KeepAliveReply): void {
   const left = localLease(turn, reply);
   turn.note('local-lease', { lease: reply.lease, left });
   if (left <= 0 && session === null) return;
-  for (const { number, file } of reply.events) {
-    if (number <= turn.library.heard) continue;
-    turn.note('cache-invalidated', { file });
-    turn.update({ heard: number });
-    dropFromCache(turn, file);
-  }
+  for (const event of reply.events) if (event.number > turn.library.heard) onEvent(turn, event);
   if (left <= 0) return;
   turn.update({ session: reply.session, jeopardy: false, until: turn.clock + left });
   turn.setTimer('local-lease', left);
@@ -100,6 +128,26 @@ function onReply(turn: LibraryTurn, from: NodeId, reply: KeepAliveReply): void {
   // Otherwise a later KeepAlive is under way already.
   if (reply.number === asked) renew(turn, reply, left);
   sendCall(turn);
+}
+
+function onEvent(turn: LibraryTurn, { number, file, kind }: Event): void {
+  turn.update({ heard: number });
+  if (kind !== undefined) return tell(turn, kind.startsWith('child-') ? DIRECTORY : file!, kind, file!);
+  const { cache, dropped } = turn.library;
+  turn.note('cache-invalidated', { file });
+  dropFromCache(turn, file);
+  turn.update({ dropped: [...dropped, ...Object.keys(cache).filter((one) => !(one in turn.library.cache))] });
+  if (file === null) tellAll(turn, 'master-failed-over');
+}
+
+/** §2.5: the library passes an event on to the application. */
+function tell(turn: LibraryTurn, handle: string, kind: EventKind, file: string): void {
+  turn.note('event-received', { kind, file });
+  if (handle in turn.library.handles) turn.update({ notified: { ...turn.library.notified, [handle]: { kind, file } } });
+}
+
+function tellAll(turn: LibraryTurn, kind: EventKind): void {
+  for (const { file, events } of Object.values(turn.library.handles)) if (events) tell(turn, file, kind, file);
 }
 
 /** A master that holds no KeepAlives is asked at intervals; only acknowledgements go out at once. */
@@ -123,6 +171,7 @@ function enterJeopardy(turn: LibraryTurn): void {
 /** All that belonged to the session fails. The application starts anew, with another session. */
 function expire(turn: LibraryTurn, why: NoteTerms['session-expired']['why']): void {
   turn.note('session-expired', { why });
+  tellAll(turn, 'handle-invalid');
   turn.update({ ...NO_SESSION, opened: turn.library.opened + 1 });
   for (const timer of LIBRARY_TIMERS) turn.cancelTimer(timer);
   turn.lost();

@@ -1,23 +1,26 @@
 /** A replica of a cell. The leader of Multi-Paxos becomes the master by a fail-over (§2.9), and answers while its master lease holds (§2.2). */
 import { ruleOn, type NodeId } from '#model/protocol.ts';
 import type { Applied } from '#protocols/kit/node/group.ts';
-import type { LockChange } from '#protocols/locks/node/claims.ts';
 import type { OperatorCommand } from '#protocols/locks/node/commands.ts';
 import type { ReplicaRules } from '#protocols/locks/node/replicated.ts';
-import { onCall, onCallApplied, serveCalls } from './calls.ts';
-import { cell, type Command } from './database.ts';
-import type { Call, KeepAlive, Message } from './messages.ts';
+import { checkSequencer, onCall, onCallApplied, serveCalls } from './calls.ts';
+import { cell, type Command, type DatabaseEvent } from './database.ts';
+import { announce } from './events.ts';
+import { deleteUnused, inheritEphemerals, recreateHandle } from './handles.ts';
+import { SESSIONLESS, type Call, type KeepAlive, type Message } from './messages.ts';
 import * as sessions from './sessions.ts';
-import { amount, longestLease, MARGIN } from './settings.ts';
+import { amount, lockDelayOf, longestLease, MARGIN } from './settings.ts';
 import { MASTER_TIMERS, NOT_MASTER, type MasterState, type MasterTurn } from './state.ts';
 
-export const master: ReplicaRules<MasterState, Message, LockChange, MasterTurn> = {
+export const master: ReplicaRules<MasterState, Message, DatabaseEvent, MasterTurn> = {
   timers: MASTER_TIMERS,
   initial: () => NOT_MASTER,
   message(turn, client, message) {
     const { epoch } = turn.local;
     if (!mayAnswer(turn)) return turn.note('not-master', { client, lapsed: epoch !== null });
     if (message.type === 'FindMaster') turn.send(client, { type: 'Master', epoch: epoch! });
+    else if (message.type === 'CheckSequencer' && message.session === SESSIONLESS.session)
+      turn.send(client, checkSequencer(turn, client, message));
     else onRequest(turn, client, message as KeepAlive | Call);
     serve(turn);
   },
@@ -64,8 +67,15 @@ function onRequest(turn: MasterTurn, client: NodeId, request: KeepAlive | Call):
   if (request.epoch !== epoch && ruleOn(turn.env, 'epoch')) {
     turn.note('other-epoch', { client, older: request.epoch < epoch });
     turn.send(client, { type: 'Master', epoch });
-  } else if (request.type === 'KeepAlive') sessions.onKeepAlive(turn, client, request);
+  } else if (request.type === 'KeepAlive') onKeepAlive(turn, client, request);
   else onCall(turn, client, request);
+}
+
+function onKeepAlive(turn: MasterTurn, client: NodeId, keepAlive: KeepAlive): void {
+  const { session, handles = [] } = keepAlive;
+  if (session !== null && session in turn.local.sessions)
+    for (const handle of handles) recreateHandle(turn, session, handle);
+  sessions.onKeepAlive(turn, client, keepAlive);
 }
 
 function serve(turn: MasterTurn): void {
@@ -75,6 +85,7 @@ function serve(turn: MasterTurn): void {
     turn.note('fail-over-complete', {});
   }
   serveCalls(turn);
+  deleteUnused(turn);
   sessions.answerKeepAlives(turn);
 }
 
@@ -85,7 +96,10 @@ function onTimer(turn: MasterTurn, kind: string, about: string): void {
   }
   const { lapsed } = turn.local;
   const answers = mayAnswer(turn);
-  if (kind === 'reply') sessions.updateSession(turn, about, { lease: 'due' });
+  if (kind === 'refresh') {
+    turn.note('refresh-time-over', {});
+    turn.update({ inherited: [] });
+  } else if (kind === 'reply') sessions.updateSession(turn, about, { lease: 'due' });
   else if (!answers) turn.setTimer(`session:${about}`, longestLease(turn.env));
   else if (!lapsed) sessions.endSession(turn, about, 'expired');
   if (answers) serve(turn);
@@ -100,23 +114,31 @@ function onOperator(turn: MasterTurn, command: OperatorCommand): void {
   for (const [id] of own) sessions.endSession(turn, id, 'operator');
 }
 
-function onApplied(turn: MasterTurn, command: Command, { result, events }: Applied<LockChange>): void {
+function onApplied(turn: MasterTurn, command: Command, entry: Applied<DatabaseEvent>): void {
+  const { index, result, events } = entry;
   if (command.op === 'epoch') failOver(turn, command.epoch);
   else if (command.op === 'call') onCallApplied(turn, command.call, result, events.length > 0);
-  else if (command.op === 'end') {
+  else if (command.op === 'discard') {
+    const { file } = command;
+    turn.update({ writing: turn.local.writing.toSpliced(turn.local.writing.indexOf(file), 1) });
+    if (events.length > 0) turn.note('ephemeral-deleted', { file });
+  } else if (command.op === 'end') {
     sessions.forgetSession(turn, command.session);
-    for (const event of events) if (event.type === 'ended') delayLock(turn, event.lock);
+    for (const event of events) if (event.type === 'ended') delayLock(turn, event.lock, index);
   } else if (command.op === 'open' && typeof result === 'string') {
     const { client, keepAlive } = command;
     turn.note('session-created', { client, session: result });
     sessions.adoptSession(turn, result, client, sessions.usualLease(turn));
     sessions.onKeepAlive(turn, client, { ...keepAlive, session: result });
   }
+  announce(turn, events);
 }
 
-function delayLock(turn: MasterTurn, file: string): void {
-  if (turn.machine.locks[file]!.closed === null) return;
-  const delay = amount(turn.env, 'lockDelay');
+/** `since`: a delay that began in an earlier slot has its timer already. */
+function delayLock(turn: MasterTurn, file: string, since = 0): void {
+  const { closed, delay: chosen } = turn.machine.locks[file]!;
+  if (closed === null || closed < since) return;
+  const delay = lockDelayOf(turn.env, chosen);
   turn.note('lock-delayed', { file, delay });
   turn.setTimer(`lock-delay:${file}`, delay);
 }
@@ -137,11 +159,13 @@ function failOver(turn: MasterTurn, epoch: number): void {
     if (waits) sessions.addEvent(turn, id, null);
   }
   for (const file of Object.keys(machine.locks)) delayLock(turn, file);
+  inheritEphemerals(turn);
 }
 
 function cease(turn: MasterTurn): void {
   turn.note('ceases-as-master', {});
   for (const id of Object.keys(turn.local.sessions)) sessions.forgetSession(turn, id);
   for (const file of Object.keys(turn.machine.locks)) turn.cancelTimer(`lock-delay:${file}`);
+  if (turn.local.inherited.length > 0) turn.cancelTimer('refresh');
   turn.update(NOT_MASTER);
 }

@@ -1,10 +1,13 @@
 /** What the master and the clients' library say of their steps. */
 import type { NodeId } from '#model/protocol.ts';
 import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import type { EventKind, Refusal, Right } from './messages.ts';
 
 export const CELL = 'Chubby paper §2.2';
 export const FILES = 'Chubby paper §2.3';
 export const LOCKS = 'Chubby paper §2.4';
+export const EVENTS = 'Chubby paper §2.5';
+const API = 'Chubby paper §2.6';
 export const CACHING = 'Chubby paper §2.7';
 export const SESSIONS = 'Chubby paper §2.8';
 export const FAIL_OVERS = 'Chubby paper §2.9';
@@ -25,6 +28,7 @@ const note = noteSources<ChubbyRule>();
 type Client = { client: NodeId };
 type File = { file: string };
 type Contents = File & { contents: string | null };
+type Sequencer = File & { generation: number };
 
 export const CHUBBY_NOTES = {
   'becomes-master': notable(
@@ -53,6 +57,25 @@ export const CHUBBY_NOTES = {
   'file-read': note<Client & Contents & { cachable: boolean }>(CACHING),
   'write-waits': notable(note<Client & File & { caches: readonly NodeId[] }>(CACHING, 'invalidate-before-write')),
   'file-written': notable(note<Client & Contents & { generation: number }>(CACHING, 'invalidate-before-write')),
+  'call-refused': notable(note<Client & File & { why: Refusal; handle: boolean }>(API)),
+  'file-deleted': notable(note<Client & File>(API)),
+  'acl-changed': notable(note<Client & File & { right: Right; clients: readonly NodeId[] | null }>(FILES)),
+  'handle-opened': notable(
+    note<Client & File & { created: boolean; ephemeral: boolean; rights: readonly Right[]; events: boolean }>(API),
+  ),
+  'handle-closed': note<Client & File>(API),
+  'handle-recreated': notable(note<Client & File>(FAIL_OVERS)),
+  'handle-stays-closed': notable(note<Client & File>(FAIL_OVERS)),
+  'keeps-ephemerals': notable(note<{ files: readonly string[]; delay: number }>(FAIL_OVERS)),
+  'refresh-time-over': note<Record<string, never>>(FAIL_OVERS),
+  'deletes-ephemeral': note<File & { instance: number }>(FILES),
+  'ephemeral-deleted': notable(note<File>(FILES)),
+  'event-raised': note<File & { clients: readonly NodeId[]; kind: EventKind }>(EVENTS),
+  'sequencer-checked': notable(note<Client & Sequencer & { shared: boolean; valid: boolean }>(LOCKS)),
+
+  'asks-about-sequencer': note<Client & Sequencer>(LOCKS),
+  'check-pending': note<Client & { full: boolean }>(LOCKS),
+  'sequencer-judged': note<Client & Sequencer & { valid: boolean }>(LOCKS),
 
   'seeks-master': note<Record<string, never>>(CELL),
   'finds-master': note<{ master: NodeId }>(FAIL_OVERS, 'epoch'),
@@ -64,7 +87,10 @@ export const CHUBBY_NOTES = {
   'cache-invalidated': note<{ file: string | null }>(CACHING),
   'cache-hit': note<Contents>(CACHING),
   'file-received': note<Contents & { cached: boolean }>(CACHING),
-  'call-abandoned': notable(note<File & { write: boolean; why: 'expired' | 'timeout' }>(SESSIONS)),
+  'call-abandoned': notable(note<File & { op: string; write: boolean; why: 'expired' | 'timeout' }>(SESSIONS)),
+  'call-impossible': note<File & { op: 'open' | 'close' | 'sequencer' }>(API),
+  'sequencer-given': note<Sequencer & { shared: boolean }>(API),
+  'event-received': notable(note<File & { kind: EventKind }>(EVENTS)),
 };
 
 export type NoteTerms = TermsOf<typeof CHUBBY_NOTES>;

@@ -2,7 +2,7 @@
 import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import { changed } from '#protocols/locks/node/claims.ts';
 import { holderIn, sessionNamed, type Change } from './database.ts';
-import type { KeepAlive, SessionId } from './messages.ts';
+import type { EventKind, KeepAlive, SessionId } from './messages.ts';
 import { amount, BUSY_FROM, longestLease, MARGIN } from './settings.ts';
 import type { MasterTurn, Session } from './state.ts';
 
@@ -27,6 +27,8 @@ export function adoptSession(turn: MasterTurn, id: SessionId, client: NodeId, le
     cached: [],
     events: [],
     eventCount: 0,
+    handles: {},
+    closed: [],
   });
   turn.setTimer(`session:${id}`, lease);
 }
@@ -56,10 +58,25 @@ export function livingSession(turn: MasterTurn, client: NodeId, id: SessionId): 
   return null;
 }
 
-export function addEvent(turn: MasterTurn, id: SessionId, file: string | null): void {
+export function addEvent(turn: MasterTurn, id: SessionId, file: string | null, kind?: EventKind): void {
   const { events, eventCount } = turn.local.sessions[id]!;
   const number = eventCount + 1;
-  updateSession(turn, id, { events: [...events, { number, file, at: turn.clock }], eventCount: number });
+  updateSession(turn, id, {
+    events: [...events, { number, file, ...(kind && { kind }), at: turn.clock }],
+    eventCount: number,
+  });
+}
+
+/** §2.7: tells the sessions that may have cached the file, but for the `writer`, which has dropped its own copy. The result: who has not acknowledged. */
+export function invalidate(turn: MasterTurn, file: string, writer: SessionId | null): readonly NodeId[] {
+  for (const [id, { cached }] of Object.entries(turn.local.sessions)) {
+    if (!cached.includes(file)) continue;
+    updateSession(turn, id, { cached: cached.filter((one) => one !== file) });
+    if (id !== writer) addEvent(turn, id, file);
+  }
+  return Object.values(turn.local.sessions)
+    .filter(({ events }) => events.some((event) => event.file === file && event.kind === undefined))
+    .map(({ client }) => client);
 }
 
 export function onKeepAlive(turn: MasterTurn, client: NodeId, keepAlive: KeepAlive): void {
@@ -93,7 +110,7 @@ function answer(turn: MasterTurn, id: SessionId, { client, until, held, events: 
   const promised = Math.min(until - clock, longestLease(env));
   const lease = ruleOn(env, 'lease-forward-only') ? Math.max(usualLease(turn), promised) : usualLease(turn);
   const { key, number, sent, arrived } = held!;
-  const events = all.map((event) => ({ number: event.number, file: event.file }));
+  const events = all.map(({ at: _, ...event }) => event);
   turn.note('lease-extended', { client, lease, events: events.length, shortened: lease < promised });
   updateSession(turn, id, { until: clock + lease, lease: 'running', held: null });
   turn.setTimer(`session:${id}`, lease);

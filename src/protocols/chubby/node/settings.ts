@@ -9,17 +9,24 @@ export const CHUBBY_SETTINGS = [
   { key: 'lockDelay', kind: 'number', value: 1_000, min: 0, max: 6_000, unit: 'ms' },
   { key: 'clockBound', kind: 'number', value: 1.03, min: 1.03, max: 3, unit: '×' },
   { key: 'busyFactor', kind: 'number', value: 1, min: 1, max: 5, unit: '×' },
+  { key: 'refreshTime', kind: 'number', value: 6_000, min: 1, max: 60_000, unit: 'ms' },
+  { key: 'checkSequencers', kind: 'switch', value: false },
 ] as const satisfies readonly Setting[];
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version'];
 
-export const { amount } = settingsOf(CHUBBY_SETTINGS);
+export const { amount, switchedOn } = settingsOf(CHUBBY_SETTINGS);
 
 /** A master with so many sessions counts as busy. */
 export const BUSY_FROM = 3;
 
 /** The share of a lease that is left when the master answers a KeepAlive that it holds. */
 export const MARGIN = 1 / 4;
+
+/** §2.4: a client chooses its lock-delay up to the cell's bound, which is also what it gets if it does not choose. */
+export function lockDelayOf(env: Pick<Env, 'config'>, chosen: Millis = Infinity): Millis {
+  return Math.min(chosen, amount(env, 'lockDelay'));
+}
 
 /** What a busy master gives. */
 export function longestLease(env: Pick<Env, 'config'>): Millis {

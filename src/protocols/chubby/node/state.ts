@@ -1,10 +1,10 @@
 /** What the master and the clients keep in memory. */
-import type { Millis, NodeId } from '#model/protocol.ts';
+import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import type { LogMessage, ReplicaDisk, ReplicaState, ReplicaTurn } from '#protocols/locks/node/replicated.ts';
 import type { Database } from './database.ts';
-import type { Answer, Call, Event, File, KeepAlive, Message, SessionId } from './messages.ts';
+import type { Answer, Call, Event, EventKind, File, Handle, KeepAlive, Message, SessionId } from './messages.ts';
 import type { NoteTerms } from './notes.ts';
 
 export interface Session {
@@ -21,12 +21,17 @@ export interface Session {
   /** Not acknowledged yet; `at`: by the master's clock. */
   readonly events: readonly (Event & { readonly at: Millis })[];
   readonly eventCount: number;
+  readonly handles: { readonly [file: string]: Handle };
+  /** The numbers of the handles of former masters that were closed in this epoch. */
+  readonly closed: readonly number[];
 }
 
 export interface OpenCall {
   readonly call: Call;
   readonly stage: 'new' | 'blocked' | 'proposed' | 'answered';
   readonly answer: Answer | null;
+  /** The holders that were told of this request for their lock. */
+  readonly told?: readonly SessionId[];
 }
 
 /** What a replica keeps beside the database while it is the master. */
@@ -39,8 +44,10 @@ export interface MasterState {
   readonly sessions: { readonly [id: SessionId]: Session };
   /** The latest of each session, in the order of their arrival. */
   readonly calls: readonly OpenCall[];
-  /** The file of each write that is proposed and not applied. */
+  /** The file of each change that is proposed and not applied. */
   readonly writing: readonly string[];
+  /** Ephemeral files of the former master, which stay until clients have had time to refresh their handles. */
+  readonly inherited: readonly string[];
 }
 
 export const NOT_MASTER: MasterState = {
@@ -50,6 +57,7 @@ export const NOT_MASTER: MasterState = {
   sessions: {},
   calls: [],
   writing: [],
+  inherited: [],
 };
 
 export interface LibraryState {
@@ -67,6 +75,13 @@ export interface LibraryState {
   readonly answered: number;
   readonly heard: number;
   readonly cache: { readonly [file: string]: File };
+  /** Files that an invalidation has taken from the cache, until they are cached again. */
+  readonly dropped: readonly string[];
+  readonly handles: { readonly [file: string]: Handle };
+  /** The latest event of each handle. */
+  readonly notified: { readonly [handle: string]: { readonly kind: EventKind; readonly file: string } };
+  /** The latest request for a lock that the master refused: there is nothing to release. */
+  readonly refused: OpId | null;
 }
 
 export interface ChubbyTypes {
@@ -76,8 +91,9 @@ export interface ChubbyTypes {
   readonly message: Message | LogMessage;
 }
 
-/** Each is about a session or a lock: `session:s7`. */
-export const MASTER_TIMERS = ['session', 'reply', 'lock-delay'] as const;
+/** Each but the last is about a session or a lock: `session:s7`. */
+export const MASTER_TIMERS = ['session', 'reply', 'lock-delay', 'refresh'] as const;
+export const RESOURCE_TIMERS = ['check'] as const;
 export const LIBRARY_TIMERS = ['local-lease', 'grace', 'overdue', 'keep-alive', 'call'] as const;
 
 export type MasterTurn = ReplicaTurn<
@@ -85,6 +101,6 @@ export type MasterTurn = ReplicaTurn<
   MasterState,
   Message,
   NoteTerms & OperatorNotes,
-  `${(typeof MASTER_TIMERS)[number]}:${string}`
+  `${(typeof MASTER_TIMERS)[number]}:${string}` | 'refresh'
 >;
 export type LibraryTurn = ClientTurn<LibraryState, Message, NoteTerms, (typeof LIBRARY_TIMERS)[number]>;

@@ -1,8 +1,9 @@
-/** Sessions and files as tables, and masters, lock-delays, blocked writes, caches and jeopardy as rows below the clients' bars. */
+/** Sessions, files and handles as tables, and masters, lock-delays, blocked writes, caches, handles and jeopardy as rows below the clients' bars. */
 import type { Panel, TableCell } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { masterIn, type Observed, type Span, type World } from '#protocols/chubby/judge/observer.ts';
-import { FREE, NO_FILE } from '#protocols/chubby/node/database.ts';
+import { FREE } from '#protocols/chubby/node/database.ts';
+import { metadataOf, NO_FILE } from '#protocols/chubby/node/files.ts';
 import type { LibraryState } from '#protocols/chubby/node/state.ts';
 import type { ChubbyWords } from '#protocols/chubby/words/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
@@ -14,9 +15,9 @@ type Words = ChubbyWords['view'];
 export const standingOf = ({ session, jeopardy }: LibraryState) =>
   session === null ? 'none' : jeopardy ? 'jeopardy' : 'safe';
 
-export function cacheText({ cache, jeopardy }: LibraryState, words: Words): string {
+export function cacheText({ cache, dropped, jeopardy }: LibraryState, words: Words): string {
   const files = Object.entries(cache).map(([file, { contents }]) => words.contents(file, contents));
-  return jeopardy ? words.cacheOff : files.join(', ') || words.none;
+  return jeopardy ? words.cacheOff : [...files, ...dropped.map(words.dropped)].join(', ') || words.none;
 }
 
 export function sessionsPanel(world: World, observed: Observed, words: Words): Panel {
@@ -48,16 +49,48 @@ export function sessionsPanel(world: World, observed: Observed, words: Words): P
 }
 
 export function filesPanel({ own: { database } }: Observed, words: Words): Panel {
-  const rows = Object.keys({ ...database.locks, ...database.files }).map((file) => {
+  const rows = Object.keys({ ...database.locks, ...database.files, ...database.metadata }).flatMap((file) => {
+    const found = metadataOf(database, file);
+    if (found === null) return [];
     const { holders, mode, generation, closed } = database.locks[file] ?? FREE;
     const lock = words.lock(
       holders.map(({ client }) => client),
       mode === 'shared',
       closed !== null,
     );
-    return { node: null, cells: [file, database.files[file]?.contents ?? words.none, lock, String(generation)] };
+    return {
+      node: null,
+      cells: [
+        words.file(file, found.ephemeral),
+        database.files[file]?.contents ?? words.none,
+        lock,
+        String(generation),
+        words.acl(found.acl),
+      ],
+    };
   });
-  return tablePanel(words, 'files', ['file', 'contents', 'lock', 'generation'], rows);
+  return tablePanel(words, 'files', ['file', 'contents', 'lock', 'generation', 'acl'], rows);
+}
+
+/** None while no client has a handle. */
+export function handlesPanels(world: World, observed: Observed, words: Words): readonly Panel[] {
+  const master = masterIn(world, observed);
+  const rows = observed.cluster.clients.flatMap((client) => {
+    const library = clientOf(world.nodes[client])?.library;
+    return Object.values(library?.handles ?? {}).map(({ file, instance, number, rights, events }) => {
+      const isKnown = master?.local.sessions[library!.session!]?.handles[file]?.number === number;
+      const isValid = metadataOf(observed.own.database, file)?.instance === instance;
+      const standing: TableCell = isValid
+        ? { text: words.handle[master === null ? 'noMaster' : isKnown ? 'known' : 'unknown'] }
+        : { text: words.handle.invalid, mood: 'warn' };
+      const latest = library!.notified[file];
+      const event = latest ? words.event(latest.kind, latest.file) : events ? words.none : words.handle.noEvents;
+      return { node: client, cells: [client, file, rights.join(', '), standing, event] };
+    });
+  });
+  return rows.length === 0
+    ? []
+    : [tablePanel(words, 'handles', ['client', 'file', 'rights', 'atMaster', 'event'], rows)];
 }
 
 /** How each kind looks, and the timer at which it is set to end. */
@@ -69,6 +102,8 @@ const BARS: {
   write: ['request'],
   cache: ['lease', () => 'local-lease'],
   jeopardy: ['unknown', () => 'grace'],
+  handle: ['lease'],
+  refresh: ['request', () => 'refresh'],
 };
 
 /** Spans with the same label share a row. */

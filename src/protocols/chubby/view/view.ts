@@ -9,7 +9,7 @@ import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { messageLooks } from './messages.ts';
-import { cacheText, filesPanel, sessionsPanel, spanRows, standingOf } from './panels.ts';
+import { cacheText, filesPanel, handlesPanels, sessionsPanel, spanRows, standingOf } from './panels.ts';
 
 export function chubbyView({ view: words }: ChubbyWords): ServiceView<ChubbyTypes, CellObserved> {
   return {
@@ -26,14 +26,21 @@ export function chubbyView({ view: words }: ChubbyWords): ServiceView<ChubbyType
       };
     },
     client({ library }) {
-      const { session, master, jeopardy, cache } = library;
+      const { session, master, jeopardy, cache, dropped } = library;
+      const open = Object.keys(library.handles);
+      const held = cacheText({ ...library, dropped: [] }, words);
       const [standing, cached] = [words.standings[standingOf(library)], cacheText(library, words)];
       return {
-        badges: jeopardy ? [standing] : Object.keys(cache).length > 0 ? [words.caches(cached)] : [],
+        badges: jeopardy
+          ? [standing, words.cacheIsOff]
+          : [...(Object.keys(cache).length > 0 ? [words.caches(held)] : []), ...dropped.map(words.dropped)],
+        timer: jeopardy ? 'grace' : null,
+        acts: open.length > 0 ? open.map((file) => `close ${file}`) : ['open x events'],
         fields: titled(words.fields, 'memory', {
           session: session === null ? standing : `${session}, ${standing}`,
           master: master ?? words.none,
           cache: cached,
+          handles: open.join(', ') || words.none,
         }),
       };
     },
@@ -49,7 +56,11 @@ export function chubbyView({ view: words }: ChubbyWords): ServiceView<ChubbyType
       });
     },
     rows: ({ world }, observed) => spanRows(world, observed, words),
-    panels: ({ world }, observed) => [sessionsPanel(world, observed, words), filesPanel(observed, words)],
+    panels: ({ world }, observed) => [
+      sessionsPanel(world, observed, words),
+      filesPanel(observed, words),
+      ...handlesPanels(world, observed, words),
+    ],
     legend: [{ mark: 'leading', text: words.leading }],
   };
 }
@@ -58,6 +69,13 @@ export function chubbyReport(record: LockRecord<ChubbyTypes>): Report {
   const replica = serverOf(record);
   if (replica === null) return { role: 'replica' };
   const { epoch } = replica.local;
-  const { sessions, locks, files } = cell.machine(replica.log);
-  return { role: epoch === null ? 'replica' : 'master', epoch, sessions: Object.keys(sessions), locks, files };
+  const { sessions, locks, files, metadata = {} } = cell.machine(replica.log);
+  return {
+    role: epoch === null ? 'replica' : 'master',
+    epoch,
+    sessions: Object.keys(sessions),
+    locks,
+    files,
+    metadata,
+  };
 }

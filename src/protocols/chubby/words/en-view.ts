@@ -1,5 +1,18 @@
 /** English for what stands beside master and clients, on their messages and in the panels. */
 import type { NodeId } from '#model/protocol.ts';
+import type { Metadata } from '#protocols/chubby/node/files.ts';
+import type { EventKind } from '#protocols/chubby/node/messages.ts';
+
+const EVENTS: { readonly [kind in EventKind]: (file: string) => string } = {
+  'contents-changed': (file) => `${file} written`,
+  'child-added': (file) => `${file} added`,
+  'child-removed': (file) => `${file} removed`,
+  'child-changed': (file) => `${file} changed`,
+  'handle-invalid': (file) => `handle on ${file} invalid`,
+  'lock-acquired': (file) => `${file} locked`,
+  'conflicting-request': (file) => `${file} is wanted`,
+  'master-failed-over': () => 'master failed over',
+};
 
 export const englishView = {
   none: '–',
@@ -11,6 +24,21 @@ export const englishView = {
   notInUse: 'not in use',
   graceUntil: (time: string) => `in jeopardy, grace until ${time}`,
   cacheOff: 'off',
+  cacheIsOff: 'cache off',
+  dropped: (file: string) => `${file} dropped`,
+  event: (kind: EventKind, file: string) => EVENTS[kind](file),
+  file: (file: string, ephemeral: boolean) => (ephemeral ? `${file} (ephemeral)` : file),
+  acl: (acl: Metadata['acl']) =>
+    Object.entries(acl)
+      .map(([right, clients]) => `${right}: ${clients.join(', ') || 'nobody'}`)
+      .join('; ') || 'everybody',
+  handle: {
+    known: 'open',
+    unknown: 'not known',
+    noMaster: 'no master',
+    invalid: 'file deleted',
+    noEvents: 'not subscribed',
+  },
   caches: (files: string) => `caches ${files}`,
   time: (millis: number) => `${millis} ms`,
   contents: (file: string, contents: string | null) => (contents === null ? `${file} empty` : `${file} = ${contents}`),
@@ -22,7 +50,13 @@ export const englishView = {
     const held = holders.length === 0 ? [] : [`${holders.join(', ')}${shared ? ' (shared)' : ''}`];
     return [...held, ...(closed ? ['lock-delay'] : [])].join(', ') || 'free';
   },
-  fields: { sessions: 'sessions', session: 'session', master: 'master, as it believes', cache: 'cache' },
+  fields: {
+    sessions: 'sessions',
+    session: 'session',
+    master: 'master, as it believes',
+    cache: 'cache',
+    handles: 'handles',
+  },
   labels: {
     findMaster: 'who is master?',
     master: 'I am master',
@@ -32,6 +66,22 @@ export const englishView = {
     event: (file: string | null) => (file === null ? 'fail-over event' : `invalidate ${file}`),
     expired: 'session expired',
     acquire: (file: string, shared: boolean) => `acquire ${file}${shared ? ', shared' : ''}`,
+    tryAcquire: (file: string, shared: boolean) => `try ${file}${shared ? ', shared' : ''}`,
+    open: (file: string) => `open ${file}`,
+    opened: (file: string) => `handle on ${file}`,
+    close: (file: string) => `close ${file}`,
+    delete: (file: string) => `delete ${file}`,
+    setAcl: (file: string) => `set ACL of ${file}`,
+    check: (file: string, generation: number) => `check ${file}, generation ${generation}`,
+    checked: (valid: boolean): string => (valid ? 'valid' : 'not valid'),
+    refused: {
+      permission: 'not permitted',
+      'invalid-handle': 'invalid handle',
+      'no-file': 'no such file',
+      locked: 'locked',
+      held: 'held',
+      'lock-delay': 'in lock-delay',
+    },
     release: (file: string) => `release ${file}`,
     get: (file: string) => `get ${file}`,
     set: (file: string, contents: string) => `set ${file} ${contents}`,
@@ -65,10 +115,21 @@ export const englishView = {
       label: 'grace period',
       text: `The local lease of ${node} is over. Its cache is off and its calls are blocked.`,
     }),
+    handle: (node: NodeId, file: string) => ({
+      row: `${node} has ${file} open`,
+      label: 'handle',
+      text: `${node} has a handle on ${file}.`,
+    }),
+    refresh: (node: NodeId, file: string) => ({
+      row: `time to refresh ${file}`,
+      label: 'kept',
+      text: `${node} is a new master, and does not delete ${file} for lack of handles yet.`,
+    }),
   },
   panels: {
     sessions: { title: 'Sessions', empty: 'The cell has no session.' },
-    files: { title: 'Files and their locks', empty: 'No file has been locked or written yet.' },
+    files: { title: 'Files and their locks', empty: 'There is no file.' },
+    handles: { title: 'Handles', empty: 'No client has a handle.' },
   },
   columns: {
     session: 'session',
@@ -81,5 +142,10 @@ export const englishView = {
     contents: 'contents',
     lock: 'lock',
     generation: 'lock generation',
+    acl: 'ACL',
+    client: 'client',
+    rights: 'rights',
+    atMaster: 'at the master',
+    event: 'latest event',
   },
 };

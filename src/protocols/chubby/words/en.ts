@@ -2,7 +2,7 @@
 import type { LawTerms } from '#protocols/chubby/judge/laws.ts';
 import { lawTexts, lessonTexts, titledTexts } from '#protocols/kit/words/texts.ts';
 import { commonLessonsEnglish } from '#protocols/locks/words/en-lessons.ts';
-import { englishNotes, shown } from './en-notes.ts';
+import { englishNotes, RIGHT_TO, shown } from './en-notes.ts';
 import { englishView } from './en-view.ts';
 import type { ChubbyWords } from './types.ts';
 
@@ -13,13 +13,23 @@ const laws = lawTexts<LawTerms>(
     PromptInvalidation: `Invalidations arrive at once
       A running client acknowledges an invalidation within a few message delays. Promised only in a run without faults.`,
     OneMaster: `One master answers
-      Once a new master has begun, no former one extends a lease or reads a file. Not promised with wrong clocks.`,
+      Once a new master has begun, no former one extends a lease, reads a file or checks a sequencer. Not promised with wrong clocks.`,
     SessionOutlivesMaster: `Sessions outlive the master
       Faults of replicas alone never make a master end a session that its client has not given up.`,
     DelayHeld: `The lock-delay is kept
-      When a holder’s session ends, nobody gets the lock within the lock-delay. Not promised with wrong clock rates.`,
+      When a holder’s session ends, nobody gets the lock within that holder’s lock-delay. Not promised with wrong clock rates.`,
     GenerationRises: `Generations count the times a lock was taken
       The generation rises by one when a lock goes from free to held, and stays when a reader joins others.`,
+    SequencerTrue: `Sequencers are checked correctly
+      The master calls a sequencer valid exactly while the lock is held in that mode and generation. Not promised with wrong clocks.`,
+    AccessChecked: `ACLs are enforced
+      A call succeeds only with a right that its handle has, or without a handle one that the ACL gives. Not promised with wrong clocks, nor for reads after an operator has ended a session.`,
+    EphemeralKept: `An open ephemeral file stays
+      The master does not delete an ephemeral file as unused while a client whose session lives has it open.`,
+    EphemeralDeleted: `An unused ephemeral file is deleted
+      It is gone about three leases after its last client closed it or crashed, at the latest. Promised only in a run without other faults.`,
+    PromptEvents: `Events arrive at once
+      A client that subscribes to a file hears of a write within a few message delays. Promised only in a run without faults.`,
     JeopardyPassed: `A session comes out of jeopardy
       A client’s local lease runs out, and a master answers within the grace period.`,
   },
@@ -35,6 +45,16 @@ const laws = lawTexts<LawTerms>(
       `${client} gets ${lock} ${passed} ms after the session of ${other} ended, and the lock-delay is ${delay} ms.`,
     GenerationRises: ({ client, lock, token, before, free }) =>
       `${client} gets ${lock} with generation ${token}. The lock was ${free ? 'free' : 'held'}, and had generation ${before}.`,
+    SequencerTrue: ({ node, file, generation, valid }) =>
+      `${node} calls generation ${generation} of ${file} ${valid ? 'valid, and nobody holds' : 'invalid, and a client holds'} the lock in that mode and generation.`,
+    AccessChecked: ({ client, file, right }) =>
+      `${client} is allowed to ${RIGHT_TO[right]} ${file}, and does not have that right.`,
+    EphemeralKept: ({ node, client, file }) =>
+      `${node} proposes to delete ${file}, which ${client} has open in a session that lives.`,
+    EphemeralDeleted: ({ file, waited }) =>
+      `The ephemeral file ${file} still exists, and no client has used it for ${waited} ms.`,
+    PromptEvents: ({ client, file, waited }) =>
+      `${client} subscribes to ${file}, and ${waited} ms after a write it has not heard of it.`,
     JeopardyPassed: ({ client }) => `The session of ${client} was in jeopardy, and is safe again.`,
   },
 );
@@ -86,6 +106,20 @@ export const english: ChubbyWords = {
         c1 and c2 ask for the lock, and the winner writes its name into the file. c3 reads and caches the name, and is told when it changes.`,
       'readers-together': `Readers together, a writer alone
         c1 and c2 share the lock and its generation. c3 gets it when both have released it.`,
+      'try-acquire': `An election without waiting
+        c1 and c2 try the lock, and c2 is refused. Events tell c2 that the lock is taken and the file written, and c1 that its lock is wanted.`,
+      'ephemeral-file': `A file that shows who is alive
+        c1 keeps an ephemeral file open, and crashes. When its session has ended the file is deleted, and c2, which watches the directory, is told.`,
+      'handles-after-fail-over': `Handles outlive the master
+        The new master knows no handle. c1 refreshes the one on its ephemeral file a, and uses the one on x. c2 has crashed, and its file b stays until the time to refresh is over.`,
+      'access-control': `An ACL is checked when a file is opened
+        c1 takes the right to write x for itself alone. c2 still writes with the handle that it had, and is refused once it has closed it.`,
+      'deleted-file': `A handle on a deleted file
+        c1 deletes x and creates it again. The handle of c2 is for the earlier file: c2 is told so, and has to open x again.`,
+      'check-sequencer': `The resource asks the cell
+        The write of c1 arrives after its session has ended, and before anybody else has the lock. The resource has seen no higher generation, but the master says that the sequencer is not valid.`,
+      'own-lock-delay': `A lock-delay that the client chooses
+        c1 locks x with a lock-delay of 200 ms and y with the cell’s 1000 ms, and crashes. c2 gets x 800 ms before c3 gets y.`,
       'jeopardy-and-back': `Jeopardy, and back
         The cell has no master for about three leases. c1 blocks, empties its cache, and keeps its lock.`,
       'jeopardy-and-expired': `Jeopardy, and expired
@@ -120,11 +154,15 @@ export const english: ChubbyWords = {
     grace: `Grace period
       How long a client in jeopardy waits for a master. Chubby’s default is 45 s.`,
     lockDelay: `Lock-delay
-      How long a lock stays closed after its holder’s session has ended. In Chubby a client chooses up to 60 s.`,
+      How long a lock stays closed after its holder’s session has ended. A client may choose less: lock x 200ms. Chubby’s bound is 60 s.`,
     clockBound: `Bound on the master’s clock
       How much faster than its own a client assumes the master’s clock may run. The paper names no figure.`,
     busyFactor: `Lease of a busy master
       A master with three or more sessions gives leases that are this many times as long. Under heavy load Chubby goes from 12 s to about 60 s.`,
+    refreshTime: `Time to refresh handles
+      How long a new master keeps ephemeral files on which it knows no handle. In Chubby it is about a minute.`,
+    checkSequencers: `Resource checks sequencers with the cell
+      Before each read and write the resource asks the master whether the sequencer is still valid. Its own protection stays in use.`,
   }),
   values: {},
   timers: {
@@ -136,6 +174,8 @@ export const english: ChubbyWords = {
     overdue: 'KeepAlive overdue',
     'keep-alive': 'next KeepAlive',
     call: 'retry of the call',
+    refresh: 'time to refresh handles',
+    check: 'retry of CheckSequencer',
   },
   view: englishView,
 };

@@ -25,6 +25,13 @@ const en = glossary({
   'generation, lock generation': 'Counts how often a lock has gone from free to held.',
   'invalidation, invalidations':
     'The master’s order to drop a file from a cache. Caches are never updated, only emptied.',
+  'handle, handles':
+    'What a client gets when it opens a file: it names the file and its rights, and may subscribe to events.',
+  'ACL, ACLs': 'Access control list: who may read a file, who may write and lock it, and who may change the ACL.',
+  'ephemeral file, ephemeral files':
+    'A file that is deleted when no client has it open. It shows that a client is alive.',
+  TryAcquire: 'A request for a lock that fails instead of waiting.',
+  CheckSequencer: 'Asks the master whether a lock is still held in the mode and generation of a sequencer.',
 });
 
 export const chubbyGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };

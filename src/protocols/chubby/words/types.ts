@@ -2,7 +2,7 @@ import type { LawTerms } from '#protocols/chubby/judge/laws.ts';
 import type { LessonId } from '#protocols/chubby/lessons/lessons.ts';
 import type { ChubbyRule, NoteTerms } from '#protocols/chubby/node/notes.ts';
 import type { CHUBBY_SETTINGS } from '#protocols/chubby/node/settings.ts';
-import type { LIBRARY_TIMERS, MASTER_TIMERS } from '#protocols/chubby/node/state.ts';
+import type { LIBRARY_TIMERS, MASTER_TIMERS, RESOURCE_TIMERS } from '#protocols/chubby/node/state.ts';
 import type { ServiceWords } from '#protocols/locks/words/types.ts';
 import type { englishView } from './en-view.ts';
 
@@ -13,6 +13,6 @@ export type ChubbyWords = ServiceWords<{
   lessons: LessonId;
   settings: (typeof CHUBBY_SETTINGS)[number]['key'];
   values: never;
-  timers: (typeof MASTER_TIMERS | typeof LIBRARY_TIMERS)[number];
+  timers: (typeof MASTER_TIMERS | typeof LIBRARY_TIMERS | typeof RESOURCE_TIMERS)[number];
   view: typeof englishView;
 }>;

@@ -65,12 +65,13 @@ export function bootResource(env: Env, disk: ResourceDisk | null, clock: Millis)
   return turn.end();
 }
 
-export function stepResource(state: ResourceState, input: Input<{ readonly type: string }>): Result {
+/** `holds` false: the lock service has said that the grant of this request has ended. */
+export function stepResource(state: ResourceState, input: Input<{ readonly type: string }>, holds = true): Result {
   const { kind, items, latest, env } = state;
   const turn: ResourceTurn = new NamedTurn(state, input.clock, { kind, items, latest, env });
   if (input.type === 'request') turn.note('not-a-lock-server', { text: input.command });
   if (input.type === 'message' && isResourceMessage(input.message) && 'lock' in input.message)
-    onRequest(turn, input.from, input.message, true);
+    onRequest(turn, input.from, input.message, holds);
   return turn.end();
 }
 
@@ -107,7 +108,8 @@ export function serveInService(
 function onRequest(turn: ResourceTurn, client: NodeId, request: ResourceRequest, holds: boolean): void {
   if (isOver(turn, client, request)) return;
   if (!holds) {
-    turn.note('not-the-holder', { client, lock: request.lock, write: request.type === 'ResourceWrite' });
+    if (protectionOf(turn.state.env) === 'transaction')
+      turn.note('not-the-holder', { client, lock: request.lock, write: request.type === 'ResourceWrite' });
     refuse(turn, client, request);
   } else if (request.type === 'ResourceRead') onRead(turn, client, request);
   else onWrite(turn, client, request);

@@ -16,7 +16,7 @@ const USAGE = {
   promote: 'promote',
 } as const;
 
-const WITH_FILES = { ...USAGE, get: 'get x', set: 'set x 1' } as const;
+export const WITH_FILES = { ...USAGE, get: 'get x', set: 'set x 1' } as const;
 
 type Op = (LockCommand | OperatorCommand)['op'];
 type Usage = { readonly [op in Op]?: string };

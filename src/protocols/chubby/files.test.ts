@@ -1,0 +1,247 @@
+/** Handles, events, ephemeral files, ACLs and sequencers do what their scenarios say, and their laws catch planted faults. */
+import type { Exhibit } from '#model/exhibit.ts';
+import type { Effect } from '#model/protocol.ts';
+import { parsePlan } from '#model/text.ts';
+import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import type { LockRun } from '#testing/lock-service.ts';
+import { expect, test } from 'vitest';
+import chubby from './index.ts';
+import type { CellObserved } from './judge/observer.ts';
+import { RIGHTS, type Message } from './node/messages.ts';
+import type { NoteTerms } from './node/notes.ts';
+
+type Run = LockRun<CellObserved>;
+
+const run = (id: string, changes = {}, exhibit: Exhibit = chubby): Run => replayLesson(exhibit, id, changes);
+/** `id`: a scenario that lasts long enough. */
+const planned = (id: string, lines: readonly string[], changes = {}, exhibit: Exhibit = chubby) =>
+  run(id, { plan: parsePlan(lines.join('\n')), ...changes }, exhibit);
+const answers = (played: Run, client: string) => answersTo(chubby, played, client);
+const notes = notesIn<NoteTerms>();
+const events = (played: Run, client: string) =>
+  notes(played, 'event-received').flatMap((one) => (one.node === client ? [`${one.with.kind} ${one.with.file}`] : []));
+const refusals = (played: Run) => notes(played, 'call-refused').map((one) => one.with.why);
+
+/** Chubby whose servers misread a message, or whose effects are changed. */
+function faulty(
+  misread: (message: Message) => Message,
+  change = (effect: Effect<unknown, unknown>) => effect,
+): Exhibit {
+  const step: Exhibit['protocol']['step'] = (state, input) => {
+    const read = input.type === 'message' ? { ...input, message: misread(input.message as Message) } : input;
+    const [next, effects] = chubby.protocol.step(state, read);
+    return [next, effects.map(change)];
+  };
+  return { ...chubby, protocol: { ...chubby.protocol, step } };
+}
+
+test('TryAcquire fails in one round trip, and events tell both sides', () => {
+  const played = run('try-acquire');
+  expect(answers(played, 'c2')).toEqual(['open x events → read write acl', 'lock x try → fail', 'get x → c1']);
+  expect(events(played, 'c2')).toEqual(['lock-acquired x', 'contents-changed x']);
+  expect(events(played, 'c1')).toEqual(['conflicting-request x', 'contents-changed x']);
+  expect(notes(played, 'lock-released')).toEqual([]);
+});
+
+test('a holder hears once of a request that waits, and a handle without events hears nothing', () => {
+  const played = planned('ephemeral-file', [
+    '500 request c1 open x events',
+    '500 request c1 lock x',
+    '600 request c2 open x',
+    '700 request c2 lock x',
+    '2500 request c1 unlock x',
+  ]);
+  expect([events(played, 'c1'), events(played, 'c2')]).toEqual([['conflicting-request x', 'lock-acquired x'], []]);
+});
+
+test('TryAcquire fails during a lock-delay, and joins readers', () => {
+  const played = planned('own-lock-delay', [
+    '500 request c1 lock x',
+    '500 request c3 rlock y',
+    '900 crash c1',
+    '3000 request c2 lock x try',
+    '3000 request c2 rlock y try',
+  ]);
+  expect([refusals(played), answers(played, 'c2')]).toEqual([['lock-delay'], ['lock x try → fail', 'rlock y try → 1']]);
+});
+
+test('an ephemeral file goes with the session of its client, and the directory tells of it', () => {
+  const played = run('ephemeral-file');
+  expect(events(played, 'c2')).toEqual(['child-added e', 'child-changed e', 'child-removed e']);
+  expect(notes(played, 'ephemeral-deleted')[0]!.at - notes(played, 'ends-session')[0]!.at).toBe(40);
+});
+
+const SHARED = ['500 request c1 open e ephemeral', '500 request c1 set e a', '700 request c2 open e'];
+const CLOSED = [...SHARED, '800 request c1 close e', '900 request c1 get e', '1000 request c2 close e'];
+
+test('an ephemeral file goes with its last handle, after the caches', () => {
+  const played = planned('ephemeral-file', [...CLOSED, '1200 request c1 get e']);
+  expect(notes(played, 'ephemeral-deleted')).toMatchObject([{ at: 1_050 }]);
+  expect(answers(played, 'c1').slice(-2)).toEqual(['get e → a', 'get e → null']);
+});
+
+test('a new master recreates handles, and deletes an ephemeral file that nobody refreshes', () => {
+  const played = run('handles-after-fail-over');
+  expect(notes(played, 'handle-recreated').map((one) => one.with.file)).toEqual(['a', 'x']);
+  expect(answers(played, 'c1').at(-1)).toBe('set x 1 → null');
+  const began = notes(played, 'keeps-ephemerals')[0]!.at;
+  expect(notes(played, 'deletes-ephemeral')).toMatchObject([{ at: began + 6_000, with: { file: 'b' } }]);
+});
+
+test('a subscription outlives the master, and ends with the session', () => {
+  const played = planned('handles-after-fail-over', [
+    '500 request c2 open x events',
+    '700 crash n1',
+    '2000 request c1 set x a',
+    '2500 request leader end-session c2',
+  ]);
+  expect(events(played, 'c2')).toEqual(['master-failed-over x', 'contents-changed x', 'handle-invalid x']);
+});
+
+test('a delayed KeepAlive does not recreate a handle that was closed', () => {
+  const played = planned(
+    'handles-after-fail-over',
+    [
+      '500 request c1 open e ephemeral',
+      '700 crash n1',
+      '800 restart n1',
+      '2000 slow c1>n1 1000ms',
+      '3000 slow c1>n1 off',
+      '3010 request c1 close e',
+    ],
+    { servers: ['n1', 'n2'], config: { refreshTime: 4_000 } },
+  );
+  expect(notes(played, 'handle-stays-closed')).not.toEqual([]);
+  expect(notes(played, 'ephemeral-deleted')).toHaveLength(1);
+});
+
+test('a handle keeps its rights, and a call without one is checked against the ACL', () => {
+  const played = run('access-control');
+  expect(answers(played, 'c2').slice(1)).toEqual([
+    'set x a → null',
+    'close x → null',
+    'set x b → fail',
+    'lock x → fail',
+    'get x → a',
+  ]);
+});
+
+test('a new ACL empties caches, limits new handles, and protects itself', () => {
+  const played = planned('access-control', [
+    '500 request c1 set x a',
+    '550 request c2 get x',
+    '600 request c1 acl x read c1',
+    '600 request c1 acl x acl c1',
+    ...['get x', 'open x', 'acl x read all', 'close x'].map((call) => `800 request c2 ${call}`),
+    '1000 request c1 acl x write none',
+    '1100 request c2 open x',
+  ]);
+  const results = answers(played, 'c2').map((answer) => answer.split(' → ')[1]);
+  expect(results).toEqual(['a', 'fail', 'write', 'fail', 'null', 'fail']);
+});
+
+test('a handle is for one file, and not for a later one of that name', () => {
+  const played = run('deleted-file');
+  expect(events(played, 'c2')).toEqual(['handle-invalid x']);
+  expect(refusals(played)).toEqual(['invalid-handle']);
+  expect(answers(played, 'c2').at(-1)).toBe('get x → b');
+});
+
+test('calls that make no sense fail', () => {
+  const calls = ['delete x', 'acl x read c1', 'close x', 'sequencer x', 'open x', 'open x', 'lock x', 'delete x'];
+  const played = planned(
+    'deleted-file',
+    calls.map((call) => `500 request c1 ${call}`),
+  );
+  expect(refusals(played)).toEqual(['no-file', 'no-file', 'locked']);
+  expect(notes(played, 'call-impossible').map((one) => one.with.op)).toEqual(['close', 'sequencer', 'open']);
+});
+
+test('a deletion whose answer is lost with the master is confirmed by the next', () => {
+  const plan = ['500 request c1 set x a', '600 request c1 delete x', '615 cut n1>c1', '700 crash n1'];
+  expect(answers(planned('ephemeral-file', plan), 'c1').at(-1)).toBe('delete x → null');
+});
+
+const CHECKS = [
+  '500 request c1 lock x',
+  '500 request c1 sequencer x',
+  ...['1', '1 shared', '2'].map((rest) => `600 request c2 check x ${rest}`),
+  '800 request c1 unlock x',
+  '900 request c2 check x 1',
+];
+
+test('a sequencer is valid in its mode and generation, while the lock is held', () => {
+  const played = planned('deleted-file', CHECKS);
+  expect(answers(played, 'c1')[1]).toBe('sequencer x → x exclusive 1');
+  expect(answers(played, 'c2').map((answer) => answer.endsWith('true'))).toEqual([true, false, false, false]);
+});
+
+test('a resource that asks the cell refuses a late write that the highest generation lets through', () => {
+  expect(run('check-sequencer').observed.counts).toMatchObject({ staleRefused: 1, staleAccepted: 0 });
+  expect(run('check-sequencer', { config: {} }).observed.counts).toMatchObject({ staleRefused: 0, staleAccepted: 1 });
+});
+
+test('asking the cell protects the resource without any check of its own', () => {
+  const played = run('paused-holder', { config: { checkSequencers: true }, off: ['fence-writes', 'fence-reads'] });
+  expect([played.broken, played.observed.counts]).toMatchObject([[], { staleRefused: 1, cycles: 1 }]);
+});
+
+test('a client chooses its lock-delay, up to the bound of the cell', () => {
+  const [x, y] = run('own-lock-delay').observed.ledger.grants.slice(2);
+  expect([x!.lock, y!.from - x!.from]).toEqual(['x', 800]);
+  const played = planned('own-lock-delay', ['500 request c1 lock x 9s', '500 request c1 lock y 0ms', '900 crash c1']);
+  expect(notes(played, 'lock-delayed')).toMatchObject([{ with: { file: 'x', delay: 1_000 } }]);
+});
+
+test('each law catches a planted fault', () => {
+  const handle = { file: 'x', instance: 1, ephemeral: false, rights: RIGHTS, number: 0, epoch: 0, events: false };
+  const { instance } = run('access-control').observed.own.database.metadata!['x']!;
+  const allowsAll = faulty((one) => (one.type === 'SetContents' ? { ...one, handle: { ...handle, instance } } : one));
+  expect(run('access-control', {}, allowsAll).broken).toEqual(['AccessChecked']);
+
+  const closesOther = faulty((one) => (one.type === 'Close' ? { ...one, handle } : one));
+  expect(planned('handles-after-fail-over', CLOSED, {}, closesOther).broken).toEqual(['EphemeralDeleted']);
+
+  const ignoresRefresh = faulty((one) => (one.type === 'KeepAlive' ? { ...one, handles: [] } : one));
+  expect(run('handles-after-fail-over', {}, ignoresRefresh).broken).toEqual(['EphemeralKept']);
+
+  const halvesDelay = faulty((one) => (one.type === 'Acquire' && one.lockDelay ? { ...one, lockDelay: 100 } : one));
+  expect(run('own-lock-delay', {}, halvesDelay).broken).toEqual(['DelayHeld']);
+
+  const saysValid = faulty(
+    (one) => one,
+    (one) => (one.type === 'note' && 'valid' in one.with ? { ...one, with: { ...one.with, valid: true } } : one),
+  );
+  expect(planned('deleted-file', CHECKS, {}, saysValid).broken).toEqual(['SequencerTrue']);
+});
+
+test('events are late without held KeepAlives, and a hasty master deletes a file that is open', () => {
+  const written = ['500 request c2 open x events', '600 request c1 set x a'];
+  expect(planned('deleted-file', written, { off: ['keepalive-waits'] }).broken).toEqual(['PromptEvents']);
+  const hasty = { config: { refreshTime: 1 }, off: ['conservative-fail-over'] };
+  expect(run('handles-after-fail-over', hasty).broken).toContain('EphemeralKept');
+  expect(run('handles-after-fail-over', { ...hasty, off: [] }).broken).toEqual([]);
+});
+
+test('commands are printed as they are read, and wrong ones say what is right', () => {
+  const { commands } = chubby;
+  const again = (text: string) => commands.print(commands.parse(text));
+  expect(commands.examples.map(again)).toEqual(commands.examples);
+  expect(['rlock x try 0.5s', 'open e events ephemeral'].map(again)).toEqual([
+    'rlock x try 500ms',
+    'open e ephemeral events',
+  ]);
+  for (const text of [
+    'open',
+    'open / ephemeral',
+    'lock x soon',
+    'lock x try try',
+    'acl x read',
+    'acl x own c1',
+    'check x 0',
+  ])
+    expect(() => commands.parse(text)).toThrow('needs other words');
+  for (const text of ['delete /', 'lock /', 'open a/b']) expect(() => commands.parse(text)).toThrow('not the name');
+  expect(() => commands.parse('open constructor')).toThrow('reserved');
+  expect(() => commands.parse('stat x')).toThrow('sequencer');
+});
