@@ -193,21 +193,30 @@ test('a client chooses its lock-delay, up to the bound of the cell', () => {
   expect(notes(played, 'lock-delayed')).toMatchObject([{ with: { file: 'x', delay: 1_000 } }]);
 });
 
-test('each law catches a planted fault', () => {
-  const handle = { file: 'x', instance: 1, ephemeral: false, rights: RIGHTS, number: 0, epoch: 0, events: false };
+const handle = { file: 'x', instance: 1, ephemeral: false, rights: RIGHTS, number: 0, epoch: 0, events: false };
+
+test('a master that ignores an ACL is caught', () => {
   const { instance } = run('access-control').observed.own.database.metadata!['x']!;
   const allowsAll = faulty((one) => (one.type === 'SetContents' ? { ...one, handle: { ...handle, instance } } : one));
   expect(run('access-control', {}, allowsAll).broken).toEqual(['AccessChecked']);
+});
 
+test('a master that keeps a closed handle is caught', () => {
   const closesOther = faulty((one) => (one.type === 'Close' ? { ...one, handle } : one));
   expect(planned('handles-after-fail-over', CLOSED, {}, closesOther).broken).toEqual(['EphemeralDeleted']);
+});
 
+test('a master that ignores a refresh is caught', () => {
   const ignoresRefresh = faulty((one) => (one.type === 'KeepAlive' ? { ...one, handles: [] } : one));
   expect(run('handles-after-fail-over', {}, ignoresRefresh).broken).toEqual(['EphemeralKept']);
+});
 
+test('a master that shortens a chosen lock-delay is caught', () => {
   const halvesDelay = faulty((one) => (one.type === 'Acquire' && one.lockDelay ? { ...one, lockDelay: 100 } : one));
   expect(run('own-lock-delay', {}, halvesDelay).broken).toEqual(['DelayHeld']);
+});
 
+test('a master that calls every sequencer valid is caught', () => {
   const saysValid = faulty(
     (one) => one,
     (one) => (one.type === 'note' && 'valid' in one.with ? { ...one, with: { ...one.with, valid: true } } : one),

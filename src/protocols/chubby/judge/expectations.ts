@@ -1,11 +1,11 @@
 /** What clients may expect of the cell, as an observer derives it from their commands and handles. */
 import { shallowEqual, type Millis, type NodeId, type OpId } from '#model/protocol.ts';
 import { millisIn } from '#model/time-text.ts';
-import type { Database } from '#protocols/chubby/node/database.ts';
 import { ephemeralFiles, isLocked, metadataOf } from '#protocols/chubby/node/files.ts';
 import { RIGHTS, type Handle, type Right } from '#protocols/chubby/node/messages.ts';
 import type { NoteTerms } from '#protocols/chubby/node/notes.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
+import type { Database } from '#protocols/chubby/node/tables.ts';
 import type { GrantRecord } from '#protocols/locks/judge/ledger.ts';
 import { clientOf, remember, type LockMoment, type LockWorld } from '#protocols/locks/judge/records.ts';
 import type { LockCommand } from '#protocols/locks/node/commands.ts';

@@ -144,7 +144,7 @@ const LAWS = {
 
   SequencerTrue: where(
     (moment) => notesOf(moment, 'sequencer-checked').length > 0,
-    timed(LOCKS, (moment, _was, observed) =>
+    always(LOCKS, (moment, _was, observed) =>
       firstViolation(after(observed, CLOCKS) ? [] : notesOf(moment, 'sequencer-checked'), (checked) => {
         const { file, generation, shared, valid } = checked;
         const fits = ({ lock, token, mode }: GrantRecord) =>
@@ -159,7 +159,7 @@ const LAWS = {
 
   AccessChecked: where(
     (_moment, _was, { own }) => own.expected.denied.length > 0,
-    timed(FILES, ({ effects }, _was, observed) =>
+    always(FILES, ({ effects }, _was, observed) =>
       firstViolation(observed.own.expected.denied, ({ client, op, command, lacks }) => {
         const reply = effects.find((effect) => effect.type === 'reply' && effect.op === op);
         if (reply?.type !== 'reply' || reply.outcome !== 'ok') return null;

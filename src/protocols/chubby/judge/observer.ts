@@ -1,7 +1,8 @@
 /** What is remembered of a cell: its latest database and epoch, and the stretches of time that its picture shows. */
 import { shallowEqual, type Millis, type NodeId } from '#model/protocol.ts';
-import { cell, EMPTY_DATABASE, type Database } from '#protocols/chubby/node/database.ts';
+import { cell, EMPTY_DATABASE } from '#protocols/chubby/node/database.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
+import type { Database } from '#protocols/chubby/node/tables.ts';
 import type { LockObserved } from '#protocols/locks/judge/observed.ts';
 import {
   dueOf,

@@ -48,13 +48,13 @@ const SPECS = {
     700ms request c3 lock x
     900ms request c1 unlock x
     1100ms request c2 unlock x`,
-  'try-acquire': lesson(1_300)`
-    500ms request c1 open x events
-    560ms request c2 open x events
-    700ms request c1 lock x try
-    800ms request c2 lock x try
-    900ms request c1 set x c1
-    1100ms request c2 get x`,
+  'try-acquire': lesson(900)`
+    400ms request c1 open x events
+    450ms request c2 open x events
+    500ms request c1 lock x try
+    560ms request c2 lock x try
+    620ms request c1 set x c1
+    750ms request c2 get x`,
   'ephemeral-file': lesson(3_000)`
     500ms request c2 open / events
     600ms request c1 open e ephemeral

@@ -1,15 +1,16 @@
 /** Calls at the master: each session has one at a time, and it is blocked until its lock is free or the caches are empty. */
 import { ruleOn, type NodeId, type Plain } from '#model/protocol.ts';
 import { conflict } from '#protocols/locks/node/commands.ts';
-import { admits, FREE, holderIn, wasExecuted, type Lock, type LoggedCall } from './database.ts';
+import { admits, FREE, holderIn, wasExecuted, type LoggedCall } from './database.ts';
 import { notify, subscribers } from './events.ts';
-import { metadataOf, NO_FILE, refusalOf, rightsOf, type Metadata } from './files.ts';
+import { metadataOf, NO_FILE, refusalOf, rightsOf } from './files.ts';
 import { closeHandle, isUnused, keepHandle, recreateHandle } from './handles.ts';
 import { acquires, modifies } from './messages.ts';
 import type { Acquisition, Answer, Call, CallOf, Modification, Refusal } from './messages.ts';
 import type { NoteTerms } from './notes.ts';
 import { invalidate, livingSession, propose, updateSession } from './sessions.ts';
 import type { MasterTurn, OpenCall } from './state.ts';
+import type { Lock, Metadata } from './tables.ts';
 
 const openCallOf = ({ local }: MasterTurn, { session }: Call) =>
   local.calls.find(({ call }) => call.session === session);

@@ -1,6 +1,6 @@
 /** The database that the replicas of a cell keep by Multi-Paxos: sessions, locks and files (§2.2 to §2.4). */
 import type { Application, Transition } from '#model/application.ts';
-import { ruleOn, type Env, type Millis, type NodeId, type OpId, type Plain } from '#model/protocol.ts';
+import { ruleOn, type Env, type NodeId, type Plain } from '#model/protocol.ts';
 import type { Ending, LockChange } from '#protocols/locks/node/claims.ts';
 import { conflict, type Mode } from '#protocols/locks/node/commands.ts';
 import type { Log } from '#protocols/locks/node/replicated.ts';
@@ -16,42 +16,11 @@ import {
   remove,
   setAcl,
 } from './files.ts';
-import type { Changed, FileChange, Metadata } from './files.ts';
+import type { Changed, FileChange } from './files.ts';
 import { acquires, modifies } from './messages.ts';
-import type { Acquisition, Call, CallOf, File, KeepAlive, Modification, SessionId } from './messages.ts';
+import type { Acquisition, Call, CallOf, KeepAlive, Modification, SessionId } from './messages.ts';
 import { lockDelayOf } from './settings.ts';
-
-type Holder = {
-  readonly session: SessionId;
-  readonly client: NodeId;
-  readonly attempt: OpId;
-  readonly grant: string;
-  readonly lockDelay?: Millis;
-};
-
-export type Lock = {
-  readonly mode: Mode;
-  readonly holders: readonly Holder[];
-  readonly generation: number;
-  /** The slot in which its lock-delay began; null: it has none now. */
-  readonly closed: number | null;
-  /** How long that is, if a holder has chosen less than the cell's bound. */
-  readonly delay?: Millis;
-  /** The grant that ended last. */
-  readonly after: string | null;
-};
-
-export type Database = {
-  readonly epoch: number;
-  /** `written`: the `seq` of its latest modification. */
-  readonly sessions: {
-    readonly [id: SessionId]: { readonly client: NodeId; readonly key: string; readonly written: number };
-  };
-  readonly locks: { readonly [file: string]: Lock };
-  readonly files: { readonly [file: string]: File };
-  /** null: deleted. */
-  readonly metadata?: { readonly [file: string]: Metadata | null };
-};
+import type { Database, Holder, Lock } from './tables.ts';
 
 export const EMPTY_DATABASE: Database = { epoch: 0, sessions: {}, locks: {}, files: {} };
 export const FREE: Lock = { mode: 'exclusive', holders: [], generation: 0, closed: null, after: null };

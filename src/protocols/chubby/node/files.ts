@@ -1,19 +1,10 @@
 /** Files in the database (§2.3): whether they exist, who may use them, and how they are created, changed and deleted. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Database } from './database.ts';
 import { RIGHTS, type Call, type CallOf, type File, type Refusal, type Right } from './messages.ts';
+import type { Database, Metadata } from './tables.ts';
 
 /** All files are children of one directory, which has neither contents nor a lock. */
 export const DIRECTORY = '/';
-
-export type Metadata = {
-  /** Higher than that of any earlier file of this name. */
-  readonly instance: number;
-  readonly ephemeral: boolean;
-  /** A right that is not listed is everybody's. */
-  readonly acl: { readonly [right in Right]?: readonly NodeId[] };
-  readonly aclGeneration: number;
-};
 
 export type FileChange = {
   readonly type: 'file';

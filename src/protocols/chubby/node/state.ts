@@ -3,9 +3,9 @@ import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import type { LogMessage, ReplicaDisk, ReplicaState, ReplicaTurn } from '#protocols/locks/node/replicated.ts';
-import type { Database } from './database.ts';
 import type { Answer, Call, Event, EventKind, File, Handle, KeepAlive, Message, SessionId } from './messages.ts';
 import type { NoteTerms } from './notes.ts';
+import type { Database } from './tables.ts';
 
 export interface Session {
   readonly client: NodeId;

@@ -1,7 +1,7 @@
 /** English for what stands beside master and clients, on their messages and in the panels. */
 import type { NodeId } from '#model/protocol.ts';
-import type { Metadata } from '#protocols/chubby/node/files.ts';
 import type { EventKind } from '#protocols/chubby/node/messages.ts';
+import type { Metadata } from '#protocols/chubby/node/tables.ts';
 
 const EVENTS: { readonly [kind in EventKind]: (file: string) => string } = {
   'contents-changed': (file) => `${file} written`,
