@@ -28,6 +28,8 @@ export interface NodeView {
   readonly store?: boolean;
   /** What a client believes to hold, in a few letters and in full. `sure`: it relies on it. */
   readonly holds?: { readonly label: string; readonly text: string; readonly sure: boolean };
+  /** A few words above a client, about its library. `timer`: drawn as a small arc at its corner. */
+  readonly chip?: { readonly label: string; readonly timer: string | null };
   /** Commands that an operator may give this server now, or that make sense for this client. */
   readonly acts?: readonly string[];
   /** Commands that a client will send once it has its answer. */

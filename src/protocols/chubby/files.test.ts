@@ -82,10 +82,10 @@ test('an ephemeral file goes with its last handle, after the caches', () => {
 
 test('a new master recreates handles, and deletes an ephemeral file that nobody refreshes', () => {
   const played = run('handles-after-fail-over');
-  expect(notes(played, 'handle-recreated').map((one) => one.with.file)).toEqual(['a', 'x']);
+  expect(notes(played, 'handle-recreated').map((one) => one.with.file)).toEqual(['e', 'x']);
   expect(answers(played, 'c1').at(-1)).toBe('set x 1 → null');
   const began = notes(played, 'keeps-ephemerals')[0]!.at;
-  expect(notes(played, 'deletes-ephemeral')).toMatchObject([{ at: began + 6_000, with: { file: 'b' } }]);
+  expect(notes(played, 'deletes-ephemeral')).toMatchObject([{ at: began + 6_000, with: { file: 'f' } }]);
 });
 
 test('a subscription outlives the master, and ends with the session', () => {
@@ -230,6 +230,36 @@ test('events are late without held KeepAlives, and a hasty master deletes a file
   const hasty = { config: { refreshTime: 1 }, off: ['conservative-fail-over'] };
   expect(run('handles-after-fail-over', hasty).broken).toContain('EphemeralKept');
   expect(run('handles-after-fail-over', { ...hasty, off: [] }).broken).toEqual([]);
+});
+
+test('a client’s chip says whether its cache is valid, dropped or off, and shows the grace period', () => {
+  const chips = (id: string, client: string) => {
+    const all = run(id).moments.map(({ world }) => chubby.views.en.node(world.nodes[client]!, client).chip);
+    return [...new Set(all.flatMap((chip) => (chip ? [`${chip.label} ${chip.timer}`] : [])))];
+  };
+  expect(chips('primary-election', 'c3')).toEqual([
+    'cache: x = c1 null',
+    'cache: x dropped null',
+    'cache: x = c2 null',
+  ]);
+  expect(chips('sleeping-cache', 'c2')).toContain('cache: off grace');
+});
+
+test('the panel of handles says which of them the new master knows', () => {
+  const { moments, observed } = planned('ephemeral-file', [
+    '500 request c1 open e ephemeral',
+    '500 request c1 open x events',
+    '500 request c1 open y',
+    '800 crash n1',
+  ]);
+  const panel = chubby.views.en.panels(moments.at(-1)!, observed).find(({ id }) => id === 'handles');
+  expect(panel).toMatchObject({
+    rows: [
+      { cells: ['c1', 'e', 'read, write, acl', { text: 'open' }, 'not subscribed'] },
+      { cells: ['c1', 'x', 'read, write, acl', { text: 'open' }, 'master failed over'] },
+      { cells: ['c1', 'y', 'read, write, acl', { text: 'not known' }, 'not subscribed'] },
+    ],
+  });
 });
 
 test('commands are printed as they are read, and wrong ones say what is right', () => {

@@ -2,6 +2,7 @@
 import { memo, useRef } from 'react';
 import type { NodeView } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
+import { Arc } from './Arc.tsx';
 import { Cross, Padlock, PauseBars } from './glyphs.tsx';
 import { clipped } from './labels.ts';
 import type { Place } from './lane.ts';
@@ -18,9 +19,9 @@ interface Props {
   readonly operation: Operation | null;
   /** The operation's command as a person would write it. */
   readonly command: string;
-  /** What it will ask for after that. */
-  readonly queue: readonly string[];
-  readonly holds: NodeView['holds'];
+  readonly look: NodeView;
+  /** What a full arc of the chip's timer stands for. */
+  readonly longest: number;
   /** There is a line for it. */
   readonly roomy: boolean;
   readonly words: StageWords;
@@ -38,8 +39,8 @@ export const ClientMark = memo(function ClientMark({
   record,
   operation,
   command,
-  queue,
-  holds,
+  look: { queue = [], holds, chip },
+  longest,
   roomy,
   words,
   width,
@@ -86,6 +87,7 @@ export const ClientMark = memo(function ClientMark({
         {roomy || queue.length === 0 ? label : `${place.id} +${queue.length}`}
       </text>
       {holds !== undefined && <Belief holds={holds} place={place} wide={wide} />}
+      {chip && <Chip chip={chip} record={record} place={place} longest={longest} width={roomy ? width : null} />}
       {record.status === 'down' && !hasNotStarted(record) && <Cross x={halfWidth - 3} y={-halfHeight + 2} size={7} />}
       {record.status === 'paused' && <PauseBars x={halfWidth - 3} y={-halfHeight + 2} size={7} />}
       {operation !== null && (
@@ -100,12 +102,40 @@ export const ClientMark = memo(function ClientMark({
   );
 });
 
+/** `width` null: there is no room for its words. */
+function Chip({
+  chip: { label, timer },
+  record,
+  place: { halfWidth, halfHeight },
+  longest,
+  width,
+}: Pick<Props, 'record' | 'place' | 'longest'> & {
+  readonly chip: NonNullable<NodeView['chip']>;
+  readonly width: number | null;
+}) {
+  return (
+    <>
+      {width !== null && (
+        <text className={styles.queue} y={-halfHeight - 9}>
+          {clipped(label, width)}
+        </text>
+      )}
+      {record.status === 'up' && timer !== null && (
+        <g transform={`translate(${halfWidth - 3} ${2 - halfHeight})`}>
+          <circle className={styles.track} r={6} strokeWidth={3} />
+          <Arc record={record} timer={timer} longest={longest} radius={6} width={3} full={false} />
+        </g>
+      )}
+    </>
+  );
+}
+
 function Belief({
   holds,
   place: { halfWidth, halfHeight },
   wide,
 }: {
-  readonly holds: NonNullable<Props['holds']>;
+  readonly holds: NonNullable<NodeView['holds']>;
   readonly place: Place;
   readonly wide: boolean;
 }) {

@@ -2,15 +2,15 @@
  * A server: role by shape, term by colour and number, its timer as an arc of what remains, votes as pips. Drawn anew
  * only when its record changes; the arc alone follows time.
  */
-import { memo, useRef } from 'react';
+import { memo } from 'react';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeView } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
+import { Arc } from './Arc.tsx';
 import { Crown, Cross, Cylinder, PauseBars, VoteDots } from './glyphs.tsx';
 import { clipped } from './labels.ts';
 import type { Place } from './lane.ts';
-import { useMoving, useReducedMotion } from './motion.ts';
 import { hasNotStarted, stateName } from './names.ts';
 import styles from './stage.module.css';
 import { keyOf } from './stops.ts';
@@ -133,45 +133,6 @@ function Body({
       <circle className={styles.body} r={body} />
       {tone === 'blocked' && <circle r={body} fill={`url(#${hatch})`} />}
     </>
-  );
-}
-
-/** What remains, from the top clockwise, of the longest that the timer can run; a leader's ring is whole. */
-function Arc({
-  record,
-  timer,
-  longest,
-  radius,
-  width,
-  full,
-}: {
-  readonly record: NodeRecord;
-  readonly timer: string | null;
-  readonly longest: number;
-  readonly radius: number;
-  readonly width: number;
-  readonly full: boolean;
-}) {
-  const arc = useRef<SVGCircleElement>(null);
-  const running = timer === null ? undefined : record.timers[timer];
-  const reduced = useReducedMotion();
-  useMoving((time) => {
-    if (arc.current === null || running === undefined || full) return;
-    const exact = Math.max(0, Math.min(1, (running.due - time) / longest));
-    const remaining = reduced ? Math.ceil(exact * 4) / 4 : exact;
-    const around = 2 * Math.PI * radius;
-    arc.current.setAttribute('stroke-dasharray', `${(around * remaining).toFixed(1)} ${around.toFixed(1)}`);
-  });
-  if (!full && running === undefined) return null;
-  return (
-    <circle
-      ref={arc}
-      className={styles.arc}
-      r={radius}
-      strokeWidth={width}
-      transform="rotate(-90)"
-      {...(full ? { strokeDasharray: 'none' } : {})}
-    />
   );
 }
 

@@ -45,7 +45,6 @@ const Hulls = lazyPart(async () => (await import('./Hulls.tsx')).Hulls);
 const DraftUnder = lazyPart(async () => (await import('./Draft.tsx')).DraftUnder);
 const DraftOver = lazyPart(async () => (await import('./Draft.tsx')).DraftOver);
 
-const NOTHING: readonly never[] = [];
 const CLUSTER: FaultTarget = { type: 'cluster' };
 
 /** What can be done on the stage by pointer and keyboard, but for selecting: see interaction.ts. */
@@ -237,8 +236,8 @@ export function Contents({ scene, selected, tabbable, draft }: ContentsProps) {
             place={place}
             {...of(place.id)}
             operation={operation}
-            queue={look.queue ?? NOTHING}
-            holds={look.holds}
+            look={look}
+            longest={look.chip?.timer == null ? 0 : longest(look.chip.timer)}
             roomy={!layout.compact}
             command={operation === null ? '' : commands.print(operation.command)}
             width={layout.clientWidth}

@@ -61,9 +61,9 @@ const SPECS = {
     700ms request c1 set e c1
     900ms crash c1`,
   'handles-after-fail-over': lesson(7_600)`
-    500ms request c1 open a ephemeral
+    500ms request c1 open e ephemeral
     500ms request c1 open x
-    600ms request c2 open b ephemeral
+    600ms request c2 open f ephemeral
     800ms crash n1
     800ms crash c2
     2800ms request c1 set x 1`,

@@ -103,7 +103,7 @@ const BARS: {
   cache: ['lease', () => 'local-lease'],
   jeopardy: ['unknown', () => 'grace'],
   handle: ['lease'],
-  refresh: ['request', () => 'refresh'],
+  refresh: ['lease', () => 'refresh'],
 };
 
 /** Spans with the same label share a row. */

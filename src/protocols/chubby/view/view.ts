@@ -28,13 +28,11 @@ export function chubbyView({ view: words }: ChubbyWords): ServiceView<ChubbyType
     client({ library }) {
       const { session, master, jeopardy, cache, dropped } = library;
       const open = Object.keys(library.handles);
-      const held = cacheText({ ...library, dropped: [] }, words);
       const [standing, cached] = [words.standings[standingOf(library)], cacheText(library, words)];
       return {
-        badges: jeopardy
-          ? [standing, words.cacheIsOff]
-          : [...(Object.keys(cache).length > 0 ? [words.caches(held)] : []), ...dropped.map(words.dropped)],
-        timer: jeopardy ? 'grace' : null,
+        ...((jeopardy || Object.keys(cache).length + dropped.length > 0) && {
+          chip: { label: words.caches(cached), timer: jeopardy ? 'grace' : null },
+        }),
         acts: open.length > 0 ? open.map((file) => `close ${file}`) : ['open x events'],
         fields: titled(words.fields, 'memory', {
           session: session === null ? standing : `${session}, ${standing}`,

@@ -24,7 +24,6 @@ export const englishView = {
   notInUse: 'not in use',
   graceUntil: (time: string) => `in jeopardy, grace until ${time}`,
   cacheOff: 'off',
-  cacheIsOff: 'cache off',
   dropped: (file: string) => `${file} dropped`,
   event: (kind: EventKind, file: string) => EVENTS[kind](file),
   file: (file: string, ephemeral: boolean) => (ephemeral ? `${file} (ephemeral)` : file),
@@ -39,7 +38,7 @@ export const englishView = {
     invalid: 'file deleted',
     noEvents: 'not subscribed',
   },
-  caches: (files: string) => `caches ${files}`,
+  caches: (files: string) => `cache: ${files}`,
   time: (millis: number) => `${millis} ms`,
   contents: (file: string, contents: string | null) => (contents === null ? `${file} empty` : `${file} = ${contents}`),
   session: (id: string, client: NodeId, cached: readonly string[]) =>
@@ -116,7 +115,7 @@ export const englishView = {
       text: `The local lease of ${node} is over. Its cache is off and its calls are blocked.`,
     }),
     handle: (node: NodeId, file: string) => ({
-      row: `${node} has ${file} open`,
+      row: `${node} opened ${file}`,
       label: 'handle',
       text: `${node} has a handle on ${file}.`,
     }),

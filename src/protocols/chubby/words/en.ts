@@ -111,7 +111,7 @@ export const english: ChubbyWords = {
       'ephemeral-file': `A file that shows who is alive
         c1 keeps an ephemeral file open, and crashes. When its session has ended the file is deleted, and c2, which watches the directory, is told.`,
       'handles-after-fail-over': `Handles outlive the master
-        The new master knows no handle. c1 refreshes the one on its ephemeral file a, and uses the one on x. c2 has crashed, and its file b stays until the time to refresh is over.`,
+        The new master knows no handle. c1 refreshes the one on its ephemeral file e, and uses the one on x. c2 has crashed, and its file f stays until the time to refresh is over.`,
       'access-control': `An ACL is checked when a file is opened
         c1 takes the right to write x for itself alone. c2 still writes with the handle that it had, and is refused once it has closed it.`,
       'deleted-file': `A handle on a deleted file

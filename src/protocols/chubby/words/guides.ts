@@ -27,7 +27,7 @@ const en: Guides = {
   'handles-after-fail-over': {
     question: {
       before: 3,
-      ask: 'c2 has crashed, and nobody else has b open. When is b deleted?',
+      ask: 'c2 has crashed, and nobody else has f open. When is f deleted?',
       options: [
         { say: 'When the session of c2 ends', comes: 'note ephemeral-deleted', between: [0, 3_000] },
         { say: 'Several seconds later', comes: 'note ephemeral-deleted' },
@@ -35,18 +35,18 @@ const en: Guides = {
       ],
     },
     stops: [
-      { when: 'reply c2.1 ok', say: 'c1 has x and the ephemeral file a open. c2 has the ephemeral file b open.' },
+      { when: 'reply c2.1 ok', say: 'c1 has x and the ephemeral file e open. c2 has the ephemeral file f open.' },
       { when: 'down c2', say: 'The master and c2 crash. Only the memory of the master said who has which file open.' },
       {
-        when: 'note handle-recreated file=a',
-        say: 'c1 names its handle on a in a KeepAlive. The new master recreates it.',
+        when: 'note handle-recreated file=e',
+        say: 'c1 names its handle on e in a KeepAlive. The new master recreates it.',
       },
-      { when: 'note ends-session', say: 'The session of c2 ends. The new master never knew that it had b open.' },
+      { when: 'note ends-session', say: 'The session of c2 ends. The new master never knew that it had f open.' },
       {
         when: 'note handle-recreated file=x',
         say: 'c1 writes x with its old handle, which is recreated as it is used.',
       },
-      { when: 'note ephemeral-deleted', say: 'The time to refresh handles is over. b is deleted, and a stays.' },
+      { when: 'note ephemeral-deleted', say: 'The time to refresh handles is over. f is deleted, and e stays.' },
     ],
     tasks: [
       {
@@ -54,7 +54,7 @@ const en: Guides = {
         actions: [{ on: null, text: 'Leave out its crash', does: 'without crash n1' }],
         solution: 'without crash n1',
         stops: [
-          { when: 'note ephemeral-deleted n1', say: 'n1 knows the handle of c2, and deletes b as that session ends.' },
+          { when: 'note ephemeral-deleted n1', say: 'n1 knows the handle of c2, and deletes f as that session ends.' },
         ],
       },
     ],

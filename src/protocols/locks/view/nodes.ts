@@ -42,7 +42,7 @@ function clientView(state: ClientState, service: ServiceView, words: LockViewWor
     role: words.roles.client,
     tone: waits ? 'blocked' : 'idle',
     epoch: null,
-    timer: own.timer ?? (current?.phase === 'working' ? 'work' : null),
+    timer: current?.phase === 'working' ? 'work' : null,
     votes: [],
     badges: [...held, ...(phase === null ? [] : [phase]), ...(own.badges ?? [])],
     fields: [
@@ -58,6 +58,7 @@ function clientView(state: ClientState, service: ServiceView, words: LockViewWor
     ],
     acts: [...clientActs(state), ...(own.acts ?? [])],
     queue: commands,
+    ...(own.chip && { chip: own.chip }),
     ...(locks.length > 0 && { holds: { label: words.marked(locks, sure), text: words.believes(locks, sure), sure } }),
   };
 }

@@ -50,10 +50,10 @@ export interface ServiceRow {
 export interface ServiceView<T extends ServiceTypes = ServiceTypes, O = unknown> {
   /** Up or down. Badges and fields follow those of its log, if it has one; the rest replaces. */
   server(record: LockRecord<T>): Partial<NodeView>;
-  /** Of the client library. Its timer is drawn instead of the work's, `doing` said instead of the phase; the rest follows what all clients have. */
+  /** Of the client library. `doing` is said instead of the phase; the rest follows what all clients have. */
   client(
     state: ClientState<T['library']>,
-  ): Pick<NodeView, 'fields'> & Partial<Pick<NodeView, 'badges' | 'timer' | 'acts'>> & { readonly doing?: string };
+  ): Pick<NodeView, 'fields'> & Partial<Pick<NodeView, 'badges' | 'chip' | 'acts'>> & { readonly doing?: string };
   readonly messages: MessageLooks<T['message']>;
   /** A place or grant in a few characters, by its id: `0000000007`. Absent: its token. */
   placeLabel?(id: string): string;
