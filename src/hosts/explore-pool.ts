@@ -206,10 +206,16 @@ export class Exploration {
     this.clock.note(distinct);
     if (this.awaited > 0 && part.end === null && this.clock.milliseconds >= this.alone) {
       if (!this.shared) this.addHelpers();
-      else if (distinct - frontier >= this.options.opening!) this.addJoiners();
+      else if (this.isWorthSharing(distinct - frontier, frontier)) this.addJoiners();
     }
     if (distinct >= this.options.bounds.states) this.halt('states');
     if (performance.now() - this.said > EVERY) this.say();
+  }
+
+  /** With fewer states ahead than the others have to repeat, it would probably be over before they are ready. */
+  private isWorthSharing(expanded: number, frontier: number): boolean {
+    const opening = this.options.opening!;
+    return expanded >= opening && (this.alone === 0 || frontier >= opening);
   }
 
   private addJoiners(): void {
