@@ -7,7 +7,7 @@ export const FORWARDING = {
   key: 'forwarding',
   kind: 'switch',
   value: true,
-  later: { since: 2, before: false },
+  later: { since: 3, before: false },
 } as const satisfies Setting;
 
 export const forwards = ({ config }: Pick<Env, 'config'>) => config[FORWARDING.key] === true;
