@@ -21,7 +21,7 @@ const holders = ({ observed }: Run) => observed.ledger.grants.map(({ client }) =
 /** From the end of the first grant until the second. */
 const gap = ({ observed: { ledger } }: Run) => ledger.grants[1]!.from - ledger.grants[0]!.end!.at;
 
-const [LATENCY, COMMIT] = [10, 20];
+const [LATENCY, COMMIT, ROUND] = [10, 20, 20];
 
 test('every rule has a scenario in which it alone is off', () => {
   const alone = consul.lessons.flatMap(({ scenario: { off }, breaks }) =>
@@ -79,7 +79,7 @@ test('after a pause of two seconds the write is still the holder’s', () => {
 
 test('the holder learns of an operator’s act by its read; without that at its next renewal', () => {
   const stops = (id: string) => run(id).observed.beliefs[0]!.to;
-  expect([stops('operator-ends-session'), stops('holder-not-told')]).toEqual([830, 1_860]);
+  expect([stops('operator-ends-session'), stops('holder-not-told')]).toEqual([830 + ROUND, 1_860]);
   expect(run('operator-ends-session').observed.own.delays).toEqual([{ lock: 'x', node: 'n1', from: 820, to: 2_320 }]);
 });
 
@@ -90,7 +90,32 @@ test('a holder that reaches only followers keeps the lock; it gives it up where 
 
 test('a blocking read is answered through the follower to which its client has turned', () => {
   const played = playing('500ms request c1 lock x\n650ms cut c1-n1\n1400ms request n1 end-session c1');
-  expect(played.observed.beliefs[0]!.to).toBe(1_400 + COMMIT + 2 * LATENCY);
+  expect(played.observed.beliefs[0]!.to).toBe(1_400 + COMMIT + ROUND + 2 * LATENCY);
+});
+
+test('a deposed leader does not answer the holder’s read; without the consistent mode it says that the lock is held', () => {
+  const plan = '500ms request c1 lock x\n600ms cut n1-n2,n1-n3\n1200ms request leader end-session c1';
+  const answers = (consistentReads: boolean) =>
+    playing(plan, { config: { checkQuorum: false, consistentReads } })
+      .moments.filter(({ node, world }) => node === 'n1' && world.now > 1_300)
+      .flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one.message] : [])))
+      .filter(({ type }) => type === 'KeyValue');
+  expect(answers(true)).toEqual([]);
+  expect(answers(false)[0]).toMatchObject({ key: { session: 2 } });
+});
+
+test('a consistent read that waits at a leader that steps down is answered by its successor', () => {
+  const played = playing('500ms request c1 lock x\n2000ms cut n1-n2,n1-n3');
+  expect(notes(played, 'confirms-read')[0]!.node).toBe('n1');
+  expect(notes(played, 'answers-read')[0]!.node).toBe(notes(played, 'sessions-taken-over')[0]!.node);
+  expect(played.observed.beliefs).toMatchObject([{ client: 'c1', to: null }]);
+});
+
+test('only the holder’s reads are consistent, and a single server confirms them alone', () => {
+  const played = run('operator-ends-session', { servers: servers(2) });
+  const { at } = notes(played, 'session-invalidated')[0]!;
+  expect(notes(played, 'answers-read')[0]).toMatchObject({ at, with: { client: 'c1' } });
+  expect(notes(run('all-wake'), 'confirms-read').map((note) => note.with.client)).toEqual(['c1']);
 });
 
 test('a key that its session does not give up is never handed on', () => {

@@ -50,15 +50,15 @@ test('the lock goes down the queue, and each release wakes one client; all, if a
 test('a holder that is cut off stops a TTL after its last answer, and the next is let in a TTL after its last keep-alive', () => {
   const { observed } = playing('500ms request c1 lock x\n700ms request c2 lock x\n750ms cut c1-n1,c1-n2,c1-n3');
   const { renewed } = observed.own.sessions[0]!;
-  const [latency, commit] = [10, 20];
+  const [latency, round, commit] = [10, 20, 20];
   expect(observed.beliefs[0]!.to).toBe(renewed + latency + 1_000);
-  expect(observed.ledger.grants[1]).toMatchObject({ client: 'c2', from: renewed + 1_000 + commit });
+  expect(observed.ledger.grants[1]).toMatchObject({ client: 'c2', from: renewed + 1_000 + round + commit });
 });
 
 test('a leader’s clock at twice the rate halves a lease; a jump of it changes nothing', () => {
   const lasted = (fault: string) => {
     const { renewed, end } = playing(`400ms clock n1 ${fault}\n750ms crash c1`).observed.own.sessions[0]!;
-    return end!.at - renewed - 20;
+    return end!.at - renewed - 40;
   };
   expect([lasted('rate 2'), lasted('jump 10s')]).toEqual([500, 1_000]);
 });
@@ -197,6 +197,34 @@ test('a keep-alive that comes during the revocation is not answered with a TTL',
 test('the successor commits the revocations of a deposed leader', () => {
   expect(notes(run('old-leader-revokes'), 'lease-revoked').map(({ node }) => node)).toEqual(['n2', 'n2']);
   expect(believers(run('old-leader-revokes', { off: [] }))).toEqual(['c1']);
+});
+
+test('a leader that no majority answers proposes no revocation; without the round of heartbeats it does', () => {
+  const plan = '500ms request c1 lock x\n750ms crash c1\n1600ms cut n1-n2,n1-n3';
+  const revoking = (played: LockRun) =>
+    notesIn<{ proposed: { value: string } }>()(played, 'proposed')
+      .filter((note) => note.with.value === 'revoke 2')
+      .map(({ node }) => node);
+  const played = playing(plan);
+  expect(notes(played, 'lease-ran-out')[0]).toMatchObject({ node: 'n1', with: { client: 'c1' } });
+  expect(notes(played, 'revocation-dropped')[0]).toMatchObject({ node: 'n1', with: { client: 'c1' } });
+  expect(revoking(played)).toEqual([notes(played, 'lessor-promoted').at(-1)!.node]);
+  expect(revoking(playing(plan, { config: { confirmRevocations: false } }))[0]).toBe('n1');
+});
+
+test.each([
+  ['one round trip', '', {}, 20],
+  ['no time on a single server', '', { servers: servers(2) }, 0],
+  [
+    'one round, also if that outlasts the repetition',
+    '1600ms slow n1>n2,n1>n3 400ms',
+    { config: { electionTimeout: 600 } },
+    410,
+  ],
+])('confirming a revocation takes %s', (_, fault, changes, millis) => {
+  const played = playing(`1300ms crash c1\n${fault}`, changes);
+  const first = (note: 'lease-ran-out' | 'revocation-confirmed') => notes(played, note)[0]!.at;
+  expect(first('revocation-confirmed') - first('lease-ran-out')).toBe(millis);
 });
 
 test('an operator ends a session at the leader only, and nothing is promoted', () => {

@@ -1,6 +1,6 @@
 /** The laws that Consul has beside those of all locks. */
 import { CLIENT, SERVER, SESSIONS } from '#protocols/consul-lock/node/notes.ts';
-import { amount } from '#protocols/consul-lock/node/settings.ts';
+import { amount, switchedOn } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes } from '#protocols/consul-lock/node/state.ts';
 import { consulLog, keyOf } from '#protocols/consul-lock/node/store.ts';
 import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/judge/laws.ts';
@@ -16,8 +16,9 @@ import type { ConsulObserved } from './judge.ts';
 
 const { always, timed } = serviceLawMakers<ConsulTypes, ConsulObserved>();
 
-/** At worst the answer to an acquire, the holder's read and its answer follow one another; through a follower each takes two messages. */
-const toldWithin = (cluster: Cluster) => (forwards(cluster) ? 8 : 4) * MOST_LATENCY;
+/** At worst the answer to an acquire, the holder's read and its answer follow one another; through a follower each takes two messages, and a round of heartbeats two more. */
+const toldWithin = (cluster: Cluster) =>
+  ((forwards(cluster) ? 8 : 4) + (switchedOn(cluster, 'consistentReads') ? 2 : 0)) * MOST_LATENCY;
 
 const FAULTS = DISTURBANCES.filter((kind) => kind !== 'operator');
 

@@ -16,6 +16,7 @@ export const randomConsulLock = withoutTornSnapshots(
         lockDelay: dice.pick(off.length > 0 ? [300, 1_500] : [0, 300, 1_500]),
         behavior: dice.once(4) ? 'delete' : 'release',
         nodeCheck: dice.once(4),
+        consistentReads: !dice.once(4),
         forwarding: !dice.once(4),
         blockFor: dice.pick([400, 1_500]),
         acquireAgain: 50 + dice.below(500),

@@ -3,7 +3,7 @@ import { ruleOn, type NodeId } from '#model/protocol.ts';
 import type { ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import { call, dropCall, isInSession, leaderLibrary, type Calls } from '#protocols/locks/node/leader-client.ts';
 import type { NoteTerms } from './notes.ts';
-import { amount } from './settings.ts';
+import { amount, switchedOn } from './settings.ts';
 import { grantOf, tokenOf, type Answer, type Key, type Message, type Request } from './state.ts';
 
 type Turn = ClientTurn<Calls<Request>, Message, NoteTerms, 'acquire'>;
@@ -37,7 +37,8 @@ export const library = {
 
 function read(turn: Turn, purpose: string, lock: string, seen: Key | null): void {
   const blocks = seen === null ? 0 : amount(turn.env, 'blockFor');
-  call<Request>(turn, purpose, { type: 'KeyRead', lock, seen }, blocks);
+  const consistent = purpose !== 'lock' && switchedOn(turn.env, 'consistentReads');
+  call<Request>(turn, purpose, { type: 'KeyRead', lock, seen, ...(consistent && { consistent }) }, blocks);
 }
 
 function onWantedKey(turn: Turn, lock: string, seen: Key | null, key: Key): void {
@@ -70,10 +71,11 @@ function onAcquireResult(turn: Turn, lock: string, acquired: boolean, key: Key |
   }
 }
 
-/** An older state comes from a deposed leader. Consul's client rules that out by asking for a consistent read. */
+/** An older state comes from a deposed leader, and only without `consistentReads`. */
 function onOwnKey(turn: Turn, lock: string, seen: Key | null, key: Key): void {
   if (turn.state.beliefs[lock] === undefined) return;
-  if (key.modifyIndex <= seen!.modifyIndex) return read(turn, `key-${lock}`, lock, seen);
+  const stale = key.modifyIndex < seen!.modifyIndex && !switchedOn(turn.env, 'consistentReads');
+  if (stale || key.modifyIndex === seen!.modifyIndex) return read(turn, `key-${lock}`, lock, seen);
   turn.note('sees-loss', { lock });
   turn.lost(lock);
 }

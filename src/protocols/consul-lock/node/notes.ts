@@ -39,6 +39,8 @@ const OWN_NOTES = {
   'delay-refuses': notable(note<Asked & { left: number }>(SERVER, 'lock-delay')),
   'entry-refused': notable(note<Asked>(SERVER, 'delay-at-the-leader')),
   'readers-woken': note<{ lock: string; clients: readonly NodeId[] }>(CLIENT),
+  'confirms-read': note<Asked>(SERVER, 'watch-own-lock'),
+  'answers-read': note<Asked>(SERVER, 'watch-own-lock'),
   'waits-for-change': note<{ lock: string; session: number }>(CLIENT),
   'acquires-later': note<{ lock: string; millis: number }>(CLIENT, 'lock-delay'),
   'sees-loss': notable(note<{ lock: string }>(CLIENT, 'watch-own-lock')),

@@ -5,9 +5,11 @@ import type { Called, CallNotes } from '#protocols/locks/node/leader-client.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import {
   answerFrom,
+  beginRound,
   changeOwnCopy,
   claimRenewal,
   endSessions,
+  isAnswered,
   omit,
   serves,
   sessionsIn,
@@ -21,9 +23,9 @@ import {
   SERVER_TIMERS,
   type Command,
   type Key,
-  type KeyRead,
   type Memory,
   type Message,
+  type OpenRead,
   type ServerTimer,
   type Store,
 } from './state.ts';
@@ -36,7 +38,7 @@ const lifeOf = ({ env }: Turn) => TTL_MULTIPLIER * amount(env, 'ttl');
 
 const rules: ReplicaRules<Memory, Message, Event, Turn> = {
   timers: SERVER_TIMERS,
-  initial: () => ({ delays: {}, ending: [], blocked: {} }),
+  initial: () => ({ delays: {}, ending: [], blocked: {}, confirming: {} }),
   message(turn, from, message) {
     const asked = unwrap(turn, from, message);
     if (asked?.type === 'ProbeAck') return onProbeAck(turn, from);
@@ -59,6 +61,7 @@ const rules: ReplicaRules<Memory, Message, Event, Turn> = {
     answerFrom(turn, entry);
     for (const event of entry.events) follow(turn, event);
   },
+  overheard: answerConfirmed,
   changed(turn, before) {
     if (turn.status.ready) takeOver(turn);
     else if (before.ready) stepDown(turn);
@@ -103,8 +106,9 @@ function stepDown(turn: Turn): void {
     turn.cancelTimer(`block:${reader}`);
     serves(turn, open);
   }
+  for (const { request } of Object.values(turn.local.confirming)) serves(turn, request);
   turn.cancelTimer('probe');
-  turn.update({ ending: [], blocked: {} });
+  turn.update({ ending: [], blocked: {}, confirming: {} });
 }
 
 /** Consul does not look whether the session's end is under way. Such a renewal is answered, and changes nothing. */
@@ -170,14 +174,17 @@ function refusesForDelay(turn: Turn, asked: Called<{ readonly lock: string }> & 
   return true;
 }
 
-function read(turn: Turn, request: Called<KeyRead> & Origin): void {
-  const { client, lock, seen, call } = request;
+/** A client that has turned to another server is answered through that one. */
+function isRepeated({ call, via }: OpenRead, known: OpenRead | undefined): boolean {
+  return known !== undefined && (call < known.call || (call === known.call && via === known.via));
+}
+
+function read(turn: Turn, request: OpenRead): void {
+  const { client, lock, seen } = request;
   const [key, reader] = [keyOf(turn.machine, lock), `${client}/${lock}`];
-  if (seen === null || key.modifyIndex > seen.modifyIndex)
-    return answerTo(turn, request, { type: 'KeyValue', call, key });
-  const known = turn.local.blocked[reader];
-  // A client that has turned to another server is answered through that one.
-  if (known !== undefined && (call < known.call || (call === known.call && request.via === known.via))) return;
+  if (isRepeated(request, turn.local.confirming[reader]?.request)) return;
+  if (seen === null || key.modifyIndex > seen.modifyIndex) return answer(turn, reader, request, key);
+  if (isRepeated(request, turn.local.blocked[reader])) return;
   turn.update({ blocked: { ...turn.local.blocked, [reader]: request } });
   turn.setTimer(`block:${reader}`, amount(turn.env, 'blockFor'));
 }
@@ -195,5 +202,25 @@ function answerRead(turn: Turn, reader: string, key: Key): void {
   const request = turn.local.blocked[reader]!;
   turn.update({ blocked: omit(turn.local.blocked, reader) });
   turn.cancelTimer(`block:${reader}`);
-  answerTo(turn, request, { type: 'KeyValue', call: request.call, key });
+  answer(turn, reader, request, key);
+}
+
+function answer(turn: Turn, reader: string, request: OpenRead, key: Key): void {
+  const { client, lock, call, consistent } = request;
+  if (!consistent) return answerTo(turn, request, { type: 'KeyValue', call, key });
+  // A deposed leader may apply entries in the step in which it steps down, and can send no round then.
+  if (!serves(turn, request)) return;
+  turn.note('confirms-read', { client, lock });
+  turn.update({ confirming: { ...turn.local.confirming, [reader]: { request, round: beginRound(turn) } } });
+  answerConfirmed(turn);
+}
+
+function answerConfirmed(turn: Turn): void {
+  for (const [reader, { request, round }] of Object.entries(turn.local.confirming)) {
+    if (!isAnswered(turn, round)) continue;
+    const { client, lock, call } = request;
+    turn.note('answers-read', { client, lock });
+    turn.update({ confirming: omit(turn.local.confirming, reader) });
+    answerTo(turn, request, { type: 'KeyValue', call, key: keyOf(turn.machine, lock) });
+  }
 }

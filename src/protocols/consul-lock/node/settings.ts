@@ -12,6 +12,7 @@ export const CONSUL_SETTINGS = [
   { key: 'blockFor', kind: 'number', value: 1_500, min: 100, max: 60_000, unit: 'ms' },
   { key: 'acquireAgain', kind: 'number', value: 500, min: 20, max: 60_000, unit: 'ms' },
   FORWARDING,
+  { key: 'consistentReads', kind: 'switch', value: true, later: { since: 3, before: false } },
 ] as const satisfies readonly Setting[];
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version'];

@@ -39,13 +39,22 @@ export interface Memory {
   /** Sessions whose end it has proposed. */
   readonly ending: readonly number[];
   /** Reads that wait for a change, by `c1/x`. */
-  readonly blocked: { readonly [reader: string]: Called<KeyRead> & Origin };
+  readonly blocked: { readonly [reader: string]: OpenRead };
+  /** Consistent reads whose answer waits until a majority has answered that round of heartbeats. */
+  readonly confirming: { readonly [reader: string]: { readonly request: OpenRead; readonly round: number } };
 }
 
 type Own = { readonly lock: string; readonly session: number };
 
-/** `seen`: the read blocks until the key is newer than this. */
-export type KeyRead = { readonly type: 'KeyRead'; readonly lock: string; readonly seen: Key | null };
+/** `seen`: the read blocks until the key is newer than this. `consistent`: the leader confirms that it leads before it answers. */
+export type KeyRead = {
+  readonly type: 'KeyRead';
+  readonly lock: string;
+  readonly seen: Key | null;
+  readonly consistent?: true;
+};
+
+export type OpenRead = Called<KeyRead> & Origin;
 
 export type Request =
   | { readonly type: 'SessionCreate' }

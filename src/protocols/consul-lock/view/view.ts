@@ -43,7 +43,11 @@ export function consulView({ view: words }: ConsulWords): ServiceView<ConsulType
     messages: callLooks<ConsulTypes['message']>(words.calls, {
       SessionCreate: { letter: 'S', label: () => labels.create },
       SessionRenew: { letter: 'K', label: ({ session }) => labels.renew(session), kind: 'heartbeat' },
-      KeyRead: { letter: 'G', label: ({ lock, seen }) => (seen === null ? labels.read(lock) : labels.block(lock)) },
+      KeyRead: {
+        letter: 'G',
+        label: ({ lock, seen, consistent }) =>
+          labels[consistent ? 'consistent' : seen === null ? 'read' : 'block'](lock),
+      },
       KeyValue: { letter: 'g', label: ({ key }) => labels.holder(key.session) },
       Acquire: { letter: 'L', label: ({ lock }) => labels.acquire(lock) },
       AcquireResult: {

@@ -42,8 +42,12 @@ export const englishNotes = noteTexts<NoteTerms, ConsulRule>({
     By its clock the lock-delay has ${left} ms to go. The request does not enter the log.`,
   'entry-refused': ({ client, lock }, node) => `${node} refuses ${lock} to ${client} as it applies the entry
     Its own lock-delay still runs. On another server it may be over.`,
-  'readers-woken': ({ lock, clients }, node) => `${node} answers all blocking reads of ${lock}
-    The key has changed, and ${list(clients)} ${isOrAre(clients)} told. There is no queue.`,
+  'readers-woken': ({ lock, clients }, node) => `${node} wakes all blocking reads of ${lock}
+    The key has changed, and ${list(clients)} ${isOrAre(clients)} to be told. There is no queue.`,
+  'confirms-read': ({ client, lock }, node) => `${node} makes sure that it still leads
+    ${client} reads ${lock} in consistent mode, so the answer waits until a majority has answered a round of heartbeats.`,
+  'answers-read': ({ client, lock }, node) => `${node} answers the consistent read of ${client}
+    A majority has confirmed it as the leader since the read came, so its state of ${lock} is no older than the read.`,
   'waits-for-change': ({ lock, session }, node) => `${node} waits for a change of ${lock}
     Session ${session} holds the key. The next read blocks at the leader until the key changes or its time is over.`,
   'acquires-later': ({ lock, millis }, node) => `${node} will ask for ${lock} again in ${millis} ms

@@ -13,6 +13,7 @@ export const englishView = {
     renew: (session: number) => `renew ${session}`,
     read: (lock: string) => `get ${lock}`,
     block: (lock: string) => `get ${lock} on change`,
+    consistent: (lock: string) => `get ${lock} on change, consistent`,
     holder: (session: number | null) => (session === null ? 'free' : `session ${session}`),
     acquire: (lock: string) => `acquire ${lock}`,
     acquired: 'acquired',

@@ -44,7 +44,7 @@ export const english: ConsulWords = {
       DelayHeld: `The lock-delay is kept
         A leader that has applied an invalidation accepts no acquire of that key for the lock-delay. Not promised across a change of leader, nor with wrong clocks.`,
       HolderTold: `The holder is told
-        In a run without faults, a holder whose session an operator ends learns of it within two round trips to the leader.`,
+        In a run without faults, a holder whose session an operator ends learns of it within two round trips to the leader, and a round of heartbeats if its read is consistent.`,
     },
     {
       HolderExists: ({ node, lock, session }) =>
@@ -70,7 +70,7 @@ export const english: ConsulWords = {
       'short-pause': `A pause of two seconds does no harm
         Twice the TTL and the lock-delay must pass before another client gets the lock. c1 is back long before that.`,
       'operator-ends-session': `An operator ends a session
-        The holder’s blocking read returns at once. c2 is refused until the lock-delay is over.`,
+        The holder’s blocking read tells it so. c2 is refused until the lock-delay is over.`,
       'holder-not-told': `A holder that does not read its key
         An operator ends its session, and c1 relies on the lock until its next renewal.`,
       'dead-session-holds': `A key of a session that has ended
@@ -98,6 +98,8 @@ export const english: ConsulWords = {
       How long the leader keeps a read that waits for a change. Consul’s lock client asks for 15 s.`,
     acquireAgain: `Acquire again after
       How long a client waits after a lock-delay has refused it. Consul’s lock client waits 5 s.`,
+    consistentReads: `The holder reads consistently
+      On, as in Consul’s lock client: the leader answers the holder’s read of its key only when a majority has answered a new round of heartbeats. Off: it answers at once, and the holder ignores a state that is older than its own.`,
     forwarding: `Followers forward requests
       On, as in Consul: a follower hands each request to the leader, and passes the answer on. Off: it names the leader, and the client asks there.`,
   }),

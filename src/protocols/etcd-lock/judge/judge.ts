@@ -39,7 +39,10 @@ export const etcdJudge: ServiceJudge<EtcdTypes, EtcdObserved> = {
       'server-cut',
     ],
   },
-  handOver: (cluster) => ttlOf(cluster) + electionTimeout(cluster) + 12 * MOST_LATENCY,
+  handOver: (cluster) =>
+    ttlOf(cluster) +
+    electionTimeout(cluster) +
+    (cluster.config['confirmRevocations'] === true ? 14 : 12) * MOST_LATENCY,
   deadline: (world, { id }, { own }) => sessionDeadline(world, own, sessionOfPlace(id)),
   willWake(world, client, { ledger }) {
     const request = clientOf(world.nodes[client])?.library.calls['lock']?.request;

@@ -13,6 +13,7 @@ export const randomEtcdLock = withoutTornSnapshots(
       const protection = off.includes('guard-writes') ? { protection: 'transaction' } : {};
       const own = {
         ttl,
+        confirmRevocations: !dice.once(4),
         forwarding: !dice.once(4),
         checkpointEvery: dice.pick([0, 0, ttl / 4, ttl / 2]),
         headerTokens: dice.once(4) ? 'c1 c2 c3 c4' : '',

@@ -5,10 +5,12 @@ import { answerTo, forwards, unwrap, type Origin } from '#protocols/locks/node/f
 import type { Called } from '#protocols/locks/node/leader-client.ts';
 import {
   answerFrom,
+  beginRound,
   changeOwnCopy,
   claimRenewal,
   claimSession,
   endSessions,
+  isAnswered,
   omit,
   serves,
   sessionsIn,
@@ -21,7 +23,7 @@ import {
   scheduleCheckpoint,
   stopCheckpoints,
 } from './checkpoints.ts';
-import { diskLatency, electionTimeout, REVOKE_AGAIN, ttlOf } from './settings.ts';
+import { confirmsRevocations, diskLatency, electionTimeout, REVOKE_AGAIN, ttlOf } from './settings.ts';
 import {
   nameOf,
   placeOf,
@@ -40,7 +42,7 @@ const revocation = (lease: number, why: Revoke['why']): Revoke => ({ type: 'Leas
 
 const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
   timers: SERVER_TIMERS,
-  initial: () => ({ primary: false, expired: {}, granted: {}, countdowns: {}, watches: {} }),
+  initial: () => ({ primary: false, expired: {}, rounds: {}, granted: {}, countdowns: {}, watches: {} }),
   message(turn, from, message) {
     if (message.type === 'LeaseRevoke') return turn.propose(message);
     const asked = unwrap(turn, from, message);
@@ -68,14 +70,16 @@ const rules: ReplicaRules<Lessor, Message, Event, Turn> = {
     if ('remaining' in command) onCheckpointApplied(turn, command.lease);
     else keepAlive(turn, command.keepAlive, true);
   },
-  // A snapshot brings deletions without their entries.
   overheard(turn) {
+    revokeConfirmed(turn);
     if (!forwards(turn.env)) return;
+    // A snapshot brings deletions without their entries.
     for (const open of Object.values(turn.local.watches)) if (isPast(turn, open)) fire(turn, open, 'snapshot');
   },
   changed(turn, before) {
     if (turn.status.ready) return promote(turn);
     if (!before.ready) return;
+    for (const lease of sessionsIn(turn.local.rounds)) endRound(turn, lease, 'revocation-dropped');
     if (!forwards(turn.env)) {
       for (const open of Object.values(turn.local.watches)) serves(turn, open);
       turn.update({ watches: {} });
@@ -192,11 +196,30 @@ function expire(turn: Turn, lease: number): void {
     return turn.send(leader, revocation(lease, 'expired'));
   }
   const logged = ruleOn(env, 'revoke-by-log');
-  turn.note('lease-ran-out', { lease, client, logged });
+  const confirms = confirmsRevocations(env);
+  turn.note('lease-ran-out', { lease, client, logged, confirms });
   if (!logged) return revokeAlone(turn, lease, client);
   turn.update({ expired: { [lease]: { waiting: null }, ...local.expired } });
   turn.setTimer(`revoke:${lease}`, REVOKE_AGAIN);
-  turn.propose(revocation(lease, 'expired'));
+  if (!confirms) return turn.propose(revocation(lease, 'expired'));
+  // A new round at each repetition would never be answered over slow links.
+  if (!(lease in local.rounds)) turn.update({ rounds: { ...local.rounds, [lease]: beginRound(turn) } });
+  revokeConfirmed(turn);
+}
+
+function revokeConfirmed(turn: Turn): void {
+  for (const lease of sessionsIn(turn.local.rounds)) {
+    if (!isAnswered(turn, turn.local.rounds[lease]!)) continue;
+    if (endRound(turn, lease, 'revocation-confirmed')) turn.propose(revocation(lease, 'expired'));
+  }
+}
+
+/** False: the lease has been revoked meanwhile. */
+function endRound(turn: Turn, lease: number, note: 'revocation-confirmed' | 'revocation-dropped'): boolean {
+  const client = turn.machine.leases[lease]?.client;
+  turn.update({ rounds: omit(turn.local.rounds, lease) });
+  if (client !== undefined) turn.note(note, { lease, client });
+  return client !== undefined;
 }
 
 function revokeAlone(turn: Turn, lease: number, client: NodeId): void {

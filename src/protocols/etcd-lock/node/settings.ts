@@ -1,5 +1,5 @@
 /** The settings of etcd's lock: leases, tokens, and those of its Raft. */
-import type { Env, Millis, NodeId, Setting } from '#model/protocol.ts';
+import { ruleOn, type Env, type Millis, type NodeId, type Setting } from '#model/protocol.ts';
 import { settingsOf } from '#protocols/kit/node/settings.ts';
 import { FORWARDING } from '#protocols/locks/node/forwarding.ts';
 import type { Protection } from '#protocols/locks/node/settings.ts';
@@ -9,11 +9,12 @@ export const ETCD_SETTINGS = [
   { key: 'checkpointEvery', kind: 'number', value: 0, min: 0, max: 60_000, unit: 'ms' },
   { key: 'headerTokens', kind: 'text', value: '' },
   FORWARDING,
+  { key: 'confirmRevocations', kind: 'switch', value: true, later: { since: 3, before: false } },
 ] as const satisfies readonly Setting[];
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version', 'transaction'];
 
-const { amount } = settingsOf(ETCD_SETTINGS);
+const { amount, switchedOn } = settingsOf(ETCD_SETTINGS);
 
 type Config = Pick<Env, 'config'>;
 
@@ -28,6 +29,9 @@ export const checkpointEvery = (env: Config): Millis => amount(env, 'checkpointE
 /** This client's token is the store's revision when it got the lock, not its key's create revision. */
 export const usesHeader = ({ config }: Config, client: NodeId) =>
   (config['headerTokens'] as string).split(/[\s,]+/).includes(client);
+
+export const confirmsRevocations = (env: Env) =>
+  switchedOn(env, 'confirmRevocations') && ruleOn(env, 'revoke-only-as-leader');
 
 /** How soon the revocation of an expired lease is proposed again: 3 s in etcd. */
 export const REVOKE_AGAIN = 300;

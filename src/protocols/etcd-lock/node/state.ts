@@ -41,6 +41,8 @@ export interface Lessor {
   readonly primary: boolean;
   /** Their revocation is under way; `waiting`: the keep-alive that waits for it. */
   readonly expired: { readonly [lease: number]: { readonly waiting: KeepAlive | null } };
+  /** The round of heartbeats that a majority must answer before the revocation of a lease is proposed. */
+  readonly rounds: { readonly [lease: number]: number };
   /** Without `extend-on-promotion`: this server's clock when it applied each grant. */
   readonly granted: { readonly [lease: number]: Millis };
   readonly countdowns: { readonly [lease: number]: Countdown };

@@ -7,13 +7,15 @@ export const englishNotes = noteTexts<NoteTerms, EtcdRule>({
   'lease-granted': ({ lease, client, ttl }, node) => `${node} grants lease ${lease} to ${client}
     It runs out after ${ttl} ms without a keep-alive. The lease is in the log; its deadline is the leader’s alone.`,
   'lease-renewed': ({ lease, client, ttl, expired, cleared }, node) => `${node} renews lease ${lease} of ${client}
-    ${expired ? `It promises ${ttl} ms more, although it has proposed to revoke this lease.` : `The deadline is ${ttl} ms from now. ${cleared ? 'Its checkpoint is cleared.' : 'Nothing is written to the log.'}`}`,
+    ${expired ? `It promises ${ttl} ms more, although the revocation of this lease is under way.` : `The deadline is ${ttl} ms from now. ${cleared ? 'Its checkpoint is cleared.' : 'Nothing is written to the log.'}`}`,
   'keep-alive-waits': ({ lease, client }, node) => `${node} does not renew lease ${lease}
     Its revocation is under way. When that is applied, ${client} is told that the lease has ended.`,
   'lease-not-found': ({ lease, client }, node) => `${node} does not find lease ${lease} of ${client}
     Its store has no such lease, and so no key of it.`,
-  'lease-ran-out': ({ lease, client, logged }, node) => `Lease ${lease} of ${client} runs out at ${node}
-    ${logged ? `${node} proposes to revoke it. The lease and its keys stay until that entry is applied.` : `${node} deletes it and its keys in its own store. The other servers keep them.`}`,
+  'lease-ran-out': ({ lease, client, logged, confirms }, node) => `Lease ${lease} of ${client} runs out at ${node}
+    ${logged ? `${node} ${confirms ? 'first makes sure that it still leads, by a round of heartbeats' : 'proposes to revoke it'}. The lease and its keys stay until the revocation is applied.` : `${node} deletes it and its keys in its own store. The other servers keep them.`}`,
+  'revocation-confirmed': ({ lease, client }, node) => `${node} proposes to revoke lease ${lease} of ${client}
+    A majority has confirmed it as the leader since the lease ran out, so no successor had renewed the lease by then.`,
   'lease-revoked': ({ lease, client, keys, revision, operator }, node) => `${node} revokes lease ${lease} of ${client}
     ${operator ? 'An operator has asked for it. ' : ''}${keys.length === 0 ? 'It had no keys.' : `${list(keys)} ${isOrAre(keys)} deleted at revision ${revision}.`}`,
   'revocation-dropped': ({ lease, client }, node) => `${node} leaves lease ${lease} of ${client} alone

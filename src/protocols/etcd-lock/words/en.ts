@@ -28,7 +28,7 @@ export const english: EtcdWords = {
     'revoke-by-log': `Revoke through the log
       A lease that has run out ends by an entry of the log, which deletes all its keys at one revision. Without the rule the leader deletes them in its own store.`,
     'revoke-only-as-leader': `Revoke only as the leader
-      Before it revokes a lease, the lessor asks Raft whether this server still leads. Without the rule a deposed leader’s proposal is forwarded to its successor.`,
+      Before it revokes a lease, a server makes sure that it still leads: by its role in Raft and, with “Confirm before revoking”, by a round of heartbeats. Without the rule a deposed leader’s proposal is forwarded to its successor.`,
     'extend-on-promotion': `A new leader extends every lease
       Keep-alives are not in the log, so a new leader gives each lease a whole TTL and an election timeout. Without the rule it counts from the grant.`,
     'expired-is-expired': `Do not renew a lease that has run out
@@ -112,6 +112,8 @@ export const english: EtcdWords = {
       The leader logs how long a lease has left, this often after its latest renewal, and a new leader goes on from there. 0: never, as in etcd unless checkpoints are enabled; then it writes them every 5 minutes.`,
     headerTokens: `Clients with header tokens
       These clients, such as “c1 c2”, show the resource the store’s revision at which they got the lock. The others show the create revision of their key. Either kind rises from holder to holder; a mix does not.`,
+    confirmRevocations: `Confirm before revoking
+      On: the leader proposes to revoke a lease that has run out only when a majority has answered a new round of heartbeats. Off: it goes by its own role in Raft.`,
     forwarding: `Followers forward requests
       On, as in etcd: a follower keeps watches itself, hands all other requests to the leader, and passes the answers on. Off: it names the leader, and the client asks there.`,
   }),

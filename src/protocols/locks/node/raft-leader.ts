@@ -2,7 +2,7 @@
 import type { Application } from '#model/application.ts';
 import type { NodeId, Plain, Terms } from '#model/protocol.ts';
 import type { Applied } from '#protocols/kit/node/group.ts';
-import { raftGroup, withStore, type RaftState } from '#protocols/raft/node/group.ts';
+import { isConfirmed, raftGroup, withRound, withStore, type RaftState } from '#protocols/raft/node/group.ts';
 import { changed, type LockChange } from './claims.ts';
 import { answerTo, forwards, type Forwarding, type Origin } from './forwarding.ts';
 import type { CallNotes, Called, NotLeader } from './leader-client.ts';
@@ -77,6 +77,17 @@ export function claimRenewal(turn: Server, session: number, client: NodeId, plac
   claimSession(turn, { type: 'session', what: 'renewed', session, client, epoch: turn.status.epoch });
   if (places.length > 0) turn.fact(changed(...places.map((id) => ({ type: 'renewed', client, id }) as const)));
 }
+
+/** At the leader: sends a round of heartbeats, and gives its number. */
+export function beginRound(server: Server): number {
+  const turn = server as Turn;
+  const { round, ...step } = withRound(turn.state.log as RaftState, turn.clock);
+  turn.adopt(step);
+  return round;
+}
+
+/** A majority has answered: no other server had been elected when that round began. */
+export const isAnswered = ({ state }: Server, round: number) => isConfirmed(state.log as RaftState, round);
 
 /** Proposes the end of all sessions of a client, for an operator. */
 export function endSessions(

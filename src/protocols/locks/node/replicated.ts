@@ -75,6 +75,12 @@ export class ReplicaTurn<S, L, M, N extends Notes<N>, T extends string> extends 
     this.state.local = { ...this.state.local, ...change };
   }
 
+  /** The log has taken a step that applies no entry and changes no status. */
+  adopt({ group, effects }: Omit<Ready<unknown, unknown, unknown, never>, 'applied'>): void {
+    this.state.log = group;
+    for (const effect of effects) forward(this as unknown as AnyTurn, effect);
+  }
+
   /** Dropped unless this server leads. */
   propose(command: Plain): void {
     this.proposals.push(command);

@@ -1,8 +1,10 @@
 /** Raft as the log of another protocol: all that its servers import of Raft. The members are fixed. */
 import type { Application } from '#model/application.ts';
-import type { RuleId } from '#model/protocol.ts';
+import type { Effect, Millis, RuleId } from '#model/protocol.ts';
 import { groupOf, groupSettings, type Group, type GroupStatus } from '#protocols/kit/node/group.ts';
 import { propose } from './leader.ts';
+import { beginRound, isAnswered } from './reads.ts';
+import { sendToPeers } from './replication.ts';
 import { ServerTurn } from './server-turn.ts';
 import { bootServer, conclude, stepServer } from './server.ts';
 import { RAFT_SETTINGS } from './settings.ts';
@@ -55,6 +57,25 @@ export function raftGroup<S extends object, E>(
 export function withStore(member: RaftState, store: object): RaftState {
   const state = member as ServerState;
   return { ...state, machine: { ...state.machine, store } } as RaftState;
+}
+
+/** §6.4: a leader sends a round of heartbeats, to learn whether it still leads. Later heartbeats repeat a lost round. */
+export function withRound(leader: RaftState, clock: Millis) {
+  const turn = new ServerTurn(leader as ServerState, clock);
+  beginRound(turn);
+  sendToPeers(turn);
+  const [state, effects] = turn.end();
+  return {
+    group: state as RaftState,
+    effects: effects as readonly Effect<unknown, unknown>[],
+    round: state.leading!.round,
+  };
+}
+
+/** A quorum has answered that round. Rounds count anew in each term, so an embedder forgets them when it stops leading. */
+export function isConfirmed(member: RaftState, round: number): boolean {
+  const state = member as ServerState;
+  return state.leading !== null && isAnswered(state, round);
 }
 
 /** §6.4: once an entry of its own term is applied, a leader has applied all that was committed before. */

@@ -146,7 +146,7 @@ export function beginRound(turn: ServerTurn): void {
 const ROUNDS = 64;
 
 /** A quorum answered this round in this term, so nobody else led when it was sent. */
-function isAnswered({ env, config, leading }: ServerState, round: number): boolean {
+export function isAnswered({ env, config, leading }: ServerState, round: number): boolean {
   return isQuorum(env, config, (id) => id === env.self || (leading!.peers[id]?.round ?? -1) >= round);
 }
 
