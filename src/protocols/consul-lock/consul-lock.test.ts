@@ -99,7 +99,7 @@ test('a deposed leader does not answer the holder’s read; without the consiste
     playing(plan, { config: { checkQuorum: false, consistentReads } })
       .moments.filter(({ node, world }) => node === 'n1' && world.now > 1_300)
       .flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one.message] : [])))
-      .filter(({ type }) => type === 'KeyValue');
+      .filter((message) => (message as { type: string }).type === 'KeyValue');
   expect(answers(true)).toEqual([]);
   expect(answers(false)[0]).toMatchObject({ key: { session: 2 } });
 });
