@@ -1,6 +1,8 @@
 /** Consul's lock is a lock service, each of its scenarios shows what its words say, and its times are those of Consul. */
+import type { TablePanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
@@ -116,6 +118,41 @@ test('only the holder’s reads are consistent, and a single server confirms the
   const { at } = notes(played, 'session-invalidated')[0]!;
   expect(notes(played, 'answers-read')[0]).toMatchObject({ at, with: { client: 'c1' } });
   expect(notes(run('all-wake'), 'confirms-read').map((note) => note.with.client)).toEqual(['c1']);
+});
+
+test.each([
+  ['remove-check', true, ['check']],
+  ['remove-check', false, []],
+  ['remove-node', true, ['node']],
+  ['remove-node', false, ['node']],
+])('%s with nodeCheck %s ends the sessions %j', (op, nodeCheck, reasons) => {
+  const plan = `500ms request c1 lock x\n600ms request c2 lock x\n700ms request n2 ${op} c1\n800ms request n1 ${op} c1`;
+  const played = playing(plan, { config: { nodeCheck } });
+  expect(notesIn<OperatorNotes>()(played, 'operator-needs-leader')).toMatchObject([{ node: 'n2' }]);
+  expect(notes(played, 'session-invalidated').map((note) => note.with.why)).toEqual(reasons);
+  expect([played.broken, holders(played)]).toEqual([[], reasons.length > 0 ? ['c1', 'c2'] : ['c1']]);
+  expect(played.observed.own.delays).toHaveLength(reasons.length);
+});
+
+test('one entry ends all sessions of a removed node', () => {
+  const played = playing('500ms crash c1\n600ms restart c1\n800ms request n1 remove-node c1');
+  expect(notes(played, 'session-invalidated')).toMatchObject([{ at: 820 }, { at: 820 }]);
+});
+
+test('a removal is for servers, and names a client', () => {
+  expect(['remove-node c1', 'remove-node x', 'lock x'].map(consul.protocol.operates!)).toEqual([true, false, false]);
+  expect(() => consul.commands.parse('remove-check x')).toThrow('write remove-check c1');
+});
+
+test('a key has the value of its latest acquire, also when it is free, unless it is deleted', () => {
+  const shown = ({ moments, observed }: Run) => {
+    const panels = consul.views.en.panels(moments.at(-1)!, observed);
+    return (panels.find(({ id }) => id === 'keys') as TablePanel).rows[0]!.cells.slice(0, 3);
+  };
+  const ended = '500ms request c1 lock x blue\n800ms request n1 remove-node c1';
+  expect(shown(run('check-removed'))).toEqual(['x', 'green', '3']);
+  expect(shown(playing(ended))).toEqual(['x', 'blue', '–']);
+  expect(shown(playing(ended, { config: { behavior: 'delete' } }))).toEqual(['x', '–', '–']);
 });
 
 test('a key that its session does not give up is never handed on', () => {

@@ -5,11 +5,13 @@ import { server } from './node/server.ts';
 import { CONSUL_SETTINGS, PROTECTIONS } from './node/settings.ts';
 import type { ConsulTypes } from './node/state.ts';
 import { consulLog } from './node/store.ts';
+import { consulCommands } from './text/commands.ts';
 
 export const consulLock = lockProtocol<ConsulTypes>({
   name: 'consul-lock',
   settings: [...CONSUL_SETTINGS, ...consulLog.settings],
   protections: PROTECTIONS,
+  commands: consulCommands,
   server,
   library,
 });

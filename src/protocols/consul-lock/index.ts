@@ -9,11 +9,13 @@ import { CONSUL_LESSONS } from './lessons/lessons.ts';
 import { CONSUL_NOTES } from './node/notes.ts';
 import { CONSUL_TIMERS } from './node/state.ts';
 import { commandText } from './node/store.ts';
+import { consulCommands } from './text/commands.ts';
 import { consulReport, consulView } from './view/view.ts';
 import { consulWords } from './words/words.ts';
 
 export default lockExhibit({
   protocol: consulLock,
+  commands: consulCommands,
   judge: consulJudge,
   laws: CONSUL_LAWS,
   rules: CONSUL_RULES,

@@ -1,5 +1,5 @@
 /** etcd's lock is a lock service, each of its scenarios shows what its words say, and its times are those of etcd. */
-import type { LockPanel, RulerPanel } from '#model/panels.ts';
+import type { LockPanel, RulerPanel, TablePanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
 import type { CallNotes } from '#protocols/locks/node/leader-client.ts';
@@ -156,6 +156,27 @@ test('the ruler has each key at its create revision, the oldest crowned, and lea
   };
   expect(drawn(run('queue'))).toEqual(['… 4 5 6 7', ['c3', '4', true], ['c4', '5', false]]);
   expect(drawn(run('two-clients'))).toEqual(['… 5']);
+});
+
+test('a key has its value, and a mod revision that rises when it is put again and goes with the key', () => {
+  const shown = (played: LockRun) =>
+    (panelsOf(played).find(({ id }) => id === 'values') as TablePanel).rows.map(({ cells }) => cells.join(' '));
+  expect(shown(playing('500ms request c1 lock x blue\n600ms request c2 lock x'))).toEqual([
+    'x/2 blue 2 2',
+    'x/3 – 3 3',
+  ]);
+  expect(shown(run('waits-for-itself'))).toEqual(['x/2 – 2 3']);
+  const again = `500ms request c1 lock x blue
+    520ms cut n1>c1
+    560ms mend n1>c1
+    2000ms request c1 lock x green`;
+  const played = playing(again, { off: ['create-once'], config: { giveUpAfter: 1_000 } });
+  expect(shown(played)).toEqual(['x/2 green 5 5']);
+});
+
+test.each(['lock x a b', 'lock x a/b', 'unlock x a', 'remove-node c1'])('%s is no command', (text) => {
+  expect(() => etcd.commands.parse(text)).toThrow(/write|use up to|one of/);
+  expect(etcd.protocol.operates!(text)).toBe(false);
 });
 
 test('the bar of a lease has a tick at each keep-alive, also where its client only waits', () => {

@@ -5,11 +5,13 @@ import { server } from './node/server.ts';
 import { ETCD_SETTINGS, PROTECTIONS } from './node/settings.ts';
 import type { EtcdTypes } from './node/state.ts';
 import { etcdLog } from './node/store.ts';
+import { etcdCommands } from './text/commands.ts';
 
 export const etcdLock = lockProtocol<EtcdTypes>({
   name: 'etcd-lock',
   settings: [...ETCD_SETTINGS, ...etcdLog.settings],
   protections: PROTECTIONS,
+  commands: etcdCommands,
   server,
   library,
 });

@@ -9,11 +9,13 @@ import { ETCD_LESSONS } from './lessons/lessons.ts';
 import { ETCD_NOTES } from './node/notes.ts';
 import { ETCD_TIMERS } from './node/state.ts';
 import { commandText } from './node/store.ts';
+import { etcdCommands } from './text/commands.ts';
 import { etcdReport, etcdView } from './view/view.ts';
 import { etcdWords } from './words/words.ts';
 
 export default lockExhibit({
   protocol: etcdLock,
+  commands: etcdCommands,
   judge: etcdJudge,
   laws: ETCD_LAWS,
   rules: ETCD_RULES,

@@ -1,8 +1,9 @@
 /** Makes a protocol of a lock service: its servers, the resource, and clients that use its library. */
+import type { CommandLanguage } from '#model/exhibit.ts';
 import type { Connections, Protocol } from '#model/protocol.ts';
 import { lockClient } from './node/client.ts';
 import { resourceOf } from './node/cluster.ts';
-import { isOperatorText, type OperatorCommand } from './node/commands.ts';
+import { isOperatorCommand, isOperatorText, type Command, type OperatorCommand } from './node/commands.ts';
 import type { Library } from './node/cycle.ts';
 import { bootResource, isResourceMessage, stepResource } from './node/resource.ts';
 import type { DiskOf, LockService, MessageOf, ServiceTypes, StateOf } from './node/service.ts';
@@ -38,16 +39,25 @@ function protocolOf({
       if (state.kind === 'client') return client.step(state, input);
       if (state.kind === 'resource') return stepResource(state, input);
       if (input.type !== 'request') return server.step(state, input);
-      const command = lockCommands.parse(input.command) as OperatorCommand;
+      const command = commands.parse(input.command) as OperatorCommand;
       return server.step(state, { type: 'operator', clock: input.clock, command });
     },
     leads: (state) => (state.kind === 'server' ? server.leads(state) : null),
-    operates: isOperatorText,
+    operates: (text) => isOperatorText(text) || isOwnOperation(commands, text),
     format() {
       throw complaint((says) => says.noDisks);
     },
     ...(connections && { connections: besideResource(connections) }),
   };
+}
+
+/** A service may have further commands for operators. */
+function isOwnOperation(commands: CommandLanguage, text: string): boolean {
+  try {
+    return isOperatorCommand(commands.parse(text) as Command);
+  } catch {
+    return false;
+  }
 }
 
 function besideResource(

@@ -25,7 +25,13 @@ export const randomConsulLock = withoutTornSnapshots(
       const term = protectionFor(off) === undefined ? ttl : TTL_MULTIPLIER * ttl + own.lockDelay;
       return { servers, config: { ...config, ...own }, term };
     },
-    faults: { pauseUntilRestart },
+    faults: {
+      pauseUntilRestart,
+      deregister: ({ dice, clients }) => [
+        [`request leader ${dice.pick(['remove-check', 'remove-node'])} ${dice.pick(clients)}`],
+        [],
+      ],
+    },
     byRule: {
       'persist-highest': ['pauseUntilRestart'],
       'lock-delay': ['endSession', 'crashClient'],

@@ -35,6 +35,10 @@ const SPECS = {
   ),
   'short-pause': { plan: `${holderGone('pause c1')}\n2650ms resume c1`, until: 3_400 },
   'operator-ends-session': operatorEnds('800ms'),
+  'check-removed': lesson(3_000, { config: { nodeCheck: true } })`
+    500ms request c1 lock x blue
+    600ms request c2 lock x green
+    800ms request n1 remove-check c1`,
   'holder-not-told': without('watch-own-lock', 'HolderTold', operatorEnds('1100ms')),
   'dead-session-holds': without('invalidate-releases', 'HolderExists', common['holder-crashes']),
   'false-alarm': falseAlarm,

@@ -46,7 +46,7 @@ function onWantedKey(turn: Turn, lock: string, seen: Key | null, key: Key): void
   if (seen !== null && key.modifyIndex > seen.modifyIndex) turn.woke(grantOf(lock, seen));
   if (!isInSession(turn, lock)) turn.failed();
   else if (key.session !== null && key.session !== session) waitForChange(turn, lock, key);
-  else call<Request>(turn, 'lock', { type: 'Acquire', lock, session });
+  else call<Request>(turn, 'lock', { type: 'Acquire', lock, session, ...turn.keyValue });
 }
 
 function waitForChange(turn: Turn, lock: string, key: Key): void {

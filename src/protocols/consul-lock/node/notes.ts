@@ -3,6 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
 import { callNotes } from '#protocols/locks/node/leader-client.ts';
 import type { SessionEnd } from '#protocols/locks/node/raft-leader.ts';
+import type { Removed } from './state.ts';
 
 export const SESSIONS = 'Consul sessions';
 export const CLIENT = 'Consul lock client';
@@ -26,11 +27,12 @@ const OWN_NOTES = {
   'session-not-found': note<Session>(SESSIONS),
   'session-ran-out': notable(note<Session & { millis: number; failed: boolean }>(SERVER)),
   'session-invalidated': notable(
-    note<Session & { why: SessionEnd; locks: readonly string[]; did: 'release' | 'delete' | 'keep' }>(
+    note<Session & { why: SessionEnd | Removed; locks: readonly string[]; did: 'release' | 'delete' | 'keep' }>(
       SESSIONS,
       'invalidate-releases',
     ),
   ),
+  deregistered: note<{ client: NodeId; what: Removed; sessions: number }>(SESSIONS),
   'sessions-taken-over': note<{ sessions: number; millis: number }>(SERVER),
   'key-acquired': notable(note<Asked & { lockIndex: number; from: NodeId | null }>(SESSIONS, 'acquire-if-free')),
   'key-held': note<Asked & { session: number; own: boolean }>(SESSIONS, 'acquire-if-free'),

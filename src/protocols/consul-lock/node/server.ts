@@ -55,7 +55,15 @@ const rules: ReplicaRules<Memory, Message, Event, Turn> = {
   },
   operator(turn, command) {
     if (command.op === 'promote') turn.note('nothing-to-promote', {});
-    else endSessions(turn, turn.machine.sessions, command.client, (session) => destruction(session, 'operator'));
+    else if (command.op === 'end-session')
+      endSessions(turn, turn.machine.sessions, command.client, (session) => destruction(session, 'operator'));
+    else if (!turn.status.ready) turn.note('operator-needs-leader', { leader: turn.status.leader });
+    else
+      turn.propose({
+        type: 'Deregister',
+        client: command.client,
+        what: command.op === 'remove-node' ? 'node' : 'check',
+      });
   },
   applied(turn, entry) {
     answerFrom(turn, entry);

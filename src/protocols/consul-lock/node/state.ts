@@ -1,5 +1,5 @@
 /** What Consul's servers and clients keep, and the messages between them. */
-import type { Env, Millis } from '#model/protocol.ts';
+import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import type { Forwarding, Origin } from '#protocols/locks/node/forwarding.ts';
 import {
   CALL_TIMERS,
@@ -12,8 +12,13 @@ import { placeName, type SessionEnd, type SessionRecord } from '#protocols/locks
 import type { LogMessage, ReplicaDisk, ReplicaState } from '#protocols/locks/node/replicated.ts';
 import { deletesKeys } from './settings.ts';
 
-/** `lockIndex`: how often it has been acquired; `modifyIndex`: the entry of the log that changed it last. */
-export type Key = { readonly session: number | null; readonly lockIndex: number; readonly modifyIndex: number };
+/** `lockIndex`: how often it has been acquired; `modifyIndex`: the entry of the log that changed it last. Without a `value` it is empty. */
+export type Key = {
+  readonly session: number | null;
+  readonly lockIndex: number;
+  readonly modifyIndex: number;
+  readonly value?: string;
+};
 
 export const NO_KEY: Key = { session: null, lockIndex: 0, modifyIndex: 0 };
 
@@ -60,7 +65,7 @@ export type Request =
   | { readonly type: 'SessionCreate' }
   | { readonly type: 'SessionRenew'; readonly session: number }
   | KeyRead
-  | ({ readonly type: 'Acquire' } & Own)
+  | ({ readonly type: 'Acquire'; readonly value?: string } & Own)
   | ({ readonly type: 'Release' } & Own);
 
 export type Answer =
@@ -69,8 +74,12 @@ export type Answer =
   | { readonly type: 'AcquireResult'; readonly acquired: boolean; readonly key: Key | null }
   | { readonly type: 'Released' };
 
+/** What an operator removes from the catalog: the health check of a client's node, or the node. */
+export type Removed = 'check' | 'node';
+
 /** The entries of the log. */
 export type Command =
+  | { readonly type: 'Deregister'; readonly client: NodeId; readonly what: Removed }
   | { readonly type: 'SessionDestroy'; readonly session: number; readonly why: SessionEnd }
   | (Origin & Called<Exclude<Request, { type: 'SessionRenew' | 'KeyRead' }>>);
 

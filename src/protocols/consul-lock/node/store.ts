@@ -1,10 +1,10 @@
 /** What the entries of Consul's log do: sessions, and keys that a session can hold. */
 import type { Application, Transition } from '#model/application.ts';
 import { ruleOn, type Env, type NodeId, type Plain } from '#model/protocol.ts';
-import { omit, onRaft, type EntryEvent } from '#protocols/locks/node/raft-leader.ts';
+import { omit, onRaft, sessionsIn, type EntryEvent, type SessionEnd } from '#protocols/locks/node/raft-leader.ts';
 import type { NoteTerms } from './notes.ts';
-import { amount, deletesKeys, TTL_MULTIPLIER } from './settings.ts';
-import { grantOf, NO_KEY, tokenOf, type Command, type Key, type Store } from './state.ts';
+import { amount, deletesKeys, switchedOn, TTL_MULTIPLIER } from './settings.ts';
+import { grantOf, NO_KEY, tokenOf, type Command, type Key, type Removed, type Store } from './state.ts';
 
 export type Event =
   | EntryEvent<NoteTerms>
@@ -24,8 +24,9 @@ const application: Application<Store, Event> = {
   apply(store, plain, index, env) {
     const command = plain as Command;
     if (command.type === 'SessionCreate') return create(store, command, index, env);
+    if (command.type === 'Deregister') return deregister(store, command, index, env);
     return command.type === 'SessionDestroy'
-      ? invalidate(store, command, index, env)
+      ? invalidate(store, command.session, command.why, index, env)
       : write(store, command, index, env);
   },
 };
@@ -35,6 +36,7 @@ export const consulLog = onRaft(application);
 export function commandText(plain: Plain): string {
   const command = plain as Command;
   if (command.type === 'SessionCreate') return `create ${command.client}`;
+  if (command.type === 'Deregister') return `remove ${command.what} ${command.client}`;
   if (command.type === 'SessionDestroy') return `destroy ${command.session}`;
   return `${command.type.toLowerCase()} ${command.lock} ${command.client}`;
 }
@@ -58,23 +60,40 @@ function create(store: Store, { client, call }: Of<'SessionCreate'>, session: nu
   };
 }
 
-function invalidate(store: Store, { session, why }: Of<'SessionDestroy'>, index: number, env: Env): Result {
+/** One entry ends all sessions that depend on the node or its check. Without `nodeCheck` none depends on the check. */
+function deregister(store: Store, { client, what }: Of<'Deregister'>, index: number, env: Env): Result {
+  const depends = what === 'node' || switchedOn(env, 'nodeCheck');
+  const sessions = sessionsIn(store.sessions).filter(
+    (session) => depends && store.sessions[session]!.client === client,
+  );
+  const events = [said('deregistered', { client, what, sessions: sessions.length })];
+  let state = store;
+  for (const session of sessions) {
+    const done = invalidate(state, session, what, index, env);
+    state = done.state;
+    events.push(...done.events);
+  }
+  return { state, result: null, events };
+}
+
+function invalidate(store: Store, session: number, why: SessionEnd | Removed, index: number, env: Env): Result {
   const client = store.sessions[session]?.client;
   if (client === undefined) return { state: store, result: null, events: [] };
+  const end = why === 'check' || why === 'node' ? 'operator' : why;
   const held = heldBy(store, session);
   const locks = held.map(([lock]) => lock);
   const did = !ruleOn(env, 'invalidate-releases') ? 'keep' : deletesKeys(env) ? 'delete' : 'release';
   const keys = { ...store.keys };
   const closed = [...store.closed];
   const events: Event[] = [
-    { type: 'session', what: why, session, client },
+    { type: 'session', what: end, session, client },
     said('session-invalidated', { session, client, why, locks, did }),
   ];
   for (const [lock, before] of did === 'keep' ? [] : held) {
     const key = (keys[lock] = { ...(did === 'delete' ? NO_KEY : before), session: null, modifyIndex: index });
     if (hasDelay(env) && !ruleOn(env, 'delay-at-the-leader')) closed.push(lock);
     events.push(
-      { type: 'ended', lock, id: grantOf(lock, before), why: why === 'operator' ? why : 'expired' },
+      { type: 'ended', lock, id: grantOf(lock, before), why: end === 'operator' ? end : 'expired' },
       { type: 'key', lock, key, invalidated: true },
     );
   }
@@ -94,7 +113,7 @@ function write(store: Store, command: Of<'Acquire' | 'Release'>, index: number, 
   return command.type === 'Acquire' ? acquire(next, command, index, env) : release(next, command, index);
 }
 
-function acquire(store: Store, { client, call, lock, session }: Of<'Acquire'>, index: number, env: Env): Result {
+function acquire(store: Store, { client, call, lock, session, value }: Of<'Acquire'>, index: number, env: Env): Result {
   const before = keyOf(store, lock);
   const own = before.session === session;
   const unchanged = (event: Event): Result => ({
@@ -105,7 +124,7 @@ function acquire(store: Store, { client, call, lock, session }: Of<'Acquire'>, i
   if (own || (before.session !== null && ruleOn(env, 'acquire-if-free')))
     return unchanged(said('key-held', { client, lock, session: before.session!, own }));
   if (store.closed.includes(lock)) return unchanged({ type: 'refused', lock, client });
-  const key = { session, lockIndex: before.lockIndex + 1, modifyIndex: index };
+  const key = { session, lockIndex: before.lockIndex + 1, modifyIndex: index, ...(value !== undefined && { value }) };
   const from = before.session === null ? null : (store.sessions[before.session]?.client ?? null);
   return {
     state: { ...store, keys: { ...store.keys, [lock]: key } },

@@ -1,6 +1,7 @@
 /** What Consul adds to the picture: keys, sessions, lock-delays, and who woke at a release. */
 import type { Panel } from '#model/panels.ts';
 import type { ConsulObserved } from '#protocols/consul-lock/judge/judge.ts';
+import { switchedOn } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes, Key } from '#protocols/consul-lock/node/state.ts';
 import { consulLog } from '#protocols/consul-lock/node/store.ts';
 import type { ConsulWords } from '#protocols/consul-lock/words/types.ts';
@@ -36,8 +37,13 @@ export function consulView({ view: words }: ConsulWords): ServiceView<ConsulType
         delays: listed(state.local.delays, words.until),
         blocked: listed(state.local.blocked, (_, { client, lock }) => `${client} → ${lock}`),
       });
-      const clients = new Set(Object.values(sessions).map(({ client }) => client));
-      return { fields, acts: consulLog.status(state.log).ready ? endSessionActs([...clients]) : [] };
+      const clients = [...new Set(Object.values(sessions).map(({ client }) => client))];
+      const removals = switchedOn(state.env, 'nodeCheck') ? ['remove-check', 'remove-node'] : ['remove-node'];
+      const acts = [
+        ...endSessionActs(clients),
+        ...removals.flatMap((op) => clients.map((client) => `${op} ${client}`)),
+      ];
+      return { fields, acts: consulLog.status(state.log).ready ? acts : [] };
     },
     client: ({ library }) => ({ fields: callFields(library, words.calls, none) }),
     messages: callLooks<ConsulTypes['message']>(words.calls, {
@@ -94,11 +100,11 @@ function delayRows({ delays }: ConsulObserved, { delayBar }: Words): readonly Se
 
 function keysPanel(world: LockWorld, words: Words): Panel {
   const store = newestCopy(consulLog, world)?.store;
-  const rows = Object.entries<Key>(store?.keys ?? {}).map(([lock, { session, lockIndex, modifyIndex }]) => ({
+  const rows = Object.entries<Key>(store?.keys ?? {}).map(([lock, { session, lockIndex, modifyIndex, value }]) => ({
     node: session === null ? null : (store!.sessions[session]?.client ?? null),
-    cells: [lock, String(session ?? words.none), String(lockIndex), String(modifyIndex)],
+    cells: [lock, value ?? words.none, String(session ?? words.none), String(lockIndex), String(modifyIndex)],
   }));
-  return tablePanel(words, 'keys', ['key', 'session', 'lockIndex', 'modifyIndex'], rows);
+  return tablePanel(words, 'keys', ['key', 'value', 'session', 'lockIndex', 'modifyIndex'], rows);
 }
 
 function wakeupsPanel(ledger: Ledger, words: Words): Panel {

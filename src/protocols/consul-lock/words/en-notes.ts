@@ -7,6 +7,8 @@ const REASONS = {
   expired: 'It was not renewed in time.',
   failed: 'The health check of its node has failed.',
   operator: 'An operator has asked for it.',
+  check: 'An operator has removed its health check.',
+  node: 'An operator has removed its node.',
 };
 
 const DONE = { release: 'released', delete: 'deleted', keep: 'still held in its name' };
@@ -28,6 +30,11 @@ export const englishNotes = noteTexts<NoteTerms, ConsulRule>({
     node,
   ) => `${node} invalidates session ${session} of ${client}
     ${REASONS[why]} ${locks.length === 0 ? 'It held no lock.' : `${list(locks)} ${isOrAre(locks)} ${DONE[did]}.`}`,
+  deregistered: (
+    { client, what, sessions },
+    node,
+  ) => `${node} removes the ${what === 'node' ? 'node' : 'node check'} of ${client}
+    ${sessions === 0 ? 'No session depends on it.' : `The same entry invalidates ${quantity(sessions, 'session')}.`}`,
   'sessions-taken-over': ({ sessions, millis }, node) => `${node} takes over ${quantity(sessions, 'session')}
     It does not know when the last renewals came, so it sets each deadline to ${millis} ms from now.`,
   'key-acquired': ({ client, lock, lockIndex, from }, node) => `${node} gives the key ${lock} to ${client}

@@ -42,6 +42,7 @@ export const englishView = {
   },
   columns: {
     key: 'key',
+    value: 'value',
     session: 'session',
     lockIndex: 'lock index',
     modifyIndex: 'modify index',

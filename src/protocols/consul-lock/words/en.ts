@@ -71,6 +71,8 @@ export const english: ConsulWords = {
         Twice the TTL and the lock-delay must pass before another client gets the lock. c1 is back long before that.`,
       'operator-ends-session': `An operator ends a session
         The holder’s blocking read tells it so. c2 is refused until the lock-delay is over.`,
+      'check-removed': `An operator removes a health check
+        The session of c1 depends on that check, so it is invalidated. The key keeps the value of c1 until c2 acquires it.`,
       'holder-not-told': `A holder that does not read its key
         An operator ends its session, and c1 relies on the lock until its next renewal.`,
       'dead-session-holds': `A key of a session that has ended

@@ -14,7 +14,7 @@ export const library = {
     open: { type: 'LeaseGrant' },
     renew: (lease) => ({ type: 'LeaseKeepAlive', lease }),
     renewalsPerTtl: 3,
-    acquire: (turn, { id, lock }, lease) => ask(turn, { type: 'Txn', lock, lease, attempt: id }),
+    acquire: (turn, { id, lock }, lease) => ask(turn, { type: 'Txn', lock, lease, attempt: id, ...turn.keyValue }),
     release: (_turn, { lock }, lease) => ({ type: 'Delete', lock, lease }),
     answered(turn, request, answer) {
       if (answer.type === 'TxnResult') onPut(turn, answer);

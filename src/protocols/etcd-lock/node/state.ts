@@ -15,8 +15,13 @@ import type { LogMessage, ReplicaDisk, ReplicaState, ReplicaTurn } from '#protoc
 import type { ResourceDisk, ResourceRequest } from '#protocols/locks/node/resource.ts';
 import type { NoteTerms } from './notes.ts';
 
-/** The key `x/7`: the place of lease 7 in the queue for x. */
-export type Key = { readonly lock: string; readonly lease: number; readonly createRevision: number };
+/** The key `x/7`: the place of lease 7 in the queue for x. Without a `value` it is empty. */
+export type Key = {
+  readonly lock: string;
+  readonly lease: number;
+  readonly createRevision: number;
+  readonly value?: string;
+};
 
 export const nameOf = ({ lock, lease }: Pick<Key, 'lock' | 'lease'>) => `${lock}/${lease}`;
 export const placeOf = ({ lock, lease, createRevision }: Key) => placeName(lock, lease, createRevision);
@@ -26,6 +31,8 @@ export interface Store {
   readonly revision: number;
   /** In the order of their creation. */
   readonly keys: readonly Key[];
+  /** The mod revisions of the keys that were put again, by name. That of any other is its create revision. */
+  readonly modified?: { readonly [key: string]: number };
   /** `remaining`: the time that it had left at its latest checkpoint. */
   readonly leases: { readonly [lease: number]: SessionRecord & { readonly remaining?: Millis } };
   /** With the protection `transaction`. */
@@ -63,7 +70,7 @@ export type Request =
   | { readonly type: 'LeaseGrant' }
   | { readonly type: 'LeaseKeepAlive'; readonly lease: number }
   /** Puts the own key unless it exists, and reads the owner's. */
-  | ({ readonly type: 'Txn'; readonly attempt: OpId } & Own)
+  | ({ readonly type: 'Txn'; readonly attempt: OpId; readonly value?: string } & Own)
   /** older: the key to wait for, among those created before `mine`; own: that key itself. */
   | { readonly type: 'Get'; readonly which: 'older' | 'own'; readonly mine: Key }
   | Watch

@@ -1,6 +1,6 @@
 /** What the entries of etcd's log do: keys, leases, and one revision for the whole store. Reads are entries too. */
 import type { Application, Transition } from '#model/application.ts';
-import { ruleOn, type Env, type NodeId, type Plain } from '#model/protocol.ts';
+import { ruleOn, type Env, type Plain } from '#model/protocol.ts';
 import type { Ending } from '#protocols/locks/node/claims.ts';
 import { omit, onRaft, type EntryEvent } from '#protocols/locks/node/raft-leader.ts';
 import { NO_LISTS, serveInService } from '#protocols/locks/node/resource.ts';
@@ -67,6 +67,8 @@ export function keyNamed({ keys }: Store, { lock, lease }: Pick<Key, 'lock' | 'l
   return keys.find((key) => key.lock === lock && key.lease === lease) ?? null;
 }
 
+export const modRevisionOf = ({ modified }: Store, key: Key) => modified?.[nameOf(key)] ?? key.createRevision;
+
 function grant(store: Store, { client, call }: Of<'LeaseGrant'>, lease: number, env: Env): Result {
   const ttl = ttlOf(env);
   return {
@@ -103,7 +105,13 @@ export function revoke(store: Store, { lease, why }: Revoke, env: Env): Result {
 function remove(store: Store, keys: readonly Key[], why: Ending, env: Env): Omit<Result, 'result'> {
   if (keys.length === 0) return { state: store, events: [] };
   const revision = store.revision + 1;
-  const state = { ...store, revision, keys: store.keys.filter((key) => !keys.includes(key)) };
+  const modified = store.modified && keys.reduce((all, key) => omit(all, nameOf(key)), store.modified);
+  const state = {
+    ...store,
+    revision,
+    keys: store.keys.filter((key) => !keys.includes(key)),
+    ...(modified && { modified }),
+  };
   const events = keys.flatMap((key): readonly Event[] => {
     const [oldest] = queueOf(state, key.lock);
     return [
@@ -141,11 +149,11 @@ function write(store: Store, command: Of<'Txn' | 'Delete'>, env: Env): Result {
 }
 
 function put(store: Store, command: Of<'Txn'>, env: Env): Result {
-  const { client, call, lock, lease, attempt } = command;
+  const { client, call, lock, lease, attempt, value } = command;
   const existing = keyNamed(store, command);
-  if (existing !== null) return putAgain(store, client, call, existing, env);
+  if (existing !== null) return putAgain(store, command, existing, env);
   const revision = store.revision + 1;
-  const mine = { lock, lease, createRevision: revision };
+  const mine = { lock, lease, createRevision: revision, ...(value !== undefined && { value }) };
   const state = { ...store, revision, keys: [...store.keys, mine] };
   const owner = ownerOf(state, lock, env);
   return {
@@ -160,14 +168,20 @@ function put(store: Store, command: Of<'Txn'>, env: Env): Result {
 }
 
 /** A put leaves a key's create revision as it is. A client that does not compare takes the revision of its put for it. */
-function putAgain(store: Store, client: NodeId, call: number, key: Key, env: Env): Result {
+function putAgain(store: Store, { client, call, value }: Of<'Txn'>, key: Key, env: Env): Result {
   const again = ruleOn(env, 'create-once') ? null : store.revision + 1;
   const mine = { ...key, createRevision: again ?? key.createRevision };
   return {
-    state: { ...store, revision: again ?? store.revision },
+    state: again === null ? store : overwritten(store, key, value, again),
     result: { type: 'TxnResult', call, mine, owner: ownerOf(store, key.lock, env) },
     events: [said('key-exists', { client, key: nameOf(key), created: key.createRevision, again })],
   };
+}
+
+function overwritten(store: Store, key: Key, value: string | undefined, revision: number): Store {
+  const written = { ...omit(key, 'value'), ...(value !== undefined && { value }) };
+  const keys = store.keys.map((one) => (one === key ? written : one));
+  return { ...store, revision, keys, modified: { ...store.modified, [nameOf(key)]: revision } };
 }
 
 /** Without the rule: the first key by its name. */

@@ -2,7 +2,7 @@
 import type { EtcdObserved } from '#protocols/etcd-lock/judge/judge.ts';
 import { checkpointEvery } from '#protocols/etcd-lock/node/settings.ts';
 import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
-import { etcdLog } from '#protocols/etcd-lock/node/store.ts';
+import { etcdLog, modRevisionOf } from '#protocols/etcd-lock/node/store.ts';
 import type { EtcdWords } from '#protocols/etcd-lock/words/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
@@ -15,6 +15,7 @@ import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { callFields, callLooks, sessionCells, sessionRows } from '#protocols/locks/view/sessions.ts';
 import { rulerPanel } from './ruler.ts';
 
+const KEY_COLUMNS = ['key', 'value', 'createRevision', 'modRevision'] as const;
 const COLUMNS = ['lease', 'client', 'renewed', 'ends'] as const;
 
 export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, EtcdObserved> {
@@ -85,8 +86,13 @@ function panelsOf(world: LockWorld, { own, cluster }: LockObserved<EtcdObserved>
     return { node, cells: checkpointEvery(cluster) > 0 ? [...cells, checkpoint] : cells };
   });
   const columns = checkpointEvery(cluster) > 0 ? ([...COLUMNS, 'checkpoint'] as const) : COLUMNS;
+  const keys = (copy?.store.keys ?? []).map((key) => ({
+    node: copy!.store.leases[key.lease]!.client,
+    cells: [nameOf(key), key.value ?? words.none, String(key.createRevision), String(modRevisionOf(copy!.store, key))],
+  }));
   return [
     { ...rulerPanel(copy, cluster.clients, words.ruler), tab: words.tab },
+    { ...tablePanel(words, 'values', KEY_COLUMNS, keys), tab: words.tab },
     { ...tablePanel(words, 'leases', columns, leases), tab: words.tab },
   ];
 }

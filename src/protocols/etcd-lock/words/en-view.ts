@@ -48,9 +48,14 @@ export const englishView = {
       `Lease ${lease} of ${client}, ${ended ? 'until it was revoked' : 'until the leader’s deadline for it, if there is one'}.`,
   },
   panels: {
+    values: { title: 'Keys and values', empty: 'There is no key.' },
     leases: { title: 'Leases', empty: 'There is no lease.' },
   },
   columns: {
+    key: 'key',
+    value: 'value',
+    createRevision: 'create revision',
+    modRevision: 'mod revision',
     client: 'client',
     lease: 'lease',
     renewed: 'last keep-alive',

@@ -113,6 +113,12 @@ export class ClientTurn<C, M, N extends Notes<N>, T extends string> extends Name
     return asks && this.reported === null ? current.attempt : null;
   }
 
+  /** Where a lock is a key: the value that the client wants it to have, if it names one. */
+  get keyValue(): { readonly value?: string } {
+    const value = this.state.current?.command.options?.[0];
+    return value === undefined ? {} : { value };
+  }
+
   /** The attempt that is being given back now. */
   get releasing(): Attempt | null {
     const { current } = this.state;

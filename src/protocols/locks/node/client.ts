@@ -4,7 +4,7 @@ import { errorSentence, type Sentence } from '#model/sentence.ts';
 import type { CommandReader } from '#protocols/client/node/service.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import { ClientTurn, CYCLE_TIMERS, type ClientDisk, type ClientState } from './client-turn.ts';
-import type { Command } from './commands.ts';
+import { isOperatorCommand, type Command } from './commands.ts';
 import { advance, enqueue, onCycleTimer, onResourceAnswer, type CycleTurn, type Library } from './cycle.ts';
 import { isResourceMessage } from './resource.ts';
 
@@ -72,7 +72,7 @@ function onRequest(turn: CycleTurn, reader: LockReader, text: string, to: NodeId
     turn.state.workload = command.every;
     if (command.every === null) turn.cancelTimer('workload');
     else turn.setTimer('workload', command.every);
-  } else if (command.op === 'promote' || command.op === 'end-session') refuse(reader.forServers(command.op));
+  } else if (isOperatorCommand(command)) refuse(reader.forServers(command.op));
   else if (turn.state.queue.length >= QUEUE_LIMIT) refuse(reader.queueFull(QUEUE_LIMIT));
   else enqueue(turn, command, to);
 }

@@ -23,12 +23,18 @@ export type LockCommand = {
 };
 
 /** To a server, past all clients. */
-export type OperatorCommand = { readonly op: 'promote' } | { readonly op: 'end-session'; readonly client: NodeId };
+export type OperatorCommand =
+  | { readonly op: 'promote' }
+  | { readonly op: 'end-session' | 'remove-check' | 'remove-node'; readonly client: NodeId };
 
 export type Command = LockCommand | OperatorCommand | WorkloadCommand;
 
 export function isOperatorText(text: string): boolean {
   return /^\s*(?:promote|end-session)(?:\s|$)/.test(text);
+}
+
+export function isOperatorCommand(command: Command): command is OperatorCommand {
+  return command.op === 'promote' || 'client' in command;
 }
 
 export function conflict(a: Mode, b: Mode): boolean {

@@ -4,7 +4,7 @@ import type { Plain } from '#model/protocol.ts';
 import { commandReader } from '#protocols/client/text/reader.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import type { LockReader } from '#protocols/locks/node/client.ts';
-import type { LockCommand, OperatorCommand } from '#protocols/locks/node/commands.ts';
+import { isOperatorCommand, type LockCommand, type OperatorCommand } from '#protocols/locks/node/commands.ts';
 import { complaint } from '#protocols/locks/words/complaints.ts';
 
 const USAGE = {
@@ -18,6 +18,9 @@ const USAGE = {
 
 export const WITH_FILES = { ...USAGE, get: 'get x', set: 'set x 1' } as const;
 
+/** Of a service whose lock is a key with a value. */
+export const WITH_VALUES = { lock: 'lock x [value]' } as const;
+
 type Op = (LockCommand | OperatorCommand)['op'];
 type Usage = { readonly [op in Op]?: string };
 
@@ -29,11 +32,13 @@ function parse(usages: Usage, text: string): LockCommand | OperatorCommand {
   if (!known.includes(first)) throw complaint((says) => says.notACommand(first, [...known, 'workload']));
   const op = first as Op;
   const usage = usages[op]!;
-  if (words.length !== usage.split(' ').length - 1) throw complaint((says) => says.usage(op, usage));
+  const slots = usage.split(' ').slice(1);
+  const least = slots.filter((slot) => !slot.startsWith('[')).length;
+  if (words.length < least || words.length > slots.length) throw complaint((says) => says.usage(op, usage));
   if (op === 'promote') return { op };
   const word = words[0]!;
-  if (op === 'end-session') {
-    if (!/^c[1-9]$/.test(word)) throw complaint((says) => says.notAClient(word));
+  if (op === 'end-session' || op === 'remove-check' || op === 'remove-node') {
+    if (!/^c[1-9]$/.test(word)) throw complaint((says) => says.notAClient(word, usage));
     return { op, client: word };
   }
   if (op === 'use-session') {
@@ -43,16 +48,19 @@ function parse(usages: Usage, text: string): LockCommand | OperatorCommand {
   // The name becomes part of paths, keys and timers.
   if (!NAME.test(word)) throw complaint((says) => says.notALock(word));
   if (word in Object.prototype) throw complaint((says) => says.reserved(word));
-  if (op !== 'set') return { op, lock: word };
-  const value = words[1]!;
+  const value = words[1];
+  if (value === undefined) return { op, lock: word };
+  if (op !== 'set') {
+    if (!NAME.test(value)) throw complaint((says) => says.notAValue(value));
+    return { op, lock: word, options: [value] };
+  }
   if (!NAME.test(value)) throw complaint((says) => says.notContents(value));
   return { op, lock: word, value };
 }
 
 function print(plain: Plain): string {
   const command = plain as LockCommand | OperatorCommand;
-  if (command.op === 'promote') return command.op;
-  if (command.op === 'end-session') return `${command.op} ${command.client}`;
+  if (isOperatorCommand(command)) return command.op === 'promote' ? command.op : `${command.op} ${command.client}`;
   const { op, lock, value, options = [] } = command;
   return [op, lock, ...(op === 'set' ? [value!] : []), ...options].filter((word) => word !== '').join(' ');
 }

@@ -1,0 +1,6 @@
+/** What Consul's clients and operators understand beside the commands of all lock services. */
+import { languageOf, WITH_VALUES } from '#protocols/locks/text/commands.ts';
+
+const USAGE = { ...WITH_VALUES, 'remove-check': 'remove-check c1', 'remove-node': 'remove-node c1' };
+
+export const consulCommands = languageOf(USAGE, ['lock x blue']);
