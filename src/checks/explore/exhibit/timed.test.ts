@@ -52,9 +52,11 @@ test.each(exhibits.map((source) => [source.name, source] as const))(
   async (_, { load }) => {
     const exhibit = await load();
     const marked = exhibit.laws.filter((law) => law.timed === true).map(({ name }) => name);
+    // ResourceExclusive counts with time only at a stale holder's access, which comes late in the run of a lost update.
+    const long = marked.includes('ResourceExclusive') ? [...marked, 'NoLostUpdate'] : marked;
     const found = new Set<string>();
     for (const { scenario, breaks } of exhibit.lessons)
-      timely(exhibit, scenario, marked.includes(breaks ?? '') ? LONG : EVENTS, found);
+      timely(exhibit, scenario, long.includes(breaks ?? '') ? LONG : EVENTS, found);
     expect([...found].toSorted()).toEqual(marked.toSorted());
   },
 );
