@@ -19,6 +19,8 @@ const text = (raw: TemplateStringsArray, ...values: readonly unknown[]): string 
 const downOf = (run: RunFacts) => `${run.down.length} of ${run.servers.length}`;
 const nameOf = (run: RunFacts) => run.branch.exhibit.words.en.name;
 const valueOf = (run: RunFacts, op: string) => run.op(op).command.split(' ').at(-1);
+const timeOf = (run: RunFacts, note: string) => run.at(run.notes(note)[0]!.seq).world.now;
+const crashTime = (run: RunFacts) => run.branch.moments.find(({ choice }) => choice?.type === 'crash')!.world.now;
 const counts = (run: RunFacts, ...types: readonly string[]) =>
   new Intl.ListFormat('en-GB').format(types.map((type) => `${run.sent(type, run.op('c1.1').began).length} ${type}`));
 
@@ -220,6 +222,21 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
     expect(run.branch.scenario.off).toHaveLength(1);
     const { by, client } = run.broken.find(({ law }) => law === 'EndsRightly')!.terms;
     return text`With one rule off, ${by} unlocks after a pause, and deletes the node of ${client}.`;
+  },
+  'session-on-node alive'(run) {
+    expect([run.notes('session-closed'), run.report('c2')['phase']]).toEqual([[], 'waiting']);
+    const held = run.world.now - timeOf(run, 'node-created');
+    return text`The session timeout is ${run.notes('accepts-client')[0]!.with['timeout']} ms. c1 keeps its node for ${held} ms, until it unlocks, and c2 waits.`;
+  },
+  'session-on-node crashed'(run) {
+    const { client, locks } = run.notes('session-closed')[0]!.with;
+    expect([locks, run.notes('woken', 'c2').length]).toEqual([['x'], 1]);
+    return text`The session of ${client} is closed ${timeOf(run, 'session-closed') - crashTime(run)} ms after its crash, and its node goes with it. c2 is woken, and gets the lock.`;
+  },
+  'free-after-ttl crashed'(run) {
+    const ended = timeOf(run, 'session-invalidated');
+    expect(run.notes('delay-refuses')).not.toEqual([]);
+    return text`The TTL is ${run.branch.exhibit.protocol.settings.find(({ key }) => key === 'ttl')!.value} ms. The session of ${run.notes('session-invalidated')[0]!.with['client']} ends ${ended - crashTime(run)} ms after its crash, and c2 gets the lock ${run.world.now - ended} ms after that.`;
   },
 };
 

@@ -265,6 +265,30 @@ export const CLAIMS = {
     glossary: 'zookeeper-lock',
     runs: { late: { protocol: 'zookeeper-lock', scenario: 'late-unlock', at: 'broken EndsRightly' } },
   },
+  'session-on-node': {
+    topic: 'locks',
+    glossary: 'zookeeper-lock',
+    runs: {
+      alive: {
+        protocol: 'zookeeper-lock',
+        scenario: {
+          servers: 4,
+          clients: 2,
+          plan: `
+            500ms  request c1 lock x
+            600ms  request c2 lock x
+            3500ms request c1 unlock x`,
+        },
+        at: 'note gives-back-lock c1',
+      },
+      crashed: { protocol: 'zookeeper-lock', scenario: 'holder-crashes', at: 'note has-lock c2' },
+    },
+  },
+  'free-after-ttl': {
+    topic: 'locks',
+    glossary: 'consul-lock',
+    runs: { crashed: { protocol: 'consul-lock', scenario: 'holder-crashes', at: 'note has-lock c2' } },
+  },
   'nearest-node': {
     topic: 'placement',
     glossary: 'ring',

@@ -42,6 +42,27 @@ test('of a TTL of 10 s, after 120 ms and with 1 % for drift, 9778 ms remain', ()
   expect(notes(played, 'try-succeeds')[0]!.with).toMatchObject({ elapsed: 120, drift: 102, validity: 9_778 });
 });
 
+test('in turn a free lock takes five round trips, and a silent master its whole time for answers', () => {
+  const won = (played: LockRun) => notes(played, 'try-succeeds')[0]!.with;
+  expect(won(play('500 request c1 lock x', { inTurn: true }))).toMatchObject({ agreed: 5, elapsed: 100 });
+  expect(won(run('masters-in-turn'))).toMatchObject({ agreed: 4, elapsed: 180, validity: 798 });
+  expect(won(replayLesson(redlock, 'masters-in-turn', { config: {} }))).toMatchObject({ elapsed: 20 });
+});
+
+test('in turn a late answer does not count, a holder extends its lock, and another client is refused', () => {
+  const played = play('400 slow n1>c1 115ms\n500 request c1 lock x\n800 request c2 lock x', { inTurn: true });
+  expect(notes(played, 'try-succeeds').map((note) => note.with)).toMatchObject([{ agreed: 4, elapsed: 180 }]);
+  expect(notes(played, 'try-fails')[0]).toMatchObject({ node: 'c2', with: { why: 'refused', elapsed: 100 } });
+  expect([grants(played), played.broken]).toEqual([[['c1', 680, undefined, undefined]], []]);
+});
+
+test('1 % for drift is too little where the client is 1 % slow and the masters are 1 % fast; 2 % is enough', () => {
+  const fast = ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => `400 clock ${id} rate 1.01`);
+  const plan = [...fast, '400 clock c1 rate 0.99', '500 request c1 lock x'].join('\n');
+  expect(play(plan, { drift: 1 }).broken).toContain('LeaseInside');
+  expect(play(plan).broken).toEqual([]);
+});
+
 test('the next client is let in one TTL after the SET, at its next try, and nobody is woken', () => {
   const played = run('holder-crashes');
   expect(grants(played)[0]).toEqual(['c1', 520, 1_500, 'expired']);

@@ -1,7 +1,8 @@
 /** A lock row is a lock service, and each of its scenarios shows what its words say. */
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import { answersTo, replayLesson } from '#testing/lesson-run.ts';
+import { parsePlan } from '#model/text.ts';
+import { answersTo, lessonOf, replayLesson } from '#testing/lesson-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';
@@ -24,6 +25,24 @@ test('with tokens on writes only both writes are accepted', () => {
 test('without a lease the row of a crashed holder stays taken; with a connection it is free at once', () => {
   expect(answers(run('no-expiry'), 'c2')).toEqual(['cycle x → …']);
   expect(run('lock-of-a-connection').observed.ledger.grants.map(({ end }) => end?.at)[0]).toBe(660);
+});
+
+test('a late read costs the newer holder its write under the owner check, and not with tokens', () => {
+  const outcomes = (played: LockRun) => ['c1', 'c2'].flatMap((client) => answers(played, client));
+  expect(outcomes(run('late-starter'))).toEqual(['cycle x → fail', 'cycle x → fail']);
+  expect(outcomes(run('late-starter', { config: {} }))).toEqual(['cycle x → fail', 'cycle x → null']);
+});
+
+test('a holder stops one renew deadline after its first failed renewal, which leaves room for a slow clock', () => {
+  const { config, plan } = lessonOf(rowLock, 'renew-deadline').scenario;
+  const { beliefs, ledger } = run('renew-deadline').observed;
+  // The renewal at 920 ms is the last to succeed.
+  expect(beliefs[0]!.to).toBe(920 + 200 + 1_000);
+  expect(ledger.grants[1]!.from).toBeGreaterThan(920 + 1_500);
+  const slow = [...parsePlan('400 clock c1 rate 0.8'), ...plan];
+  const overlaps = (renewDeadline: number) =>
+    run('renew-deadline', { plan: slow, config: { ...config, renewDeadline } }).observed.counts.overlaps;
+  expect([overlaps(1_000), overlaps(0)]).toEqual([0, 1]);
 });
 
 test('after a deleted row the resource refuses the rightful holder', () => {

@@ -302,6 +302,34 @@ export const en: ClaimWords = {
     },
     holds: 'A client deletes only the node that it has created. If its session has expired, that node is gone already.',
   },
+  'session-on-node': {
+    claim: 'To limit how long a lock in ZooKeeper is held, a client sets a session on the lock’s node.',
+    runs: {
+      alive: {
+        title: 'The holder runs',
+        shows: 'The session timeout is 1000 ms. c1 keeps its node for 2955 ms, until it unlocks, and c2 waits.',
+      },
+      crashed: {
+        title: 'The holder crashes',
+        shows:
+          'The session of c1 is closed 1155 ms after its crash, and its node goes with it. c2 is woken, and gets the lock.',
+      },
+    },
+    holds:
+      'A session belongs to a client, not to a node. An ephemeral node lasts until it is deleted or its session ends, and a running client keeps its session alive.',
+  },
+  'free-after-ttl': {
+    claim: 'When the holder of a lock in Consul crashes, the next client has the lock after the TTL at the latest.',
+    runs: {
+      crashed: {
+        title: 'The holder crashes',
+        shows:
+          'The TTL is 1500 ms. The session of c1 ends 2680 ms after its crash, and c2 gets the lock 1670 ms after that.',
+      },
+    },
+    holds:
+      'The TTL is a lower bound: Consul ends a session after twice that time. Then the lock-delay keeps the lock closed.',
+  },
   'nearest-node': {
     claim: 'On a hash ring a key belongs to the nearest node, and moves when its data change.',
     runs: {

@@ -5,7 +5,8 @@ import type { World } from '#model/world.ts';
 import { MOST_LATENCY } from '#protocols/locks/judge/disturbances.ts';
 import { dueOf, trueTimeOf, wantedBy, type Cluster } from '#protocols/locks/judge/records.ts';
 import type { ClientState } from '#protocols/locks/node/client-turn.ts';
-import { amount, driftOf, retryRange } from '#protocols/redis/node/settings.ts';
+import { lockServers } from '#protocols/locks/node/cluster.ts';
+import { amount, asksInTurn, driftOf, retryRange } from '#protocols/redis/node/settings.ts';
 import type { Key, Keys } from '#protocols/redis/node/state.ts';
 
 /** When a master will let that key expire, in true time; null: it has no expiry. */
@@ -22,7 +23,8 @@ export function endOfKey(
 
 /** The keys expire, and the next try comes after one that has just failed. */
 export function handOver(cluster: Cluster): Millis {
-  const oneTry = amount(cluster, 'answerTimeout') + retryRange(cluster)[1] + 2 * MOST_LATENCY;
+  const trips = asksInTurn(cluster) ? lockServers(cluster).length : 1;
+  const oneTry = trips * (amount(cluster, 'answerTimeout') + 2 * MOST_LATENCY) + retryRange(cluster)[1];
   return amount(cluster, 'ttl') + driftOf(cluster) + oneTry;
 }
 

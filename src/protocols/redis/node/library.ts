@@ -6,7 +6,7 @@ import { ruleOn, type Env, type Millis, type NodeId } from '#model/protocol.ts';
 import type { ClientLibrary, ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import { lockServers, nextServer } from '#protocols/locks/node/cluster.ts';
 import type { Failure, LibraryNotes } from './notes.ts';
-import { amount, driftOf, retryRange } from './settings.ts';
+import { amount, asksInTurn, driftOf, retryRange } from './settings.ts';
 import {
   majorityOf,
   type LibraryState,
@@ -35,13 +35,14 @@ export function redisLibrary(asks: 'master' | 'all'): ClientLibrary<LibraryState
       if (name !== undefined) unlock(turn, lock, name);
       turn.released();
     },
-    message(turn, _from, message) {
-      if (message.type === 'Reply') onReply(turn, message);
+    message(turn, from, message) {
+      if (message.type === 'Reply') onReply(turn, from, message);
     },
     timer(turn, kind, lock) {
       if (kind === 'retry') tryLock(turn);
       else if (kind === 'extend') extend(turn, lock);
       else if (kind === 'validity') onValidityOver(turn, lock);
+      else if (asksInTurn(turn.env)) askNext(turn, lock, turn.library.rounds[lock]!, null);
       else onFailure(turn, lock, turn.library.rounds[lock]!, 'timeout', null);
     },
   };
@@ -57,7 +58,14 @@ function tryLock(turn: Turn): void {
   const tries = turn.library.tries + 1;
   const grant = `${id}/${tries}`;
   turn.update({ tries });
-  turn.note('try-begins', { lock, value: valueOf(turn.env, grant), servers: serversOf(turn), clock: turn.clock });
+  const { env, clock } = turn;
+  turn.note('try-begins', {
+    lock,
+    value: valueOf(env, grant),
+    servers: serversOf(turn),
+    clock,
+    inTurn: asksInTurn(env),
+  });
   beginRound(turn, 'Set', lock, grant);
 }
 
@@ -69,11 +77,32 @@ function beginRound(turn: Turn, of: Round['of'], lock: string, grant: string): v
   const { env, clock, library } = turn;
   const number = library.sentRounds + 1;
   const round = { of, number, grant, sent: clock, agreed: 0, refused: 0 };
+  const servers = serversOf(turn);
+  turn.update({ sentRounds: number });
+  if (asksInTurn(env)) ask(turn, lock, { ...round, awaited: servers[0]! }, servers.slice(0, 1));
+  else ask(turn, lock, round, servers);
+}
+
+function ask(turn: Turn, lock: string, round: Round, servers: readonly NodeId[]): void {
+  const { env, library } = turn;
+  const { of, grant, number } = round;
   const command = { type: of, lock, grant, round: number, value: valueOf(env, grant), ttl: amount(env, 'ttl') };
   const withoutExpiry = of === 'Set' && !ruleOn(env, 'expiry-with-set');
-  turn.update({ sentRounds: number, rounds: { ...library.rounds, [lock]: round } });
-  turn.sendAll(serversOf(turn), withoutExpiry ? { ...command, type: of, ttl: null } : command);
+  turn.update({ rounds: { ...library.rounds, [lock]: round } });
+  turn.sendAll(servers, withoutExpiry ? { ...command, type: of, ttl: null } : command);
   turn.setTimer(`answers:${lock}`, amount(env, 'answerTimeout'));
+}
+
+/** In turn each master has its own time to answer, and all are asked before the client decides. `done` null: no answer. */
+function askNext(turn: Turn, lock: string, round: Round, done: boolean | null): void {
+  const last = round.awaited!;
+  const servers = serversOf(turn);
+  const next = servers[servers.indexOf(last) + 1];
+  if (next !== undefined) {
+    turn.note('asks-next', { lock, last, done, next });
+    ask(turn, lock, { ...round, awaited: next }, [next]);
+  } else if (round.agreed >= needed(turn, round)) onEnoughAgreed(turn, lock, round);
+  else onFailure(turn, lock, round, isRefused(turn, round) ? 'refused' : 'timeout', null);
 }
 
 function endRound(turn: Turn, lock: string): void {
@@ -94,13 +123,16 @@ function needed(turn: Turn, { of }: Round): number {
   return ruleOn(turn.env, 'majority') ? majority : Math.max(1, majority - 1);
 }
 
-function onReply(turn: Turn, { lock, grant, round: number, done, master }: Reply): void {
+const isRefused = (turn: Turn, round: Round) => serversOf(turn).length - round.refused < needed(turn, round);
+
+function onReply(turn: Turn, from: NodeId, { lock, grant, round: number, done, master }: Reply): void {
   const open = turn.library.rounds[lock];
-  if (open?.number !== number || open.grant !== grant) return;
+  if (open?.number !== number || open.grant !== grant || (open.awaited ?? from) !== from) return;
   if (master !== null) return onFailure(turn, lock, open, 'replica', master);
   const round = { ...open, agreed: open.agreed + Number(done), refused: open.refused + Number(!done) };
-  if (round.agreed >= needed(turn, round)) onEnoughAgreed(turn, lock, round);
-  else if (serversOf(turn).length - round.refused < needed(turn, round)) onFailure(turn, lock, round, 'refused', null);
+  if (round.awaited !== undefined) askNext(turn, lock, round, done);
+  else if (round.agreed >= needed(turn, round)) onEnoughAgreed(turn, lock, round);
+  else if (isRefused(turn, round)) onFailure(turn, lock, round, 'refused', null);
   else turn.update({ rounds: { ...turn.library.rounds, [lock]: round } });
 }
 

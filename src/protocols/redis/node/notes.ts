@@ -42,7 +42,11 @@ type Validity = { elapsed: Millis | null; drift: Millis; validity: Millis };
 export type Failure = 'refused' | 'timeout' | 'late' | 'replica';
 
 export const LIBRARY_NOTES = {
-  'try-begins': note<{ value: string; servers: readonly NodeId[]; clock: Millis }>(REDIS_LOCKS, 'random-value'),
+  'try-begins': note<{ value: string; servers: readonly NodeId[]; clock: Millis; inTurn: boolean }>(
+    REDIS_LOCKS,
+    'random-value',
+  ),
+  'asks-next': note<{ last: NodeId; done: boolean | null; next: NodeId }>(REDIS_LOCKS),
   'try-succeeds': note<Count & Validity & { grant: string }>(REDIS_LOCKS, 'second-clock-look'),
   'try-fails': note<Count & { grant: string; why: Failure; elapsed: Millis }>(REDIS_LOCKS, 'majority'),
   'clears-try': note<{ unlocks: boolean }>(REDIS_LOCKS, 'unlock-everywhere'),

@@ -11,12 +11,17 @@ export const REDIS_SETTINGS = [
   { key: 'drift', kind: 'number', value: 2, min: 0, max: 50, unit: '%' },
 ] as const satisfies readonly Setting[];
 
+/** Only Redlock has it: one master leaves no choice. */
+export const IN_TURN = { key: 'inTurn', kind: 'switch', value: false } as const satisfies Setting;
+
 /** A key has no number that rises, so there are no fencing tokens. */
 export const PROTECTIONS: readonly Protection[] = ['owner', 'version'];
 
 export const { amount } = settingsOf(REDIS_SETTINGS);
 
 type Config = Pick<Env, 'config'>;
+
+export const asksInTurn = ({ config }: Config): boolean => config[IN_TURN.key] === true;
 
 /** By how much two clocks may differ after one TTL, with 2 ms for their precision. */
 export function driftOf(env: Config): Millis {

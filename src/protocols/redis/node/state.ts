@@ -43,7 +43,7 @@ export type Reply = {
 
 export type RedisMessage = Command | Reply;
 
-/** One command, sent to all servers in question at once. */
+/** One command, sent to all servers in question at once or in turn. */
 export interface Round {
   readonly of: 'Set' | 'Extend';
   readonly number: number;
@@ -52,6 +52,8 @@ export interface Round {
   readonly sent: Millis;
   readonly agreed: number;
   readonly refused: number;
+  /** In turn: the server whose answer it waits for. */
+  readonly awaited?: NodeId;
 }
 
 export interface LibraryState {

@@ -44,8 +44,10 @@ const notes = noteTexts<KeyNotes & LibraryNotes>({
   'key-removed': ({ lock, holder }, node) => `${node} deletes the key ${lock}
     An operator has asked for that. ${holder}, which set it, is not told.`,
 
-  'try-begins': ({ lock, value, servers, clock }, node) => `${node} tries to set the key ${lock}
-    Its clock reads ${clock} ms. It sends the value ${value} to ${list(servers)}.`,
+  'try-begins': ({ lock, value, servers, clock, inTurn }, node) => `${node} tries to set the key ${lock}
+    Its clock reads ${clock} ms. It sends the value ${value} to ${list(servers)}${inTurn ? ', one after the other' : ''}.`,
+  'asks-next': ({ lock, last, done, next }, node) => `${node} asks ${next} next about ${lock}
+    ${last} has ${done === null ? 'not answered in time' : done ? 'agreed' : 'refused'}. The client decides when it has asked all masters.`,
   'try-succeeds': (terms, node) => `${node} counts ${terms.lock} as acquired
     ${agreement(terms)} ${reckoning(terms)}`,
   'try-fails': (terms, node) => `${node} does not get ${terms.lock} with this try

@@ -28,9 +28,11 @@ export const randomRedlock = lockTests({
   protocol: 'redlock',
   protections: PROTECTIONS,
   leaderless: true,
-  cluster(dice) {
+  cluster(dice, off) {
     const config = { ...randomTimes(dice), recovery: dice.pick(['wait', 'fsync']) };
-    return { servers: dice.pick([3, 3, 4, 5, 5]), config, term: config.ttl };
+    // Five round trips need a TTL that is long beside them.
+    const inTurn = off.length === 0 && config.ttl === 3_000;
+    return { servers: dice.pick([3, 3, 4, 5, 5]), config: { ...config, inTurn }, term: config.ttl };
   },
   faults: {
     splitVote,

@@ -33,6 +33,9 @@ const SPECS = {
     600ms crash n1
     650ms crash n2
     700ms request c2 cycle x`,
+  'masters-in-turn': lesson(1_300, { config: { inTurn: true } })`
+    400ms crash n2
+    500ms request c1 cycle x`,
   'two-of-five': without(
     'majority',
     'OneHolder',

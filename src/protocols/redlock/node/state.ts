@@ -1,6 +1,6 @@
 /** What each of Redlock's independent masters keeps. */
 import type { Env, Setting } from '#model/protocol.ts';
-import { REDIS_SETTINGS } from '#protocols/redis/node/settings.ts';
+import { IN_TURN, REDIS_SETTINGS } from '#protocols/redis/node/settings.ts';
 import {
   REDIS_TIMERS,
   type KeyspaceDisk,
@@ -11,6 +11,7 @@ import {
 
 export const SETTINGS = [
   ...REDIS_SETTINGS,
+  IN_TURN,
   { key: 'recovery', kind: 'choice', value: 'wait', options: ['wait', 'fsync'] },
 ] as const satisfies readonly Setting[];
 

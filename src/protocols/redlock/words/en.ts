@@ -70,6 +70,8 @@ export const english: RedlockWords = {
     ...lessonTexts({
       'two-masters-down': `Two of five masters crash
         The lock of c1 stands on the other three, and they are enough for c2 afterwards. Nobody is promoted.`,
+      'masters-in-turn': `The masters are asked in turn
+        c1 asks one master after the other, and waits in vain for n2. That takes 180 ms of its validity; asking all at once takes 20 ms.`,
       'two-of-five': `Two of five are taken as enough
         c1 reaches only n1 and n2, and counts that as the lock. c2 gets it from the others.`,
       'split-vote': `A split vote, and nobody unlocks
@@ -95,6 +97,8 @@ export const english: RedlockWords = {
   settings: {
     ...redisWords.en.settings,
     ...titledTexts({
+      inTurn: `Ask the masters in turn
+        On: a client sets or extends its key on one master after the other, and gives each the time for answers. Off: it asks all at once, and decides as soon as it can.`,
       recovery: `After a crash
         How a master follows the rule about restarts. wait: it stays silent for one TTL. fsync: it forces each change to disk before it answers. Redis by default does neither.`,
     }),

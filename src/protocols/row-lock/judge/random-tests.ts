@@ -16,7 +16,8 @@ export const randomRowLock = lockTests({
       synchronousCommit: off.length > 0 || !dice.once(4),
       ...(off.includes('same-transaction') && { protection: 'transaction' }),
     };
-    return { servers: 1, config, term: lease };
+    const renewDeadline = off.length === 0 && config.poll % 3 === 0 ? Math.round(lease / 2) : 0;
+    return { servers: 1, config: { ...config, renewDeadline }, term: lease };
   },
   byRule: {
     'renew-own-term': ['pauseClient'],

@@ -16,6 +16,9 @@ const latePacket = lesson(3_200)`
   900ms crash c1
   2800ms release c1>n2`;
 
+/** A tenth of the lease duration, renew deadline and retry period of Kubernetes' own components. */
+const KUBERNETES_TIMES = { lease: 1_500, renewDeadline: 1_000, renewEvery: 200, poll: 200 };
+
 const SPECS = {
   ...commonLessons(1_200, true),
   'late-packet': latePacket,
@@ -40,6 +43,13 @@ const SPECS = {
       2900ms resume c1`,
   ),
   'no-version-check': without('version-check', 'NoLostUpdate', paused({ protection: 'version' })),
+  'late-starter': lesson(2_500, { config: { protection: 'owner' } })`
+    500ms request c1 cycle x
+    515ms hold c1>n2
+    530ms pause c1
+    700ms request c2 cycle x
+    1900ms release c1>n2
+    2300ms resume c1`,
   'look-then-write': without(
     'conditional-take',
     'OneHolder',
@@ -49,6 +59,10 @@ const SPECS = {
   ),
   'no-expiry': { plan: holderGone('crash c1'), until: 4_000, config: { expiry: 'never' } },
   'lock-of-a-connection': { plan: holderGone('crash c1'), until: 1_500, config: { expiry: 'connection' } },
+  'renew-deadline': lesson(2_900, { config: KUBERNETES_TIMES })`
+    500ms request c1 lock x
+    600ms request c2 lock x
+    1000ms cut c1-n1`,
   'skewed-clock': without(
     'relative-lease',
     'EndsRightly',

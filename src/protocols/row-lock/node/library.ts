@@ -91,8 +91,13 @@ function onResult(turn: Turn, result: Result): void {
 }
 
 /** The lease is counted from when the statement was sent. False: nothing is left of it. */
-function rely(turn: Turn, { lock, sent }: Result): boolean {
-  const left = Math.floor(amount(turn.env, 'lease') * RELIED_ON) - Math.max(0, turn.clock - sent);
+function rely(turn: Turn, { of, lock, sent }: Result): boolean {
+  const { env } = turn;
+  const elapsed = Math.max(0, turn.clock - sent);
+  // Kubernetes counts its renew deadline from the first renewal that fails, which is the next one at the earliest.
+  const nextRenewal = amount(env, 'renewEvery') - (of === 'Renew' ? elapsed : 0);
+  const deadline = nextRenewal + (amount(env, 'renewDeadline') || Infinity);
+  const left = Math.min(Math.floor(amount(env, 'lease') * RELIED_ON) - elapsed, deadline);
   if (left > 0) turn.setTimer(`lease:${lock}`, left);
   return left > 0;
 }

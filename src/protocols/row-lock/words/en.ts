@@ -71,12 +71,16 @@ export const english: RowWords = {
         The resource restarts while c1 is paused. Afterwards the old token is good again.`,
       'no-version-check': `A write that names no version
         The resource could refuse a write to a list that has changed since it was read. Here it does not look.`,
+      'late-starter': `A late starter throws the holder out
+        The resource notes who read last. The read of c1 arrives after its lease, and the write of the rightful holder c2 is refused.`,
       'look-then-write': `Look, then write
         Both clients see a free row, and both write their name into it.`,
       'no-expiry': `A lock without a lease
         The holder crashes, and its row stays taken. Only an operator can help: end-session c1.`,
       'lock-of-a-connection': `A lock that ends with its connection
         The holder crashes, and the database frees the lock as soon as it notices the lost connection.`,
+      'renew-deadline': `The renew deadline of Kubernetes
+        Lease 1500 ms, renew deadline 1000 ms, retry period 200 ms. c1 is cut off, and stops well before c2 takes the row.`,
       'skewed-clock': `A clock that is two seconds ahead
         c2 compares the stamp of c1 with its own clock, and takes a lock that c1 has just got.`,
       'old-term-renews': `An old holder renews
@@ -95,7 +99,9 @@ export const english: RowWords = {
     lease: `Lease
       How long a row may go without a renewal. The example of DynamoDB’s lock client has 10 s, Kubernetes 15 s.`,
     renewEvery: `Renew every
-      How often a holder renews its lease. The example of DynamoDB’s lock client has 3 s.`,
+      How often a holder renews its lease. The example of DynamoDB’s lock client has 3 s; Kubernetes renews every 2 s, its retry period.`,
+    renewDeadline: `Renew deadline
+      A holder stops relying on its lock when it has tried to renew for so long without success. Kubernetes has 10 s. With 0, and at the latest, it stops just before its lease ends.`,
     poll: `Poll
       How often a waiting client asks for the row. Kubernetes asks every 2 s.`,
     synchronousCommit: `Synchronous commit

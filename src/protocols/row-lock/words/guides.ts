@@ -70,6 +70,35 @@ const en: Guides = {
       next: [{ text: 'The resource forgets the highest token', opens: 'row-lock/forgotten-token' }],
     },
   },
+  'late-starter': {
+    question: {
+      before: 3,
+      ask: 'c2 holds the lock, and is about to write. Is that accepted?',
+      options: [
+        { say: 'Yes', comes: 'note resource-written client=c2' },
+        { say: 'No', comes: 'note other-owner client=c2' },
+      ],
+    },
+    stops: [
+      { when: 'does pause c1', say: 'c1 has the lock, and is paused. The network holds up its read.' },
+      { when: 'note works c2', say: 'c2 has taken the row and has read. The resource notes it as owner.', within: 5 },
+      { when: 'note resource-read client=c1', say: 'The old read arrives. Now the resource notes c1 as owner.' },
+      { when: 'note other-owner client=c2', say: 'The write of c2 is refused, although c2 holds the lock.' },
+    ],
+    tasks: [
+      withVariation(
+        'Let the resource check fencing tokens instead, and watch again.',
+        'Use tokens',
+        'set protection token',
+        { when: 'note stale-token client=c1', say: 'The old read has the lower token, and is refused.', within: 8 },
+        { when: 'reply c2.1 ok', say: 'The write of c2 is accepted.' },
+      ),
+    ],
+    end: {
+      saw: ['Neither check loses an update.', 'Only tokens tell the resource which of two holders is the newer one.'],
+      next: [{ text: 'Look, then write', opens: 'row-lock/look-then-write' }],
+    },
+  },
   'look-then-write': {
     question: {
       before: 1,
