@@ -1,7 +1,7 @@
 /** Elections, revocable locks, session passwords and the order of events: their scenarios, and what goes wrong on the way. */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, lessonOf, notesIn, replayLesson } from '#testing/lesson-run.ts';
 import type { LockRun } from '#testing/lock-service.ts';
 import { describe, expect, test } from 'vitest';
 import zookeeperLock from './index.ts';
@@ -22,6 +22,33 @@ describe('elections', () => {
   test('a leader is named only once it has acknowledged; without the rule while it sleeps', () => {
     expect(answers(run('election'), 'c3')).toEqual(['leader x → c1', 'leader x → nobody', 'leader x → c2']);
     expect(answers(run('leader-unaware'), 'c3')[1]).toBe('leader x → c2');
+  });
+
+  test('a candidate that crashed before it learned of its election must not be named; one that crashed later may', () => {
+    const plan = (at: number) =>
+      `500 request c1 elect x; 600 request c2 elect x; ${at} crash c2; 900 request c1 unlock x; 1300 request c3 leader x`;
+    const off = ['acknowledge-election'];
+    expect([planned(plan(850), { off }).broken, planned(plan(1_200), { off }).broken]).toEqual([['LeaderKnows'], []]);
+    expect([answers(planned(plan(850)), 'c3'), planned(plan(850)).broken]).toEqual([['leader x → nobody'], []]);
+  });
+
+  test('a watch on the absent leader node fires when that is created', () => {
+    const played = run('leader-awaited');
+    expect([notes(played, 'announces-leader').length, answers(played, 'c3')]).toEqual([1, ['await-leader x → c1']]);
+  });
+
+  test('a watch that is set again misses a node that has come and gone, and not one that is still there', () => {
+    const missed = run('leader-missed');
+    const [created, again] = [notes(missed, 'leader-node-created')[0]!.at, notes(missed, 'sets-watch-again')[0]!.at];
+    expect([created < again, notes(missed, 'watches-for-leader').length]).toEqual([true, 2]);
+    expect([notes(missed, 'announces-leader'), answers(missed, 'c3')]).toEqual([[], ['await-leader x → …']]);
+    const { plan } = lessonOf(zookeeperLock, 'leader-missed').scenario;
+    expect(answers(run('leader-missed', { plan: plan.slice(0, -1) }), 'c3')).toEqual(['await-leader x → c1']);
+  });
+
+  test('a client that stops waiting for a leader can take a lock', () => {
+    const played = planned('500 request c1 await-leader x; 510 request c1 lock x', { config: { giveUpAfter: 300 } });
+    expect([answers(played, 'c1')[0], grants(played)]).toEqual(['await-leader x → fail', ['c1 holds']]);
   });
 
   test('the panel shows who is first, and that it does not know', () => {
@@ -107,7 +134,48 @@ describe('revocable locks', () => {
   });
 });
 
+describe('versions', () => {
+  test('a delete succeeds only with the version that the node has', () => {
+    const played = run('conditional-delete');
+    expect(answers(played, 'c3')).toEqual(['revoke x → c1', 'evict x 1 → c1', 'evict x 1 → fail']);
+    expect(notes(played, 'bad-version')[0]!.with).toMatchObject({ sequence: 1, expected: 1, version: 0 });
+    expect(grants(played)).toEqual(['c1 operator', 'c2 holds']);
+  });
+
+  test('each write adds one', () => {
+    const asks = ['revoke x', 'revoke x', 'revoke x', 'evict x 2', 'evict x 3', 'evict x 0'];
+    const played = planned(`500 request c1 lock x; ${asks.map((ask) => `700 request c3 ${ask}`).join('; ')}`);
+    expect(answers(played, 'c3').slice(3)).toEqual(['evict x 2 → fail', 'evict x 3 → c1', 'evict x 0 → nobody']);
+  });
+
+  test.each([550, 800])('a candidate that is evicted at %i ms leaves no leader node', (at) => {
+    const played = planned(`500 request c1 elect x; ${at} request c3 evict x 0; 1200 request c3 leader x`);
+    expect([notes(played, 'wins-election').length, notes(played, 'leader-node-created').length]).toEqual([
+      1,
+      at === 800 ? 1 : 0,
+    ]);
+    expect([answers(played, 'c3'), played.broken]).toEqual([['evict x 0 → c1', 'leader x → nobody'], []]);
+  });
+});
+
 describe('sessions', () => {
+  test('a client asks for its own timeout, and gets 2 to 20 ticks', () => {
+    const played = run('own-timeouts');
+    expect(['c1', 'c2'].map((client) => answers(played, client)[0])).toEqual([
+      'new-session 100ms → 400',
+      'new-session 9000ms → 4000',
+    ]);
+    expect(grants(played).toSorted()).toEqual(['c1 expired', 'c2 holds', 'c3 holds']);
+    const { renewed, end } = played.observed.ledger.grants.find(({ client }) => client === 'c1')!;
+    expect(end!.at - renewed).toSatisfy((after: number) => after >= 400 && after <= 650);
+  });
+
+  test('a new leader keeps a session for its own timeout', () => {
+    const played = planned('500 request c1 new-session 2000; 510 request c1 lock x; 900 crash c1; 900 crash n3');
+    const ended = notes(played, 'ends-session').findLast((note) => note.with.client === 'c1')!;
+    expect([ended.with.timeout, ended.at - notes(played, 'takes-over-sessions').at(-1)!.at]).toEqual([2_000, 2_200]);
+  });
+
   test('another client’s session is refused; without passwords it is kept alive with its lock', () => {
     const [refused, taken] = [run('session-needs-password'), run('session-taken-over')];
     expect([answers(refused, 'c2'), grants(refused)]).toEqual([['use-session 2 → fail'], ['c1 expired', 'c3 holds']]);
@@ -119,7 +187,17 @@ describe('sessions', () => {
     expect([answers(played, 'c1')[1], grants(played)]).toEqual(['use-session 2 → null', ['c1 holds']]);
   });
 
-  test.each(['use-session', 'use-session 0', 'use-session c1', 'elect', 'revoke a/b'])('“%s” is no command', (text) => {
+  test.each([
+    'use-session',
+    'use-session 0',
+    'use-session c1',
+    'elect',
+    'revoke a/b',
+    'evict x',
+    'evict x -1',
+    'new-session 0',
+    'new-session soon',
+  ])('“%s” is no command', (text) => {
     expect(() => zookeeperLock.commands.parse(text)).toThrow(/write|use up to/);
   });
 

@@ -13,7 +13,7 @@ import zookeeperLock from './index.ts';
 import type { Observed } from './judge/observer.ts';
 import { ZOOKEEPER_RULES } from './judge/rules.ts';
 import type { NoteTerms } from './node/notes.ts';
-import type { Library, ServerState } from './node/state.ts';
+import { treeOf, type Library, type ServerState, type Watch } from './node/state.ts';
 import { sequenceIn } from './node/tree.ts';
 
 testLockService(zookeeperLock);
@@ -274,8 +274,32 @@ describe('laws that no rule breaks catch a planted fault', () => {
       server: 'n2',
       client: 'c2',
       lock: 'x',
-      sequence: 0,
+      fault: 'overdue',
     });
+  });
+
+  test('a watch that is dropped without an event, and one that nobody has set', () => {
+    const withWatches = (change: (watches: readonly Watch[]) => readonly Watch[]) => (state: ServerState) => {
+      const { connections } = state.local;
+      const c2 = { ...connections['c2']!, watches: change(connections['c2']!.watches) };
+      return { ...state, local: { ...state.local, connections: { ...connections, c2 } } };
+    };
+    const added = withWatches((watches) => [...watches, { lock: 'y', name: null }]);
+    expect(
+      verdict(
+        'WatchTruth',
+        withWatches(() => []),
+      ),
+    ).toMatchObject({ lock: 'x', fault: 'lost' });
+    expect(verdict('WatchTruth', added)).toMatchObject({ lock: 'y', fault: 'unasked' });
+  });
+
+  test('a watch that has outlived a write to its node', () => {
+    const written = (state: ServerState) => {
+      const x = treeOf(state).locks['x']!;
+      return inTree({ locks: { x: { ...x, children: x.children.map((node) => ({ ...node, revoked: 9 })) } } })(state);
+    };
+    expect(verdict('WatchTruth', written)).toMatchObject({ client: 'c2', fault: 'overdue' });
   });
 });
 

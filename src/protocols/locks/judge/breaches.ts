@@ -145,10 +145,12 @@ export const BREACHES = {
       return passed === undefined ? null : { client, lock, other: passed.client };
     }),
 
-  HandedOn: ({ stalled, asking, cluster }, { world: { now } }, judge) =>
-    firstViolation(Object.keys(asking), (client) => {
-      const waited = now - (stalled[client] ?? now);
-      return waited > 0 && waited > judge.handOver(cluster) + HAND_OVER_ALLOWANCE ? { client, waited } : null;
+  HandedOn: (observed, { world: { now } }, judge) =>
+    firstViolation(Object.keys(observed.asking), (client) => {
+      const waited = now - (observed.stalled[client] ?? now);
+      return waited > 0 && waited > judge.handOver(observed.cluster, observed) + HAND_OVER_ALLOWANCE
+        ? { client, waited }
+        : null;
     }),
 } satisfies { readonly [law in LockLaw]: Breach<Terms> };
 

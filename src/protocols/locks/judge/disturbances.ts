@@ -104,7 +104,7 @@ function ofChoice(choice: Choice, cluster: Cluster, { world }: LockMoment): read
         ...((choice.jump ?? 0) < 0 && cluster.clients.includes(choice.node) ? (['client-clock-back'] as const) : []),
       ];
     case 'request':
-      if (cluster.clients.includes(choice.node)) return [];
+      if (cluster.clients.includes(choice.node)) return /^\s*evict\s/.test(choice.command) ? ['operator'] : [];
       return [choice.command.includes('promote') ? 'promotion' : 'operator'];
     case 'hold':
     case 'holdLink':

@@ -88,7 +88,7 @@ export interface ServiceJudge<T extends ServiceTypes = ServiceTypes, O = unknown
   /** The kinds of timers on whose length its laws rest: one that fires early is a fast clock. Absent: all of its own. */
   readonly timedBy?: readonly string[];
   /** The longest time from a holder's last sign of life until a waiting client has the lock; Infinity: never. */
-  handOver(cluster: Cluster): Millis;
+  handOver(cluster: Cluster, observed: LockObserved<O>): Millis;
   /** Until when the service keeps this grant if it hears nothing more, in true time; null: no end is set just now. */
   deadline(world: LockWorld<T>, grant: GrantRecord, observed: LockObserved<O>): Millis | null;
   /** A waiting client will hear of it or look again: by a watch, by a message on its way, or by a timer. */

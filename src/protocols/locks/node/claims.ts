@@ -3,7 +3,7 @@ import type { Fact, Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { Mode } from './commands.ts';
 
 /**
- * released: by the attempt that it belongs to; expired: its own lease or session ran out; operator: `end-session`;
+ * released: by the attempt that it belongs to; expired: its own lease or session ran out; operator: `end-session`, `evict`;
  * removed: by anybody else; lost: the service forgot it, with a disk or in a failover.
  */
 export type Ending = 'released' | 'expired' | 'operator' | 'removed' | 'lost';

@@ -9,12 +9,14 @@ export const LOCK_OPS = ['cycle', 'lock', 'rlock', 'unlock', 'elect'] as const;
 
 type FileOp = 'get' | 'set' | 'open' | 'close' | 'delete' | 'acl' | 'sequencer' | 'check';
 
+type ZookeeperOp = 'leader' | 'await-leader' | 'revoke' | 'evict' | 'use-session' | 'new-session';
+
 /**
  * `cycle`: lock, read, work, write, unlock. In the history it has the `value` that it appends. Any `op` that is
  * not one of `LOCK_OPS` is a call of the service's own, such as `get` and `set` where a lock is also a small file.
  */
 export type LockCommand = {
-  readonly op: (typeof LOCK_OPS)[number] | FileOp | 'leader' | 'revoke' | 'use-session';
+  readonly op: (typeof LOCK_OPS)[number] | FileOp | ZookeeperOp;
   /** Empty if it is about no lock. */
   readonly lock: string;
   readonly value?: string;

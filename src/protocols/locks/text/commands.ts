@@ -45,11 +45,20 @@ function parse(usages: Usage, text: string): LockCommand | OperatorCommand {
     if (!/^[1-9]\d{0,5}$/.test(word)) throw complaint((says) => says.notASession(word));
     return { op, lock: '', options: [word] };
   }
+  if (op === 'new-session') {
+    const timeout = /^([1-9]\d{0,5})(?:ms)?$/.exec(word)?.[1];
+    if (timeout === undefined) throw complaint((says) => says.notATimeout(word));
+    return { op, lock: '', options: [`${timeout}ms`] };
+  }
   // The name becomes part of paths, keys and timers.
   if (!NAME.test(word)) throw complaint((says) => says.notALock(word));
   if (word in Object.prototype) throw complaint((says) => says.reserved(word));
   const value = words[1];
   if (value === undefined) return { op, lock: word };
+  if (op === 'evict') {
+    if (!/^(?:0|[1-9]\d{0,8})$/.test(value)) throw complaint((says) => says.notAVersion(value));
+    return { op, lock: word, options: [value] };
+  }
   if (op !== 'set') {
     if (!NAME.test(value)) throw complaint((says) => says.notAValue(value));
     return { op, lock: word, options: [value] };

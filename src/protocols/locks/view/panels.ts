@@ -44,8 +44,9 @@ export function lockPanel(scene: Scene): LockPanel {
   };
 }
 
-function windowOf({ judge, observed: { cluster, ledger, beliefs, periods } }: Scene): LockPanel['window'] {
-  const handOver = judge.handOver(cluster);
+function windowOf({ judge, observed }: Scene): LockPanel['window'] {
+  const { cluster, ledger, beliefs, periods } = observed;
+  const handOver = judge.handOver(cluster, observed);
   const lease = Number.isFinite(handOver) ? Math.max(handOver, SHORTEST_LEASE) : SHORTEST_LEASE;
   const ahead = Math.round(0.9 * lease);
   const ends = [

@@ -19,7 +19,7 @@ export const englishDisturbances: { readonly [kind in DisturbanceKind]: (node: N
   'server-cut': () => 'a loss of messages between lock servers',
   'client-cut': () => 'a loss of a client’s messages',
   promotion: () => 'a failover to a replica',
-  operator: () => 'an operator’s ending of a session',
+  operator: () => 'an operator’s ending of a session or a lock',
 };
 
 const staleBelief = ({ client, lock, ended }: LockLawTerms['BeliefInside']) =>

@@ -52,7 +52,10 @@ export const zookeeperJudge: ServiceJudge<ZookeeperTypes, Observed> = {
   without: ['LeaseInside'],
   assumes: { BeliefInside: OUT_OF_TOUCH, EndsRightly: [...OUT_OF_TOUCH, 'clock-rate'] },
   // Half a tick and two messages until the leader hears of the holder; a commit, an event and a list after the expiry.
-  handOver: (cluster) => (ticksOfTerm(cluster) + 0.5) * tickOf(cluster) + 8 * MOST_LATENCY,
+  handOver(cluster, { own }) {
+    const longest = Math.max(timeoutOf(cluster), ...Object.values(own.timeouts).flat());
+    return (ticksOfTerm(cluster, longest) + 0.5) * tickOf(cluster) + 8 * MOST_LATENCY;
+  },
   deadline(world, { lock, id }) {
     const leader = leaderIn(world);
     const node = leader && directoryOf(treeOf(leader), lock).children.find((one) => nameOf(one) === id);
@@ -61,7 +64,8 @@ export const zookeeperJudge: ServiceJudge<ZookeeperTypes, Observed> = {
   willWake,
   serves: (world) => leaderIn(world) !== null,
   // A grant may begin at any point of its session's timeout.
-  expiredEarly: ({ from, renewed }, { world }, { cluster }) =>
-    renewed > from && world.now - renewed < timeoutOf(cluster) * (1 - 2 * MOST_DRIFT),
+  expiredEarly: ({ client, from, renewed }, { world }, { cluster, own }) =>
+    renewed > from &&
+    world.now - renewed < Math.min(timeoutOf(cluster), ...(own.timeouts[client] ?? [])) * (1 - 2 * MOST_DRIFT),
   observer,
 };

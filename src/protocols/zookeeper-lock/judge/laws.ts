@@ -2,11 +2,12 @@
 import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/judge/laws.ts';
 import { MOST_LATENCY } from '#protocols/locks/judge/disturbances.ts';
 import { serviceLawMakers } from '#protocols/locks/judge/laws.ts';
-import { clientOf, serverOf, wantedBy, type LockMoment, type LockWorld } from '#protocols/locks/judge/records.ts';
+import { clientOf, serverOf, type LockMoment, type LockWorld } from '#protocols/locks/judge/records.ts';
 import { GUIDE, RECIPES, type NoteTerms } from '#protocols/zookeeper-lock/node/notes.ts';
 import { statusOf, treeOf, type ServerState, type ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
-import { allNodes, directoryOf, nameOf, sequenceIn } from '#protocols/zookeeper-lock/node/tree.ts';
-import type { Observed } from './observer.ts';
+import { allNodes, directoryOf } from '#protocols/zookeeper-lock/node/tree.ts';
+import { awaitedBy, type Observed } from './observer.ts';
+import { faultyWatch } from './watches.ts';
 
 const { always, timed } = serviceLawMakers<ZookeeperTypes, Observed>();
 
@@ -50,15 +51,11 @@ const LAWS = {
   SequenceOnce: always(GUIDE, (_moment, _was, { own, before }) => (before === null ? null : own.repeated)),
 
   WatchTruth: always(GUIDE, (moment, was) => {
-    const state = changedServer(moment, was);
-    if (state === null) return null;
-    return firstViolation(Object.entries(state.local.connections), ([client, { watches }]) =>
-      firstViolation(watches, ({ lock, name }) =>
-        name === null || directoryOf(treeOf(state), lock).children.some((node) => nameOf(node) === name)
-          ? null
-          : { server: state.env.self, client, lock, sequence: sequenceIn(name) },
-      ),
-    );
+    const { node: server, world } = moment;
+    if (server === null) return null;
+    const [before, state] = [serverOf(was.nodes[server]), serverOf(world.nodes[server])];
+    const found = before && state && faultyWatch(moment, before, state);
+    return found && { server, client: found.client, lock: found.watch.lock, fault: found.fault };
   }),
 
   /** Asked when a client connects: from then on its server's zxid only rises. */
@@ -108,13 +105,13 @@ const LAWS = {
     );
   }),
 
-  LeaderKnows: always(RECIPES, ({ node, effects, world }) =>
+  /** One that has learned of its election and crashed afterwards may be named: no recipe can prevent that. */
+  LeaderKnows: always(RECIPES, ({ node, effects, world }, _was, { own }) =>
     firstViolation(effects, (effect) => {
       if (effect.type !== 'note' || effect.note !== 'learns-leader') return null;
       const { lock, leader, guid } = effect.with as NoteTerms['learns-leader'];
-      const named = leader === null ? null : clientOf(world.nodes[leader]);
-      const waits = named !== null && wantedBy(named) !== null && named.current!.attempt.id === guid;
-      return waits ? { client: node!, lock, leader: leader! } : null;
+      const unaware = leader !== null && (awaitedBy(world, leader) === guid || own.abandoned.includes(guid!));
+      return unaware ? { client: node!, lock, leader } : null;
     }),
   ),
 };

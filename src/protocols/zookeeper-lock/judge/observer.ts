@@ -1,14 +1,16 @@
-/** What is remembered of a ZooKeeper lock beside the ledger: numbers, connections, and revocations not heard of. */
-import type { Millis, NodeId } from '#model/protocol.ts';
+/** What is remembered of a ZooKeeper lock beside the ledger: numbers, connections, timeouts, and revocations not heard of. */
+import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { LockObserved } from '#protocols/locks/judge/observed.ts';
 import {
   clientOf,
   remember,
   serverOf,
+  wantedBy,
   type Cluster,
   type LockMoment,
   type LockWorld,
 } from '#protocols/locks/judge/records.ts';
+import type { NoteTerms } from '#protocols/zookeeper-lock/node/notes.ts';
 import { switchedOn } from '#protocols/zookeeper-lock/node/settings.ts';
 import { treeOf, type Connection, type ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
 import { directoryOf, nameOf, sequenceIn, type Znode } from '#protocols/zookeeper-lock/node/tree.ts';
@@ -30,15 +32,21 @@ export interface Observed {
   readonly stretches: readonly Stretch[];
   /** Clients that are asked to unlock and watch for that, and that nothing will tell. */
   readonly unheard: { readonly [client: NodeId]: { readonly lock: string; readonly since: Millis } };
+  /** Those that each client was allowed at its own request. */
+  readonly timeouts: { readonly [client: NodeId]: readonly Millis[] };
+  /** The latest requests whose clients crashed or gave up before they had learned of a grant. */
+  readonly abandoned: readonly OpId[];
 }
 
 type Moment = LockMoment<ZookeeperTypes>;
 type World = LockWorld<ZookeeperTypes>;
 
 export const observer = {
-  initial: (): Observed => ({ highest: {}, repeated: null, stretches: [], unheard: {} }),
-  observe: (observed: LockObserved<Observed>, moment: Moment, was: World) =>
-    withUnheard(withStretch(withNumbers(observed), moment, was), moment.world, observed.cluster),
+  initial: (): Observed => ({ highest: {}, repeated: null, stretches: [], unheard: {}, timeouts: {}, abandoned: [] }),
+  observe(observed: LockObserved<Observed>, moment: Moment, was: World): Observed {
+    const own = withUnheard(withStretch(withNumbers(observed), moment, was), moment.world, observed.cluster);
+    return withAbandoned(withTimeout(own, moment), moment, was);
+  },
 };
 
 /** The server's end of a client's connection; null: one of the two has lost it, or is about to hear so. */
@@ -101,4 +109,26 @@ function withStretch(own: Observed, { node: client, world }: Moment, was: World)
   const state = library.session === null ? 'expired' : 'disconnected';
   const stretch = { client, state, from: world.now, to: null } as const;
   return { ...own, stretches: remember<Stretch>(stretches, stretch, ({ to }) => to !== null) };
+}
+
+function withTimeout(own: Observed, { effects }: Moment): Observed {
+  for (const effect of effects) {
+    if (effect.type !== 'note' || effect.note !== 'allows-timeout') continue;
+    const { client, timeout } = effect.with as NoteTerms['allows-timeout'];
+    return { ...own, timeouts: { ...own.timeouts, [client]: [...new Set(own.timeouts[client]).add(timeout)] } };
+  }
+  return own;
+}
+
+/** The request for a lock that a client waits for; null: none. */
+export function awaitedBy({ nodes }: World, client: NodeId): OpId | null {
+  const state = clientOf(nodes[client]);
+  return state === null || wantedBy(state) === null ? null : state.current!.attempt.id;
+}
+
+function withAbandoned(own: Observed, { node, effects, world }: Moment, was: World): Observed {
+  const request = node === null ? null : awaitedBy(was, node);
+  if (request === null || request === awaitedBy(world, node!)) return own;
+  const granted = effects.some((effect) => effect.type === 'note' && effect.note === 'has-lock');
+  return granted ? own : { ...own, abandoned: remember(own.abandoned, request) };
 }

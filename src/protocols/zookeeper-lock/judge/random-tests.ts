@@ -90,11 +90,25 @@ function withOtherRecipes(scenario: Scenario, until: number): Scenario {
   return { ...scenario, config: { ...scenario.config, revocable: !dice.once(4) }, plan };
 }
 
+/** Timeouts of their own, clients that wait for a leader, and late in some runs evictions, which end promises. */
+function withOtherCalls(scenario: Scenario, until: number): Scenario {
+  const dice = new Dice(scenario.seed + 0xca11);
+  const ask = (from: number, command: string) =>
+    `${Math.floor(from * until) + dice.below(Math.floor(until / 3))} request ${dice.pick(scenario.clients)} ${command}`;
+  const lines = [
+    ask(0, `new-session ${dice.pick([800, 1_500, 9_000])}`),
+    ask(0.2, `await-leader ${dice.pick(['x', 'y'])}`),
+    ...['x', 'x', 'y'].flatMap((lock) => (dice.once(2) ? [ask(0.3, `evict ${lock} ${dice.pick([0, 0, 1])}`)] : [])),
+  ];
+  return { ...scenario, plan: [...scenario.plan, ...parsePlan(lines.join('\n'))].toSorted(([a], [b]) => a - b) };
+}
+
 /** A step that is torn behind a snapshot would keep its transactions from the observer: such runs take few snapshots. */
 export const randomZookeeperLock: RandomTests = (seed, off) => {
   const test = tests(seed, off);
   const mixed = off.length === 0 ? seed % 3 !== 2 : off.some((rule) => OF_OTHER_RECIPES.includes(rule));
-  const scenario = mixed ? withOtherRecipes(test.scenario, test.until) : test.scenario;
+  const recipes = mixed ? withOtherRecipes(test.scenario, test.until) : test.scenario;
+  const scenario = off.length === 0 && seed % 3 === 0 ? withOtherCalls(recipes, test.until) : recipes;
   if (test.tears === 0) return { ...test, scenario };
   const config = { ...scenario.config, snapshotEvery: 200 };
   return { ...test, scenario: { ...scenario, config }, tearsUntil: Math.min(test.tearsUntil ?? 0, 5_000) };

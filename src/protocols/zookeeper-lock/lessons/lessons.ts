@@ -146,6 +146,14 @@ const SPECS = {
     1000ms cut c1-n1,c1-n2,c1-n3`,
   election,
   'leader-unaware': without('acknowledge-election', 'LeaderKnows', election),
+  'leader-awaited': lesson(1_100, THREE)`
+    500ms request c3 await-leader x
+    700ms request c1 elect x`,
+  'leader-missed': lesson(1_600, { ...THREE, config: { reconnectAfter: 600 } })`
+    800ms request c3 await-leader x
+    850ms reset c3-n1
+    900ms request c1 elect x
+    1200ms request c1 unlock x`,
   'lock-revoked': lesson(1_600, { ...THREE, ...REVOCABLE })`
     500ms request c1 lock x
     600ms request c2 lock x
@@ -157,6 +165,20 @@ const SPECS = {
     850ms pause c1
     900ms request c3 revoke x
     1400ms resume c1`,
+  'conditional-delete': lesson(1_700, THREE)`
+    500ms request c1 lock x
+    600ms request c2 lock x
+    800ms request c3 revoke x
+    1100ms request c3 evict x 1
+    1400ms request c3 evict x 1`,
+  'own-timeouts': lesson(2_000, THREE)`
+    500ms request c1 new-session 100ms
+    500ms request c2 new-session 9000ms
+    700ms request c1 lock x
+    700ms request c2 lock y
+    900ms request c3 lock x
+    1000ms crash c1
+    1000ms crash c2`,
   'session-needs-password': { ...otherSession, until: 2_300 },
   'session-taken-over': without('session-password', 'OwnSession', otherSession),
   'answer-overtakes-event': without(

@@ -1,9 +1,9 @@
 /** A server's clients: their connections, and the watches that go with each (ServerCnxn.java, WatchManager.java). */
 import { fmix32 } from '#base/prng.ts';
 import { ruleOn, type NodeId } from '#model/protocol.ts';
-import { timeoutOf } from './settings.ts';
 import {
   isSameWatch,
+  LEADER_NODE,
   statusOf,
   type Answer,
   type Connection,
@@ -11,7 +11,7 @@ import {
   type ServerTurn,
   type Watch,
 } from './state.ts';
-import { nameOf, sequenceIn, type NodeChange, type Session } from './tree.ts';
+import { nameOf, sequenceIn, timeoutIn, type NodeChange, type Session } from './tree.ts';
 
 export function setConnection(turn: ServerTurn, client: NodeId, change: Partial<Connection>): void {
   const { connections } = turn.local;
@@ -39,16 +39,16 @@ const SECRET = 0x5e55_1011;
 export const passwordOf = (session: Session): string => (fmix32(session ^ SECRET) >>> 0).toString(16).padStart(8, '0');
 
 export function accept(turn: ServerTurn, client: NodeId, xid: string, session: Session): void {
-  const timeout = timeoutOf(turn.env);
+  const timeout = timeoutIn(turn.machine, session, turn.env);
   setConnection(turn, client, { session, xid: null });
   turn.note('accepts-client', { client, session, timeout });
   const password = ruleOn(turn.env, 'session-password') && { password: passwordOf(session) };
   turn.send(client, { type: 'Connected', xid, session, ...password, timeout });
 }
 
-export function answer(turn: ServerTurn, client: NodeId, { of, xid, nodes }: Pick<Answer, 'of' | 'xid' | 'nodes'>) {
-  if (isAwaited(turn, client, xid)) setConnection(turn, client, { xid: null });
-  turn.send(client, { type: 'Answer', of, xid, zxid: statusOf(turn.state).applied, nodes });
+export function answer(turn: ServerTurn, client: NodeId, content: Omit<Answer, 'type' | 'zxid'>): void {
+  if (isAwaited(turn, client, content.xid)) setConnection(turn, client, { xid: null });
+  turn.send(client, { type: 'Answer', ...content, zxid: statusOf(turn.state).applied });
 }
 
 /** What the leader has decided without a transaction. */
@@ -69,21 +69,27 @@ const termsOf = (client: NodeId, { lock, name }: Watch) => ({
 export function keepWatch(turn: ServerTurn, client: NodeId, watch: Watch): void {
   const { watches } = turn.local.connections[client]!;
   if (!watches.some((one) => isSameWatch(one, watch))) setConnection(turn, client, { watches: [...watches, watch] });
-  turn.note('keeps-watch', termsOf(client, watch));
+  if (watch.name === LEADER_NODE) turn.note('watches-for-leader', { client, lock: watch.lock });
+  else turn.note('keeps-watch', termsOf(client, watch));
 }
 
 /** `missed`: the change came while the client had no connection. */
 export function fire(turn: ServerTurn, client: NodeId, watch: Watch, deleted: string | null, missed = false): void {
-  turn.note('fires-watch', { ...termsOf(client, watch), deleted: deleted !== null, missed });
+  if (watch.name === LEADER_NODE) turn.note('announces-leader', { client, lock: watch.lock });
+  else turn.note('fires-watch', { ...termsOf(client, watch), deleted: deleted !== null, missed });
   turn.send(client, { type: 'WatchEvent', ...watch, deleted });
 }
 
 /** In the step that makes the change, so that the event precedes every answer that shows it. A watch fires once. */
 export function fireWatches(turn: ServerTurn, { type, node }: NodeChange): void {
-  if (type === 'acknowledged') return;
   const deleted = type === 'deleted' ? nameOf(node) : null;
-  const isHit = ({ lock, name }: Watch) =>
-    lock === node.lock && (name === null ? type !== 'changed' : type !== 'created' && name === nameOf(node));
+  const names = {
+    created: [null],
+    deleted: [null, nameOf(node)],
+    changed: [nameOf(node)],
+    acknowledged: [LEADER_NODE],
+  };
+  const isHit = ({ lock, name }: Watch) => lock === node.lock && names[type].some((one) => one === name);
   for (const [client, { watches }] of Object.entries(turn.local.connections)) {
     const fired = watches.filter(isHit);
     if (fired.length > 0) setConnection(turn, client, { watches: watches.filter((one) => !fired.includes(one)) });

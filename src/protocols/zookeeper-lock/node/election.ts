@@ -4,7 +4,7 @@
  */
 import { ruleOn } from '#model/protocol.ts';
 import { call, callOf, mark, NOBODY } from './requests.ts';
-import type { LibraryTurn } from './state.ts';
+import { isSameWatch, LEADER_NODE, type LibraryTurn, type WatchEvent } from './state.ts';
 import type { Znode } from './tree.ts';
 
 /** The client has found its node first in line. */
@@ -26,17 +26,26 @@ export function onAcknowledged(turn: LibraryTurn, lock: string): void {
   mark(turn, lock, { leader: 'acknowledged' });
 }
 
-/** `leader x`. Without the rule the first of the candidates is taken for the leader. */
+/** `leader x` and `await-leader x`. For the first, without the rule, the first of the candidates is taken for the leader. */
 export function askForLeader(turn: LibraryTurn): void {
   const command = callOf(turn);
-  if (command?.op !== 'leader') return;
+  if (command?.op !== 'leader' && (command?.op !== 'await-leader' || turn.library.watch !== null)) return;
   const [{ lock }, { seq }] = [command, turn.state.current!];
-  if (ruleOn(turn.env, 'acknowledge-election')) call(turn, { type: 'GetLeader', lock }, { seq });
+  if (command.op === 'await-leader') call(turn, { type: 'ExistsLeader', lock }, { seq });
+  else if (ruleOn(turn.env, 'acknowledge-election')) call(turn, { type: 'GetLeader', lock }, { seq });
   else call(turn, { type: 'GetChildren', lock, watch: false }, { seq });
 }
 
 export function onLeader(turn: LibraryTurn, node: Znode | undefined): void {
+  const { op, lock } = callOf(turn)!;
+  if (op === 'await-leader' && node === undefined) return turn.update({ watch: { lock, name: LEADER_NODE } });
   const leader = node?.client ?? null;
-  turn.note('learns-leader', { lock: callOf(turn)!.lock, leader, guid: node?.guid ?? null });
+  turn.note('learns-leader', { lock, leader, guid: node?.guid ?? null });
   turn.answered('ok', leader ?? NOBODY);
+}
+
+/** An event does not say whose the node is, and it may be gone again, so the client asks anew. */
+export function onWatchEvent(turn: LibraryTurn, event: WatchEvent): void {
+  const { watch } = turn.library;
+  if (watch?.name === LEADER_NODE && isSameWatch(watch, event)) turn.update({ watch: null });
 }

@@ -1,11 +1,11 @@
 /** The leader's own half: it times the sessions, and proposes what clients ask for (SessionTrackerImpl.java). */
-import { ruleOn, type NodeId } from '#model/protocol.ts';
+import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import { changed } from '#protocols/locks/node/claims.ts';
 import { closeAllOf, fireWatches, onDecision } from './connections.ts';
 import type { NoteTerms } from './notes.ts';
 import { tickOf, ticksOfTerm, timeoutOf } from './settings.ts';
 import { treeOf, type Forwarded, type Outcome, type ServerTurn, type Tracker } from './state.ts';
-import { allNodes, nameOf, type Origin, type Session, type Transaction } from './tree.ts';
+import { allNodes, nameOf, timeoutIn, type Origin, type Session, type Transaction } from './tree.ts';
 
 function track(turn: ServerTurn, change: Partial<Tracker>): void {
   turn.update({ tracker: { ...turn.local.tracker!, ...change } });
@@ -18,7 +18,8 @@ function propose(turn: ServerTurn, txn: Transaction): void {
 
 /** The session has a whole timeout from now. */
 export function renew(turn: ServerTurn, session: Session, server: NodeId | null): void {
-  track(turn, { sessions: { ...turn.local.tracker!.sessions, [session]: { ticks: ticksOfTerm(turn.env), server } } });
+  const ticks = ticksOfTerm(turn.env, timeoutIn(turn.machine, session, turn.env));
+  track(turn, { sessions: { ...turn.local.tracker!.sessions, [session]: { ticks, server } } });
   const nodes = allNodes(turn.machine).filter(({ owner }) => owner === session);
   if (nodes.length > 0)
     turn.fact(changed(...nodes.map((node) => ({ type: 'renewed', client: node.client, id: nameOf(node) }) as const)));
@@ -36,7 +37,7 @@ export function takeOver(turn: ServerTurn): void {
   const clients = [...new Set(Object.values(sessions))];
   turn.update({ tracker: { sessions: {}, outstanding: 0, syncs: [] } });
   turn.setTimer('expiry', tickOf(turn.env));
-  if (clients.length > 0) turn.note('takes-over-sessions', { clients, timeout: full ? timeoutOf(turn.env) : null });
+  if (clients.length > 0) turn.note('takes-over-sessions', { clients, full });
   for (const session of Object.keys(sessions).map(Number))
     if (full) renew(turn, session, null);
     else endSession(turn, session, 'unknown');
@@ -54,7 +55,7 @@ export function endSession(turn: ServerTurn, session: Session, why: NoteTerms['e
   const client = turn.machine.sessions[session]!;
   const logged = why !== 'silence' || ruleOn(turn.env, 'expire-by-log');
   track(turn, { sessions });
-  turn.note('ends-session', { client, session, why, timeout: timeoutOf(turn.env), logged });
+  turn.note('ends-session', { client, session, why, timeout: timeoutIn(turn.machine, session, turn.env), logged });
   if (logged) propose(turn, { op: 'closeSession', client, session, why: why === 'operator' ? why : 'expired' });
   else dropAlone(turn, session);
 }
@@ -73,6 +74,14 @@ function decide(turn: ServerTurn, { via, client, xid }: Origin, outcome: Outcome
   else turn.send(via, { type: 'Decision', client, xid, outcome });
 }
 
+/** The timeout is part of the transaction, so that a later leader knows it. */
+function openSession(turn: ServerTurn, origin: Origin, asked: Millis | undefined): void {
+  if (asked === undefined) return propose(turn, { op: 'createSession', ...origin });
+  const timeout = timeoutOf(turn.env, asked);
+  turn.note('allows-timeout', { client: origin.client, asked, timeout });
+  propose(turn, { op: 'createSession', ...origin, timeout });
+}
+
 /** A request that was on its way when its session moved is refused: the client may have made it again by now. */
 export function onForwarded(
   turn: ServerTurn,
@@ -82,7 +91,7 @@ export function onForwarded(
   request: Forwarded,
 ) {
   const origin = { client, via, xid: request.xid };
-  if (session === null) return propose(turn, { op: 'createSession', ...origin });
+  if (session === null) return openSession(turn, origin, request.type === 'Connect' ? request.timeout : undefined);
   const { sessions, outstanding, syncs } = turn.local.tracker!;
   const known = sessions[session];
   if (request.type === 'Connect' || known?.server !== via) {
@@ -93,8 +102,10 @@ export function onForwarded(
   } else if (request.type !== 'Sync') {
     const asked = { ...origin, session, lock: request.lock, guid: request.guid };
     if (request.type === 'Create') propose(turn, { op: 'create', ...asked, mode: request.mode });
-    else if (request.type === 'Delete') propose(turn, { op: 'delete', ...asked, name: request.name });
-    else if (request.type === 'SetData') propose(turn, { op: 'setData', ...asked, name: request.name });
+    else if (request.type === 'Delete') {
+      const { name, version } = request;
+      propose(turn, { op: 'delete', ...asked, name, ...(version !== undefined && { version }) });
+    } else if (request.type === 'SetData') propose(turn, { op: 'setData', ...asked, name: request.name });
     else propose(turn, { op: 'acknowledge', ...asked, sequence: request.sequence });
   } else if (outstanding === 0) decide(turn, origin, 'synced');
   else track(turn, { syncs: [...syncs, { ...origin, after: outstanding }] });

@@ -1,5 +1,5 @@
 /** The client library: one session, kept alive over a connection to any one server (ClientCnxn.java). */
-import { ruleOn, type NodeId } from '#model/protocol.ts';
+import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import type { ClientLibrary } from '#protocols/locks/node/client-turn.ts';
 import { lockServers, nextServer } from '#protocols/locks/node/cluster.ts';
 import * as election from './election.ts';
@@ -8,6 +8,7 @@ import * as recipe from './recipe.ts';
 import { callOf, nextXid, send } from './requests.ts';
 import * as revocation from './revocation.ts';
 import { amount, pingIntervalOf, switchedOn, tickOf, timeoutOf } from './settings.ts';
+import { LEADER_NODE } from './state.ts';
 import type { Answer, Connected, Library, LibraryTurn, Message, ZookeeperTypes } from './state.ts';
 import type { Session } from './tree.ts';
 
@@ -20,7 +21,16 @@ export const library: ClientLibrary<Library, ZookeeperTypes['message'], LibraryT
     const servers = lockServers(env);
     const tried = servers[env.clients.indexOf(env.self) % servers.length]!;
     const idle = { purpose: null, unsure: false, revoking: null };
-    return { ...NO_SESSION, ...NO_CONNECTION, ...idle, tried, seen: 0, requests: 0 };
+    return {
+      ...NO_SESSION,
+      ...NO_CONNECTION,
+      ...idle,
+      tried,
+      seen: 0,
+      requests: 0,
+      asks: null,
+      timeout: timeoutOf(env),
+    };
   },
   start: (turn) => connect(turn, turn.library.tried),
   acquire: (turn, _attempt, to) => proceedAt(turn, to),
@@ -29,9 +39,14 @@ export const library: ClientLibrary<Library, ZookeeperTypes['message'], LibraryT
       const { command, to } = turn.state.current!;
       turn.update({ revoking: null });
       if (command.op === 'use-session') nameSession(turn, Number(command.options![0]));
+      if (command.op === 'new-session') askForSession(turn, Number.parseInt(command.options![0]!, 10));
       proceedAt(turn, to);
     },
-    giveUp: (turn) => turn.answered(callOf(turn)?.op === 'leader' ? 'fail' : 'unknown', null),
+    giveUp(turn) {
+      const { op } = callOf(turn)!;
+      turn.update({ watch: null });
+      turn.answered(op === 'leader' || op === 'await-leader' ? 'fail' : 'unknown', null);
+    },
   },
   release(turn) {
     turn.update({ watch: null });
@@ -68,6 +83,7 @@ const RECIPES: readonly ((turn: LibraryTurn) => void)[] = [
   revocation.watchOwnNode,
   election.acknowledge,
   revocation.revoke,
+  revocation.evict,
   election.askForLeader,
   (turn) => turn.wanted !== null && turn.library.watch === null && recipe.acquire(turn, turn.wanted),
 ];
@@ -88,7 +104,9 @@ function onAnswer(turn: LibraryTurn, answer: Answer): void {
     if (answer.of === 'GetData') revocation.onOwnNode(turn, purpose.lock, answer.nodes[0]);
     else election.onAcknowledged(turn, purpose.lock);
   } else if (purpose.seq === turn.state.current?.seq) {
-    if (callOf(turn)!.op === 'revoke') revocation.onAnswer(turn, answer);
+    const { op } = callOf(turn)!;
+    if (op === 'revoke') revocation.onAnswer(turn, answer);
+    else if (op === 'evict') revocation.onEvictAnswer(turn, answer);
     else election.onLeader(turn, answer.nodes[0]);
   }
 }
@@ -102,15 +120,23 @@ function nameSession(turn: LibraryTurn, session: Session): void {
   turn.update({ session });
 }
 
+/** `new-session`: a timeout is agreed when a session opens. The client asks for the same in its later sessions. */
+function askForSession(turn: LibraryTurn, asks: Millis): void {
+  turn.note('asks-for-session', { asks });
+  leaveSession(turn);
+  turn.update({ asks });
+}
+
 /** Each server gets its share of the timeout to answer, and at least the time for a transaction. */
 function connect(turn: LibraryTurn, server: NodeId): void {
   const { env, library: known } = turn;
   const xid = nextXid(turn);
   const password = known.password !== null && { password: known.password };
+  const timeout = known.session === null && known.asks !== null && { timeout: known.asks };
   turn.update({ server, tried: server, pending: xid });
-  turn.send(server, { type: 'Connect', xid, session: known.session, ...password, seen: known.seen });
+  turn.send(server, { type: 'Connect', xid, session: known.session, ...password, seen: known.seen, ...timeout });
   turn.cancelTimer('reconnect');
-  turn.setTimer('silence', Math.max(Math.floor(timeoutOf(env) / lockServers(env).length), 2 * tickOf(env)));
+  turn.setTimer('silence', Math.max(Math.floor(known.timeout / lockServers(env).length), 2 * tickOf(env)));
 }
 
 function disconnect(turn: LibraryTurn, why: NoteTerms['loses-server']['why']): void {
@@ -145,7 +171,7 @@ function leaveSession(turn: LibraryTurn): void {
 }
 
 function heard(turn: LibraryTurn): void {
-  const timeout = timeoutOf(turn.env);
+  const { timeout } = turn.library;
   turn.setTimer('silence', Math.floor((2 * timeout) / 3));
   if (switchedOn(turn.env, 'clientExpires')) turn.setTimer('session', Math.floor((4 * timeout) / 3));
 }
@@ -162,21 +188,23 @@ function onMessage(turn: LibraryTurn, message: Message): void {
     if (message.type === 'Answer') onAnswer(turn, message);
     else if (message.type === 'WatchEvent') {
       revocation.onWatchEvent(turn, message);
+      election.onWatchEvent(turn, message);
       recipe.onWatchEvent(turn, message);
     }
   }
 }
 
-function onConnected(turn: LibraryTurn, { session, password }: Connected): void {
+function onConnected(turn: LibraryTurn, { session, password, timeout }: Connected): void {
   const { watch, seen, tried: server } = turn.library;
-  turn.update({ session, password: password ?? null, connected: true, pending: null });
+  turn.update({ session, password: password ?? null, timeout, connected: true, pending: null });
   heard(turn);
-  turn.setTimer('ping', pingIntervalOf(turn.env));
+  turn.setTimer('ping', pingIntervalOf(turn.env, timeout));
   turn.doubts(false);
   if (callOf(turn)?.op === 'use-session') turn.answered('ok', null);
+  if (callOf(turn)?.op === 'new-session') turn.answered('ok', timeout);
   if (ruleOn(turn.env, 'watches-again')) revocation.onReconnected(turn);
   if (watch === null) return;
   if (!ruleOn(turn.env, 'watches-again')) return turn.note('forgets-watch', { lock: watch.lock, server });
-  turn.note('sets-watch-again', { lock: watch.lock, server });
+  turn.note('sets-watch-again', { lock: watch.lock, server, absent: watch.name === LEADER_NODE });
   send(turn, { type: 'SetWatches', ...watch, seen });
 }

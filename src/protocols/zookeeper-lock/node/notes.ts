@@ -38,13 +38,14 @@ export const ZOOKEEPER_NOTES = {
   'asks-leader': note<
     Client & { leader: NodeId; request: 'Connect' | 'Create' | 'Delete' | 'SetData' | 'Acknowledge' | 'Sync' }
   >(GUIDE),
+  'allows-timeout': notable(note<Client & { asked: number; timeout: number }>(GUIDE)),
   'accepts-client': note<OfSession & { timeout: number }>(GUIDE),
   'closes-connections': note<{ clients: readonly NodeId[] }>(GUIDE),
   'reports-touches': note<{ clients: readonly NodeId[]; leader: NodeId }>('LearnerHandler.java', 'touches-travel'),
   'keeps-touches': note<{ clients: readonly NodeId[] }>('LearnerHandler.java', 'touches-travel'),
   'session-checked': note<OfSession & { outcome: 'valid' | 'expired' | 'moved' }>('SessionTrackerImpl.java'),
   'takes-over-sessions': notable(
-    note<{ clients: readonly NodeId[]; timeout: number | null }>('SessionTrackerImpl.java', 'full-term-for-new-leader'),
+    note<{ clients: readonly NodeId[]; full: boolean }>('SessionTrackerImpl.java', 'full-term-for-new-leader'),
   ),
   'ends-session': notable(
     note<OfSession & { why: 'silence' | 'operator' | 'unknown'; timeout: number; logged: boolean }>(
@@ -55,19 +56,22 @@ export const ZOOKEEPER_NOTES = {
   'session-closed': notable(note<OfSession & { locks: readonly string[] }>(GUIDE, 'expire-by-log')),
   'node-created': note<Client & Node & { token: number }>('PrepRequestProcessor.java', 'sequence-from-parent'),
   'node-deleted': note<Client & Node & { owner: NodeId; own: boolean }>(RECIPES, 'delete-own-node'),
-  'node-changed': notable(note<Client & Node & { owner: NodeId }>(RECIPES)),
+  'node-changed': notable(note<Client & Node & { owner: NodeId; version: number }>(RECIPES)),
+  'bad-version': notable(note<Client & Node & { expected: number; version: number }>(GUIDE)),
   'leader-node-created': notable(note<Client & Node>(RECIPES, 'acknowledge-election')),
   'keeps-watch': note<Client & Lock & { sequence: number | null }>(GUIDE),
   'fires-watch': note<Client & Lock & { sequence: number | null; deleted: boolean; missed: boolean }>(
     GUIDE,
     'event-before-news',
   ),
+  'watches-for-leader': notable(note<Client & Lock>(GUIDE)),
+  'announces-leader': note<Client & Lock>(GUIDE),
 
   'loses-server': notable(
     note<{ server: NodeId; why: 'silence' | 'closed' | 'moves'; holds: boolean }>(GUIDE, 'stop-when-disconnected'),
   ),
   'gives-up-session': notable(note<{ session: number; told: boolean }>('ClientCnxn.java')),
-  'sets-watch-again': note<Lock & { server: NodeId }>(GUIDE, 'watches-again'),
+  'sets-watch-again': note<Lock & { server: NodeId; absent: boolean }>(GUIDE, 'watches-again'),
   'forgets-watch': notable(note<Lock & { server: NodeId }>(GUIDE, 'watches-again')),
   'creates-node': note<Lock & { mode: Mode; blind: boolean }>(RECIPES, 'guid'),
   'searches-node': notable(note<Lock & { guid: string }>(RECIPES, 'guid')),
@@ -83,6 +87,7 @@ export const ZOOKEEPER_NOTES = {
   woken: note<Lock>(RECIPES, 'watch-predecessor'),
   'early-event': notable(note<Node>(GUIDE, 'event-before-news')),
   'names-session': notable(note<{ session: number; own: boolean }>(GUIDE, 'session-password')),
+  'asks-for-session': note<{ asks: number }>(GUIDE),
 
   'reads-own-node': note<Node>(RECIPES),
   'asks-to-unlock': notable(note<Lock & { holders: readonly NodeId[] }>(RECIPES)),

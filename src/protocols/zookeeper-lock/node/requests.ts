@@ -9,7 +9,7 @@ export const NOBODY = 'nobody';
 /** A client pings when it has sent nothing for a while. */
 export function send(turn: LibraryTurn, message: Message): void {
   turn.send(turn.library.server!, message);
-  turn.setTimer('ping', pingIntervalOf(turn.env));
+  turn.setTimer('ping', pingIntervalOf(turn.env, turn.library.timeout));
 }
 
 /** Unlike that of any other request of this client, also after a restart. */

@@ -1,6 +1,6 @@
 /**
  * The recipe for revocable locks: a client watches the data of its own node, and whoever wants the lock back writes "unlock"
- * there. That is a request: the lock stays its holder's until the holder deletes the node.
+ * there. That is a request: the lock stays its holder's until the holder deletes the node, or another client does.
  */
 import { call, callOf, forgetNode, mark, NOBODY } from './requests.ts';
 import { switchedOn } from './settings.ts';
@@ -67,4 +67,22 @@ export function onAnswer(turn: LibraryTurn, { nodes }: Answer): void {
   if (revoking === null) turn.note('asks-to-unlock', { lock: callOf(turn)!.lock, holders: clientsOf(left) });
   turn.update({ revoking: left.length === 0 ? null : { left, asked } });
   if (left.length === 0) turn.answered('ok', asked.join(' ') || NOBODY);
+}
+
+/** `evict x 1`: lists the nodes, and deletes the first if it has that version. A repeated delete names the same node. */
+export function evict(turn: LibraryTurn): void {
+  const command = callOf(turn);
+  if (command?.op !== 'evict') return;
+  const [{ lock, options }, { seq, attempt }] = [command, turn.state.current!];
+  const node = turn.library.revoking?.left[0];
+  if (node === undefined) call(turn, { type: 'GetChildren', lock, watch: false }, { seq });
+  else
+    call(turn, { type: 'Delete', lock, guid: attempt.id, name: nameOf(node), version: Number(options![0]) }, { seq });
+}
+
+/** The result names the client whose node it has deleted. */
+export function onEvictAnswer(turn: LibraryTurn, { of, nodes: [node], badVersion }: Answer): void {
+  if (of === 'GetChildren' && node !== undefined) turn.update({ revoking: { left: [node], asked: [] } });
+  else if (badVersion) turn.answered('fail', null);
+  else turn.answered('ok', node?.client ?? NOBODY);
 }

@@ -6,9 +6,9 @@ import { replicatedServer, type Log, type ReplicaRules } from '#protocols/locks/
 import type { ZabMessage } from '#protocols/zab/node/group.ts';
 import * as clients from './connections.ts';
 import * as leader from './leader.ts';
-import { isForwarded, SERVER_TIMERS, treeOf } from './state.ts';
+import { isForwarded, LEADER_NODE, SERVER_TIMERS, treeOf } from './state.ts';
 import type { Connect, Forwarded, Local, Message, ServerTurn, Watch } from './state.ts';
-import { directoryOf, nameOf, zookeeperLog } from './tree.ts';
+import { directoryOf, nameOf, sequenceIn, versionOf, zookeeperLog } from './tree.ts';
 import type { NodeChange, Session, Transaction, Tree, TreeEvent } from './tree.ts';
 
 const rules: ReplicaRules<Local, Message, TreeEvent, ServerTurn> = {
@@ -71,8 +71,11 @@ function onRequest(turn: ServerTurn, client: NodeId, request: Message): void {
   if (request.type === 'Ping') turn.send(client, { type: 'Pong' });
   else if (isForwarded(request)) forward(turn, client, request);
   else if (request.type === 'SetWatches') watchAgain(turn, client, request, request.seen);
-  else if (request.type === 'GetLeader') {
-    const node = treeOf(turn.state).leaders?.[request.lock];
+  else if (request.type === 'GetLeader' || request.type === 'ExistsLeader') {
+    const { lock } = request;
+    const node = treeOf(turn.state).leaders?.[lock];
+    if (request.type === 'ExistsLeader' && node === undefined)
+      clients.keepWatch(turn, client, { lock, name: LEADER_NODE });
     clients.answer(turn, client, { of: request.type, xid: request.xid, nodes: node === undefined ? [] : [node] });
   } else if (request.type === 'GetChildren' || request.type === 'Exists' || request.type === 'GetData') {
     const { type: of, xid, lock } = request;
@@ -83,9 +86,17 @@ function onRequest(turn: ServerTurn, client: NodeId, request: Message): void {
   }
 }
 
-/** DataTree.java, setWatches: a watch fires at once if the client has missed the change. */
+/**
+ * DataTree.java, setWatches: a watch fires at once if the client has missed the change. A node that was created and deleted
+ * meanwhile has left nothing to tell by.
+ */
 function watchAgain(turn: ServerTurn, client: NodeId, { lock, name }: Watch, seen: number): void {
-  const { pzxid, children } = directoryOf(treeOf(turn.state), lock);
+  const tree = treeOf(turn.state);
+  if (name === LEADER_NODE) {
+    if (tree.leaders?.[lock] === undefined) return clients.keepWatch(turn, client, { lock, name });
+    return clients.fire(turn, client, { lock, name }, null, true);
+  }
+  const { pzxid, children } = directoryOf(tree, lock);
   const node = children.find((one) => nameOf(one) === name);
   const missed = name === null ? pzxid > seen : node === undefined || (node.revoked ?? 0) > seen;
   if (missed) clients.fire(turn, client, { lock, name }, node === undefined ? name : null, true);
@@ -115,8 +126,17 @@ const CALL_OF = { create: 'Create', delete: 'Delete', setData: 'SetData', acknow
 function onApplied(turn: ServerTurn, { command, result, events }: Applied<TreeEvent>): void {
   const txn = command as Transaction;
   const changes = events.filter((event): event is NodeChange => 'node' in event);
+  const badVersion = txn.op === 'delete' && result !== null;
   if (turn.local.tracker !== null) {
     noteChanges(turn, txn, changes);
+    if (badVersion)
+      turn.note('bad-version', {
+        client: txn.client,
+        lock: txn.lock,
+        sequence: sequenceIn(txn.name!),
+        expected: txn.version!,
+        version: result as number,
+      });
     if (txn.op === 'createSession') leader.renew(turn, result as Session, txn.via);
     leader.onCommitted(turn);
   }
@@ -125,7 +145,7 @@ function onApplied(turn: ServerTurn, { command, result, events }: Applied<TreeEv
   if (txn.op === 'closeSession' || !clients.isAwaited(turn, txn.client, txn.xid)) return;
   if (txn.op === 'createSession') return clients.accept(turn, txn.client, txn.xid, result as Session);
   const nodes = changes.map(({ node }) => node);
-  clients.answer(turn, txn.client, { of: CALL_OF[txn.op], xid: txn.xid, nodes });
+  clients.answer(turn, txn.client, { of: CALL_OF[txn.op], xid: txn.xid, nodes, ...(badVersion && { badVersion }) });
 }
 
 function noteChanges(turn: ServerTurn, txn: Transaction, changes: readonly NodeChange[]): void {
@@ -134,11 +154,14 @@ function noteChanges(turn: ServerTurn, txn: Transaction, changes: readonly NodeC
     const locks = [...new Set(changes.map(({ node }) => node.lock))];
     return turn.note('session-closed', { client, session: txn.session, locks });
   }
-  for (const { lock, sequence, czxid: token, client: owner, guid } of changes.map(({ node }) => node))
+  for (const { node } of changes) {
+    const { lock, sequence, czxid: token, client: owner, guid } = node;
     if (txn.op === 'delete') turn.note('node-deleted', { client, lock, sequence, owner, own: guid === txn.guid });
-    else if (txn.op === 'setData') turn.note('node-changed', { client, lock, sequence, owner });
+    else if (txn.op === 'setData')
+      turn.note('node-changed', { client, lock, sequence, owner, version: versionOf(node) });
     else if (txn.op === 'acknowledge') turn.note('leader-node-created', { client, lock, sequence });
     else turn.note('node-created', { client, lock, sequence, token });
+  }
 }
 
 /** Connections and watches last no longer than a server's leader. */

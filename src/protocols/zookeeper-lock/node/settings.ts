@@ -28,16 +28,16 @@ export const { amount, switchedOn } = settingsOf(ZOOKEEPER_SETTINGS);
 export const tickOf = ({ config }: Config): Millis => config['tickTime'] as number;
 
 /** What a server allows of the timeout that a client asks for. */
-export function timeoutOf(env: Config): Millis {
-  return Math.min(Math.max(amount(env, 'sessionTimeout'), 2 * tickOf(env)), 20 * tickOf(env));
+export function timeoutOf(env: Config, asked: Millis = amount(env, 'sessionTimeout')): Millis {
+  return Math.min(Math.max(asked, 2 * tickOf(env)), 20 * tickOf(env));
 }
 
 /** ClientCnxn.java: for so long a client may send nothing. */
-export function pingIntervalOf(env: Config): Millis {
-  return Math.min(Math.floor(timeoutOf(env) / 3), amount(env, 'longestPingInterval'));
+export function pingIntervalOf(env: Config, timeout: Millis): Millis {
+  return Math.min(Math.floor(timeout / 3), amount(env, 'longestPingInterval'));
 }
 
 /** ExpiryQueue.java: a deadline is rounded up, so the tick that has begun does not count. */
-export function ticksOfTerm(env: Config): number {
-  return Math.ceil(timeoutOf(env) / tickOf(env)) + 1;
+export function ticksOfTerm(env: Config, timeout: Millis): number {
+  return Math.ceil(timeout / tickOf(env)) + 1;
 }

@@ -11,13 +11,17 @@ import { closed, zookeeperLog, type Origin, type Session, type Tree, type Znode 
 /** Of the node with that name; null: of the children of the lock's directory. */
 export type Watch = { readonly lock: string; readonly name: string | null };
 
-/** `seen`: the latest zxid that an answer has shown to the client. */
+/** The name in a watch for the creation of a lock's leader node. */
+export const LEADER_NODE = 'leader';
+
+/** `seen`: the latest zxid that an answer has shown to the client; `timeout`: for a new session, if not the usual one. */
 export type Connect = {
   readonly type: 'Connect';
   readonly xid: string;
   readonly session: Session | null;
   readonly password?: string;
   readonly seen: number;
+  readonly timeout?: Millis;
 };
 
 export type Connected = {
@@ -30,18 +34,25 @@ export type Connected = {
 
 /**
  * `Exists` and `GetData` leave a watch if the node is there. `SetData` writes "unlock". `Acknowledge` creates the leader node,
- * and `GetLeader` reads it.
+ * `GetLeader` reads it, and `ExistsLeader` leaves a watch if it is not there.
  */
 export type Call =
   | { readonly type: 'Create'; readonly lock: string; readonly guid: OpId; readonly mode: Mode }
-  | { readonly type: 'Delete'; readonly lock: string; readonly guid: OpId; readonly name: string | null }
+  | {
+      readonly type: 'Delete';
+      readonly lock: string;
+      readonly guid: OpId;
+      readonly name: string | null;
+      readonly version?: number;
+    }
   | { readonly type: 'Sync' }
   | { readonly type: 'GetChildren'; readonly lock: string; readonly watch: boolean }
   | { readonly type: 'Exists'; readonly lock: string; readonly name: string }
   | { readonly type: 'GetData'; readonly lock: string; readonly name: string }
   | { readonly type: 'SetData'; readonly lock: string; readonly guid: OpId; readonly name: string }
   | { readonly type: 'Acknowledge'; readonly lock: string; readonly guid: OpId; readonly sequence: number }
-  | { readonly type: 'GetLeader'; readonly lock: string };
+  | { readonly type: 'GetLeader'; readonly lock: string }
+  | { readonly type: 'ExistsLeader'; readonly lock: string };
 
 export type Request = Call & { readonly xid: string };
 
@@ -59,6 +70,7 @@ export type Answer = {
   readonly xid: string;
   readonly zxid: number;
   readonly nodes: readonly Znode[];
+  readonly badVersion?: true;
 };
 
 /** `deleted`: the node whose deletion caused it, for the observer; a client only learns that its watch has fired. */
@@ -129,6 +141,10 @@ export interface Library {
   readonly connected: boolean;
   readonly session: Session | null;
   readonly password: string | null;
+  /** The session timeout that it asks for; null: the usual one. */
+  readonly asks: Millis | null;
+  /** The one that its server has last allowed. */
+  readonly timeout: Millis;
   readonly seen: number;
   readonly requests: number;
   /** The request that is not answered yet: a client makes one at a time. */
@@ -141,7 +157,7 @@ export interface Library {
   /** The name of the node that it last found before its own. */
   readonly predecessor: string | null;
   readonly watch: Watch | null;
-  /** Of a `revoke` that has listed the nodes: those that it has still to write to, and the clients that it has asked. */
+  /** Of a `revoke` or `evict` that has listed the nodes: those that it has still to change, and the clients that it has asked. */
   readonly revoking: { readonly left: readonly Znode[]; readonly asked: readonly NodeId[] } | null;
 }
 

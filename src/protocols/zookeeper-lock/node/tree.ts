@@ -3,10 +3,11 @@
  * (PrepRequestProcessor.java, DataTree.java). ZooKeeper knows nothing of locks; who holds one follows from the numbers.
  */
 import type { Application, Transition } from '#model/application.ts';
-import { ruleOn, type Env, type NodeId, type OpId, type Plain } from '#model/protocol.ts';
+import { ruleOn, type Env, type Millis, type NodeId, type OpId, type Plain } from '#model/protocol.ts';
 import type { Ending, LockChange } from '#protocols/locks/node/claims.ts';
 import { conflict, type Mode } from '#protocols/locks/node/commands.ts';
 import { zabGroup } from '#protocols/zab/node/group.ts';
+import { timeoutOf } from './settings.ts';
 
 export type Session = number;
 
@@ -21,6 +22,8 @@ export type Znode = {
   readonly czxid: number;
   /** The zxid at which "unlock" was last written into it; absent: it has no data. */
   readonly revoked?: number;
+  /** Stored from the second write on, because saved runs have none in their messages. Read it by `versionOf`. */
+  readonly version?: number;
 };
 
 /** `cversion`: how many children were ever created; `pzxid`: when the children last changed. */
@@ -29,6 +32,8 @@ export type Directory = { readonly cversion: number; readonly pzxid: number; rea
 export interface Tree {
   readonly lastSession: Session;
   readonly sessions: { readonly [session: Session]: NodeId };
+  /** Of the sessions whose clients have asked for another than the usual one. */
+  readonly timeouts?: { readonly [session: Session]: Millis };
   readonly locks: { readonly [lock: string]: Directory };
   /** By lock: the ephemeral node `/x.leader`, in which an elected client names its lock node. */
   readonly leaders?: { readonly [lock: string]: Znode };
@@ -39,12 +44,12 @@ export type Origin = { readonly client: NodeId; readonly via: NodeId; readonly x
 
 type Asked = Origin & { readonly session: Session; readonly lock: string; readonly guid: OpId };
 
-/** `name` null: the first node, whoever has made it. */
+/** `name` null: the first node, whoever has made it. `version`: the node is deleted only if it has this one. */
 export type Transaction =
-  | ({ readonly op: 'createSession' } & Origin)
+  | ({ readonly op: 'createSession'; readonly timeout?: Millis } & Origin)
   | { readonly op: 'closeSession'; readonly client: NodeId; readonly session: Session; readonly why: Ending }
   | ({ readonly op: 'create'; readonly mode: Mode } & Asked)
-  | ({ readonly op: 'delete'; readonly name: string | null } & Asked)
+  | ({ readonly op: 'delete'; readonly name: string | null; readonly version?: number } & Asked)
   | ({ readonly op: 'setData'; readonly name: string } & Asked)
   | ({ readonly op: 'acknowledge'; readonly sequence: number } & Asked);
 
@@ -59,6 +64,12 @@ const DIGITS = 10;
 
 export const directoryOf = ({ locks }: Tree, lock: string): Directory => locks[lock] ?? EMPTY;
 export const allNodes = ({ locks }: Tree): readonly Znode[] => Object.values(locks).flatMap(({ children }) => children);
+
+export const timeoutIn = ({ timeouts }: Tree, session: Session, env: Env): Millis =>
+  timeoutOf(env, timeouts?.[session]);
+
+/** How often the node's data was written. */
+export const versionOf = ({ version, revoked }: Znode): number => version ?? (revoked === undefined ? 0 : 1);
 
 /** `c1.3-write-0000000007` */
 export function nameOf({ guid, mode, sequence }: Znode): string {
@@ -122,16 +133,30 @@ function setData(tree: Tree, lock: string, name: string, zxid: number): Changed 
   const before = directoryOf(tree, lock);
   const old = before.children.find((one) => nameOf(one) === name);
   if (old === undefined) return { state: tree, result: null, events: [] };
-  const node = { ...old, revoked: zxid };
+  const node = { ...old, revoked: zxid, ...(versionOf(old) > 0 && { version: versionOf(old) + 1 }) };
   const children = before.children.map((one) => (one === old ? node : one));
   const locks = { ...tree.locks, [lock]: { ...before, children } };
   return { state: { ...tree, locks }, result: null, events: [{ type: 'changed', node }] };
 }
 
-/** A create that is repeated finds the node there. */
+/** Another client's node goes with its leader node. The result is the node's version, if that is not the expected one. */
+function evict(tree: Tree, node: Znode | undefined, version: number, zxid: number, by: NodeId): Changed {
+  if (node === undefined) return { state: tree, result: null, events: [] };
+  if (versionOf(node) !== version) return { state: tree, result: versionOf(node), events: [] };
+  return removed(
+    withoutLeaders(tree, ({ guid }) => guid === node.guid),
+    [node],
+    zxid,
+    'operator',
+    by,
+  );
+}
+
+/** A `multi` that checks the candidate's lock node. A create that is repeated finds the leader node there. */
 function acknowledge(tree: Tree, asked: Asked & { readonly sequence: number }, czxid: number): Changed {
   const { lock, guid, sequence, session: owner, client } = asked;
-  if (tree.leaders?.[lock] !== undefined) return { state: tree, result: null, events: [] };
+  const stands = directoryOf(tree, lock).children.some((one) => one.guid === guid && one.sequence === sequence);
+  if (!stands || tree.leaders?.[lock] !== undefined) return { state: tree, result: null, events: [] };
   const node = { lock, guid, mode: 'exclusive', sequence, owner, client, czxid } as const;
   const leaders = { ...tree.leaders, [lock]: node };
   return { state: { ...tree, leaders }, result: null, events: [{ type: 'acknowledged', node }] };
@@ -146,7 +171,9 @@ function withoutLeaders(tree: Tree, goes: (node: Znode) => boolean): Tree {
 export function closed(tree: Tree, session: Session, zxid: number, why: Ending): Changed {
   const { [session]: _, ...sessions } = tree.sessions;
   const nodes = allNodes(tree).filter(({ owner }) => owner === session);
-  return removed({ ...withoutLeaders(tree, ({ owner }) => owner === session), sessions }, nodes, zxid, why);
+  const { [session]: timeout, ...timeouts } = tree.timeouts ?? {};
+  const rest = { sessions, ...(timeout !== undefined && { timeouts }) };
+  return removed({ ...withoutLeaders(tree, ({ owner }) => owner === session), ...rest }, nodes, zxid, why);
 }
 
 function apply(tree: Tree, command: Plain, zxid: number, env: Env): Changed {
@@ -155,7 +182,8 @@ function apply(tree: Tree, command: Plain, zxid: number, env: Env): Changed {
     case 'createSession': {
       const session = tree.lastSession + 1;
       const sessions = { ...tree.sessions, [session]: txn.client };
-      return { state: { ...tree, lastSession: session, sessions }, result: session, events: [] };
+      const own = txn.timeout !== undefined && { timeouts: { ...tree.timeouts, [session]: txn.timeout } };
+      return { state: { ...tree, lastSession: session, sessions, ...own }, result: session, events: [] };
     }
     case 'closeSession':
       return closed(tree, txn.session, zxid, txn.why);
@@ -163,6 +191,7 @@ function apply(tree: Tree, command: Plain, zxid: number, env: Env): Changed {
       return create(tree, txn, zxid, env);
     case 'delete': {
       const node = directoryOf(tree, txn.lock).children.find((one) => txn.name === null || nameOf(one) === txn.name);
+      if (txn.version !== undefined) return evict(tree, node, txn.version, zxid, txn.client);
       // A leader that resigns deletes both its nodes in one transaction, a `multi`.
       const resigned = withoutLeaders(tree, ({ guid }) => guid === txn.guid);
       return removed(resigned, node ? [node] : [], zxid, node?.guid === txn.guid ? 'released' : 'removed', txn.client);

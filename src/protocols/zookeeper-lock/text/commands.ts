@@ -1,6 +1,14 @@
 /** What the clients of a ZooKeeper lock understand beside the commands of all lock services. */
 import { languageOf } from '#protocols/locks/text/commands.ts';
 
-const USAGE = { elect: 'elect x', leader: 'leader x', revoke: 'revoke x', 'use-session': 'use-session 1' };
+const USAGE = {
+  elect: 'elect x',
+  leader: 'leader x',
+  'await-leader': 'await-leader x',
+  revoke: 'revoke x',
+  evict: 'evict x 0',
+  'use-session': 'use-session 1',
+  'new-session': 'new-session 2000ms',
+};
 
 export const zookeeperCommands = languageOf(USAGE, Object.values(USAGE));

@@ -9,13 +9,15 @@ import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { endOfSession, leaderIn } from '#protocols/zookeeper-lock/judge/judge.ts';
 import type { Observed } from '#protocols/zookeeper-lock/judge/observer.ts';
-import { isSameWatch, statusOf, treeOf } from '#protocols/zookeeper-lock/node/state.ts';
+import { isSameWatch, LEADER_NODE, statusOf, treeOf } from '#protocols/zookeeper-lock/node/state.ts';
 import type { ServerState, Watch, ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
 import {
   allNodes,
   directoryOf,
   nameOf,
   sequenceIn,
+  timeoutIn,
+  versionOf,
   type Transaction,
   type Znode,
 } from '#protocols/zookeeper-lock/node/tree.ts';
@@ -28,9 +30,11 @@ type Words = ZookeeperWords['view'];
 const pathOf = (node: Znode) => `/${node.lock}/${nameOf(node)}`;
 
 export function zookeeperView({ view: words }: ZookeeperWords): ServiceView<ZookeeperTypes, Observed> {
-  const watchText = ({ lock, name }: Watch) => words.node(lock, name === null ? null : sequenceIn(name));
+  const watchText = ({ lock, name }: Watch) =>
+    name === LEADER_NODE ? words.leaderNode(lock) : words.node(lock, name === null ? null : sequenceIn(name));
   const nodeText = ({ lock, sequence }: Znode) => words.node(lock, sequence);
-  const withData = (node: Znode) => (node.revoked === undefined ? pathOf(node) : words.revokedNode(pathOf(node)));
+  const withData = (node: Znode) =>
+    node.revoked === undefined ? pathOf(node) : words.revokedNode(pathOf(node), versionOf(node));
   const joined = (texts: readonly string[]) => texts.join(', ') || words.none;
   return {
     server(record) {
@@ -113,12 +117,13 @@ function sessionsPanel(world: World, words: Words): Panel {
       id,
       client,
       leader!.local.tracker!.sessions[session]?.server ?? words.none,
+      `${timeoutIn(tree!, session, leader!.env)} ms`,
       end === null ? words.closing : `${end} ms`,
       nodes.map(({ lock, sequence }) => words.node(lock, sequence)).join(', ') || words.none,
     ];
     return { node: client, cells };
   });
-  return tablePanel(words, 'sessions', ['session', 'client', 'server', 'expires', 'nodes'], rows);
+  return tablePanel(words, 'sessions', ['session', 'client', 'server', 'timeout', 'expires', 'nodes'], rows);
 }
 
 /** A queue is an election while a client stands in it by `elect`, or a leader node is left of one. */

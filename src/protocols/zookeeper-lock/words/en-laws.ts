@@ -4,6 +4,12 @@ import type { LawTerms } from '#protocols/zookeeper-lock/judge/laws.ts';
 import type { ZookeeperRule } from '#protocols/zookeeper-lock/node/notes.ts';
 import { nodeText } from './en-view.ts';
 
+const WATCH_FAULTS = {
+  lost: 'has neither kept nor fired a watch',
+  unasked: 'has kept or fired, without a request, a watch',
+  overdue: 'has kept, beyond a change, a watch',
+};
+
 export const englishLaws = lawTexts<LawTerms>(
   {
     SameTree: `Same zxid, same tree
@@ -12,8 +18,8 @@ export const englishLaws = lawTexts<LawTerms>(
       On every server, each lock node belongs to a session that has not been closed there.`,
     SequenceOnce: `No number twice
       Each node of a lock has a higher number than all that were created there before it.`,
-    WatchTruth: `Watches fire
-      A server keeps no watch on a node that it has deleted.`,
+    WatchTruth: `Watches are kept, and fire once
+      A server has exactly the watches that its clients have set on their present connections and that have not fired. A watch fires in the step that changes what it watches.`,
     NoOlderView: `A client never sees an older state
       A client is served only by a server that has applied every transaction that the client has seen.`,
     EventBeforeData: `The event comes before the data
@@ -25,7 +31,7 @@ export const englishLaws = lawTexts<LawTerms>(
     LeaderIsFirst: `The leader node names the first candidate
       On every server, the leader node of an election names the lock node with the lowest number.`,
     LeaderKnows: `A leader knows that it leads
-      A client that asks who leads is never told of a candidate that still waits to be elected.`,
+      A client that asks who leads is never told of a candidate that has not learned of its election: one that still waits, or crashed or gave up while it waited.`,
   },
   {
     SameTree: ({ server, other }) =>
@@ -34,8 +40,7 @@ export const englishLaws = lawTexts<LawTerms>(
       `${server} has the node ${nodeText(lock, sequence)}, although its session ${session} is closed.`,
     SequenceOnce: ({ client, lock, sequence }) =>
       `${client} gets the node ${nodeText(lock, sequence)}, and that number has been given out before.`,
-    WatchTruth: ({ server, client, lock, sequence }) =>
-      `${server} still watches ${nodeText(lock, sequence)} for ${client}, although that node is gone.`,
+    WatchTruth: ({ server, client, lock, fault }) => `${server} ${WATCH_FAULTS[fault]} of ${client} in ${lock}.`,
     NoOlderView: ({ client, server }) => `${server} serves ${client}, and has an older state than ${client} has seen.`,
     EventBeforeData: ({ client, lock, sequence }) =>
       `An answer shows ${client} a change of ${nodeText(lock, sequence)}, and its watch on that node has not fired yet.`,
@@ -63,7 +68,7 @@ export const englishRules = titledTexts<ZookeeperRule>({
   'stop-when-disconnected': `Do not rely on the lock while disconnected
     A client that has lost its connection begins no write until it knows that its session lives. Without the rule it works until it gives up the session.`,
   'watches-again': `Set watches again after reconnecting
-    A watch ends with its connection. The client sets it at its next server, which fires it at once if the node is gone.`,
+    A watch ends with its connection. The client sets it at its next server, which fires it at once if the node has changed. A node that was created and deleted meanwhile is missed.`,
   'sequence-from-parent': `Number the nodes by a counter
     A node’s number comes from a counter of its directory, which only rises. Without the rule it is the count of the nodes that are there.`,
   'expire-by-log': `End a session by a transaction

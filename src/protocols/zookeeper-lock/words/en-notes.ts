@@ -35,6 +35,8 @@ export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
     The request does not carry the password of that session. The answer is the same as for a session that has expired.`,
   'asks-leader': ({ client, leader, request }, node) => `${node} hands the request of ${client} to ${leader}
     ${FOR_THE_LEADER[request]}`,
+  'allows-timeout': ({ client, asked, timeout }, node) => `${node} allows ${client} a session timeout of ${timeout} ms
+    ${client} has asked for ${asked} ms. ${asked === timeout ? 'That lies between 2 and 20 ticks.' : asked < timeout ? 'The least that servers allow is 2 ticks.' : 'The most that servers allow is 20 ticks.'}`,
   'accepts-client': ({ client, session, timeout }, node) => `${node} serves session ${session} of ${client}
     The session ends if the leader hears nothing of it for ${timeout} ms, and its nodes end with it.`,
   'closes-connections': ({ clients }, node) => `${node} disconnects ${list(clients)}
@@ -45,9 +47,9 @@ export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
     The leader times the sessions, and learns nothing of this sign of life.`,
   'session-checked': ({ client, session, outcome }, node) => `${node} checks session ${session} of ${client}
     ${CHECKED[outcome]}`,
-  'takes-over-sessions': ({ clients, timeout }, node) => `${node} finds the sessions of ${list(clients)} in its log
+  'takes-over-sessions': ({ clients, full }, node) => `${node} finds the sessions of ${list(clients)} in its log
     The log does not say when a client was last heard of.
-    ${timeout === null ? 'It takes them all for expired.' : `It gives each a whole timeout of ${timeout} ms from now.`}`,
+    ${full ? 'It gives each its whole timeout from now.' : 'It takes them all for expired.'}`,
   'ends-session': ({ client, session, why, timeout, logged }, node) => `${node} ends session ${session} of ${client}
     ${why === 'silence' ? `By its clock it has heard nothing of it for more than ${timeout} ms.` : why === 'operator' ? 'An operator has asked for that.' : 'As a new leader it has never heard of it.'}
     ${logged ? 'It proposes a transaction that closes the session on all servers.' : 'It removes the session and its nodes from its own memory. The other servers keep them.'}`,
@@ -57,14 +59,20 @@ export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
     ${allOn(off, 'sequence-from-parent') ? 'Its number comes from a counter of the directory, which only rises.' : 'Its number is the count of the nodes that were there.'} The zxid of its creation is its fencing token: ${token}.`,
   'node-deleted': ({ client, lock, sequence, owner, own }) => `The node ${nodeText(lock, sequence)} is deleted
     ${own ? `${client} has given up its place.` : `${client} has asked for that, although the node belonged to ${owner === client ? 'another of its requests' : owner}.`}`,
-  'node-changed': ({ client, lock, sequence, owner }) => `“unlock” is written into ${nodeText(lock, sequence)}
-    ${client} asks ${owner === client ? 'itself' : owner} to give up the lock. The node stays, and so does the lock.`,
+  'node-changed': ({ client, lock, sequence, owner, version }) => `“unlock” is written into ${nodeText(lock, sequence)}
+    ${client} asks ${owner === client ? 'itself' : owner} to give up the lock. The node stays, now with version ${version}, and so does the lock.`,
+  'bad-version': ({ client, lock, sequence, expected, version }) => `The node ${nodeText(lock, sequence)} is not deleted
+    ${client} has named version ${expected}, and the node has version ${version}. A version counts the writes to a node.`,
   'leader-node-created': ({ client, lock, sequence }) => `${client} has acknowledged its election in ${lock}
     The leader node names its lock node #${sequence}. Both are deleted together, when it resigns or its session ends.`,
   'keeps-watch': ({ client, lock, sequence }, node) => `${node} watches ${nodeText(lock, sequence)} for ${client}
     The watch fires once. It is in the memory of ${node} alone, and ends with the connection.`,
   'fires-watch': ({ client, lock, sequence, deleted, missed }, node) => `${node} notifies ${client}
     ${sequence === null ? `The nodes of ${lock} have changed` : `${nodeText(lock, sequence)} has been ${deleted ? 'deleted' : 'written to'}`}${missed ? ' since the client last heard of it' : ''}. The watch is used up.`,
+  'watches-for-leader': ({ client, lock }, node) => `${node} watches for a leader node of ${lock}, for ${client}
+    It has no such node now. The watch fires when one is created, and ends with the connection.`,
+  'announces-leader': ({ client, lock }, node) => `${node} notifies ${client}
+    The leader node of ${lock} has been created. The watch is used up.`,
 
   'loses-server': ({ server, why, holds }, node, off) => `${node} is disconnected from ${server}
     ${LOST[why]} Its session may still live, and it connects again.
@@ -72,8 +80,8 @@ export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
   'gives-up-session': ({ session, told }, node) => `${node} gives up session ${session}
     ${told ? 'Its server has answered that the session has expired.' : 'It has heard nothing for four thirds of the timeout. The servers may keep the session longer, if they had no leader.'}
     It will open a new one.`,
-  'sets-watch-again': ({ lock, server }, node) => `${node} sets its watch in ${lock} again
-    The old one ended with the connection. ${server} fires it at once if the change has happened meanwhile.`,
+  'sets-watch-again': ({ lock, server, absent }, node) => `${node} sets its watch in ${lock} again
+    The old one ended with the connection. ${server} fires it at once if ${absent ? 'the node exists now, but not if it was created and deleted meanwhile' : 'the change has happened meanwhile'}.`,
   'forgets-watch': ({ lock, server }, node) => `${node} does not set its watch in ${lock} again
     The old one ended with the connection, so ${server} will not notify it.`,
   'creates-node': (
@@ -114,6 +122,8 @@ export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
   'names-session': ({ session, own }, node, off) => `${node} asks for session ${session}
     ${own ? 'That is its own session.' : 'It leaves the session that it had, if any, to expire.'}
     ${!allOn(off, 'session-password') ? 'No password is needed.' : own ? 'It has the password.' : 'It does not have the password.'}`,
+  'asks-for-session': ({ asks }, node) => `${node} wants a new session, with a timeout of ${asks} ms
+    It leaves the session that it had, if any, to expire.`,
 
   'reads-own-node': ({ lock, sequence }, node) => `${node} reads its node ${nodeText(lock, sequence)}
     It looks for the word “unlock”, and leaves a watch so that it hears of the next write.`,

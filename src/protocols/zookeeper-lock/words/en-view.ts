@@ -10,20 +10,24 @@ export const nodeText = (lock: string, sequence: number | null) =>
 
 type Numbers = readonly number[];
 
+function doing({ op, lock, options }: LockCommand): string {
+  if (op === 'revoke') return `revokes ${lock}`;
+  if (op === 'evict') return `evicts from ${lock}`;
+  if (op === 'leader') return `asks who leads ${lock}`;
+  if (op === 'await-leader') return `awaits a leader of ${lock}`;
+  return op === 'new-session' ? 'opens a session' : `asks for session ${options![0]!}`;
+}
+
 export const englishView = {
   none: '–',
   number,
   node: nodeText,
   sessionOf: (session: number, client: NodeId) => `${session} of ${client}`,
-  revokedNode: (path: string) => `${path} “unlock”`,
+  revokedNode: (path: string, version: number) => `${path} “unlock” (version ${version})`,
   leads: (lock: string) => `leader of ${lock}`,
   revoked: (lock: string) => `asked to unlock ${lock}`,
-  doing: ({ op, lock, options }: LockCommand) =>
-    op === 'revoke'
-      ? `revokes ${lock}`
-      : op === 'leader'
-        ? `asks who leads ${lock}`
-        : `asks for session ${options![0]!}`,
+  doing,
+  leaderNode: (lock: string) => `the leader node of ${lock}`,
   closing: 'being closed',
   states: { disconnected: 'disconnected', expired: 'no session' },
   stretches: {
@@ -47,6 +51,9 @@ export const englishView = {
     create: (lock: string) => `create in ${lock}`,
     delete: (lock: string, sequence: number | null) =>
       `delete ${sequence === null ? `first of ${lock}` : nodeText(lock, sequence)}`,
+    deleteIf: (lock: string, sequence: number, version: number) =>
+      `delete ${nodeText(lock, sequence)} if version ${version}`,
+    badVersion: 'bad version',
     sync: 'sync',
     list: (lock: string, watch: boolean) => `list ${watch ? 'and watch ' : ''}${lock}`,
     watch: (lock: string, sequence: number | null) => `watch ${sequence === null ? lock : nodeText(lock, sequence)}`,
@@ -54,6 +61,8 @@ export const englishView = {
     write: (lock: string, sequence: number) => `write “unlock” to ${nodeText(lock, sequence)}`,
     acknowledge: (lock: string) => `create leader node of ${lock}`,
     leader: (lock: string) => `read leader node of ${lock}`,
+    watchLeader: (lock: string) => `watch for leader node of ${lock}`,
+    leaderCreated: 'leader node created',
     unlock: '“unlock”',
     answers: {
       Create: ([sequence]: Numbers) => `created ${number(sequence!)}`,
@@ -63,8 +72,9 @@ export const englishView = {
       Exists: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : `${number(sequence)} exists`),
       GetData: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : 'no data'),
       SetData: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : `wrote to ${number(sequence)}`),
-      Acknowledge: ([sequence]: Numbers) => (sequence === undefined ? 'node exists' : 'leader node created'),
+      Acknowledge: ([sequence]: Numbers) => (sequence === undefined ? 'not created' : 'leader node created'),
       GetLeader: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : `${number(sequence)} leads`),
+      ExistsLeader: ([sequence]: Numbers) => (sequence === undefined ? 'no such node' : `${number(sequence)} leads`),
     },
     event: (sequence: number | null, deleted: boolean) =>
       sequence === null ? 'nodes changed' : `${number(sequence)} ${deleted ? 'is gone' : 'changed'}`,
@@ -82,6 +92,7 @@ export const englishView = {
     session: 'session',
     client: 'client',
     server: 'server',
+    timeout: 'timeout',
     expires: 'expires at',
     nodes: 'lock nodes',
     election: 'election',

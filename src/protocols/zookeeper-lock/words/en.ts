@@ -66,10 +66,18 @@ export const english: ZookeeperWords = {
         Candidates queue as for a lock. c2 comes first while it is paused, and nobody is named as leader until it wakes up and acknowledges.`,
       'leader-unaware': `A leader that does not know
         c3 takes the first candidate for the leader. That is c2, which is paused and has not learned of its election.`,
+      'leader-awaited': `A watch on a node that does not exist
+        c3 asks whether there is a leader node, and leaves a watch. It is notified when c1 creates the node.`,
+      'leader-missed': `A leader comes and goes unnoticed
+        c1 is elected and resigns while c3 has no connection. c3 sets its watch again, and no event comes: ZooKeeper does not promise one.`,
       'lock-revoked': `A lock is revoked
         c3 writes “unlock” into the node of c1. c1 watches that node, finishes its update and unlocks, and c2 gets the lock.`,
       'revocation-needs-consent': `A revocation needs consent
         The holder is paused when it is asked to unlock. It keeps the lock until it wakes up and deletes its node.`,
+      'conditional-delete': `A delete that names a version
+        c1 ignores a revocation, so c3 deletes its node, which has version 1 now. The same command then fails on the node of c2, which has version 0.`,
+      'own-timeouts': `Clients ask for their own timeouts
+        c1 asks for 100 ms and gets 2 ticks; c2 asks for 9000 ms and gets 20. Both crash, and the lock of c1 is handed on long before that of c2 ends.`,
       'session-needs-password': `A session needs its password
         c1 crashes, and c2 asks for its session by number. The server refuses, the session expires, and c3 gets the lock.`,
       'session-taken-over': `A session is taken over
@@ -82,7 +90,7 @@ export const english: ZookeeperWords = {
   },
   settings: titledTexts({
     sessionTimeout: `Session timeout
-      How long the leader keeps a session of which it hears nothing. Servers allow 2 to 20 ticks: 4 s to 40 s with ZooKeeper’s sample configuration. A client pings after a third of it, and leaves a silent server after two thirds.`,
+      How long the leader keeps a session of which it hears nothing, unless its client asks for another time with “new-session”. Servers allow 2 to 20 ticks: 4 s to 40 s with ZooKeeper’s sample configuration. A client pings after a third of it, and leaves a silent server after two thirds.`,
     reconnectAfter: `Client reconnects after
       How long a client waits before it tries the next server. ZooKeeper’s client waits a random time of up to 1 s.`,
     clientExpires: `Client gives up its session by itself

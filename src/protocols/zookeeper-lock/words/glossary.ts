@@ -21,6 +21,8 @@ const en = glossary({
   'session password':
     'Comes with a session, and is needed to connect to it again. Servers compute it from the session’s number.',
   revocable: 'Of a lock: its holder watches its own node, and unlocks when another client writes “unlock” there.',
+  'bad version':
+    'The answer to a delete that names another version than the node has. A version counts the writes to a node.',
   ephemeral: 'Of a node: it is deleted when the session that created it ends.',
   sequential: 'Of a node: the leader appends a rising number to its name.',
   directory: 'The node of a lock in ZooKeeper’s tree. Its children are the lock nodes.',

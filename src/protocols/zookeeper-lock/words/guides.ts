@@ -87,7 +87,13 @@ const en: Guides = {
         within: 4,
       },
     ],
-    tasks: [],
+    tasks: [
+      withoutRule('watch-predecessor', 'Let all waiting clients watch the directory, and watch again.', {
+        when: 'note woken c4',
+        say: 'c4 is woken by a change that does not let it in.',
+        within: 8,
+      }),
+    ],
     end: {
       saw: ['Readers share the lock, a writer has it alone, and nobody overtakes a conflicting request.'],
       next: [open('The holder is cut off', 'holder-cut-off')],

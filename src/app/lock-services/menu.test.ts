@@ -1,0 +1,48 @@
+/** The classic faults of locks each have a scenario, whose plan can be played with the rule in question and without it. */
+import { expect, test } from 'vitest';
+import { exhibits } from '#protocols/index.ts';
+import { notesIn, replayLesson } from '#testing/lesson-run.ts';
+
+const MENU = `
+  row-lock paused-holder fence-writes
+  row-lock writes-fenced-only fence-reads
+  row-lock late-packet fence-writes
+  row-lock look-then-write conditional-take
+  row-lock skewed-clock relative-lease
+  row-lock old-term-renews renew-own-term
+  zookeeper-lock waiting-in-line watch-predecessor
+  zookeeper-lock lost-create-reply guid
+  zookeeper-lock dying-node own-session-only
+  zookeeper-lock lock-outlives-leader full-term-for-new-leader
+  etcd-lock expired-while-waiting check-key-after-wait
+  etcd-lock old-leader-revokes revoke-only-as-leader
+  consul-lock false-alarm lock-delay
+  consul-lock delay-forgotten lock-delay
+  chubby delayed-request fence-writes
+  chubby sleeping-cache invalidate-before-write
+  redis-lock plain-del compare-and-delete
+  redlock clock-jump monotonic-expiry
+  redlock restart-without-fsync fsync-or-wait
+  redlock pause-before-the-look second-clock-look
+  redlock pause-after-the-look owner-check`;
+
+const ROWS = MENU.trim()
+  .split(/\n\s*/)
+  .map((line) => line.split(' ') as [string, string, string]);
+
+test.each(ROWS)('%s/%s breaks no law with %s, and one without it', async (protocol, id, rule) => {
+  const exhibit = await exhibits.find(({ name }) => name === protocol)!.load();
+  expect(replayLesson(exhibit, id, { off: [] }).broken).toEqual([]);
+  expect(replayLesson(exhibit, id, { off: [rule] }).broken).not.toEqual([]);
+});
+
+test.each([
+  ['zookeeper-lock', 'readers-together', 'watch-predecessor', 'woken', 'more'],
+  ['chubby', 'jeopardy-and-back', 'jeopardy', 'doubts-lock', 'fewer'],
+  ['chubby', 'jeopardy-and-expired', 'jeopardy', 'doubts-lock', 'fewer'],
+])('%s/%s without %s breaks no law, and has of the note %s %s', async (protocol, id, rule, note, change) => {
+  const exhibit = await exhibits.find(({ name }) => name === protocol)!.load();
+  const runs = [[], [rule]].map((off) => replayLesson(exhibit, id, { off }));
+  const [on, off] = runs.map((run) => notesIn<Record<string, unknown>>()(run, note).length);
+  expect([runs.flatMap(({ broken }) => broken), Math.sign(off! - on!)]).toEqual([[], change === 'more' ? 1 : -1]);
+});
