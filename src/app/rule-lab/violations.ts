@@ -2812,6 +2812,18 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   },
   {
     protocol: 'chubby',
+    rule: 'lease-holds-promises',
+    law: 'OneMaster',
+    events: 48,
+    choices: 2,
+    found: 'plan',
+    seconds: 0,
+    seed: null,
+    fragment:
+      's=1.UTBxuzWQQW_CMAyF_0rls0FNW9iUA9ImttNu205VD2lwadSSdE4Cqhj_fQod8uk9PT9_cg26j207A1YosMRa5ChyTBM4UoNX8OS9cfaDlCeQoshzhCMrTSCrTRKj08OeRjWDFHkydHJeXbQHkGKdlwht9PO70sExSIHA1DH5_sucCOR22elJD5_0E8lqYg-yU6MnBBpJB-NsyroYHid6UhxaUgHkwpDo9my6lFgLBG_V5HsX3s7EM8hthTCxC0sZSAhuIAsIF8cDyDJ1XNgEeukCPSADz_-yuB89mjN9T4_E5u4xeRc5PQPghvUCsurdePCrid3JePLQYF2L4mmDoGPIrNjZInlCiBxhUhxMosqsyH4zW6At0VaoBTQNXm9YN1g9o43j2PwB&t=48',
+  },
+  {
+    protocol: 'chubby',
     rule: 'epoch',
     law: 'EndsRightly',
     events: 73,

@@ -144,6 +144,22 @@ test.each([
   expect(Math.max(...read)).toBeGreaterThan(notes(played, 'file-written').at(-1)!.at);
 });
 
+test('where acceptors ignore the master lease, two masters answer reads, each within its own lease', () => {
+  const played = run('two-masters');
+  expect(notes(played, 'file-read').map(({ node }) => node)).toEqual(['n2', 'n1']);
+  expect([answers(played, 'c1').at(-1), answers(played, 'c2')]).toEqual(['get x → b', ['get x → a']]);
+  // With the rule the same read is right: nobody else is elected, and b is not written.
+  const kept = run('two-masters', { off: [] });
+  expect(notes(kept, 'becomes-master').filter(({ at }) => at <= timeOf(kept, 'file-read', 'n1'))).toHaveLength(1);
+  expect(answers(kept, 'c1')).toEqual(['set x a → null', 'set x b → …']);
+});
+
+test('a master that is only paused needs no promise: its lease is over before anybody starts an election', () => {
+  const played = run('old-master', { off: ['lease-holds-promises'] });
+  expect(played.broken).toEqual([]);
+  expect(notes(played, 'master-lease-over')).toMatchObject([{ node: 'n1' }]);
+});
+
 test('a hasty master also ends the session of a client that has done nothing wrong', () => {
   expect(run('hasty-fail-over').broken).toContain('SessionOutlivesMaster');
 });

@@ -39,6 +39,7 @@ const locking = lockTests({
     'lease-forward-only': ['crashClient'],
     jeopardy: ['isolateClient'],
     'master-lease': ['isolateReplica'],
+    'lease-holds-promises': ['isolateReplica', 'slowLink'],
     epoch: ['slowLink', 'crashCell'],
     'conservative-fail-over': ['crashServer'],
     'lock-delay': ['crashClient'],

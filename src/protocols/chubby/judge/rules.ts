@@ -10,6 +10,7 @@ const RULES: RuleTable<ChubbyRule, LockLaw | keyof LawTerms> = {
   'client-lease-shorter': guarded(SESSIONS, 'LeaseInside'),
   jeopardy: guarded(SESSIONS, 'BeliefInside', 'CacheTrue'),
   'master-lease': guarded(CELL, 'OneMaster', 'LeaseInside', 'CacheTrue'),
+  'lease-holds-promises': guarded(CELL, 'OneMaster', 'LeaseInside', 'CacheTrue'),
   epoch: guarded(FAIL_OVERS, 'EndsRightly', 'CacheTrue'),
   'conservative-fail-over': guarded(
     FAIL_OVERS,

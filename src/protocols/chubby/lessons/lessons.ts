@@ -173,6 +173,18 @@ const SPECS = {
     800ms request c2 get x
     2600ms resume n1`,
   ),
+  // n2 starts its election at 3282 ms. The master lease is long enough to outlast the session of c2 at n2.
+  'two-masters': without(
+    'lease-holds-promises',
+    'OneMaster',
+    lesson(4_400, { config: { sessionLease: 600, electionTimeout: 1_000, heartbeat: 100 } })`
+    1600ms request c1 set x a
+    1800ms cut n1>n2
+    3280ms partition n1,c2 | n2,n3,n4,n5,n6,c1
+    3400ms request c1 set x b
+    3400ms request c1 get x
+    4030ms request c2 get x`,
+  ),
   'old-packet': without(
     'epoch',
     'EndsRightly',

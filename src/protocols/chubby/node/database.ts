@@ -53,7 +53,7 @@ const application: Application<Database, DatabaseEvent> = {
   text: commandText,
 };
 
-export const cell = multiPaxosGroup(application) as Log<Database, DatabaseEvent>;
+export const cell = multiPaxosGroup(application, ['lease-holds-promises']) as Log<Database, DatabaseEvent>;
 
 function apply(state: Database, command: Command, index: number, env: Env): Result {
   // Paxos may still decide what a former master proposed, which knew nothing of the leases and caches since.

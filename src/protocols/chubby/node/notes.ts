@@ -18,6 +18,7 @@ export type ChubbyRule =
   | 'client-lease-shorter'
   | 'jeopardy'
   | 'master-lease'
+  | 'lease-holds-promises'
   | 'epoch'
   | 'conservative-fail-over'
   | 'invalidate-before-write'

@@ -86,6 +86,8 @@ export const english: ChubbyWords = {
       When its local lease ends, a client empties its cache and blocks its calls. If no master answers within the grace period, the session has expired.`,
     'master-lease': `Answer only within the master lease
       The master answers alone only while a majority has promised to elect no other.`,
+    'lease-holds-promises': `No promise to others during the master lease
+      A rule of Multi-Paxos: a replica that has heard from the master within an election timeout promises no other ballot. Without it a new master can be elected while the old one still has its lease.`,
     epoch: `Refuse calls of another epoch
       Each call carries the epoch of the master that it is meant for. A new master does not remember which calls were executed, and refuses the old ones.`,
     'conservative-fail-over': `Assume the worst after a fail-over
@@ -144,6 +146,8 @@ export const english: ChubbyWords = {
         The new master does not know that c2 has cached x, and confirms a write. c2 reads the old contents.`,
       'old-master': `The old master wakes up
         n1 is paused and cut off from the other replicas, and they elect a new master. n1 wakes up and reads an old file for c2.`,
+      'two-masters': `Two masters answer reads
+        n2 does not hear n1, and is elected while n1 still has its master lease. c1 writes b and reads it at n2; then c2 reads a at n1.`,
       'old-packet': `A packet for the former master
         A release of c1 is delayed. c1 releases again and locks again, the only replica restarts, and then the old packet arrives.`,
     }),

@@ -67,6 +67,8 @@ interface Log<G, M, D> extends Omit<Group<G, M, D, never, never>, 'boot' | 'step
   readonly config: Env['config'];
   /** The log's rules that are off. Those in `env.off` are the embedder's, whatever they are called. */
   readonly off?: readonly RuleId[];
+  /** The exception: rules of the log that the embedder offers under the same name. */
+  readonly offered?: readonly RuleId[];
   readonly boot: (env: Env, disk: D | null, clock: Millis, embedding: Embedding) => Step<G, M | ClientMessage, D>;
   readonly step: (group: G, input: LogInput<M>, embedding: Embedding) => Step<G, M | ClientMessage, D>;
 }
@@ -89,7 +91,10 @@ export function groupOf<
   D,
   S extends object,
   E,
->({ config, off = [], boot, step, ...log }: Log<G, M, D>, given: Application<S, E>): Group<G, M, D, S, E> {
+>(
+  { config, off = [], offered = [], boot, step, ...log }: Log<G, M, D>,
+  given: Application<S, E>,
+): Group<G, M, D, S, E> {
   // A log never looks into the state of a group's machine, so its type is forgotten here and restored in `machine`.
   const application: Embedding['application'] = {
     initial: (env) => given.initial((env as LogEnv).embedder) as Store,
@@ -108,7 +113,7 @@ export function groupOf<
       const own: LogEnv = {
         ...env,
         clients: [],
-        off,
+        off: [...off, ...offered.filter((rule) => env.off.includes(rule))],
         config: { ...config, ...Object.fromEntries(chosen) },
         embedder: env,
       };

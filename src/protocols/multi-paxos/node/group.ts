@@ -3,7 +3,7 @@
  * full one, and the leader has a master lease (PML §5.2).
  */
 import type { Application } from '#model/application.ts';
-import type { Plain } from '#model/protocol.ts';
+import type { Plain, RuleId } from '#model/protocol.ts';
 import type { ClientMessage } from '#protocols/client/node/wire.ts';
 import { groupOf, groupSettings, type Group, type GroupStatus } from '#protocols/kit/node/group.ts';
 import { knownLeader, leaseUntil } from './leadership.ts';
@@ -22,12 +22,15 @@ export const MULTI_PAXOS_GROUP = groupSettings(
   { lease: true },
 );
 
+/** `offered`: the rules of Multi-Paxos that the embedder lets a scenario switch off. */
 export function multiPaxosGroup<S extends object, E>(
   application: Application<S, E>,
+  offered: readonly RuleId[] = [],
 ): Group<MultiPaxosState, MultiPaxosMessage, MultiPaxosDisk, S, E> {
   return groupOf<MultiPaxosState, MultiPaxosMessage, MultiPaxosDisk, S, E>(
     {
       ...MULTI_PAXOS_GROUP,
+      offered,
       boot: bootServer,
       step(state, input, embedding) {
         if (input.type !== 'propose') return stepServer(state, input, embedding);
