@@ -1,6 +1,7 @@
 // The picture of locks, on the simplest service: a holder that is paused, and the question that must not be given away.
 import { encodeLink } from '#app/share/codec.ts';
 import { lessonNamed } from '#model/exhibit.ts';
+import chubby from '#protocols/chubby/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
@@ -51,6 +52,24 @@ test('while a question is open the bars stay, and what would answer it is hidden
   await expect(page.getByText(/still believes it holds x;/)).toBeHidden();
   await expect(page.getByRole('img', { name: /both believe|without a grant/ })).toHaveCount(0);
   await expect(page.getByRole('table', { name: 'Who holds what' })).toHaveCount(0);
+});
+
+test('Chubby’s KeepAlives are drawn, and two masters differ in more than colour', async ({ lab, page }) => {
+  const { scenario } = lessonNamed(chubby, 'two-masters')!;
+  const trace = { version: 1, scenario, script: [], length: 480 } as const;
+  await lab.open(`#${(await encodeLink(chubby, { trace, position: trace.length, checksum: null })).fragment}`);
+  await lab.rests(trace.length);
+  await lab.settles();
+  const panel = page.getByRole('tabpanel', { name: 'Locks' });
+  await expect(panel.getByRole('listitem').filter({ hasText: /^(latest|earlier) epoch$/ })).toHaveCount(2);
+  await expect(panel.getByRole('img', { name: /^n1 counts itself as the master/ })).toContainText('1:n1');
+  await expect(panel.getByRole('img', { name: /^n2 counts itself as the master/ })).toContainText('1:n2');
+  await panel
+    .getByRole('img', { name: /^c2 sent a KeepAlive to n1.* answered it/ })
+    .nth(1)
+    .hover();
+  await expect(page.getByText(/^c2 sent a KeepAlive to n1/)).toBeVisible();
+  expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
 });
 
 test('the table of services is played in the page; a cell opens its run, a row two side by side', async ({

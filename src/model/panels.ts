@@ -1,4 +1,5 @@
 /** What the panels of a protocol show, as data: for each kind what stands where, never how it is drawn. */
+import type { LockBar, LockLane, LockLine, LockMark, QueuePlace } from './lock-chart.ts';
 import type { Millis, NodeId } from './protocol.ts';
 import type { Ruler } from './ruler.ts';
 
@@ -341,7 +342,10 @@ export interface LockPanel extends PanelBase {
   readonly lanes: readonly LockLane[];
   /** Across all lanes: two clients rely on one lock. */
   readonly conflicts: readonly LockBar[];
-  readonly legend: readonly { readonly kind: LockBar['kind'] | LockMark['kind'] | 'coming'; readonly text: string }[];
+  readonly legend: readonly {
+    readonly kind: (LockBar | LockMark | LockLine)['kind'] | 'coming';
+    readonly text: string;
+  }[];
   readonly holders: TablePanel;
   readonly queues: readonly { readonly title: string; readonly places: readonly QueuePlace[] }[];
   /** Many clients wait in order: the queues stand above the bars, and there is always one. */
@@ -355,46 +359,4 @@ export interface LockPanel extends PanelBase {
 interface Figures {
   readonly title: string;
   readonly figures: readonly { readonly name: string; readonly value: string; readonly mood?: Severity }[];
-}
-
-export interface LockLane {
-  readonly node: NodeId | null;
-  readonly rows: readonly { label: string; bars: readonly LockBar[]; marks: readonly LockMark[] }[];
-  /** Behind all its rows: the node is paused or down. */
-  readonly outages: readonly LockBar[];
-}
-
-interface LockItem {
-  /** Whose it is, by the client's place among all from 0: it gives the colour. */
-  readonly client: number | null;
-  readonly label: string;
-  /** In full, for the tooltip and the screen reader. */
-  readonly text: string;
-}
-
-type ClientBar = 'granted' | 'believed' | 'doubt' | 'stale' | 'margin' | 'waiting' | 'paused' | 'down';
-
-/** stale: believed and not granted; margin: from the client's end to the service's; closed: nobody may have the lock. */
-export interface LockBar extends LockItem {
-  readonly kind: ClientBar | 'conflict' | 'closed' | 'request';
-  readonly from: Millis;
-  /** null: it goes on, and `until` is the end that is set now, if there is one. */
-  readonly to: Millis | null;
-  readonly until?: Millis | null;
-  /** Where the label finds no room. */
-  readonly short?: string;
-}
-
-/** harmful: accepted, and it has erased an update. */
-export interface LockMark extends LockItem {
-  readonly kind: 'renewed' | 'accepted' | 'refused' | 'harmful';
-  readonly at: Millis;
-}
-
-export interface QueuePlace extends LockItem {
-  readonly node: NodeId;
-  readonly holds: boolean;
-  readonly state: string;
-  /** The places that it watches, by their index. */
-  readonly watches: readonly number[];
 }

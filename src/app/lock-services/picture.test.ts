@@ -57,7 +57,7 @@ test.each(['zookeeper-lock', 'chubby'])(
   '%s: a holder that is cut off is in doubt before its grant ends',
   async (service) => {
     const plan = ['500ms request c1 lock x', '650ms cut c1-n1,c1-n2,c1-n3'];
-    const believed = (await pictureOf(service, 700, plan)).lanes[0]!.rows[1]!.bars.find(
+    const believed = (await pictureOf(service, 700, plan)).lanes[0]!.rows.at(-1)!.bars.find(
       ({ kind }) => kind === 'believed',
     )!;
     const picture = await pictureOf(service, believed.until! + 1, plan);
@@ -65,7 +65,7 @@ test.each(['zookeeper-lock', 'chubby'])(
       'warn: c1 is unsure whether it holds x; the service has promised it to c1 until T.',
     );
     expect(picture.holders.rows[0]!.cells[1]).toEqual({ text: 'x (unsure)', mood: 'warn' });
-    expect(picture.lanes[0]!.rows[1]!.bars.at(-1)).toMatchObject({ kind: 'doubt', from: believed.until, to: null });
+    expect(picture.lanes[0]!.rows.at(-1)!.bars.at(-1)).toMatchObject({ kind: 'doubt', from: believed.until, to: null });
     expect(picture.legend.map(({ kind }) => kind)).toContain('doubt');
   },
 );

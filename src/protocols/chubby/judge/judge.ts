@@ -21,5 +21,5 @@ export const chubbyJudge: ServiceJudge<ChubbyTypes, CellObserved> = {
   },
   // A blocked call is sent again with each KeepAlive.
   willWake: (world, client) => (dueOf(world, client, 'overdue') ?? dueOf(world, client, 'keep-alive')) !== null,
-  observer: { initial: () => NOTHING_OBSERVED, observe: observeCell },
+  observer: { initial: () => NOTHING_OBSERVED, observe: observeCell, forget: (own) => ({ ...own, keepAlives: {} }) },
 };

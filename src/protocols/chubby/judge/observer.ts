@@ -13,6 +13,7 @@ import {
   type LockWorld,
 } from '#protocols/locks/judge/records.ts';
 import { NO_EXPECTATIONS, withExpectations, type Expectations } from './expectations.ts';
+import { withKeepAlives, type KeepAlives } from './keep-alives.ts';
 
 /** `about`: the epoch of a master, the name of a file; `contents`: what is cached, or waits to be written. */
 type Condition = {
@@ -30,6 +31,7 @@ export interface CellObserved {
   /** Of the latest master. */
   readonly epoch: number;
   readonly spans: readonly Span[];
+  readonly keepAlives: KeepAlives;
   readonly expected: Expectations;
 }
 
@@ -41,6 +43,7 @@ export const NOTHING_OBSERVED: CellObserved = {
   applied: 0,
   epoch: 0,
   spans: [],
+  keepAlives: {},
   expected: NO_EXPECTATIONS,
 };
 
@@ -49,6 +52,7 @@ export function observeCell(observed: Observed, moment: LockMoment<ChubbyTypes>,
   if (node === null) return own;
   const record = world.nodes[node]!;
   const next = { ...own, spans: withConditions(own.spans, node, conditionsOf(record), world.now, was) };
+  next.keepAlives = withKeepAlives(own.keepAlives, moment);
   const replica = serverOf(record);
   if (replica !== null) {
     const { applied } = cell.status(replica.log);

@@ -9,6 +9,7 @@ import type { ChubbyWords } from '#protocols/chubby/words/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { clientOf, dueOf } from '#protocols/locks/judge/records.ts';
 import type { ServiceRow } from '#protocols/locks/view/service-view.ts';
+import { masterOf } from './keep-alives.ts';
 
 type Words = ChubbyWords['view'];
 
@@ -97,7 +98,7 @@ export function handlesPanels(world: World, observed: Observed, words: Words): r
 const BARS: {
   readonly [kind in Span['kind']]: readonly [ServiceRow['bars'][number]['kind'], ((about: string) => string)?];
 } = {
-  master: ['lease'],
+  master: ['latest-master'],
   'lock-delay': ['closed', (file) => `lock-delay:${file}`],
   write: ['request'],
   cache: ['lease', () => 'local-lease'],
@@ -110,7 +111,8 @@ const BARS: {
 export function spanRows(world: World, { own, cluster }: Observed, words: Words): readonly ServiceRow[] {
   const rows = new Map<string, ServiceRow>();
   for (const { kind, about, contents = null, node, from, to } of own.spans) {
-    const [look, timer] = BARS[kind];
+    const [usual, timer] = BARS[kind];
+    const look = kind === 'master' ? masterOf(own, Number(about)) : usual;
     const { row: label, ...said } = words.spans[kind](node, about, words.contents(about, contents));
     const due = timer === undefined ? null : dueOf(world, node, timer(about));
     const end = to ?? (due !== null && (kind === 'cache' || due > world.now) ? Math.max(due, from) : null);

@@ -8,6 +8,7 @@ import { serverOf, type LockRecord } from '#protocols/locks/judge/records.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
+import { keepAliveLines } from './keep-alives.ts';
 import { messageLooks } from './messages.ts';
 import { cacheText, filesPanel, handlesPanels, sessionsPanel, spanRows, standingOf } from './panels.ts';
 
@@ -54,6 +55,7 @@ export function chubbyView({ view: words }: ChubbyWords): ServiceView<ChubbyType
       });
     },
     rows: ({ world }, observed) => spanRows(world, observed, words),
+    keepAlives: ({ own }, client) => keepAliveLines(own, client, words),
     panels: ({ world }, observed) => [
       sessionsPanel(world, observed, words),
       filesPanel(observed, words),

@@ -1,5 +1,6 @@
 /** English for what stands beside master and clients, on their messages and in the panels. */
 import type { NodeId } from '#model/protocol.ts';
+import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
 import type { EventKind } from '#protocols/chubby/node/messages.ts';
 import type { Metadata } from '#protocols/chubby/node/tables.ts';
 
@@ -88,11 +89,22 @@ export const englishView = {
     done: 'done',
     acquired: (generation: number) => `generation ${generation}`,
   },
+  lines: {
+    sent: (client: NodeId, master: NodeId, epoch: number, at: string) =>
+      `${client} sent a KeepAlive to ${master}, for epoch ${ballotLabel(epoch)}, at ${at}.`,
+    answered: (master: NodeId, at: string) => `${master} answered it at ${at}.`,
+    unanswered: 'No lease has been given in reply.',
+    replied: (master: NodeId, client: NodeId, lease: number, at: string) =>
+      `${master} gave ${client} a lease of ${lease} ms at ${at}.`,
+    received: (at: string) => `The reply was received at ${at}.`,
+    undelivered: 'The reply has not been received.',
+  },
   spans: {
-    master: (node: NodeId) => ({
+    master: (node: NodeId, epoch: string) => ({
       row: `${node} as master`,
-      label: node,
-      text: `${node} counts itself as the master.`,
+      label: `epoch ${ballotLabel(Number(epoch))}`,
+      short: ballotLabel(Number(epoch)),
+      text: `${node} counts itself as the master, in epoch ${ballotLabel(Number(epoch))}.`,
     }),
     'lock-delay': (_node: NodeId, lock: string) => ({
       row: `lock-delay of ${lock}`,

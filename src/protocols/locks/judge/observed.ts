@@ -103,5 +103,7 @@ export interface ServiceJudge<T extends ServiceTypes = ServiceTypes, O = unknown
   readonly observer?: {
     initial(cluster: Cluster): O;
     observe(observed: LockObserved<O>, moment: LockMoment<T>, was: LockWorld<T>): O;
+    /** Without what only the picture needs: a search would tell equal states apart by it. */
+    forget?(own: O): O;
   };
 }

@@ -50,6 +50,11 @@ export function lockSearch(
     goals: ['Granted'],
     epochOf: (state) => (state.kind === 'server' ? (log?.judge.epochOf((state as ReplicaState<unknown>).log) ?? 0) : 0),
     observe: (observed, moment, was) => observeLedger(judge, log, isEarly, observed, moment, was),
-    forget: (observed) => ({ ...observed, before: null, ledger: { ...observed.ledger, renewals: [] } }),
+    forget: (observed) => ({
+      ...observed,
+      before: null,
+      ledger: { ...observed.ledger, renewals: [] },
+      own: judge.observer?.forget?.(observed.own) ?? observed.own,
+    }),
   };
 }

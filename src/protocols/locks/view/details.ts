@@ -1,5 +1,6 @@
 /** What stands under the bars: holders, queues, the protected lists, counts, and what the service does not promise. */
-import type { LockPanel, QueuePlace, TablePanel } from '#model/panels.ts';
+import type { QueuePlace } from '#model/lock-chart.ts';
+import type { LockPanel, TablePanel } from '#model/panels.ts';
 import { statement } from '#protocols/kit/view/panels.ts';
 import { DISTURBANCES } from '#protocols/locks/judge/disturbances.ts';
 import { grantNamed } from '#protocols/locks/judge/ledger.ts';

@@ -1,5 +1,5 @@
 /** The bars over time: two for each client, the reads and writes at the resource, and the rows of the service. */
-import type { LockBar, LockLane, LockMark } from '#model/panels.ts';
+import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { BeliefSpan } from '#protocols/locks/judge/beliefs.ts';
 import { rivals } from '#protocols/locks/judge/counts.ts';
@@ -41,7 +41,11 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
         marks: [],
       },
     ]);
-    return lane(client, rows);
+    const lines = scene.service.keepAlives?.(scene.observed, client);
+    if (lines === undefined) return lane(client, rows);
+    // They belong to the session, so they are drawn once, however many locks it holds.
+    const between = { label: scene.words.rows.keepAlives, bars: [], marks: [], lines: recent(lines) };
+    return lane(client, rows.toSpliced(1, 0, between));
   });
 
   const accesses = ledger.accesses.filter(({ at }) => at >= since);

@@ -19,8 +19,13 @@ export function lockPanel(scene: Scene): LockPanel {
   const window = windowOf(scene);
   const since = (window.quietSince ?? scene.moment.world.now) - window.length;
   const lanes = lanesOf(scene, since);
-  const drawn = lanes.flatMap(({ rows }) => rows.flatMap(({ bars, marks }) => [...bars, ...marks]));
-  const kinds = new Set([...ALWAYS_EXPLAINED, ...drawn.map(({ kind }) => kind)]);
+  const drawn = lanes.flatMap(({ rows }) =>
+    rows.flatMap(({ bars, marks, lines = [] }) => [...bars, ...marks, ...lines]),
+  );
+  const kinds = new Set([
+    ...ALWAYS_EXPLAINED,
+    ...drawn.flatMap((one) => ('master' in one ? [one.kind, one.master] : one.kind)),
+  ]);
   if (drawn.some((one) => 'until' in one && one.until != null)) kinds.add('coming');
   const queues = queuesOf(scene);
   const queuesFirst = !scene.judge.without.includes('InLine') && scene.observed.cluster.clients.length > 2;

@@ -1,4 +1,5 @@
 /** What a lock service adds to the picture that all have. */
+import type { LockLine } from '#model/lock-chart.ts';
 import type { Panel } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { LegendEntry, MessageView, NodeView } from '#model/view.ts';
@@ -37,10 +38,12 @@ export interface ServiceRow {
     /** May be in the future: then it is the end that is set now. null: it goes on, and no end is set. */
     readonly to: Millis | null;
     /** lease: something is held; closed: nobody may have it; unknown: a time of doubt; request: a question is under way. */
-    readonly kind: 'lease' | 'closed' | 'unknown' | 'request';
+    readonly kind: 'lease' | 'closed' | 'unknown' | 'request' | LockLine['master'];
     /** Whose colour it has. */
     readonly client: NodeId | null;
     readonly label: string;
+    /** Where the label finds no room. */
+    readonly short?: string;
     readonly text: string;
   }[];
   /** Ticks on the bars, in the colour of `node`. */
@@ -59,6 +62,8 @@ export interface ServiceView<T extends ServiceTypes = ServiceTypes, O = unknown>
   placeLabel?(id: string): string;
   watches?(world: LockWorld<T>, observed: LockObserved<O>): readonly Watch[];
   rows?(moment: LockMoment<T>, observed: LockObserved<O>): readonly ServiceRow[];
+  /** Drawn between the two bars of that client. */
+  keepAlives?(observed: LockObserved<O>, client: NodeId): readonly LockLine[];
   /** After those that all have, before the logs. */
   panels?(moment: LockMoment<T>, observed: LockObserved<O>): readonly Panel[];
   /** Marks of its own, and those that it explains in its own words. */

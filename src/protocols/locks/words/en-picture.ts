@@ -68,6 +68,7 @@ export const englishPicture = {
   },
   /** `lock`: null if the run has only one. */
   rows: {
+    keepAlives: 'KeepAlives',
     granted: (lock: string | null) => (lock === null ? 'holds' : `holds ${lock}`),
     believed: (lock: string | null) => (lock === null ? 'believes' : `believes ${lock}`),
     read: (lock: string | null) => (lock === null ? 'reads' : `reads ${lock}`),
@@ -114,6 +115,12 @@ export const englishPicture = {
     stale: 'not granted',
     closed: 'closed',
     request: 'request under way',
+    'keep-alive': 'KeepAlive, until it is answered',
+    reply: 'reply with a lease',
+    unanswered: 'no lease in reply so far',
+    undelivered: 'reply not received',
+    'latest-master': 'latest epoch',
+    'earlier-master': 'earlier epoch',
     accepted: 'accepted',
     refused: 'refused',
     harmful: 'erased an update',

@@ -1,11 +1,13 @@
 /** The bars of locks over time. The only part of the panel that is drawn anew in each frame. */
 import { ticks } from 'd3';
 import { useRef, type CSSProperties } from 'react';
-import type { LockBar, LockLane, LockMark, LockPanel } from '#model/panels.ts';
+import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
+import type { LockPanel } from '#model/panels.ts';
 import { useSize } from '#ui/stage/use-size.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { measureWords } from '#ui/words/words.ts';
 import styles from './Chart.module.css';
+import { KeepAlives, LineSample } from './KeepAlives.tsx';
 import { colourOf, Sign } from './marks.tsx';
 import { extentsOf, placeOf, shownAt, type Extent, type Shown } from './window.ts';
 
@@ -72,10 +74,11 @@ function Lane({ lane: { node, rows, outages }, frame }: { readonly lane: LockLan
           <Bar key={index} bar={bar} frame={frame} labelled />
         ))}
       </div>
-      {rows.map(({ label, bars, marks }, row) => (
+      {rows.map(({ label, bars, marks, lines }, row) => (
         <div key={row} className={styles.row} style={{ gridRow: row + 1 }}>
           <span className={styles.label}>{label}</span>
-          <div className={styles.track}>
+          <div className={styles.track} data-lines={lines !== undefined}>
+            {lines !== undefined && <KeepAlives lines={lines} frame={frame} />}
             {bars.map((bar, index) => (
               <Bar key={index} bar={bar} frame={frame} labelled />
             ))}
@@ -151,6 +154,8 @@ export function Legend({ legend, label }: Pick<LockPanel, 'legend'> & { readonly
         <li key={kind} data-conclusion={kind === 'stale' || undefined}>
           {kind === 'renewed' || kind === 'accepted' || kind === 'refused' || kind === 'harmful' ? (
             <Sign kind={kind} />
+          ) : kind === 'keep-alive' || kind === 'reply' || kind === 'unanswered' || kind === 'undelivered' ? (
+            <LineSample kind={kind} />
           ) : (
             <span
               className={styles.bar}

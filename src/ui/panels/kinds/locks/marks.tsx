@@ -1,7 +1,7 @@
 /** What the bars, the legend and the details of locks share: the clients' colours, and the signs of reads and writes. */
 import { Check, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import type { LockMark } from '#model/panels.ts';
+import type { LockMark } from '#model/lock-chart.ts';
 import styles from './Chart.module.css';
 
 /** Those of the epochs' colours that cannot be taken for the red of a conflict. */

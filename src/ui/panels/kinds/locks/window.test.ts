@@ -1,4 +1,4 @@
-import type { LockBar } from '#model/panels.ts';
+import type { LockBar } from '#model/lock-chart.ts';
 import { expect, test } from 'vitest';
 import { extentsOf, shownAt } from './window.ts';
 

@@ -1,5 +1,6 @@
 /** Which time the bars show, and where a bar stands in it. Both are continuous in time. */
-import type { LockBar, LockPanel } from '#model/panels.ts';
+import type { LockBar } from '#model/lock-chart.ts';
+import type { LockPanel } from '#model/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 
 export interface Shown {

@@ -1,0 +1,32 @@
+/** KeepAlives and their replies as lines, after figure 2 of the Chubby paper. */
+import type { LockLine } from '#model/lock-chart.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { CellObserved } from '#protocols/chubby/judge/observer.ts';
+import type { ChubbyWords } from '#protocols/chubby/words/types.ts';
+
+export function masterOf(own: CellObserved, epoch: number): LockLine['master'] {
+  return epoch === own.epoch ? 'latest-master' : 'earlier-master';
+}
+
+/** A KeepAlive is drawn until it is answered: on its way it spends less time than one pixel stands for. */
+export function keepAliveLines(
+  own: CellObserved,
+  client: NodeId,
+  { lines, time }: ChubbyWords['view'],
+): readonly LockLine[] {
+  return (own.keepAlives[client] ?? []).flatMap(
+    ({ master, epoch, sent, over, reply, received }): readonly LockLine[] => {
+      const asked = lines.sent(client, master, epoch, time(sent));
+      const up = { from: sent, master: masterOf(own, epoch) };
+      if (reply === null) return [{ ...up, kind: 'unanswered', to: over, text: `${asked} ${lines.unanswered}` }];
+      const given = lines.replied(master, client, reply.lease, time(reply.at));
+      const down = { from: reply.at, master: masterOf(own, reply.epoch) };
+      return [
+        { ...up, kind: 'keep-alive', to: reply.at, text: `${asked} ${lines.answered(master, time(reply.at))}` },
+        received === null
+          ? { ...down, kind: 'undelivered', to: reply.at, text: `${given} ${lines.undelivered}` }
+          : { ...down, kind: 'reply', to: received, text: `${given} ${lines.received(time(received))}` },
+      ];
+    },
+  );
+}
