@@ -97,6 +97,7 @@ export function isUntranslated(text: string, how: string): boolean {
     texts.has(text) ||
     texts.has(bare) ||
     (text.startsWith('…') && [...texts].some((name) => name.endsWith(text.slice(1)))) || // Cut for want of room.
+    /^(?=.*\d)[\da-f]{8}$/.test(text) || // A number in hexadecimal: the password of a ZooKeeper session.
     isTyped(bare) ||
     (how === 'placeholder' && reads(() => parseGoal(text))) ||
     wordsIn(bare).every(
