@@ -5,7 +5,10 @@ import type { Flaw } from './share/words/flaw.ts';
 /** The exhibit of that name, or why there is none. */
 export async function exhibitNamed(exhibits: readonly ExhibitSource[], name: string): Promise<Exhibit | Flaw> {
   const source = exhibits.find((other) => other.name === name);
-  if (source === undefined) return { kind: 'unknown-protocol', name, known: exhibits.map((other) => other.name) };
+  if (source === undefined) {
+    const known = exhibits.filter(({ unlisted }) => unlisted !== true).map((other) => other.name);
+    return { kind: 'unknown-protocol', name, known };
+  }
   try {
     return await source.load();
   } catch (error) {

@@ -40,3 +40,10 @@ export function chance(prng: Prng, probability: number): Drawn<boolean> {
   const next = (prng + GOLDEN) | 0;
   return { value: fmix32(next) / 0x1_0000_0000 < probability, next };
 }
+
+/** 32 well mixed bits of a text, for tables and for dice that are thrown by a name. */
+export function hashOfText(text: string, seed = 0): number {
+  let hash = seed;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  return fmix32(hash ^ text.length) >>> 0;
+}

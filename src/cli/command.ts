@@ -13,6 +13,8 @@ export const EXIT = { ok: 0, broken: 1, badInput: 2, failure: 3, undecided: 4 } 
 /** What the command line may touch; tests bring their own. */
 export interface Environment {
   readonly exhibits: readonly ExhibitSource[];
+  /** Where the user stands; absent: the working directory. */
+  readonly folder?: string;
   /** To stdout, as it is. */
   write(text: string): void;
   /** To stderr, a line. */

@@ -5,6 +5,7 @@ import { readFile } from '#app/share/file.ts';
 import type { Opened } from '#app/share/shared.ts';
 import { explain } from '#app/share/words/words.ts';
 import { TextError } from '#model/sentence.ts';
+import { attachedSource } from '#protocols/index.ts';
 import { BadInput, type Context } from './command.ts';
 import { cli, LANGUAGE } from './words/words.ts';
 
@@ -46,7 +47,8 @@ export type Whole = Extract<Opened, { readonly exhibit: object }>;
 export async function openScenario(context: Context, word: string): Promise<Whole> {
   const text = isLink(word) ? null : textOf(context, word);
   if (text !== null) refuseOtherKinds(word, text, 'run');
-  return flawless(word, await (text === null ? decodeLink(context.exhibits, word) : readFile(context.exhibits, text)));
+  const exhibits = [...context.exhibits, attachedSource];
+  return flawless(word, await (text === null ? decodeLink(exhibits, word) : readFile(exhibits, text)));
 }
 
 /** `word`: the link or the path that it came from. */

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { matchName } from '#base/names.ts';
 import { escapeControls } from '#base/escape-controls.ts';
 import { withSuggestion } from '#library/input.ts';
+import { attach } from './attach/attach.ts';
 import { check } from './check.ts';
 import { parsed } from './arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command, type Context, type Environment } from './command.ts';
@@ -62,6 +63,7 @@ const COMMANDS: { readonly [name: string]: Command } = {
   scenarios,
   rules,
   settings,
+  attach,
   node,
   serve,
   help,
@@ -82,7 +84,8 @@ export async function lab(words: readonly string[], surroundings: Environment): 
     }
     const command = commandNamed(first);
     name = ` ${command}`;
-    return rest.includes('--help') || rest.includes('-h')
+    const own = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
+    return own.includes('--help') || own.includes('-h')
       ? await help.run([command], context)
       : await COMMANDS[command]!.run(rest, context);
   } catch (error) {

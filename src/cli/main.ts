@@ -11,6 +11,7 @@ const folder = import.meta.url.endsWith('.ts') ? (process.env['INIT_CWD'] ?? '.'
 
 const surroundings: Environment = {
   exhibits,
+  folder,
   write: (text) => {
     process.stdout.write(text);
   },

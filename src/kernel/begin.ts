@@ -130,7 +130,9 @@ function carryOut<S, M, D>(
     case 'crash':
       return crash(world, choice);
     case 'request':
-      return request(world, choice);
+      return request(world, choice, choice.command, choice.to ?? null);
+    case 'say':
+      return request(world, choice, choice.text, null);
     case 'pause':
       return alone(choice, changedNode(world, choice.node, { status: 'paused' }));
     case 'resume':
@@ -257,15 +259,15 @@ function restart<S, M, D>(
   };
 }
 
-function request<S, M, D>(world: World<S, M, D>, choice: Choice & { type: 'request' }): OwnEffect<S, M, D> {
+function request<S, M, D>(
+  world: World<S, M, D>,
+  choice: ChoiceOf<'request' | 'say'>,
+  command: string,
+  to: NodeId | null,
+): OwnEffect<S, M, D> {
   const record = recordOf(world, choice.node);
   assert(record.status === 'up', `${choice.node} is ${record.status}`);
-  const input: Input<M> = {
-    type: 'request',
-    command: choice.command,
-    to: choice.to ?? null,
-    clock: clockReading(record.clock, world.now),
-  };
+  const input: Input<M> = { type: 'request', command, to, clock: clockReading(record.clock, world.now) };
   return { ...alone<S, M, D>(choice, world), call: { type: 'step', node: choice.node, input } };
 }
 

@@ -31,11 +31,12 @@ export function completeSettings(
   return Object.fromEntries(protocol.settings.map(({ key, value }) => [key, config[key] ?? value]));
 }
 
-/** The scenario's network, as connections of the protocol take its cuts. */
+/** The scenario's network, with what the protocol says of cuts and of clients. */
 export function networkOf<S, M, D>(
-  { connections, settings }: Protocol<S, M, D>,
-  { network, config }: Scenario,
+  { attached, connections, settings }: Protocol<S, M, D>,
+  { network, config, clients }: Scenario,
 ): World['network'] {
+  if (attached !== undefined) return { ...network, near: clients };
   return connections?.silentCuts?.(completeSettings({ settings }, config)) === true
     ? { ...network, silentCuts: true }
     : network;

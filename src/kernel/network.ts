@@ -32,7 +32,7 @@ export function sendPacket<S, M>(
   const { network, seq, now: sent } = world;
   const channel = wire.connections === null ? 'datagram' : wire.connections.channel(message, wire.sender);
   const link = world.links === ALL_HEALTHY ? HEALTHY : (world.links[linkId(from, to)] ?? HEALTHY);
-  const [min, max] = link.latency ?? network.latency;
+  const [min, max] = link.latency ?? latencyOf(network, from, to);
   const { value: latency, next } = draw(wire.prng, min, max);
   wire.prng = next;
   const loss = link.loss ?? network.loss;
@@ -67,6 +67,12 @@ export function sendPacket<S, M>(
   wire.prng = more.next;
   wire.out.push({ ...packet, id: `${from}>${to}#${count + 1}`, due: due + more.value });
   return 2;
+}
+
+const AT_ONCE = [0, 0] as const;
+
+function latencyOf({ near, latency }: World['network'], from: NodeId, to: NodeId): readonly [Millis, Millis] {
+  return near !== undefined && (near.includes(from) || near.includes(to)) ? AT_ONCE : latency;
 }
 
 /** So often TCP sends a message again, each time a round trip later, before it gives the connection up (tcp_retries2). */

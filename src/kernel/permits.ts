@@ -20,6 +20,7 @@ const ANY_STATUS: Statuses = ['up', 'paused', 'down'];
 const STATUSES = {
   fire: ['up'],
   request: ['up'],
+  say: ['up'],
   pause: ['up'],
   resume: ['paused'],
   crash: ['up', 'paused'],
@@ -32,7 +33,7 @@ export function refusal(
   scenario: Scenario,
   world: World,
   choice: Choice,
-  { operates }: Pick<Protocol, 'operates'> = {},
+  { operates, attached }: Pick<Protocol, 'operates' | 'attached'> = {},
 ): Refusal | null {
   switch (choice.type) {
     case 'deliver':
@@ -62,6 +63,11 @@ export function refusal(
         refuseNode(world, choice.node, STATUSES.request) ??
         (operates?.(choice.command) === true ? null : refuseClient(scenario, choice.node)) ??
         (choice.to === undefined ? null : refuseNode(world, choice.to, ANY_STATUS))
+      );
+    case 'say':
+      return (
+        refuseNode(world, choice.node, STATUSES.say) ??
+        (attached?.isProgram(choice.node) === true ? null : { kind: 'not-a-program', node: choice.node })
       );
     case 'cut':
     case 'mend':

@@ -102,7 +102,7 @@ export function scriptScheduler(script: readonly Scripted[], otherwise: Schedule
 
 /** As the script says where the world permits it, for a run with other rules: it may be another world there. */
 export function permittedScript(
-  protocol: Pick<Protocol, 'operates'>,
+  protocol: Pick<Protocol, 'operates' | 'attached'>,
   scenario: Scenario,
   script: readonly Scripted[],
 ): Scheduler {

@@ -16,6 +16,7 @@ type Nameless =
   | 'lose'
   | 'timer'
   | 'command'
+  | 'text'
   | 'by'
   | 'latency'
   | 'loss'
@@ -60,6 +61,7 @@ export const NODE_FIELDS: { readonly [T in Choice['type']]: Each<Extract<keyof C
   reorder: [],
   clock: ['node'],
   request: ['node', 'to'],
+  say: ['node'],
   plan: [],
 };
 

@@ -41,6 +41,8 @@ export type Choice =
   | { readonly type: 'reorder'; readonly on: boolean }
   | { readonly type: 'clock'; readonly node: NodeId; readonly rate?: number; readonly jump?: Millis }
   | { readonly type: 'request'; readonly node: NodeId; readonly to?: NodeId; readonly command: string }
+  /** A line that an attached program wrote. It is a choice, so that a replay needs no program. */
+  | { readonly type: 'say'; readonly node: NodeId; readonly text: string }
   /** Carries out the next line of the scenario's plan; the moment names the choice that came of it. */
   | { readonly type: 'plan' };
 
@@ -62,6 +64,7 @@ export const CATEGORY: { readonly [T in Choice['type']]: 'step' | 'request' | 'f
   deliver: 'step',
   fire: 'step',
   plan: 'step',
+  say: 'step',
   request: 'request',
   restart: 'repair',
   resume: 'repair',

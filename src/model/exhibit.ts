@@ -222,6 +222,8 @@ export interface ExhibitSource {
   readonly name: string;
   /** In lists it stands under this heading, after those without one. */
   readonly group?: 'locks';
+  /** Its saved runs open, but it cannot be chosen. */
+  readonly unlisted?: true;
   /** Rejects if its code cannot be fetched; may be asked again. */
   readonly load: () => Promise<Exhibit>;
   /** Of the first one: the exhibit that `load` gives, there at once, and until then without the explanations of its notes. */

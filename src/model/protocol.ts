@@ -101,10 +101,22 @@ export interface Protocol<S = unknown, M = unknown, D = unknown> {
   leads(state: S): number | null;
   /** True of what an operator may ask of a server itself, past all clients. Without it people speak to clients only. */
   readonly operates?: (command: string) => boolean;
+  /** Only where servers are programs outside the lab. */
+  readonly attached?: AttachedPrograms;
   /** Only for protocols over TCP and its like; without it every message travels alone. */
   readonly connections?: Connections<S, M>;
   /** Turns a scenario's description of a disk into one. Throws an Error that says what is wrong with it. */
   format(disk: Plain, env: Env): D;
+}
+
+/**
+ * What a program writes is the choice `say`, and reaches its node's step as a request. Clients stand beside the servers:
+ * latency on their links would hide anomalies.
+ */
+export interface AttachedPrograms {
+  isProgram(node: NodeId): boolean;
+  /** Instead of those in `LIMITS`. */
+  readonly limits: { readonly servers: number; readonly clients: number };
 }
 
 /**

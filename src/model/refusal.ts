@@ -16,6 +16,7 @@ export type Refusal =
   /** A connection carries each message once, and news of its loss cannot be lost. */
   | { readonly kind: 'on-connection'; readonly packet: PacketId }
   | { readonly kind: 'not-a-client'; readonly node: NodeId }
+  | { readonly kind: 'not-a-program'; readonly node: NodeId }
   | { readonly kind: 'two-groups' }
   | { readonly kind: 'no-plan-line' }
   /** It was done, and nothing is different. */

@@ -59,12 +59,20 @@ export function print(choice: Choice): string {
       return `clock ${choice.node}${option('rate', choice.rate)}${option('jump', choice.jump, 'ms')}`;
     case 'request':
       return `request ${choice.node}${choice.to === undefined ? '' : `>${choice.to}`} ${choice.command}`;
+    case 'say':
+      return `say ${choice.node} ${choice.text}`;
   }
 }
 
 export function parse(line: string): Choice {
   const [verb = '', ...words] = line.trim().split(/\s+/);
-  if (!isVerb(verb)) throw wrong((text) => text.notAChoice(verb, Object.keys(VERBS)));
+  if (!isVerb(verb))
+    throw wrong((text) =>
+      text.notAChoice(
+        verb,
+        Object.keys(VERBS).filter((known) => known !== 'say'),
+      ),
+    );
   return VERBS[verb](words, line);
 }
 
@@ -157,6 +165,8 @@ const VERBS: { readonly [verb in Verb]: Read } = {
   reorder: (words) => ({ type: 'reorder', on: words[0] !== 'off' }),
   clock: (words) => clock(node(words[0]), words.slice(1)),
   request: (words, line) => request(words[0], line),
+  // Only programs write it, so it is not among the verbs that are suggested.
+  say: (words, line) => ({ type: 'say', node: node(words[0]), text: line.trim().replace(/^say\s+\S+\s*/, '') }),
 };
 
 function crash(id: string, words: readonly string[]): Choice {

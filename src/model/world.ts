@@ -73,6 +73,8 @@ export interface Network {
   readonly reorder: boolean;
   /** On connections a cut is silent, and lost messages are sent again; absent: both reset them. */
   readonly silentCuts?: true;
+  /** Messages from and to these nodes take no time, unless their link is slowed. */
+  readonly near?: readonly NodeId[];
 }
 
 export interface World<S = unknown, M = unknown, D = unknown> {

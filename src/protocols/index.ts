@@ -35,3 +35,10 @@ export const exhibits: readonly ExhibitSource[] = [
   ...protocols,
   ...lockServices.map((source) => ({ ...source, group: 'locks' as const })),
 ];
+
+/** Users' own programs (`lab attach`). Whoever opens links and files adds it to the exhibits. */
+export const attachedSource: ExhibitSource = {
+  name: 'attached',
+  unlisted: true,
+  load: async () => (await import('./attached/index.ts')).default,
+};

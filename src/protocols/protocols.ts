@@ -20,6 +20,7 @@ const loaders: { readonly [name: string]: () => Promise<Protocol> } = {
   'redis-lock': async () => (await import('./redis-lock/redis-lock.ts')).redisLock as Protocol,
   redlock: async () => (await import('./redlock/redlock.ts')).redlock as Protocol,
   'row-lock': async () => (await import('./row-lock/row-lock.ts')).rowLock as Protocol,
+  attached: async () => (await import('./attached/attached.ts')).attached as Protocol,
   skeleton: async () => (await import('./skeleton/skeleton.ts')).skeleton as Protocol,
 };
 

@@ -51,6 +51,7 @@ const KINDS: { readonly [T in Choice['type']]: Arbitrary<Rest<T>> } = {
   reorder: fc.record({ on: fc.boolean() }),
   clock: fc.record({ node, rate: fc.constantFrom(0.5, 1.25, 2), jump: fc.integer({ min: -99, max: 99 }) }),
   request: fc.record({ node, to: node, command: fc.constant('put x 1') }, { requiredKeys: ['node', 'command'] }),
+  say: fc.record({ node, text: fc.constant('# a  line') }),
   plan: fc.constant({}),
 };
 

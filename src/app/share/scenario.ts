@@ -51,8 +51,9 @@ const LATEST = 864_000_000;
 /** `format`: of the link or file that says it (see `format.ts`). */
 export function assemble(exhibit: Exhibit, parts: ScenarioParts, format = NEWEST_FORMAT): Assembled {
   const flaws: Flaw[] = [];
-  const servers = nodes(flaws, 'servers', 'n', parts.servers ?? 5, [1, LIMITS.servers], []);
-  const clients = nodes(flaws, 'clients', 'c', parts.clients ?? 1, [0, LIMITS.clients], servers);
+  const limits = exhibit.protocol.attached?.limits ?? LIMITS;
+  const servers = nodes(flaws, 'servers', 'n', parts.servers ?? 5, [1, limits.servers], []);
+  const clients = nodes(flaws, 'clients', 'c', parts.clients ?? 1, [0, limits.clients], servers);
   const bare: Scenario = {
     protocol: exhibit.protocol.name,
     servers,

@@ -122,6 +122,7 @@ const WAYS: { readonly [T in Choice['type']]: readonly Way[] } = {
   pause: [],
   resume: [],
   plan: [],
+  say: [],
 };
 const ALL_WAYS = Object.values(WAYS).flat();
 

@@ -157,6 +157,7 @@ export const FAULTS: { readonly [T in Choice['type']]: (draw: VariationDraft) =>
   release: none,
   delay: none,
   plan: none,
+  say: none,
 };
 
 function fault(dice: Dice, scenario: Scenario, exhibit: Exhibit, until: number): readonly Planned[] {

@@ -1,3 +1,4 @@
+import { attachEnglish } from './en-attach.ts';
 import { compareEnglish } from './en-compare.ts';
 import { exploreEnglish } from './en-explore.ts';
 import { fuzzEnglish } from './en-fuzz.ts';
@@ -22,6 +23,7 @@ function count(number: number, noun: string): string {
 }
 
 export const en: CliWords = {
+  attach: attachEnglish,
   compare: compareEnglish,
   commands: {
     run: {

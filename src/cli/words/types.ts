@@ -4,6 +4,7 @@ import type { HistoryVerdict } from '#checks/linearizability/judgement.ts';
 import type { RunDocument, ExploreDocument, LivenessDocument, MoveDocument, PlaceDocument } from '#cli/documents.ts';
 import type { Measures } from '#placement/measures.ts';
 import type { About } from './about.ts';
+import type { AttachWords } from './attach-types.ts';
 import type { CompareWords } from './compare-types.ts';
 import type { GradeWords } from './grade-types.ts';
 
@@ -40,6 +41,7 @@ type PlanLine =
   | 'drop';
 
 export interface CliWords {
+  readonly attach: AttachWords;
   readonly compare: CompareWords;
   readonly commands: {
     readonly run: About<RunOption>;

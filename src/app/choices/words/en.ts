@@ -110,6 +110,7 @@ export const en: ChoiceWords = {
       title: askedTo(node, command),
       text: to === undefined ? null : `It will ask ${to} first.`,
     }),
+    say: ({ node }) => ({ title: `${node} wrote a line`, text: null }),
     plan: () => ({ title: 'The scenario’s plan', text: null }),
   },
   reset: ({ from, to }) => ({

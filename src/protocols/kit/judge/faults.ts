@@ -132,6 +132,7 @@ const USUAL: { readonly [T in Choice['type']]: readonly FaultName[] } = {
   heal: [],
   request: [],
   plan: [],
+  say: [],
   // Which packets there will be is not known beforehand.
   deliver: [],
   drop: [],

@@ -136,6 +136,7 @@ function ofChoice(choice: Choice, cluster: Cluster, { world }: LockMoment): read
     case 'duplication':
     case 'reorder':
     case 'plan':
+    case 'say':
       return [];
   }
 }

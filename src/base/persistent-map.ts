@@ -1,0 +1,47 @@
+/** An immutable map of plain data for many keys: a change copies one path of a hash trie, and shares all the rest. */
+import { getOwn, setOwn } from './own.ts';
+import { hashOfText } from './prng.ts';
+
+export type PersistentMap<T> = { readonly size: number; readonly root: Trie<T> };
+
+type Trie<T> = null | readonly Trie<T>[] | { readonly [key: string]: T };
+
+const BITS = 4;
+const LEVELS = 3;
+const NO_CHILDREN: readonly null[] = Array.from({ length: 1 << BITS }, () => null);
+
+export const EMPTY_MAP: PersistentMap<never> = { size: 0, root: null };
+
+const childAt = (hash: number, level: number): number => (hash >>> (level * BITS)) % (1 << BITS);
+
+export function lookUp<T>({ root }: PersistentMap<T>, key: string): T | undefined {
+  const hash = hashOfText(key);
+  let trie = root;
+  for (let level = 0; level < LEVELS && trie !== null; level++)
+    trie = (trie as readonly Trie<T>[])[childAt(hash, level)]!;
+  return trie === null ? undefined : getOwn(trie as { readonly [key: string]: T }, key);
+}
+
+export function withEntry<T>(map: PersistentMap<T>, key: string, value: T): PersistentMap<T> {
+  const hash = hashOfText(key);
+  const changed = (trie: Trie<T>, level: number): Trie<T> => {
+    if (level === LEVELS) {
+      const leaf = { ...(trie as { readonly [key: string]: T } | null) };
+      setOwn(leaf, key, value);
+      return leaf;
+    }
+    const children = (trie ?? NO_CHILDREN) as readonly Trie<T>[];
+    const at = childAt(hash, level);
+    return children.with(at, changed(children[at]!, level + 1));
+  };
+  return { size: map.size + (lookUp(map, key) === undefined ? 1 : 0), root: changed(map.root, 0) };
+}
+
+/** In no particular order. */
+export function entriesOf<T>({ root }: PersistentMap<T>): [key: string, value: T][] {
+  const below = (trie: Trie<T>): [string, T][] => {
+    if (trie === null) return [];
+    return Array.isArray(trie) ? trie.flatMap(below) : Object.entries(trie as { readonly [key: string]: T });
+  };
+  return below(root);
+}

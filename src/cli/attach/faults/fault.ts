@@ -1,0 +1,117 @@
+/**
+ * Faults for runs that are never quite the same twice. They name a message by what it is, not by its time or its running
+ * number: `n0>n2 tell#3` is the third message of type `tell` on that link.
+ */
+import { readText } from '#library/input.ts';
+import { nodesOf } from '#model/choice-nodes.ts';
+import type { ChoiceOf } from '#model/choice.ts';
+import type { LinkId } from '#model/ids.ts';
+import type { Millis } from '#model/protocol.ts';
+import { parse, parseMillis, print } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import { endsOf } from '#model/world.ts';
+import { BadInput } from '#cli/command.ts';
+import { cli } from '#cli/words/words.ts';
+
+/** `count`: null stands for all messages of the type on the link. */
+export interface MessageName {
+  readonly link: LinkId;
+  readonly type: string;
+  readonly count: number | null;
+}
+
+export type Outage = ChoiceOf<'crash' | 'pause' | 'partition'>;
+
+/** `on`: the message whose sending brings it about. */
+export type Fault = { readonly on: MessageName } & (
+  | { readonly kind: 'drop' | 'duplicate' }
+  | { readonly kind: 'delay'; readonly by: Millis }
+  /** `until`: that message on the same link has arrived. */
+  | { readonly kind: 'hold'; readonly until: MessageName | null }
+  /** `lasts`: null, to the end. */
+  | { readonly kind: 'outage'; readonly outage: Outage; readonly lasts: Millis | null }
+);
+
+/** Any text may be a type; in a name it is one word, and the separators of a script are not in it. */
+export function typeWord(type: string): string {
+  return type.replace(/[^\w.:/-]/g, '_');
+}
+
+export function printName({ link, type, count }: MessageName): string {
+  return `${link} ${type}${count === null ? '' : `#${count}`}`;
+}
+
+export function printFault(fault: Fault): string {
+  const name = printName(fault.on);
+  switch (fault.kind) {
+    case 'drop':
+    case 'duplicate':
+      return `${fault.kind} ${name}`;
+    case 'delay':
+      return `delay ${name} ${fault.by}ms`;
+    case 'hold':
+      return `hold ${name}${fault.until === null ? '' : ` until ${fault.until.type}#${fault.until.count}`}`;
+    case 'outage':
+      return `${print(fault.outage)} at ${name}${fault.lasts === null ? '' : ` for ${fault.lasts}ms`}`;
+  }
+}
+
+export function printFaults(faults: readonly Fault[]): string {
+  return faults.map(printFault).join('; ');
+}
+
+/** Separated by semicolons or line breaks. Throws BadInput. */
+export function parseFaults(text: string, scenario: Scenario): readonly Fault[] {
+  const lines = text.split(/[;\n]/).filter((line) => line.trim() !== '');
+  return lines.map((line) => {
+    const fault = parseFault(line, scenario);
+    if (fault === null) throw new BadInput(cli.attach.wrong.notAFault(line.trim()));
+    return fault;
+  });
+}
+
+const NAME = String.raw`(\w+>\w+) ([\w.:/-]+)(?:#([1-9]\d*))?`;
+const ON_MESSAGE = new RegExp(
+  String.raw`^(drop|duplicate|hold|delay) ${NAME}(?: until ([\w.:/-]+)#([1-9]\d*)| (\S+))?$`,
+);
+const OUTAGE = new RegExp(String.raw`^((?:crash|pause|partition) .+) at ${NAME}(?: for (\S+))?$`);
+
+/** null: it has not the form of one. Throws BadInput if it has, and names what the run has not. */
+export function parseFault(text: string, { servers, clients }: Scenario): Fault | null {
+  const line = text.trim().replace(/\s+/g, ' ');
+  const fault = readText(() => messageFault(line) ?? outage(line), line);
+  if (fault === null) return null;
+  const known = [...servers, ...clients];
+  const named = [...endsOf(fault.on.link), ...(fault.kind === 'outage' ? nodesOf(fault.outage) : [])];
+  const stranger = named.find((node) => !known.includes(node));
+  if (stranger !== undefined) throw new BadInput(cli.attach.wrong.noNode(line, stranger, known));
+  return fault;
+}
+
+function nameOf(link: string, type: string, count: string | undefined): MessageName {
+  return { link, type, count: count === undefined ? null : Number(count) };
+}
+
+function messageFault(line: string): Fault | null {
+  const match = ON_MESSAGE.exec(line);
+  if (match === null) return null;
+  const [, kind, link = '', type = '', count, untilType, untilCount, by] = match;
+  if ((kind === 'delay') !== (by !== undefined) || (kind !== 'hold' && untilType !== undefined)) return null;
+  const on = nameOf(link, type, count);
+  if (kind === 'delay') return { kind, on, by: parseMillis(by) };
+  if (kind === 'hold') return { kind, on, until: untilType === undefined ? null : nameOf(link, untilType, untilCount) };
+  return { kind: kind as 'drop' | 'duplicate', on };
+}
+
+function outage(line: string): Fault | null {
+  const match = OUTAGE.exec(line);
+  if (match === null) return null;
+  const [, choice = '', link = '', type = '', count, lasts] = match;
+  const on = nameOf(link, type, count);
+  return {
+    kind: 'outage',
+    on,
+    outage: parse(choice) as Outage,
+    lasts: lasts === undefined ? null : parseMillis(lasts),
+  };
+}

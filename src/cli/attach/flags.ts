@@ -1,0 +1,67 @@
+/** The words of `attach`: which are the lab's, and which the program's. */
+import { matchName } from '#base/names.ts';
+import { getOwn } from '#base/own.ts';
+import { parsed, type Parsed } from '#cli/arguments.ts';
+
+const OPTIONS = {
+  workload: { type: 'string' },
+  nodes: { type: 'string' },
+  clients: { type: 'string' },
+  rate: { type: 'string' },
+  'time-limit': { type: 'string' },
+  latency: { type: 'string' },
+  topology: { type: 'string' },
+  timeout: { type: 'string' },
+  settle: { type: 'string' },
+  seed: { type: 'string' },
+  faults: { type: 'string' },
+  logs: { type: 'string' },
+  save: { type: 'string' },
+  rerun: { type: 'string' },
+  at: { type: 'string' },
+  port: { type: 'string' },
+  open: { type: 'boolean' },
+  console: { type: 'boolean' },
+  test: { type: 'boolean' },
+  runs: { type: 'string' },
+  nemesis: { type: 'string' },
+  jobs: { type: 'string' },
+  'no-shrink': { type: 'boolean' },
+  json: { type: 'boolean' },
+  bin: { type: 'string' },
+} as const;
+
+export type Flags = Parsed<typeof OPTIONS>['values'];
+
+/** Maelstrom's names, so that its command lines work. */
+const ALIASES: { readonly [flag: string]: string } = {
+  '-w': '--workload',
+  '--node-count': '--nodes',
+  '--concurrency': '--clients',
+  '--test-count': '--runs',
+};
+
+/** The lab's flags may stand before and after the program; other words after its name, and all after `--`, are its own. */
+export function splitWords(words: readonly string[]): { readonly flags: Flags; readonly command: readonly string[] } {
+  const known = Object.keys(OPTIONS).map((name) => `--${name}`);
+  const own: string[] = [];
+  const command: string[] = [];
+  for (let at = 0; at < words.length; at += 1) {
+    const word = words[at]!;
+    if (word === '--') {
+      command.push(...words.slice(at + 1));
+      break;
+    }
+    const [typed = '', value] = word.split(/=(.*)/s);
+    const flag = getOwn(ALIASES, typed.toLowerCase()) ?? matchName(typed, known);
+    if (!word.startsWith('-') || (command.length > 0 && !known.includes(flag))) {
+      command.push(word);
+      continue;
+    }
+    own.push(value === undefined ? flag : `${flag}=${value}`);
+    const takesValue = getOwn(OPTIONS, flag.slice(2))?.type === 'string';
+    if (takesValue && value === undefined && at + 1 < words.length) own.push(words[(at += 1)]!);
+  }
+  const { values: flags } = parsed(own, OPTIONS);
+  return { flags, command: flags.bin === undefined ? command : [flags.bin, ...command] };
+}

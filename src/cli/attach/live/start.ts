@@ -1,0 +1,36 @@
+/** The start of a live run: until every program has answered its greetings, or one sentence says why it has not. */
+import { BadInput } from '#cli/command.ts';
+import { cli } from '#cli/words/words.ts';
+import { sleep } from './clock.ts';
+import type { LiveRun } from './live-run.ts';
+import { LONGEST_START } from './program.ts';
+
+const words = cli.attach.start;
+
+/** After so long a silence the usual cause is named, ms. */
+const HINT_AFTER = 5_000;
+
+/** Lets it go. Throws BadInput, and has closed it then. `warn`: for a hint while it still waits. */
+export async function start(live: LiveRun, warn: (line: string) => void): Promise<void> {
+  const begun = performance.now();
+  let hasHinted = false;
+  live.go();
+  for (;;) {
+    const late = live.nodes.filter((node) => live.programs.of(node)!.awaited !== null);
+    if (late.length === 0 || live.end === 'closed') return;
+    const node = late.find((other) => live.programs.of(other)!.ended !== null) ?? late[0]!;
+    const { ended, lastLines, awaited } = live.programs.of(node)!;
+    const waited = performance.now() - begun;
+    if (ended !== null || waited > LONGEST_START || live.end !== null) {
+      live.close();
+      if (ended === null) throw new BadInput(words.noAnswer(late, awaited!, Math.round(waited / 1_000), lastLines));
+      if ('how' in ended) throw new BadInput(words.ended(node, awaited!, ended.how, lastLines));
+      throw new BadInput(words.notStarted(String(live.branch.scenario.config['program']), ended.code));
+    }
+    if (waited > HINT_AFTER && !hasHinted) {
+      hasHinted = true;
+      warn(words.hint(node, awaited!));
+    }
+    await sleep(5);
+  }
+}

@@ -1,0 +1,50 @@
+/** A stream as lines, no faster and no longer than a limit. Whoever writes faster waits at the pipe. */
+import type { Readable } from 'node:stream';
+
+export const LINES_PER_SECOND = 5_000;
+export const LONGEST_LINE = 1_000_000;
+
+/** Short, so that the lines of one program never keep those of another waiting for long; ms. */
+const WINDOW = 10;
+/** So many windows in a row were too small: this is no burst. */
+const FLOOD = 20;
+
+interface LineEvents {
+  line(text: string): void;
+  tooLong(): void;
+  throttled(): void;
+}
+
+/** Resolves after the last line, which needs no line break. */
+export async function readLines(stream: Readable, events: LineEvents): Promise<void> {
+  let rest: string | null = ''; // null: within a line that is too long
+  let [windowEnd, count, fullWindows] = [0, 0, 0];
+  for await (const piece of stream.setEncoding('utf8') as AsyncIterable<string>) {
+    for (const [index, part] of piece.split('\n').entries()) {
+      if (index > 0) {
+        if (count >= (LINES_PER_SECOND * WINDOW) / 1_000) {
+          const wait = windowEnd - performance.now();
+          await new Promise((resolve) => setTimeout(resolve, Math.max(0, wait)));
+          if (stream.destroyed && !stream.readableEnded) return;
+          if ((fullWindows += 1) === FLOOD) events.throttled();
+          [windowEnd, count] = [performance.now() + WINDOW, 0];
+        } else if (performance.now() > windowEnd + WINDOW)
+          [windowEnd, count, fullWindows] = [performance.now() + WINDOW, 0, 0];
+        count += 1;
+        if (rest !== null) emit(rest, events);
+        rest = '';
+      }
+      if (rest === null) continue;
+      rest += part;
+      if (rest.length <= LONGEST_LINE) continue;
+      rest = null;
+      events.tooLong();
+    }
+  }
+  if (rest !== null) emit(rest, events);
+}
+
+function emit(line: string, events: LineEvents): void {
+  const text = line.replace(/^\uFEFF/, '').trimEnd();
+  if (text !== '') events.line(text);
+}

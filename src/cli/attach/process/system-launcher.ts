@@ -1,0 +1,91 @@
+/** Programs as processes of the operating system. Windows has neither SIGSTOP nor process groups: there a process runs on. */
+import { spawn, type ChildProcess } from 'node:child_process';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { NodeId } from '#model/protocol.ts';
+import { guard } from './guard.ts';
+import type { Launcher, Process, ProcessEvents } from './launch.ts';
+import { LINES_PER_SECOND, LONGEST_LINE, readLines } from './lines.ts';
+
+export interface ProgramCommand {
+  /** The program and its arguments. No shell reads them. */
+  readonly words: readonly string[];
+  /** Its working directory. */
+  readonly folder: string;
+  /** A folder that exists, for all of standard error; null: none. */
+  readonly logs: string | null;
+}
+
+const HAS_GROUPS = process.platform !== 'win32';
+
+/** A process that has left its group may keep the pipes open; ms. */
+const LAST_OUTPUT = 2_000;
+
+/** Each node gets an empty folder, `LAB_DATA`, that outlasts its crashes and not the run. */
+export function systemLauncher(command: ProgramCommand): Launcher {
+  const data = mkdtempSync(join(tmpdir(), 'consensus-lab-'));
+  const unguard = guard(data);
+  return {
+    launch(node, events) {
+      mkdirSync(join(data, node), { recursive: true });
+      return launch(command, node, join(data, node), events);
+    },
+    close() {
+      rmSync(data, { recursive: true, force: true, maxRetries: 3 });
+      unguard();
+    },
+  };
+}
+
+function launch({ words, folder, logs }: ProgramCommand, node: NodeId, data: string, events: ProcessEvents): Process {
+  // A group of its own, so that what a script starts is stopped and killed with it.
+  const child = spawn(words[0]!, words.slice(1), {
+    cwd: folder,
+    detached: HAS_GROUPS,
+    env: { ...process.env, LAB_DATA: data },
+  });
+  const unguard = child.pid === undefined ? null : guard(child.pid);
+  let listener: ProcessEvents | null = events;
+  let hasExited = false;
+  const tooLong = () => listener?.notice('too-long', LONGEST_LINE);
+  const throttled = () => listener?.notice('throttled', LINES_PER_SECOND);
+  const log = (text: string) => {
+    if (listener !== null && logs !== null) appendFileSync(join(logs, `${node}.log`), `${text}\n`);
+    listener?.log(text);
+  };
+  const read = Promise.allSettled([
+    readLines(child.stdout, { line: (text) => listener?.line(text), tooLong, throttled }),
+    readLines(child.stderr, { line: log, tooLong, throttled }),
+  ]);
+  const kill = () => {
+    listener = null;
+    if (!hasExited) signal(child, 'SIGKILL');
+    for (const stream of [child.stdin, child.stdout, child.stderr]) stream.destroy();
+  };
+  child.stdin.on('error', () => undefined); // It has ended, and 'exit' says how.
+  child.on('error', (error: NodeJS.ErrnoException) => listener?.failed(error.code ?? error.message));
+  child.on('exit', async (code, name) => {
+    hasExited = true;
+    signal(child, 'SIGKILL');
+    unguard?.();
+    await Promise.race([read, new Promise((resolve) => setTimeout(resolve, LAST_OUTPUT).unref())]);
+    listener?.exit(name === null ? `code ${code}` : `signal ${name}`);
+    kill();
+  });
+  return {
+    write: (line) => void child.stdin.write(`${line}\n`),
+    setRunning(isRunning) {
+      if (HAS_GROUPS && !hasExited) signal(child, isRunning ? 'SIGCONT' : 'SIGSTOP');
+    },
+    kill,
+  };
+}
+
+function signal({ pid }: ChildProcess, name: NodeJS.Signals): void {
+  try {
+    if (pid !== undefined) process.kill(HAS_GROUPS ? -pid : pid, name);
+  } catch {
+    // The whole group has ended.
+  }
+}

@@ -1,0 +1,74 @@
+import { LIMITS } from '#model/world.ts';
+import { TOPOLOGIES, WORKLOADS } from '#protocols/attached/node/state.ts';
+import type { AttachWords } from './attach-types.ts';
+
+const lastWords = (lines: readonly string[]) => (lines.length === 0 ? '' : `; its last lines: ${lines.join(' | ')}`);
+
+export const attachEnglish: AttachWords = {
+  about: 'Runs your own program, in any language, as the servers of a run, and shows it live.',
+  options: {
+    '-w, --workload NAME': `what clients ask (broadcast): ${WORKLOADS.join(', ')}`,
+    '--nodes N': 'how many processes of the program run (3; at most 25)',
+    '--clients N': 'how many clients there are (one for each process, from 2 to 5); 2n is two for each',
+    '--rate N': 'operations a second (2; with --test 20); 0: only those that you ask for',
+    '--time-limit TIME': 'for how long clients begin operations (20s; with --test 3s)',
+    '--latency MIN-MAX': 'between servers, in ms (200-300; with --test 0-10)',
+    '--topology NAME': `the neighbours that broadcast suggests (grid): ${TOPOLOGIES.join(', ')}`,
+    '--timeout TIME': 'how long a client waits for a reply (5s)',
+    '--settle TIME': 'how long servers have to agree before the final reads (10s)',
+    '--seed N': 'of operations, latencies and random faults (1)',
+    '--faults SCRIPT': "faults such as 'delay n0>n2 tell#3 300ms; drop n1>n0 tell#1'",
+    '--logs FOLDER': 'writes all of each program’s standard error to a file',
+    '--save FILE': 'saves the run at the end; with --test a run that failed',
+    '--rerun FILE': 'begins by running a saved run again, with fresh processes',
+    '--at EVENT': 'the event at which --rerun stops (its last)',
+    '--port N': 'of the page (a free one)',
+    '--open': 'opens the page in a browser',
+    '--console': 'no page: reads commands from stdin; `help` lists them',
+    '--test': 'no page: injects random faults, and shortens those of a run that fails',
+    '--runs N': 'how many runs --test makes, each with the next seed (1)',
+    '--nemesis KINDS': 'the random faults (delay,drop,partition); also duplicate, pause, crash, or none',
+    '--jobs N': 'how many runs of --test go on at the same time (up to 4)',
+    '--no-shrink': 'does not shorten the faults of a run that fails',
+    '--json': 'the result of --test as JSON',
+  },
+  wrong: {
+    noProgram: 'name the program to run, as in: attach -w echo ./my-node',
+    noFolder: 'this folder cannot be made',
+    rate: (text) => `--rate: "${text}" is not a number from 0 to 10,000`,
+    notAFault: (line) =>
+      `"${line}" is not a fault; write one such as "drop n0>n2 tell#3", "delay n0>n2 tell#3 300ms", "hold n0>n2 tell#2 until tell#3" or "crash n1 at c1>n0 read#2 for 500ms"`,
+    noNode: (line, node, known) => `"${line}": there is no node ${node}; there are ${known.join(', ')}`,
+  },
+  start: {
+    notStarted(program, code) {
+      if (code === 'ENOENT')
+        return `${program} was not found, or the interpreter in its first line was not; a program in this folder is written ./${program}`;
+      if (code === 'EACCES') return `${program} is not executable; use chmod +x, or put its interpreter before it`;
+      return `${program} could not be started: ${code}`;
+    },
+    ended: (node, greeting, how, lines) =>
+      `${node} ended with ${how} before it answered ${greeting}${lastWords(lines)}`,
+    noAnswer: (nodes, greeting, seconds, lines) =>
+      `${nodes.join(', ')} did not answer ${greeting} within ${seconds} s${lastWords(lines)}`,
+    hint: (node, greeting) =>
+      greeting === 'init'
+        ? `${node} has not answered init yet; does the program end each message with a line break, and flush standard output?`
+        : `${node} has not answered ${greeting} yet, which belongs to the workload broadcast; choose another with -w`,
+  },
+  ended: {
+    closed: 'the run has ended',
+    events: `the run has ended at its limit of ${LIMITS.moments.toLocaleString('en')} events`,
+    packets: `the run has ended at its limit of ${LIMITS.packets.toLocaleString('en')} messages in flight`,
+    text: 'the run has ended at its limit of 100 million characters from programs',
+  },
+  commands: {
+    rerunning: 'wait until the rerun has reached its event',
+    nothingDue: 'nothing is due, and no program wrote anything in its turn',
+    noLeader: 'the lab cannot see which program leads; name a node',
+    ownClock: 'a program has its own clock and timers, which the lab cannot set',
+    ownDisk: 'a program has its own disk, so the lab cannot tear its steps or lose its writes',
+    notByHand: (verb) => `"${verb}" cannot be done by hand`,
+    noEvent: (event, last) => `there is no event ${event}; the last is ${last}`,
+  },
+};

@@ -1,0 +1,46 @@
+/**
+ * Programs of any language as servers. What one writes enters the world as a choice (`say n0 {…}`), so that its step is a
+ * pure function and a saved run replays without it. Clients and Maelstrom's services are ordinary nodes.
+ */
+import type { Input, Protocol, Step } from '#model/protocol.ts';
+import { NamedTurn } from '#protocols/kit/node/turn.ts';
+import { stepClient } from './node/client.ts';
+import { isProgram, isService, MOST_CLIENTS, MOST_PROGRAMS, SERVICE_IDS } from './node/names.ts';
+import { stepProgram } from './node/program.ts';
+import { stepService } from './node/service.ts';
+import { NO_DATA } from './node/services.ts';
+import { SETTINGS, type AttachedTurn, type Durable, type Message, type State } from './node/state.ts';
+import { parseRequest } from './text/commands.ts';
+import { attachedComplaint } from './words/words.ts';
+
+export const attached: Protocol<State, Message, Durable> = {
+  name: 'attached',
+  settings: SETTINGS,
+  attached: { isProgram, limits: { servers: MOST_PROGRAMS + SERVICE_IDS.length, clients: MOST_CLIENTS } },
+  boot(env, disk) {
+    if (env.clients.includes(env.self))
+      return [{ kind: 'client', env, requests: disk?.kind === 'client' ? disk.requests : 0, waiting: {} }, []];
+    if (isService(env.self))
+      return [{ kind: 'service', env, data: disk?.kind === 'service' ? disk.data : NO_DATA }, []];
+    return [{ kind: 'program', env, received: 0, sent: 0 }, []];
+  },
+  step(state, input) {
+    if (state.kind === 'program') return stepped(state, input, stepProgram);
+    if (state.kind === 'service') return stepped(state, input, stepService);
+    return stepped(state, input, (turn) => stepClient(turn, input, parseRequest));
+  },
+  leads: () => null,
+  format() {
+    throw attachedComplaint(({ noDisks }) => noDisks);
+  },
+};
+
+function stepped<S extends State>(
+  state: S,
+  input: Input<Message>,
+  handle: (turn: AttachedTurn<S>, input: Input<Message>) => void,
+): Step<State, Message, Durable> {
+  const turn: AttachedTurn<S> = new NamedTurn(state, input.clock);
+  handle(turn, input);
+  return turn.end();
+}

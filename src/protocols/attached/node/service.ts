@@ -1,0 +1,15 @@
+/** The step of one of Maelstrom's services. Its data is on disk before it answers, so that its promise outlasts a crash. */
+import type { Input } from '#model/protocol.ts';
+import type { ServiceId } from './names.ts';
+import { serve } from './services.ts';
+import { messageOf, type AttachedTurn, type Message, type ServiceState } from './state.ts';
+
+export function stepService(turn: AttachedTurn<ServiceState>, input: Input<Message>): void {
+  if (input.type !== 'message') return;
+  const { state } = turn;
+  const { body } = input.message;
+  const [data, reply] = serve(state.env.self as ServiceId, state.data, input.from, body);
+  state.data = data;
+  turn.persist({ kind: 'service', data });
+  turn.send(input.from, messageOf(body['msg_id'] === undefined ? reply : { ...reply, in_reply_to: body['msg_id'] }));
+}

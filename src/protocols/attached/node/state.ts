@@ -1,0 +1,82 @@
+/** The three kinds of nodes in a run of attached programs, their messages, notes and settings. */
+import type { PacketId } from '#model/ids.ts';
+import type { Env, NodeId, OpId, Setting } from '#model/protocol.ts';
+import type { Table } from '#base/table.ts';
+import type { NamedTurn } from '#protocols/kit/node/turn.ts';
+import type { Body } from './json.ts';
+import type { Notice } from './output.ts';
+import type { ServiceData } from './services.ts';
+
+export interface Message {
+  readonly type: string;
+  readonly body: Body;
+  /** See `Output`. */
+  readonly repeats?: PacketId;
+}
+
+export function messageOf(body: Body): Message {
+  return { type: typeof body['type'] === 'string' && body['type'] !== '' ? body['type'] : 'message', body };
+}
+
+/** All that the lab knows of a process: it cannot see its memory. */
+export interface ProgramState {
+  readonly kind: 'program';
+  readonly env: Env;
+  readonly received: number;
+  readonly sent: number;
+}
+
+export interface ServiceState {
+  readonly kind: 'service';
+  readonly env: Env;
+  readonly data: ServiceData;
+}
+
+export interface ClientState {
+  readonly kind: 'client';
+  readonly env: Env;
+  /** The `msg_id` of its latest request. */
+  readonly requests: number;
+  /** By operation. */
+  readonly waiting: Table<{ readonly to: NodeId; readonly body: Body }>;
+}
+
+export type State = ProgramState | ServiceState | ClientState;
+
+/** A program's disk is its own. */
+export type Durable = Pick<ServiceState, 'kind' | 'data'> | Pick<ClientState, 'kind' | 'requests'>;
+
+export type NoteTerms = { readonly [kind in Notice | 'log']: { readonly text: string } } & {
+  readonly 'unknown-destination': { readonly dest: string };
+  readonly 'late-reply': { readonly from: NodeId; readonly op: OpId };
+  readonly 'not-a-reply': { readonly from: NodeId };
+  readonly 'timed-out': { readonly op: OpId; readonly to: NodeId; readonly outcome: 'fail' | 'unknown' };
+};
+
+export type AttachedTurn<S extends State> = NamedTurn<S, Message, Durable, NoteTerms, `timeout:${OpId}`>;
+
+export const WORKLOADS = [
+  'echo',
+  'unique-ids',
+  'broadcast',
+  'g-set',
+  'g-counter',
+  'pn-counter',
+  'lin-kv',
+  'txn-list-append',
+  'txn-rw-register',
+  'kafka',
+] as const;
+
+export type WorkloadName = (typeof WORKLOADS)[number];
+
+export const TOPOLOGIES = ['grid', 'line', 'total', 'tree2', 'tree3', 'tree4'] as const;
+
+export type TopologyName = (typeof TOPOLOGIES)[number];
+
+export const SETTINGS = [
+  { key: 'workload', kind: 'choice', value: 'broadcast', options: WORKLOADS },
+  { key: 'program', kind: 'text', value: '' },
+  { key: 'topology', kind: 'choice', value: 'grid', options: TOPOLOGIES },
+  { key: 'clientTimeout', kind: 'number', value: 5_000, min: 10, max: 600_000, unit: 'ms' },
+] as const satisfies readonly Setting[];
