@@ -1,17 +1,98 @@
-/** The three ways to run attached programs. */
-import { EXIT, type Context } from '#cli/command.ts';
-import { splitWords } from './flags.ts';
+/** The three ways to run attached programs: in the page, in the terminal, under test. */
+import { createInterface } from 'node:readline';
+import { wholeNumber } from '#cli/arguments.ts';
+import { BadInput, EXIT, type Context } from '#cli/command.ts';
+import { cli } from '#cli/words/words.ts';
+import { splitWords, type Flags } from './flags.ts';
 import { servePage } from './page/server.ts';
+import { verdictOf } from './report/verdict.ts';
+import { openSaved, requireWritable, saveRun } from './save.ts';
 import { Session } from './session.ts';
 import { setupOf } from './setup.ts';
+import { rerunLines, Terminal } from './terminal.ts';
+import { runTests } from './test-runs/test-mode.ts';
 
-export async function runAttach(words: readonly string[], context: Context): Promise<number> {
-  const { flags, command } = splitWords(words);
-  const session = new Session(await setupOf(flags, command, context));
-  await session.start((line) => context.warn(line));
+const words = cli.attach;
+
+type FlagTable = { readonly [flag in keyof Flags]?: readonly (keyof Flags)[] };
+
+/** Flags that mean something only with another. */
+const ONLY_WITH: FlagTable = { test: ['runs', 'nemesis', 'jobs', 'no-shrink', 'json'], rerun: ['at'] };
+
+const NOT_WITH: FlagTable = {
+  test: ['console', 'rerun', 'port', 'open'],
+  console: ['port', 'open'],
+  // The saved run says these.
+  rerun: ['workload', 'nodes', 'clients', 'latency', 'topology', 'timeout', 'seed', 'faults'],
+};
+
+const ENDINGS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+export async function runAttach(given: readonly string[], context: Context): Promise<number> {
+  const { flags, command } = splitWords(given);
+  requireFitting(flags);
+  if (flags.save !== undefined) requireWritable(context, flags.save);
+  const setup = await setupOf(flags, command, context);
+  if (flags.test === true) return runTests(setup, flags, command, context);
+  const saved = flags.rerun === undefined ? null : await openSaved(context, flags.rerun);
+  const last = (saved?.moments.length ?? 1) - 1;
+  const until = wholeNumber('--at', flags.at, 0, last) ?? last;
+  const session = new Session(saved === null ? setup : { ...setup, scenario: saved.scenario });
+  try {
+    await session.start((line) => context.warn(line));
+    if (saved !== null) {
+      await session.rerun(saved, until);
+      context.write(`${rerunLines(until, session.divergence).join('\n')}\n`);
+    }
+    await (flags.console === true ? inTerminal(session, context) : inPage(session, flags, context));
+  } finally {
+    session.close();
+  }
+  const { branch } = session.live;
+  const isSaved = flags.save !== undefined && saveRun(context, branch, flags.save) !== null;
+  const { state, lines } = await verdictOf(branch);
+  context.write(['', ...lines, ...(isSaved ? [words.saved(flags.save!)] : []), ''].join('\n'));
+  return { pass: EXIT.ok, fail: EXIT.broken, undecided: EXIT.undecided }[state];
+}
+
+function requireFitting(flags: Flags): void {
+  const has = (flag: string) => flag in flags;
+  for (const [needed, dependents] of Object.entries(ONLY_WITH)) {
+    const flag = dependents.find(has);
+    if (flag !== undefined && !has(needed)) throw new BadInput(words.wrong.onlyWith(flag, needed));
+  }
+  for (const [other, excluded] of Object.entries(NOT_WITH)) {
+    const flag = excluded.find(has);
+    if (flag !== undefined && has(other)) throw new BadInput(words.wrong.notWith(flag, other));
+  }
+}
+
+async function inPage(session: Session, flags: Flags, context: Context): Promise<void> {
   const page = await servePage(session, flags, context);
-  await new Promise((resolve) => process.once('SIGINT', resolve));
+  context.warn(words.untilInterrupt);
+  await untilInterrupt(new Promise(() => undefined));
   page.close();
-  session.close();
-  return EXIT.ok;
+}
+
+async function inTerminal(session: Session, context: Context): Promise<void> {
+  context.warn(words.console.ready(session.live.nodes));
+  const lines = createInterface({ input: process.stdin });
+  try {
+    await untilInterrupt(new Terminal(session, context).read(lines, !process.stdin.isTTY));
+  } finally {
+    lines.close();
+    process.stdin.destroy();
+  }
+}
+
+/** Ctrl+C ends the run in order: it is still judged and saved. */
+async function untilInterrupt(work: Promise<void>): Promise<void> {
+  let interrupt!: () => void;
+  const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
+  for (const signal of ENDINGS) process.on(signal, interrupt);
+  try {
+    await Promise.race([work, interrupted]);
+  } finally {
+    for (const signal of ENDINGS) process.off(signal, interrupt);
+  }
 }

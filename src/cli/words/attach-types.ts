@@ -6,6 +6,9 @@ export interface AttachWords {
   readonly wrong: {
     readonly noProgram: string;
     readonly noFolder: string;
+    readonly notAttached: (protocol: string) => string;
+    readonly onlyWith: (flag: string, other: string) => string;
+    readonly notWith: (flag: string, other: string) => string;
     readonly rate: (text: string) => string;
     readonly notAFault: (line: string) => string;
     readonly noNode: (line: string, node: string, known: readonly string[]) => string;
@@ -21,6 +24,34 @@ export interface AttachWords {
       lastLines: readonly string[],
     ) => string;
     readonly hint: (node: string, greeting: string) => string;
+  };
+  readonly saved: (path: string) => string;
+  readonly untilInterrupt: string;
+  readonly test: {
+    readonly run: (index: number, seed: number, faults: number, state: 'pass' | 'fail' | 'undecided') => string;
+    readonly ofSeed: (seed: number) => string;
+    readonly totals: (runs: number, failed: number, undecided: number) => string;
+    readonly cutShort: (why: string) => string;
+    readonly shortening: (seed: number, faults: number) => string;
+    readonly left: (faults: number) => string;
+    readonly shortened: (before: number, after: number) => string;
+    readonly repeat: (command: string) => string;
+    readonly failsIn: (failures: number, runs: number) => string;
+    readonly noNemesis: (typed: string, known: readonly string[]) => string;
+  };
+  readonly console: {
+    readonly ready: (nodes: readonly string[]) => string;
+    /** By the command. */
+    readonly help: { readonly [command: string]: string };
+    readonly refused: (why: string) => string;
+    readonly noCount: (typed: string) => string;
+    readonly noPackets: string;
+    readonly held: string;
+    readonly due: (time: number) => string;
+    readonly repeats: (packet: string) => string;
+    readonly lost: { readonly [why in 'loss' | 'cut' | 'down' | 'drop' | 'limit' | 'reset']: string };
+    readonly rerunReached: (event: number) => string;
+    readonly diverged: (event: number, node: string, recorded: string, instead: string | null) => readonly string[];
   };
   readonly ended: { readonly [end in 'closed' | 'events' | 'packets' | 'text']: string };
   readonly commands: {

@@ -4,6 +4,8 @@ import type { AttachWords } from './attach-types.ts';
 
 const lastWords = (lines: readonly string[]) => (lines.length === 0 ? '' : `; its last lines: ${lines.join(' | ')}`);
 
+const faults = (count: number) => (count === 1 ? '1 fault' : `${count} faults`);
+
 export const attachEnglish: AttachWords = {
   about: 'Runs your own program, in any language, as the servers of a run, and shows it live.',
   options: {
@@ -35,6 +37,9 @@ export const attachEnglish: AttachWords = {
   wrong: {
     noProgram: 'name the program to run, as in: attach -w echo ./my-node',
     noFolder: 'this folder cannot be made',
+    notAttached: (protocol) => `--rerun: this is a run of ${protocol}, not of attached programs; use replay`,
+    onlyWith: (flag, other) => `--${flag} works only with --${other}`,
+    notWith: (flag, other) => `--${flag} does not work with --${other}`,
     rate: (text) => `--rate: "${text}" is not a number from 0 to 10,000`,
     notAFault: (line) =>
       `"${line}" is not a fault; write one such as "drop n0>n2 tell#3", "delay n0>n2 tell#3 300ms", "hold n0>n2 tell#2 until tell#3" or "crash n1 at c1>n0 read#2 for 500ms"`,
@@ -55,6 +60,63 @@ export const attachEnglish: AttachWords = {
       greeting === 'init'
         ? `${node} has not answered init yet; does the program end each message with a line break, and flush standard output?`
         : `${node} has not answered ${greeting} yet, which belongs to the workload broadcast; choose another with -w`,
+  },
+  saved: (path) => `The run is saved in ${path}; open it in the page, or with replay.`,
+  untilInterrupt: 'the programs run until Ctrl+C',
+  test: {
+    run: (index, seed, count, state) =>
+      `run ${index}: seed ${seed}, ${faults(count)}: ${state === 'fail' ? 'FAIL' : state}`,
+    ofSeed: (seed) => `Seed ${seed}:`,
+    totals: (runs, failed, undecided) =>
+      `${failed} of ${runs} runs failed${undecided === 0 ? '' : `, and ${undecided} undecided`}.`,
+    cutShort: (why) => `Not all was judged: ${why}. Lower --rate or --time-limit.`,
+    shortening: (seed, count) =>
+      `shortening the ${faults(count)} of seed ${seed}, which takes many runs; --no-shrink leaves this out`,
+    left: (count) => `${faults(count)} left`,
+    shortened(before, after) {
+      if (after === 0) return 'It fails without any fault.';
+      return after === before ? 'No fault could be left out:' : `Shortened from ${faults(before)} to ${after}:`;
+    },
+    repeat: (command) => `To run it again:\n  ${command}`,
+    failsIn: (failures, runs) => `This failed in ${failures} of ${runs} runs.`,
+    noNemesis: (typed, known) => `--nemesis: there is no "${typed}"; there are ${known.join(', ')}`,
+  },
+  console: {
+    ready: (nodes) => `${nodes.join(', ')} ready; type a command, or help`,
+    help: {
+      'request c1>n0 broadcast 1': 'a client asks a server',
+      'stop, go': 'stops the network and the programs; lets them go on',
+      'step [N | reply]': 'lets one thing happen, or N, or all until a client has a reply',
+      wire: 'lists the messages in flight',
+      'deliver n0>n2#5': 'also hold, release, drop, duplicate, and delay n0>n2#5 300ms',
+      'hold n0>n2 tell': 'holds every message of this type on this link, until release n0>n2 tell',
+      'crash n1': 'also restart, pause, resume, partition n0 | n1,n2, heal, and the other lines of a plan',
+      'clients on, clients off': 'starts or stops the workload',
+      finish: 'ends all faults and makes the final reads',
+      'rerun 120': 'runs the same again with fresh processes, up to that event',
+      'wait 500ms': 'waits before the next command',
+      quit: 'ends the programs and prints the verdict',
+    },
+    refused: (why) => `not done: ${why}`,
+    noCount: (typed) => `after step write a number or "reply", not "${typed}"`,
+    noPackets: 'no message is in flight',
+    held: 'held',
+    due: (time) => `due at ${time}ms`,
+    repeats: (packet) => `(repeats ${packet})`,
+    lost: {
+      loss: 'lost by chance',
+      cut: 'lost: the link is cut',
+      down: 'lost: its receiver is down',
+      drop: 'dropped',
+      limit: 'lost: too many are in flight',
+      reset: 'lost in a reset',
+    },
+    rerunReached: (event) => `The programs did the same up to event ${event}. The run is stopped there.`,
+    diverged: (event, node, recorded, instead) => [
+      `The rerun went another way at event ${event}, and is stopped there; go continues it.`,
+      `recorded: ${node} wrote ${recorded}`,
+      `now:      ${node} wrote ${instead ?? 'nothing'}`,
+    ],
   },
   ended: {
     closed: 'the run has ended',
