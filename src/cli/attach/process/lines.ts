@@ -18,7 +18,7 @@ interface LineEvents {
 /** Resolves after the last line, which needs no line break. */
 export async function readLines(stream: Readable, events: LineEvents): Promise<void> {
   let rest: string | null = ''; // null: within a line that is too long
-  let [windowEnd, count, fullWindows] = [0, 0, 0];
+  let [windowEnd, count, fullWindows] = [-Infinity, 0, 0];
   for await (const piece of stream.setEncoding('utf8') as AsyncIterable<string>) {
     for (const [index, part] of piece.split('\n').entries()) {
       if (index > 0) {

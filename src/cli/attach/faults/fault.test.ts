@@ -1,0 +1,71 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { inPlaceSetup } from '#testing/attach/in-place.ts';
+import { numberedBroadcast } from '#testing/attach/numbered-broadcast.ts';
+import { choicesAfter, commands, startedSession } from '#testing/attach/session.ts';
+import { parseFaults, printFaults, typeWord } from './fault.ts';
+import { NEMESES, randomFaults } from './random.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const code = numberedBroadcast({ hasMistake: false });
+
+test('every random fault is read from its text; each kind comes, and only those that were asked for', async () => {
+  const { scenario, load } = await inPlaceSetup(code, ['--nodes', '5']);
+  const names = ['n0>n1', 'c1>n2', 'n1>c1', 'n1>linkv'].flatMap((link) =>
+    Array.from({ length: 400 }, (_, index) => ({ link, type: typeWord('a; b#'), count: index + 1 })),
+  );
+  const drawn = (nemeses: readonly (typeof NEMESES)[number][]) =>
+    names.flatMap((name) => randomFaults(scenario, load, nemeses)(name) ?? []);
+  const kinds = (faults: ReturnType<typeof drawn>) =>
+    [
+      ...new Set(faults.map((fault) => `${fault.on.link} ${fault.kind === 'outage' ? fault.outage.type : fault.kind}`)),
+    ].sort();
+  const all = drawn(NEMESES);
+  expect(parseFaults(printFaults(all), scenario)).toEqual(all);
+  expect(kinds(all)).toEqual([
+    'c1>n2 crash',
+    'c1>n2 partition',
+    'c1>n2 pause',
+    'n0>n1 delay',
+    'n0>n1 drop',
+    'n0>n1 duplicate',
+    'n1>linkv delay',
+  ]);
+  expect(kinds(drawn(['drop']))).toEqual(['n0>n1 drop']);
+});
+
+test.each(['delay n0>n1 tell#1', 'drop n0>n1 tell#0', 'drop n0>n1 tell#1 until tell#2', 'crash n1', 'explode'])(
+  '"%s" is refused',
+  async (line) => {
+    const { scenario } = await inPlaceSetup(code, []);
+    expect(() => parseFaults(line, scenario)).toThrow(`"${line}" is not a fault; write one such as`);
+  },
+);
+
+test('a script meets the messages that it names', async () => {
+  const script = [
+    'hold n0>n2 tell#1 until tell#2',
+    'drop n0>n1 tell#2',
+    'duplicate n0>n1 tell#1',
+    'pause n1 at c1>n0 broadcast#1 for 100ms',
+    'partition n1 | n2 at c2>n0 broadcast#1 for 50ms',
+  ];
+  const session = await startedSession(code, '--latency', '10', '--faults', script.join(';'));
+  await commands(session, 'request c1>n0 broadcast 1', 'request c2>n0 broadcast 2');
+  await vi.advanceTimersByTimeAsync(200);
+  expect(choicesAfter(session, 10).filter((text) => !/^say|^request|>n0|>c/.test(text))).toEqual([
+    'pause n1',
+    'duplicate n0>n1#1',
+    'hold n0>n2#3',
+    'partition n1 | n2',
+    'drop n0>n1#5',
+    'deliver n0>n2#6',
+    'release n0>n2#3',
+    'deliver n0>n2#3',
+    'mend n1-n2',
+    'resume n1',
+    'deliver n0>n1#1',
+    'deliver n0>n1#2',
+  ]);
+});

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import type { Context } from '#cli/command.ts';
+import { splitWords } from './flags.ts';
+import { setupOf } from './setup.ts';
+
+const split = (line: string) => splitWords(line.split(' '));
+
+test('the lab’s flags stand before or after the program, and its own stay with it', () => {
+  expect(split('-w echo python3 -u node.py --verbose --test --RUNS=20')).toEqual({
+    flags: { workload: 'echo', test: true, runs: '20' },
+    command: ['python3', '-u', 'node.py', '--verbose'],
+  });
+  expect(split('--seed -3 -- ./node --seed 4')).toEqual({ flags: { seed: '-3' }, command: ['./node', '--seed', '4'] });
+  expect(() => split('--nodse 3 ./node')).toThrow(/--nodes/);
+});
+
+test('a command line of Maelstrom means the same, and the run keeps no path or argument', async () => {
+  const { flags, command } = split(
+    '-w Broadcast --bin /home/me/bin/node --node-count 25 --concurrency 2n --time-limit 20 --rate 100 --latency 100 --topology tree4 -- --key=secret',
+  );
+  const { scenario, load } = await setupOf(flags, command, {} as Context);
+  expect([scenario.servers.length, scenario.clients.length, scenario.network.latency]).toEqual([
+    25 + 4,
+    50,
+    [100, 100],
+  ]);
+  expect(scenario.config).toMatchObject({ workload: 'broadcast', topology: 'tree4', program: 'node' });
+  expect(load).toMatchObject({ rate: 100, timeLimit: 20_000 });
+});
