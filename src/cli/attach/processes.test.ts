@@ -154,7 +154,7 @@ test.each([
     [process.execPath, '-e', 'console.error("no such module"); process.exit(3)'],
     'n0 ended with code 3 before it answered init; its last lines: no such module',
   ],
-  [['--save', 'no/run.json', 'x'], '--save no/run.json: there is no such folder'],
+  [['--save', 'no/run.json', 'x'], '--save no/run.json: there is no such directory'],
   [['--console', 'x'], '--console does not work with --test'],
 ])('%j ends with code 2 and one sentence', async (words, sentence) => {
   expect(await command('attach', '--test', '--nodes', '1', '--runs', '9', ...words).ended).toEqual({
