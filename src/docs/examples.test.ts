@@ -4,13 +4,13 @@ import { lab } from '#cli/lab.ts';
 import { exhibits } from '#protocols/index.ts';
 import { written } from './written.ts';
 
-/** Minutes would be minutes, and the servers of pages and of Maelstrom run until they are stopped. */
+/** Minutes would be minutes, and the servers of pages, of Maelstrom and of attached programs run until they are stopped. */
 const SHORT: readonly (readonly [as: RegExp, instead: string])[] = [
   [/^fuzz (?!--merge)/, 'fuzz --seeds 1 --workers 1 '],
   [/--minutes \d+/, ''],
   [/--shard \S+/, '--shard 1/1'],
 ];
-const ENDLESS = ['', 'serve', 'node'];
+const ENDLESS = ['', 'serve', 'node', 'attach'];
 
 const files = new Map([
   ['history.edn', '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n'],

@@ -6,11 +6,25 @@ import { FILE_LIMIT } from '#app/share/file.ts';
 import { LINK_LIMITS } from '#app/share/codec.ts';
 import { MOST_OPERATIONS } from '#checks/histories/read.ts';
 import { TRACE_LIMITS } from '#checks/traces/limits.ts';
+import { MOST_TEXT } from '#cli/attach/live/live-run.ts';
+import { LONGEST_START } from '#cli/attach/live/program.ts';
+import { LINES_PER_SECOND, LONGEST_LINE } from '#cli/attach/process/lines.ts';
 import { LIMITS } from '#model/world.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
+import { MOST_CLIENTS, MOST_PROGRAMS } from '#protocols/attached/node/names.ts';
 import { page, table } from './markdown.ts';
 
 const number = (value: number): string => value.toLocaleString('en');
+
+const ATTACHED = [
+  ['programs', `1 to ${MOST_PROGRAMS}`, 'refused'],
+  ['clients', `1 to ${MOST_CLIENTS}`, 'refused'],
+  ['time to answer `init`', `${LONGEST_START / 1_000} s`, 'exit code 2'],
+  ['a line', `${number(LONGEST_LINE)} characters`, 'it is left out'],
+  ['lines of a program', `${number(LINES_PER_SECOND)} a second`, 'it waits at its pipe'],
+  ['all lines of a run', `${number(MOST_TEXT)} characters`, 'the run ends there'],
+  ['messages in flight', number(LIMITS.packets), 'the run ends there'],
+];
 
 export function limitsPage(): string {
   const heads = ['what', 'limit', 'beyond it'];
@@ -25,6 +39,7 @@ export function limitsPage(): string {
         ['events of a run', number(LIMITS.moments), 'the run ends there'],
       ]),
     },
+    { title: 'Attached programs', text: table(heads, ATTACHED) },
     {
       title: 'Links and files',
       text: table(heads, [
