@@ -1,0 +1,68 @@
+/** The tutorial is followed step by step, in each language that is installed, with real processes. */
+import { execFile, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, expect, test } from 'vitest';
+import { lab } from '#cli/lab.ts';
+import { root } from '#setup/dependencies.mjs';
+
+const LANGUAGES = [
+  { name: 'python', file: 'server.py', tool: ['python3', '--version'], program: ['python3', 'server.py'] },
+  { name: 'js', file: 'server.mjs', tool: [process.execPath, '--version'], program: [process.execPath, 'server.mjs'] },
+  { name: 'go', file: 'server.go', tool: ['go', 'version'], program: ['./server'] },
+] as const;
+
+const steps = readFileSync(join(root, 'docs/broadcast-tutorial.md'), 'utf8').split(/^## /m).slice(1);
+const folder = mkdtempSync(join(tmpdir(), 'lab-tutorial-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** The file as it is after so many steps. */
+function source(language: string, count: number): string {
+  const parts = steps.slice(0, count).map((step) => new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(step)![1]!);
+  return language === 'python' ? `${parts.join('\n').replace(/^run\(\)\n/m, '')}\nrun()\n` : parts.join('\n');
+}
+
+const commandsOf = (step: string) =>
+  [...step.matchAll(/^npx consensus-lab (.*) PROGRAM +# (passes|fails)$/gm)].map(([, line, result]) => ({
+    words: line!.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", '')),
+    passes: result === 'passes',
+  }));
+
+/** A pass must not depend on how busy the machine is, and a value that is lost stays lost however long one waits. */
+const PATIENCE = {
+  pass: ['--timeout', '60s', '--settle', '60s'],
+  fail: ['--timeout', '60s', '--settle', '100ms', '--no-shrink'],
+};
+
+test('each of the four steps has a command', () => {
+  expect(steps.map((step) => commandsOf(step).length)).toEqual([1, 2, 2, 2]);
+});
+
+test.concurrent.for(LANGUAGES)(
+  'the tutorial in $name',
+  { timeout: 300_000 },
+  async ({ name, file, tool, program }, context) => {
+    context.skip(spawnSync(tool[0], [tool[1]]).status !== 0, `${tool[0]} is not installed`);
+    const follow = async (step: string, index: number) => {
+      const place = join(folder, `${name}-${index}`);
+      mkdirSync(place);
+      writeFileSync(join(place, file), source(name, index + 1));
+      if (name === 'go')
+        await promisify(execFile)('go', ['build', file], {
+          cwd: place,
+          env: { ...process.env, GOCACHE: join(folder, 'cache'), GOPATH: join(folder, 'go') },
+        });
+      for (const { words, passes } of commandsOf(step)) {
+        let said = '';
+        const write = (text: string) => void (said += text);
+        const environment = { exhibits: [], folder: place, write, log: write, read: () => '', save: () => undefined };
+        const code = await lab([...words, ...PATIENCE[passes ? 'pass' : 'fail'], '--', ...program], environment);
+        context.expect(code, `${words.join(' ')}\n${said}`).toBe(passes ? 0 : 1);
+        if (!passes) context.expect(said).toMatch(/lacks/);
+      }
+    };
+    await Promise.all(steps.map(follow));
+  },
+);
