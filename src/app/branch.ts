@@ -11,7 +11,7 @@ import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { initialMoment } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Guarantee } from '#model/exhibit.ts';
+import { exhibitFor, type Exhibit, type Guarantee } from '#model/exhibit.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
@@ -40,7 +40,8 @@ export interface Branch {
   readonly costs: Costs[];
 }
 
-export function firstBranch(exhibit: Exhibit, scenario: Scenario): Branch {
+export function firstBranch(general: Exhibit, scenario: Scenario): Branch {
+  const exhibit = exhibitFor(general, scenario);
   return {
     id: 1,
     name: '',

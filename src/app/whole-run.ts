@@ -1,24 +1,35 @@
-/** Fetches the judge of whole runs once too many orders are possible to judge one as it happens. */
+/** Fetches a judge of whole runs once it is needed: too many orders are possible to follow, or a law is about all transactions. */
 import type { StoreApi } from 'zustand/vanilla';
+import type { Branch } from './branch.ts';
 import type { RunState } from './state.ts';
-import type { WholeRunJudge } from './whole-run-judge.ts';
+
+interface Judge {
+  follow(branch: Branch): void;
+  stop(): void;
+}
 
 export class WholeRun {
-  private judge: Promise<WholeRunJudge> | null = null;
+  private readonly judges: { orders?: Promise<Judge>; isolation?: Promise<Judge> } = {};
   private over = false;
 
   /** Whenever a run has changed: what is found out about the branch on screen is written down, and its store says so. */
   follow(store: StoreApi<RunState>): void {
-    if (this.judge === null && store.getState().branch.monitors.at(-1)?.lost == null) return;
+    const { judges } = this;
+    const { monitors, exhibit } = store.getState().branch;
     const changed = () => store.setState(({ judgements }) => ({ judgements: judgements + 1 }));
-    this.judge ??= import('./whole-run-judge.ts').then((code) => new code.WholeRunJudge(changed));
-    void this.judge.then((judge) => {
-      if (!this.over) judge.follow(store.getState().branch);
-    });
+    if (monitors.at(-1)?.lost != null)
+      judges.orders ??= import('./whole-run-judge.ts').then((code) => new code.WholeRunJudge(changed));
+    if (exhibit.laws.some((law) => law.isolation))
+      judges.isolation ??= import('./attached/isolation-judge.ts').then((code) => new code.IsolationJudge(changed));
+    this.each((judge) => this.over || judge.follow(store.getState().branch));
   }
 
   stop(): void {
     this.over = true;
-    void this.judge?.then((judge) => judge.stop());
+    this.each((judge) => judge.stop());
+  }
+
+  private each(action: (judge: Judge) => unknown): void {
+    for (const judge of Object.values(this.judges)) void judge.then(action);
   }
 }

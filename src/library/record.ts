@@ -1,6 +1,7 @@
 /** What is known of a run: gathered moment by moment, none of which is kept, so that a run may be of any length. */
 import { valueText } from '#app/exports/events.ts';
 import { idleLine } from '#app/idle-lines.ts';
+import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
 import { Clients } from '#checks/fuzz/clients.ts';
 import { NODE_THREW } from '#checks/fuzz/run.ts';
@@ -16,7 +17,8 @@ import {
 } from '#checks/judge.ts';
 import { lostWrites, NO_WRITES, written, type Writes } from '#checks/lost-writes.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
-import type { Exhibit, Law } from '#model/exhibit.ts';
+import { judgingIsolation } from '#checks/transactions/run.ts';
+import { exhibitFor, type Exhibit, type Law } from '#model/exhibit.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/words/words.ts';
@@ -50,7 +52,8 @@ export class RunRecord {
   private readonly clients: Clients | null;
   private failure: Verdict | null = null;
 
-  constructor(exhibit: Exhibit, scenario: Scenario) {
+  constructor(general: Exhibit, scenario: Scenario) {
+    const exhibit = exhibitFor(general, scenario);
     this.exhibit = exhibit;
     this.scenario = scenario;
     this.judgement = initialJudgement(exhibit, scenario);
@@ -116,14 +119,19 @@ export class RunRecord {
     const given = this.exhibit.guarantee(this.scenario);
     const promise = given === 'convergent' ? null : given;
     const kept = promise === null ? null : promise === 'linearizable' ? order : seen(promise);
-    const broken = [...this.judgement.broken, ...(kept === null || kept === 'unknown' ? [] : [kept])];
+    const isolation = runToEnd(judgingIsolation(this.exhibit, this.history, LANGUAGE));
+    const late = [kept, isolation?.broken ?? null].filter((verdict) => verdict !== null && verdict !== 'unknown');
+    const broken = [...this.judgement.broken, ...late];
     const state = kept === 'unknown' ? 'unjudged' : 'holds';
     return {
       broken,
       laws: lawsOf(
         this.exhibit,
         broken.map(({ law }) => law),
-        promise === null ? {} : { [PROMISES[promise]]: state },
+        {
+          ...(promise === null ? {} : { [PROMISES[promise]]: state }),
+          ...(isolation?.unknown == null ? {} : { [isolation.law]: 'unjudged' }),
+        },
       ),
       nothingToJudge: this.nothingToJudge(),
       linearizable: order === 'unknown' ? order : order === null,

@@ -2,7 +2,7 @@
  * An exhibit: a protocol with its looks, laws, rules, lessons and words: all that a folder under `protocols/` exports.
  * The rest of the lab knows no protocol by name.
  */
-import type { Millis, NodeId, Plain, Protocol, RuleId, Terms } from './protocol.ts';
+import type { Millis, NodeId, Outcome, Plain, Protocol, RuleId, Terms } from './protocol.ts';
 import type { Guides } from './guide.ts';
 import type { Language } from './language.ts';
 import type { SearchTerms } from './search.ts';
@@ -38,6 +38,8 @@ export interface Law<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly timed?: true;
   /** It judges what clients are promised (see `Exhibit.guarantee`). */
   readonly promise?: 'convergent';
+  /** It is about all transactions of a run together: `checks/transactions` judges it by that consistency model. */
+  readonly isolation?: { readonly workload: 'list-append' | 'rw-register'; readonly model: string };
   /**
    * Whether there is anything in a moment for it to judge: a law about reads has nothing to say while nobody reads. Absent:
    * whatever changes what it looks at (see `of`).
@@ -74,6 +76,14 @@ export interface Spec {
   exported?(command: Plain): { readonly f: string; readonly key: string; readonly value: Plain };
   /** What is known of such stores helps to judge long histories: commands on single keys have `op`, `key`, `value`, `old` and `new`. */
   readonly store?: 'key-value';
+}
+
+/** A call or a return in Jepsen's words. `hasFailed`: it was answered, and Jepsen counts that answer as a failure. */
+export interface ExportedOperation {
+  readonly f: string;
+  readonly key?: Plain;
+  readonly value: Plain;
+  readonly hasFailed?: boolean;
 }
 
 /** The words that clients understand: `put x 1`. */
@@ -212,6 +222,15 @@ export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly epochKey?: (epoch: number) => string;
   /** For the command line and exports: a node under the names of the paper. */
   report(record: NodeRecord<S, D>, id: NodeId): { readonly [field: string]: Plain };
+  /** An operation in an exported history, at its call (`outcome` null) and its return; null: it is left out. Absent: see `Spec`. */
+  readonly exported?: (command: Plain, outcome: Outcome | null, result: Plain) => ExportedOperation | null;
+  /** Where settings decide which laws, specification and commands a run has. Ask `exhibitFor`. */
+  readonly variant?: (scenario: Scenario) => Exhibit;
+}
+
+/** The exhibit as a run of this scenario has it. */
+export function exhibitFor(general: Exhibit, scenario: Scenario): Exhibit {
+  return general.variant?.(scenario) ?? general;
 }
 
 /** A run in a format that other tools know for this protocol alone, as lines of text. */

@@ -2,7 +2,7 @@
 import { judgeMoment, initialJudgement, type Verdict } from '#checks/judge.ts';
 import { viewOf } from '#app/exhibit-view.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { exhibitFor, type Exhibit } from '#model/exhibit.ts';
 import type { Language } from '#model/language.ts';
 import type { Effect, NodeId, Plain } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
@@ -40,7 +40,8 @@ export interface Event {
 }
 
 /** `moments` begin with the beginning. */
-export function runOf(exhibit: Exhibit, scenario: Scenario, moments: Iterable<Moment>, language: Language): Run {
+export function runOf(general: Exhibit, scenario: Scenario, moments: Iterable<Moment>, language: Language): Run {
+  const exhibit = exhibitFor(general, scenario);
   return { exhibit, scenario, language, events: [...eventsOf(exhibit, scenario, moments)] };
 }
 

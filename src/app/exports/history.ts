@@ -31,6 +31,7 @@ const REGISTER: { readonly [f: string]: string } = { get: 'read', put: 'write', 
  */
 function history({ exhibit, scenario, events }: Run): readonly HistoryEvent[] {
   const seen = historyOf(exhibit, scenario, events);
+  if (exhibit.exported !== undefined) return seen;
   const asked = seen.filter(({ type }) => type === 'invoke');
   if (asked.every(({ f }) => Object.hasOwn(REGISTER, f)) && !hasLostValue(seen))
     return seen.map((event) => ({ ...event, f: REGISTER[event.f] ?? event.f }));

@@ -24,7 +24,25 @@ export function historyOf(
   scenario: Scenario,
   steps: Iterable<Transition>,
 ): readonly HistoryEvent[] {
-  return runEvents(exhibit, scenario, steps).map(({ event }) => event);
+  const events = runEvents(exhibit, scenario, steps);
+  return exhibit.exported === undefined ? events.map(({ event }) => event) : inOwnWords(events, exhibit.exported);
+}
+
+/** See `Exhibit.exported`. */
+function inOwnWords(all: readonly RunEvent[], exported: NonNullable<Exhibit['exported']>): readonly HistoryEvent[] {
+  const leftOut = new Set<Begun>();
+  const events = all.map(({ event, operation }) => {
+    if (operation === undefined) return event;
+    const { begun, outcome, result } = operation;
+    const said = exported(begun.command, outcome, result);
+    if (said === null) leftOut.add(begun);
+    const { hasFailed = false, ...words } = said ?? {};
+    const { index, time, process } = event;
+    return { index, time, process, type: hasFailed ? 'fail' : outcome === null ? 'invoke' : TYPES[outcome], ...words };
+  }) as readonly HistoryEvent[];
+  return events
+    .filter((_, at) => !leftOut.has(all[at]!.operation?.begun as Begun))
+    .map((event, index) => ({ ...event, index }));
 }
 
 /** The same events for a judge that knows the exhibit's own specification: `value` is the command, and in the end its result. */
@@ -39,12 +57,14 @@ export function operationsAsked(
   }));
 }
 
-type Judgeable = Pick<Exhibit, 'spec'>;
+type Judgeable = Pick<Exhibit, 'spec' | 'exported'>;
 
 interface RunEvent {
   readonly event: HistoryEvent;
   /** Of an operation, without translation. */
   readonly exactly?: Pick<HistoryEvent, 'type' | 'value'>;
+  /** The same as the run has it; `outcome` null: at its call. */
+  readonly operation?: { readonly begun: Begun; readonly outcome: Outcome | null; readonly result: Plain };
 }
 
 function runEvents({ spec }: Judgeable, scenario: Scenario, steps: Iterable<Transition>): readonly RunEvent[] {
@@ -52,8 +72,8 @@ function runEvents({ spec }: Judgeable, scenario: Scenario, steps: Iterable<Tran
   const processes = new Processes(scenario.clients);
   for (const { moment, was } of steps) {
     const time = moment.world.now * NANOSECONDS;
-    const add = (event: Omit<HistoryEvent, 'index' | 'time'>, exactly?: RunEvent['exactly']): void => {
-      all.push({ event: { index: all.length, time, ...event }, ...(exactly === undefined ? {} : { exactly }) });
+    const add = (event: Omit<HistoryEvent, 'index' | 'time'>, more?: Omit<RunEvent, 'event'>): void => {
+      all.push({ event: { index: all.length, time, ...event }, ...more });
     };
     for (const { f, value, done } of faultsIn(scenario, moment, was)) {
       add({ process: NEMESIS, type: 'info', f, value });
@@ -62,9 +82,10 @@ function runEvents({ spec }: Judgeable, scenario: Scenario, steps: Iterable<Tran
     for (const effect of moment.effects) {
       if (effect.type === 'invoke' && (spec === null || concerns(spec, effect.command))) {
         const { op, command } = effect;
+        const begun = processes.begin(moment.node!, op, command);
         add(
-          { process: processes.begin(moment.node!, op, command), type: 'invoke', ...askedBy(spec, command) },
-          { type: 'invoke', value: command },
+          { process: begun.process, type: 'invoke', ...askedBy(spec, command) },
+          { exactly: { type: 'invoke', value: command }, operation: { begun, outcome: null, result: null } },
         );
       } else if (effect.type === 'reply') {
         const { op, outcome, result } = effect;
@@ -72,7 +93,7 @@ function runEvents({ spec }: Judgeable, scenario: Scenario, steps: Iterable<Tran
         if (begun !== null)
           add(
             { process: begun.process, ...answered(spec, begun.command, outcome, result) },
-            { type: TYPES[outcome], value: outcome === 'ok' ? result : begun.command },
+            { exactly: { type: TYPES[outcome], value: outcome === 'ok' ? result : begun.command }, operation: { begun, outcome, result } },
           );
       }
     }
@@ -102,13 +123,14 @@ class Processes {
     this.clients = clients;
   }
 
-  begin(client: NodeId, op: OpId, command: Plain): number {
+  begin(client: NodeId, op: OpId, command: Plain): Begun {
     const known = this.current.get(client) ?? this.clients.indexOf(client);
     const busy = [...this.open.values()].some(({ process }) => process === known);
     const process = busy ? known + this.clients.length : known;
     this.current.set(client, process);
-    this.open.set(op, { process, command });
-    return process;
+    const begun = { process, command };
+    this.open.set(op, begun);
+    return begun;
   }
 
   /** null: it was no operation of the history. */

@@ -11,6 +11,8 @@ const OPTIONS = {
   'time-limit': { type: 'string' },
   latency: { type: 'string' },
   topology: { type: 'string' },
+  'consistency-model': { type: 'string' },
+  availability: { type: 'string' },
   timeout: { type: 'string' },
   settle: { type: 'string' },
   seed: { type: 'string' },
@@ -38,6 +40,7 @@ const ALIASES: { readonly [flag: string]: string } = {
   '-w': '--workload',
   '--node-count': '--nodes',
   '--concurrency': '--clients',
+  '--consistency-models': '--consistency-model',
   '--test-count': '--runs',
 };
 

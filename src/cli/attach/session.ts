@@ -109,7 +109,7 @@ export class Session {
 
   /** `whole`: with its spaces, which in a request are data. */
   private act(line: string, whole: string): void {
-    const { scenario, exhibit } = this.setup;
+    const { scenario, exhibit } = this.live.branch;
     const fault = parseFault(line.replace(/^release /, 'hold '), scenario);
     if (fault !== null) return line.startsWith('release') ? this.injector.release(fault.on) : this.injector.add(fault);
     const choice = readText(() => parse(whole));
@@ -133,7 +133,7 @@ export class Session {
       if (signal.aborted) return;
       this.clients = 'finishing';
       injector.end();
-      await finishWorkload(live, load);
+      await finishWorkload(live, load, signal);
       if (!signal.aborted) this.clients = 'finished';
     })();
   }

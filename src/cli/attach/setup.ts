@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { assemble } from '#app/share/scenario.ts';
 import { badInputOf, readText } from '#library/input.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { exhibitFor, type Exhibit } from '#model/exhibit.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parseMillis } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -18,6 +18,7 @@ import type { Flags } from './flags.ts';
 import type { Launcher } from './process/launch.ts';
 import { systemLauncher } from './process/system-launcher.ts';
 import type { Load } from './workloads/clients.ts';
+import { percentAvailable, strongestModel } from './workloads/requirements.ts';
 
 const words = cli.attach.wrong;
 
@@ -55,7 +56,7 @@ export async function setupOf(flags: Flags, command: readonly string[], context:
   const logs = flags.logs === undefined ? null : resolve(folder, flags.logs);
   if (logs !== null) logFolder(logs, flags.logs!);
   return {
-    exhibit,
+    exhibit: exhibitFor(exhibit, scenario),
     scenario,
     load,
     faults: parseFaults(flags.faults ?? '', scenario),
@@ -79,6 +80,8 @@ function scenarioOf(
   const chosen = Object.entries({
     workload: flags.workload,
     topology: flags.topology?.replace(/^tree$/i, 'tree2'),
+    consistencyModel: strongestModel(flags['consistency-model']),
+    availability: percentAvailable(flags.availability),
     clientTimeout: flags.timeout === undefined ? undefined : duration('--timeout', flags.timeout),
   }).flatMap(([key, value]) => (value === undefined ? [] : [`${key}=${value}`]));
   const { scenario, flaws } = assemble(exhibit, {

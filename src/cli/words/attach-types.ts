@@ -1,5 +1,8 @@
 /** The words of `attach`. */
+import type { WorkloadWords } from './workload-types.ts';
+
 export interface AttachWords {
+  readonly workloads: WorkloadWords;
   readonly about: string;
   /** By the flag as the help shows it. */
   readonly options: { readonly [flag: string]: string };

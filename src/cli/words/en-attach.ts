@@ -1,12 +1,14 @@
 import { LIMITS } from '#model/world.ts';
 import { TOPOLOGIES, WORKLOADS } from '#protocols/attached/node/state.ts';
 import type { AttachWords } from './attach-types.ts';
+import { workloadEnglish } from './en-workloads.ts';
 
 const lastWords = (lines: readonly string[]) => (lines.length === 0 ? '' : `; its last lines: ${lines.join(' | ')}`);
 
 const faults = (count: number) => (count === 1 ? '1 fault' : `${count} faults`);
 
 export const attachEnglish: AttachWords = {
+  workloads: workloadEnglish,
   about: 'Runs your own program, in any language, as the servers of a run, and shows it live.',
   options: {
     '-w, --workload NAME': `what clients ask (broadcast): ${WORKLOADS.join(', ')}`,
@@ -16,6 +18,9 @@ export const attachEnglish: AttachWords = {
     '--time-limit TIME': 'for how long clients begin operations (20s; with --test 3s)',
     '--latency MIN-MAX': 'between servers, in ms (200-300; with --test 0-10)',
     '--topology NAME': `the neighbours that broadcast suggests (grid): ${TOPOLOGIES.join(', ')}`,
+    '--consistency-model NAME':
+      'what transactions must keep (strict-serializable): read-committed, snapshot-isolation, serializable, …',
+    '--availability SHARE': 'how many operations must succeed: total, or a share such as 0.9 (none)',
     '--timeout TIME': 'how long a client waits for a reply (5s)',
     '--settle TIME': 'how long servers have to agree before the final reads (10s)',
     '--seed N': 'of operations, latencies and random faults (1)',

@@ -9,7 +9,7 @@ import { isProgram, isService, MOST_CLIENTS, MOST_PROGRAMS, SERVICE_IDS } from '
 import { stepProgram } from './node/program.ts';
 import { stepService } from './node/service.ts';
 import { NO_DATA } from './node/services.ts';
-import { SETTINGS, type AttachedTurn, type Durable, type Message, type State } from './node/state.ts';
+import { SETTINGS, workloadOf, type AttachedTurn, type Durable, type Message, type State } from './node/state.ts';
 import { parseRequest } from './text/commands.ts';
 import { attachedComplaint } from './words/words.ts';
 
@@ -27,7 +27,8 @@ export const attached: Protocol<State, Message, Durable> = {
   step(state, input) {
     if (state.kind === 'program') return stepped(state, input, stepProgram);
     if (state.kind === 'service') return stepped(state, input, stepService);
-    return stepped(state, input, (turn) => stepClient(turn, input, parseRequest));
+    const parse = (command: string) => parseRequest(command, workloadOf(state.env.config));
+    return stepped(state, input, (turn) => stepClient(turn, input, parse));
   },
   leads: () => null,
   format() {

@@ -1,28 +1,35 @@
 /** Attached programs as an exhibit. It has no rules, scenarios, search or random tests: `lab attach` makes its runs. */
-import { exhibit } from '#model/exhibit.ts';
+import { exhibit, type Exhibit } from '#model/exhibit.ts';
 import { inEachLanguage } from '#model/language.ts';
+import type { Scenario } from '#model/trace.ts';
 import { setupOf } from '#protocols/kit/judge/search.ts';
 import { attached } from './attached.ts';
-import type { Durable, Message, State } from './node/state.ts';
-import { attachedCommands } from './text/commands.ts';
+import { lawsOf } from './judge/laws.ts';
+import { attachedObserver, type Observed } from './judge/observer.ts';
+import { exportedOperation, registers } from './judge/spec.ts';
+import type { Request } from './node/requests.ts';
+import { workloadOf, type Durable, type Message, type State } from './node/state.ts';
+import { anyCommands, commandsOf } from './text/commands.ts';
 import { attachedView } from './view/view.ts';
 import { attachedComplaint, attachedWords } from './words/words.ts';
 
 const origin = { source: 'Maelstrom, protocol', rule: null };
 
-export default exhibit<State, Message, Durable, null>({
+/** What does not depend on the workload. */
+const general: Exhibit = exhibit<State, Message, Durable, Observed>({
   protocol: attached,
   views: inEachLanguage(() => attachedView),
   words: attachedWords,
   notes: Object.fromEntries(Object.keys(attachedWords.en.notes).map((note) => [note, origin])),
-  observer: { initial: () => null, observe: (observed) => observed },
+  observer: attachedObserver,
   laws: [],
   rules: [],
-  spec: null,
-  commands: attachedCommands,
+  spec: registers,
+  commands: anyCommands,
   lessons: [],
   timers: [],
-  guarantee: () => null,
+  guarantee: ({ config }) => (workloadOf(config) === 'lin-kv' ? 'linearizable' : null),
+  variant: variantFor,
   randomTests: async () => {
     throw attachedComplaint(({ noRandomTests }) => noRandomTests);
   },
@@ -39,3 +46,29 @@ export default exhibit<State, Message, Durable, null>({
     return state?.kind === 'service' ? { requests: state.data.requests } : {};
   },
 });
+
+const variants = new Map<string, Exhibit>();
+
+/** With the laws and the commands of the run's workload. */
+function variantFor({ config }: Scenario): Exhibit {
+  const workload = workloadOf(config);
+  const model = String(config['consistencyModel'] ?? 'strict-serializable');
+  const mustBeAvailable = Number(config['availability']) > 0;
+  const key = `${workload} ${model} ${mustBeAvailable}`;
+  const variant = variants.get(key) ?? {
+    ...general,
+    words: inEachLanguage((language) => {
+      const { isolation } = attachedWords[language];
+      const { laws: all, ...words } = general.words[language];
+      return { ...words, laws: { ...all, Isolation: { ...all['Isolation']!, title: isolation(model) } } };
+    }),
+    laws: lawsOf(workload, model, mustBeAvailable) as Exhibit['laws'],
+    spec: workload === 'lin-kv' ? registers : null,
+    commands: commandsOf(workload),
+    exported: (command, outcome, result) => exportedOperation(workload, command as Request, outcome, result),
+  } satisfies Exhibit;
+  variants.set(key, variant);
+  return variant;
+}
+
+export default general;

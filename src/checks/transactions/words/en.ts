@@ -56,6 +56,10 @@ function withOrders(): AnomalyWords['titles'] {
 
 export const anomaliesEnglish: AnomalyWords = {
   nil: 'nil',
+  undecided: {
+    unrelated: 'no transaction shows anything of another',
+    limit: 'the search for cycles among the transactions ended at its limit',
+  },
   titles: withOrders(),
   evidence: {
     'duplicate-elements': ([a], key, [list, twice]) => `${a} read ${key} = ${list}, with ${twice} more than once`,

@@ -23,4 +23,6 @@ export interface AnomalyWords {
   /** Why the first of two comes before the second. */
   readonly steps: { readonly [workload in Workload]: { readonly [kind in EdgeKind]: Said } };
   readonly nil: string;
+  /** Why there is no verdict. */
+  readonly undecided: { readonly [why in 'unrelated' | 'limit']: string };
 }

@@ -1,8 +1,10 @@
 /** A client as Maelstrom has them: it sends a request once, and waits for the reply until a timeout. */
 import { withKey, withoutKey } from '#base/table.ts';
 import type { Input, NodeId } from '#model/protocol.ts';
-import { isRead, resultOf, type Request } from './requests.ts';
-import { messageOf, type AttachedTurn, type ClientState, type Message } from './state.ts';
+import { printJson } from './json.ts';
+import { endingOf, unanswered } from './replies.ts';
+import type { Request } from './requests.ts';
+import { messageOf, workloadOf, type AttachedTurn, type ClientState, type Message } from './state.ts';
 
 type ClientTurn = AttachedTurn<ClientState>;
 
@@ -32,13 +34,16 @@ function receive(turn: ClientTurn, from: NodeId, { body }: Message): void {
   if (request === undefined) return turn.note('late-reply', { from, op });
   state.waiting = withoutKey(state.waiting, op);
   turn.cancelTimer(`timeout:${op}`);
-  turn.reply(op, ...resultOf(request.body, body));
+  const { outcome, result, defect } = endingOf(workloadOf(state.env.config), request.body, body);
+  if (defect !== undefined) turn.note('malformed-reply', { from, op, ...defect, reply: beginningOf(printJson(body)) });
+  turn.reply(op, outcome, result);
 }
 
-/** A read that nobody answered has failed; anything else may have taken effect. */
+const beginningOf = (text: string) => (text.length > 200 ? `${text.slice(0, 200)}…` : text);
+
 function giveUp(turn: ClientTurn, op: string): void {
   const { to, body } = turn.state.waiting[op]!;
-  const outcome = isRead(body) ? 'fail' : 'unknown';
+  const outcome = unanswered(body);
   turn.state.waiting = withoutKey(turn.state.waiting, op);
   turn.note('timed-out', { op, to, outcome });
   turn.reply(op, outcome, null);

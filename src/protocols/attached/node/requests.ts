@@ -1,21 +1,79 @@
-/** What clients ask, and what a reply says about it (Maelstrom's doc/protocol.md and doc/workloads.md). */
-import type { Outcome, Plain } from '#model/protocol.ts';
-import type { Body } from './json.ts';
+/** What the clients of each workload ask (Maelstrom's doc/workloads.md). */
+import { getOwn } from '#base/own.ts';
+import type { Plain } from '#model/protocol.ts';
+import { isRecord, type Body } from './json.ts';
+import type { WorkloadName } from './state.ts';
 
-/** A client's command. `final`: a read at the end of the run, by which eventual promises are judged. */
-export type Request = { readonly body: Body; readonly final?: true };
+/**
+ * A client's command. `closing`: it comes after the workload, and counts in no figure. A final read must show all that was
+ * acknowledged; a probe may come too early, and stands for a final read if it does show all.
+ */
+export type Request = { readonly body: Body; readonly closing?: 'final' | 'probe' };
+
+/** A step of a transaction: `["r", key, null]`, `["append", key, element]`, `["w", key, value]`. */
+export type MicroOperation = readonly [f: string, key: Plain, value: Plain];
+
+export type Offsets = { readonly [key: string]: number };
+
+export type FieldKind = 'any' | 'integer' | 'natural' | 'key' | 'keys' | 'offsets' | 'appends' | 'writes';
+
+/** The fields of a request, in the order in which they are typed. */
+export type Form = { readonly [field: string]: FieldKind };
+
+export const FORMS: { readonly [workload in WorkloadName]: { readonly [type: string]: Form } } = {
+  echo: { echo: { echo: 'any' } },
+  'unique-ids': { generate: {} },
+  broadcast: { broadcast: { message: 'any' }, read: {} },
+  'g-set': { add: { element: 'any' }, read: {} },
+  'g-counter': { add: { delta: 'natural' }, read: {} },
+  'pn-counter': { add: { delta: 'integer' }, read: {} },
+  'lin-kv': { read: { key: 'any' }, write: { key: 'any', value: 'any' }, cas: { key: 'any', from: 'any', to: 'any' } },
+  'txn-list-append': { txn: { txn: 'appends' } },
+  'txn-rw-register': { txn: { txn: 'writes' } },
+  kafka: {
+    send: { key: 'key', msg: 'any' },
+    poll: { offsets: 'offsets' },
+    commit_offsets: { offsets: 'offsets' },
+    list_committed_offsets: { keys: 'keys' },
+  },
+};
+
+/** undefined: the workload has no such request. It can be sent by hand, and is not judged. */
+export function formOf(workload: WorkloadName, { type }: Body): Form | undefined {
+  return typeof type === 'string' ? getOwn(FORMS[workload], type) : undefined;
+}
+
+export const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
+
+export const isList = (value: unknown): value is readonly Plain[] => Array.isArray(value);
+
+export const isOffsets = (value: unknown): value is Offsets => isRecord(value) && Object.values(value).every(isInteger);
+
+const isTransaction = (write: string) => (value: Plain) =>
+  isList(value) &&
+  value.length > 0 &&
+  value.every((step) => isList(step) && step.length === 3 && (step[0] === 'r' || step[0] === write));
+
+const FITS: { readonly [kind in FieldKind]: (value: Plain) => boolean } = {
+  any: () => true,
+  integer: isInteger,
+  natural: (value) => isInteger(value) && value >= 0,
+  key: (value) => typeof value === 'string',
+  keys: (value) => isList(value) && value.every((key) => typeof key === 'string'),
+  offsets: isOffsets,
+  appends: isTransaction('append'),
+  writes: isTransaction('w'),
+};
+
+export function fits(form: Form, body: Body): boolean {
+  return Object.entries(form).every(([field, kind]) => body[field] !== undefined && FITS[kind](body[field]));
+}
 
 export function isRead({ type }: Body): boolean {
   return type === 'read' || type === 'poll' || type === 'list_committed_offsets';
 }
 
-/** Codes of errors that say that the request has not taken effect, and will not. */
-const DEFINITE: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
-
-export function resultOf(request: Body, reply: Body): readonly [Outcome, Plain] {
-  const { type, in_reply_to: _, msg_id: __, ...fields } = reply;
-  if (type === 'error') return [DEFINITE.includes(fields['code']) ? 'fail' : 'unknown', fields['text'] ?? null];
-  if (type !== `${String(request['type'])}_ok`) return ['unknown', type ?? null];
-  const values = Object.values(fields);
-  return ['ok', values.length > 1 ? fields : (values[0] ?? null)];
+/** The value that a request puts into a set or a log. */
+export function addedBy({ message, element, msg }: Body): Plain {
+  return message ?? element ?? msg ?? null;
 }

@@ -46,10 +46,15 @@ export type State = ProgramState | ServiceState | ClientState;
 /** A program's disk is its own. */
 export type Durable = Pick<ServiceState, 'kind' | 'data'> | Pick<ClientState, 'kind' | 'requests'>;
 
+/** What a reply lacks: the `expected` type, or a field of the `expected` shape. */
+export type Defect = { readonly field: string; readonly expected: string };
+
 export type NoteTerms = { readonly [kind in Notice | 'log']: { readonly text: string } } & {
   readonly 'unknown-destination': { readonly dest: string };
   readonly 'late-reply': { readonly from: NodeId; readonly op: OpId };
   readonly 'not-a-reply': { readonly from: NodeId };
+  /** `reply`: the beginning of its text. */
+  readonly 'malformed-reply': Defect & { readonly from: NodeId; readonly op: OpId; readonly reply: string };
   readonly 'timed-out': { readonly op: OpId; readonly to: NodeId; readonly outcome: 'fail' | 'unknown' };
 };
 
@@ -70,6 +75,26 @@ export const WORKLOADS = [
 
 export type WorkloadName = (typeof WORKLOADS)[number];
 
+export function workloadOf(config: Env['config']): WorkloadName {
+  return (config['workload'] ?? 'broadcast') as WorkloadName;
+}
+
+/** What transactions may be held to, by Elle's names, which Maelstrom uses. */
+export const CONSISTENCY_MODELS = [
+  'read-uncommitted',
+  'read-committed',
+  'monotonic-atomic-view',
+  'cursor-stability',
+  'read-atomic',
+  'repeatable-read',
+  'snapshot-isolation',
+  'serializable',
+  'strong-session-snapshot-isolation',
+  'strong-session-serializable',
+  'strong-snapshot-isolation',
+  'strict-serializable',
+] as const;
+
 export const TOPOLOGIES = ['grid', 'line', 'total', 'tree2', 'tree3', 'tree4'] as const;
 
 export type TopologyName = (typeof TOPOLOGIES)[number];
@@ -79,4 +104,6 @@ export const SETTINGS = [
   { key: 'program', kind: 'text', value: '' },
   { key: 'topology', kind: 'choice', value: 'grid', options: TOPOLOGIES },
   { key: 'clientTimeout', kind: 'number', value: 5_000, min: 10, max: 600_000, unit: 'ms' },
+  { key: 'consistencyModel', kind: 'choice', value: 'strict-serializable', options: CONSISTENCY_MODELS },
+  { key: 'availability', kind: 'number', value: 0, min: 0, max: 100, unit: '%' },
 ] as const satisfies readonly Setting[];

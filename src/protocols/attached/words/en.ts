@@ -1,6 +1,7 @@
 /** English for attached programs. */
-import { TOPOLOGIES, WORKLOADS, type NoteTerms } from '#protocols/attached/node/state.ts';
+import { CONSISTENCY_MODELS, TOPOLOGIES, WORKLOADS, type NoteTerms } from '#protocols/attached/node/state.ts';
 import { asTyped, noteTexts, titledTexts } from '#protocols/kit/words/texts.ts';
+import { malformedReply, workloadEnglish, workloadLaws } from './en-workloads.ts';
 import type { AttachedWords } from './types.ts';
 
 export const attachedEnglish: AttachedWords = {
@@ -10,11 +11,11 @@ export const attachedEnglish: AttachedWords = {
   promise: 'Your own programs run as processes, with the lab’s network between them.',
   survives: [],
   fails: [],
-  usage: "write a request such as 'broadcast 5' or 'read', or a message body as JSON",
+  ...workloadEnglish,
   noDisks: 'the disk of an attached program is its own, and cannot be given',
   noRandomTests: 'attached programs are tested by `lab attach --test`',
   rules: {},
-  laws: {},
+  laws: workloadLaws,
   lessons: {},
   notes: noteTexts<NoteTerms>({
     log: ({ text }, node) => `${node} writes to standard error
@@ -37,6 +38,8 @@ export const attachedEnglish: AttachedWords = {
       ${from} answers ${op}, which has already ended.`,
     'not-a-reply': ({ from }, node) => `${node} ignores a message
       The message of ${from} has no “in_reply_to” that names a request of ${node}.`,
+    'malformed-reply': (terms, node) => `${node} gets a malformed reply
+      ${malformedReply(terms)}`,
     'timed-out': ({ op, to, outcome }, node) => `${node} stops waiting
       No reply to ${op} has come from ${to}. ${outcome === 'fail' ? 'It only reads, so it counts as failed.' : 'It may have taken effect, or may still do so.'}`,
   }),
@@ -49,7 +52,11 @@ export const attachedEnglish: AttachedWords = {
       The neighbours that the broadcast workload suggests to each server.`,
     clientTimeout: `Client timeout
       How long a client waits for a reply.`,
+    consistencyModel: `Consistency model
+      What the transactions of the two transactional workloads must keep.`,
+    availability: `Availability
+      The share of operations that must succeed.`,
   }),
-  values: asTyped(...WORKLOADS, ...TOPOLOGIES),
+  values: asTyped(...WORKLOADS, ...TOPOLOGIES, ...CONSISTENCY_MODELS),
   timers: { timeout: 'timeout' },
 };

@@ -1,10 +1,12 @@
 /** What must be said of attached programs. */
 import type { WordsOf } from '#protocols/kit/words/catalogue.ts';
+import type { LawTerms } from '#protocols/attached/judge/calls.ts';
 import type { NoteTerms, SETTINGS } from '#protocols/attached/node/state.ts';
+import type { WorkloadWords } from './workload-types.ts';
 
 type All = WordsOf<{
   rules: never;
-  laws: object;
+  laws: LawTerms;
   notes: NoteTerms;
   lessons: never;
   settings: (typeof SETTINGS)[number]['key'];
@@ -13,9 +15,7 @@ type All = WordsOf<{
   view: object;
 }>;
 
-export interface AttachedWords extends Omit<All, 'client' | 'view'> {
-  /** What is wrong with a command. */
-  readonly usage: string;
+export interface AttachedWords extends Omit<All, 'client' | 'view'>, WorkloadWords {
   readonly noDisks: string;
   readonly noRandomTests: string;
 }

@@ -1,0 +1,74 @@
+/** g-counter and pn-counter: in the end every server reads the sum, with or without each addition of unknown outcome. */
+import { withKey, withoutKey, type Table } from '#base/table.ts';
+import { linksOf, type Call, type Chain, type WorkloadJudge } from './calls.ts';
+
+/** `sum`: of what was acknowledged before it began. */
+interface CounterRead {
+  readonly call: Call;
+  readonly value: number;
+  readonly sum: number;
+  readonly isPossible: boolean;
+}
+
+export interface CounterMemory {
+  /** Of all that is acknowledged. */
+  readonly sum: number;
+  readonly acknowledged: Chain<{ readonly delta: number; readonly seq: number }>;
+  /** By operation. */
+  readonly open: Table<number>;
+  readonly unknown: Chain<number>;
+  /** The moment of the latest addition's call or return. */
+  readonly changed: number;
+  /** By server. */
+  readonly lastReads: Table<CounterRead>;
+}
+
+export const counterJudge: WorkloadJudge<CounterMemory> = {
+  initial: { sum: 0, acknowledged: null, open: {}, unknown: null, changed: 0, lastReads: {} },
+  begin(counter, { op, body, seq }) {
+    if (body['type'] === 'read') return counter;
+    return { ...counter, changed: seq, open: withKey(counter.open, op, body['delta'] as number) };
+  },
+  end(counter, call, { outcome, result, seq }, report) {
+    const { op, server, body } = call;
+    if (body['type'] === 'add') {
+      const delta = body['delta'] as number;
+      const ended = { ...counter, changed: seq, open: withoutKey(counter.open, op) };
+      if (outcome === 'fail') return ended;
+      if (outcome === 'unknown') return { ...ended, unknown: { latest: delta, before: counter.unknown } };
+      const acknowledged = { latest: { delta, seq }, before: counter.acknowledged };
+      return { ...ended, sum: counter.sum + delta, acknowledged };
+    }
+    if (outcome !== 'ok') return counter;
+    const value = result as number;
+    const meanwhile: number[] = [];
+    for (let link = counter.acknowledged; link !== null && link.latest.seq > call.seq; link = link.before)
+      meanwhile.push(link.latest.delta);
+    const sum = meanwhile.reduce((rest, delta) => rest - delta, counter.sum);
+    const uncertain = [...meanwhile, ...Object.values(counter.open), ...linksOf(counter.unknown)];
+    const isPossible = isSumOfSome(value - sum, uncertain, call.closing !== undefined);
+    if (!isPossible && call.closing === 'final')
+      report('CounterAddsUp', { op, server, value, sum, uncertain: uncertain.length });
+    return { ...counter, lastReads: withKey(counter.lastReads, server, { call, value, sum, isPossible }) };
+  },
+  isRead({ lastReads, changed }, server) {
+    const last = lastReads[server];
+    return last?.call.closing !== undefined && last.call.seq > changed && last.isPossible;
+  },
+};
+
+/** Beyond so many different sums, all between the lowest and the highest count as possible. */
+const MOST_SUMS = 10_000;
+
+/** Unless `exactly`, only the lowest and the highest sum are looked at. */
+function isSumOfSome(wanted: number, deltas: readonly number[], exactly: boolean): boolean {
+  const bound = (pick: typeof Math.min) => deltas.reduce((sum, delta) => sum + pick(delta, 0), 0);
+  if (wanted < bound(Math.min) || wanted > bound(Math.max)) return false;
+  if (!exactly) return true;
+  const sums = new Set([0]);
+  for (const delta of deltas) {
+    if (sums.has(wanted) || sums.size > MOST_SUMS) return true;
+    for (const sum of [...sums]) sums.add(sum + delta);
+  }
+  return sums.has(wanted);
+}
