@@ -89,7 +89,10 @@ export function valueTrail(branch: Branch, { law, seq, terms }: Verdict, languag
       { text: words.origin(origin, String(terms['by']), invoked.at), seq: invoked.seq },
       ...(direct.length > 0 ? listed(direct) : isReached ? [] : [{ text: words.notSent(server, others), seq: null }]),
       ...(direct.length > 0 || isReached ? [] : listed(stranded)),
-      ...crashes((node) => (isReached && node !== server ? undefined : holders.get(node)), words.crashedWithIt).slice(0, SHOWN),
+      ...crashes((node) => (isReached && node !== server ? undefined : holders.get(node)), words.crashedWithIt).slice(
+        0,
+        SHOWN,
+      ),
     ],
   };
 }
@@ -101,7 +104,8 @@ function journeysIn(moments: readonly Moment[], clients: readonly NodeId[]): rea
   const leading = new Map<string, Packet[]>();
   for (const { packet, losses, world } of moments) {
     const { seq, now } = world;
-    for (const loss of losses) journeys.push({ packet: loss.packet as Sent, fate: { kind: 'lost', why: loss.why }, seq });
+    for (const loss of losses)
+      journeys.push({ packet: loss.packet as Sent, fate: { kind: 'lost', why: loss.why }, seq });
     if (packet === null || losses.some((loss) => loss.packet === packet)) continue;
     const link = linkId(packet.from, packet.to);
     const arrivals = leading.get(link) ?? [];
@@ -121,7 +125,11 @@ function journeysIn(moments: readonly Moment[], clients: readonly NodeId[]): rea
 }
 
 /** `added`: when each value was first sent by a client, by its canonical text. */
-function carriersOf(journeys: readonly Journey[], value: string, added: ReadonlyMap<string, number>): readonly Journey[] {
+function carriersOf(
+  journeys: readonly Journey[],
+  value: string,
+  added: ReadonlyMap<string, number>,
+): readonly Journey[] {
   const since = added.get(value) ?? 0;
   const otherPlaces = new Set<string>();
   const candidates: (readonly [Journey, readonly string[]])[] = [];
@@ -145,7 +153,8 @@ function visit(value: Plain, place: string, wholes: boolean, see: (place: string
   if (value === null || typeof value !== 'object') {
     see(place, typeof value === 'number' ? String(value) : canonical(value));
     // Some programs write lists into strings.
-    if (typeof value === 'string') for (const [digits] of value.matchAll(/(?<![\w.])\d+(?![\w.])/g)) see(`${place}"`, digits);
+    if (typeof value === 'string')
+      for (const [digits] of value.matchAll(/(?<![\w.])\d+(?![\w.])/g)) see(`${place}"`, digits);
     return;
   }
   if (wholes) see(place, canonical(value));

@@ -93,7 +93,10 @@ function runEvents({ spec }: Judgeable, scenario: Scenario, steps: Iterable<Tran
         if (begun !== null)
           add(
             { process: begun.process, ...answered(spec, begun.command, outcome, result) },
-            { exactly: { type: TYPES[outcome], value: outcome === 'ok' ? result : begun.command }, operation: { begun, outcome, result } },
+            {
+              exactly: { type: TYPES[outcome], value: outcome === 'ok' ? result : begun.command },
+              operation: { begun, outcome, result },
+            },
           );
       }
     }

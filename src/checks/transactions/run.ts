@@ -6,7 +6,7 @@ import type { Verdict } from '#checks/judge.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
-import { explainError } from '#model/sentence.ts';
+import { errorSentence, TextError } from '#model/sentence.ts';
 import { checkingTransactions, type TransactionJudgement } from './check.ts';
 import { isRuledOut, type ConsistencyModel } from './consistency-models.ts';
 import { explained } from './explain.ts';
@@ -39,7 +39,9 @@ export function* judgingIsolation(
   try {
     judgement = yield* judging(events.length);
   } catch (error) {
-    return { law, broken: null, unknown: explainError(error, language) };
+    // Requests by hand may write a value twice.
+    if (!(error instanceof TextError)) throw error;
+    return { law, broken: null, unknown: errorSentence(error)[language] };
   }
   if (judgement.verdict !== false) {
     const { unknown } = judgement;

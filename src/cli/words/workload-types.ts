@@ -19,7 +19,13 @@ export interface WorkloadWords {
     readonly tooManyOrders: string;
   };
   /** The first operation that no order explains. `instead`: the results that it could have had. */
-  readonly notLinearizable: (op: string, command: string, server: string, result: string, instead: readonly string[]) => string;
+  readonly notLinearizable: (
+    op: string,
+    command: string,
+    server: string,
+    result: string,
+    instead: readonly string[],
+  ) => string;
   readonly refusedButSeen: (op: string, command: string, server: string) => string;
   /** By the type of a request of lin-kv and its result as JSON. */
   readonly result: (type: string, result: string) => string;

@@ -55,18 +55,20 @@ function variantFor({ config }: Scenario): Exhibit {
   const model = String(config['consistencyModel'] ?? 'strict-serializable');
   const mustBeAvailable = Number(config['availability']) > 0;
   const key = `${workload} ${model} ${mustBeAvailable}`;
-  const variant = variants.get(key) ?? {
-    ...general,
-    words: inEachLanguage((language) => {
-      const { isolation } = attachedWords[language];
-      const { laws: all, ...words } = general.words[language];
-      return { ...words, laws: { ...all, Isolation: { ...all['Isolation']!, title: isolation(model) } } };
-    }),
-    laws: lawsOf(workload, model, mustBeAvailable) as Exhibit['laws'],
-    spec: workload === 'lin-kv' ? registers : null,
-    commands: commandsOf(workload),
-    exported: (command, outcome, result) => exportedOperation(workload, command as Request, outcome, result),
-  } satisfies Exhibit;
+  const variant =
+    variants.get(key) ??
+    ({
+      ...general,
+      words: inEachLanguage((language) => {
+        const { isolation } = attachedWords[language];
+        const { laws: all, ...words } = general.words[language];
+        return { ...words, laws: { ...all, Isolation: { ...all['Isolation']!, title: isolation(model) } } };
+      }),
+      laws: lawsOf(workload, model, mustBeAvailable) as Exhibit['laws'],
+      spec: workload === 'lin-kv' ? registers : null,
+      commands: commandsOf(workload),
+      exported: (command, outcome, result) => exportedOperation(workload, command as Request, outcome, result),
+    } satisfies Exhibit);
   variants.set(key, variant);
   return variant;
 }

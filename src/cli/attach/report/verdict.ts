@@ -48,7 +48,8 @@ export async function verdictOf(branch: Branch): Promise<RunVerdict> {
     .filter(({ law }, at, all) => all.findIndex((other) => other.law === law) === at)
     .sort((a, b) => a.seq - b.seq);
   const [first] = violations;
-  const why = first === undefined ? (whyUndecided(branch, observed) ?? order.unknown ?? isolation?.unknown ?? null) : null;
+  const why =
+    first === undefined ? (whyUndecided(branch, observed) ?? order.unknown ?? isolation?.unknown ?? null) : null;
   const state = first !== undefined ? 'fail' : why === null ? 'pass' : 'undecided';
   const laws = [...(exhibit.spec === null ? [] : [PROMISES.linearizable]), ...exhibit.laws.map(({ name }) => name)];
   const remarks = remarksOn(branch, observed, state === 'undecided');
@@ -124,7 +125,9 @@ function notLinearizable({ exhibit }: Branch, { op, seq, command, result, refuse
   const said = (one: Plain) => words.result(body['type'] as string, printJson(one));
   const possible = states.map((state) => exhibit.spec!.apply(state, command)[1]);
   const instead = [...new Set(possible.filter((one) => canonical(one) !== canonical(result)).map(said))];
-  const text = refused ? words.refusedButSeen(op, asked, server) : words.notLinearizable(op, asked, server, said(result), instead);
+  const text = refused
+    ? words.refusedButSeen(op, asked, server)
+    : words.notLinearizable(op, asked, server, said(result), instead);
   return { law: PROMISES.linearizable, seq, terms: { op, text } };
 }
 
@@ -133,7 +136,8 @@ function whyUndecided({ histories }: Branch, observed: Observed): string | null 
   const { tally, malformed, availability } = observed;
   const operations = items(histories.at(-1)!.operations);
   if (operations.length === 0) return words.why.nothingAsked;
-  const isAnswered = malformed !== null || operations.some(({ returned }) => returned?.outcome === 'ok' || returned?.result != null);
+  const isAnswered =
+    malformed !== null || operations.some(({ returned }) => returned?.outcome === 'ok' || returned?.result != null);
   if (!isAnswered) return words.why.nothingAnswered;
   if (tally.ok === 0) return tally.begun === 0 ? words.why.nothingAsked : words.why.nothingSucceeded;
   const [type, counts] =

@@ -32,7 +32,7 @@ export async function runClients(live: LiveRun, { rate, timeLimit }: Load, signa
   const operations = new Operations(live.branch);
   const [begin, interval] = [live.now(), 1_000 / rate];
   const work = async (client: NodeId, place: number) => {
-    for (let due = begin + place * interval; due < begin + timeLimit && !asking.isOver; ) {
+    for (let due = begin + place * interval; due < begin + timeLimit && !asking.isOver;) {
       await asking.until(() => asking.isIdle(client));
       // A client that was kept waiting does not make up for it with a burst.
       due = Math.max(due, live.now() - clients.length * interval);
@@ -114,7 +114,7 @@ async function pollToTheEnd(asking: Asking, client: NodeId, server: NodeId, clos
   const logs = () => observedIn(asking.live).memory as Logs;
   const next = (key: string) => (lookUp(logs(), key)!.probed[server] ?? -1) + 1;
   for (const key of unreadKeys(logs(), server).toSorted()) {
-    for (let from = -Infinity; next(key) > from && !isReadToItsEnd(lookUp(logs(), key)!, server); ) {
+    for (let from = -Infinity; next(key) > from && !isReadToItsEnd(lookUp(logs(), key)!, server);) {
       from = next(key);
       const end = await asking.ask(client, server, { body: { type: 'poll', offsets: { [key]: from } }, closing });
       if (end?.outcome !== 'ok') return false;

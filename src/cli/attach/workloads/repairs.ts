@@ -3,7 +3,10 @@ import type { Choice } from '#model/choice.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Link, World } from '#model/world.ts';
 
-export function repairsOf({ nodes, links, network, packets, now }: World, { network: usual }: Scenario): readonly Choice[] {
+export function repairsOf(
+  { nodes, links, network, packets, now }: World,
+  { network: usual }: Scenario,
+): readonly Choice[] {
   const repairs: Choice[] = [];
   const linksWith = (has: (link: Link) => boolean) => Object.keys(links).filter((id) => has(links[id]!));
   const [slow, lossy] = [linksWith(({ latency }) => latency !== null), linksWith(({ loss }) => loss !== null)];

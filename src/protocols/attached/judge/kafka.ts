@@ -45,7 +45,16 @@ export interface Log {
 
 export type Logs = PersistentMap<Log>;
 
-const NO_LOG: Log = { records: [], gaps: [], sends: [], lastSends: {}, committed: null, polled: {}, probed: {}, ends: {} };
+const NO_LOG: Log = {
+  records: [],
+  gaps: [],
+  sends: [],
+  lastSends: {},
+  committed: null,
+  polled: {},
+  probed: {},
+  ends: {},
+};
 
 export function kafkaJudge(servers: readonly NodeId[]): WorkloadJudge<Logs> {
   return {
@@ -64,7 +73,8 @@ export function kafkaJudge(servers: readonly NodeId[]): WorkloadJudge<Logs> {
     },
     end(logs, call, end, report) {
       const { type, key: sentTo, offsets } = call.body;
-      if (type === 'send') return changed(logs, [sentTo as string], (log, key) => sent(log, { key, call, end, report }));
+      if (type === 'send')
+        return changed(logs, [sentTo as string], (log, key) => sent(log, { key, call, end, report }));
       if (end.outcome !== 'ok' || type === 'commit_offsets') return logs;
       const keys = [...new Set([...Object.keys(end.result as object), ...Object.keys(offsets ?? {})])];
       const judge = type === 'poll' ? polled : listed;

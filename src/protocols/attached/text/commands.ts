@@ -42,7 +42,9 @@ export function parseRequest(text: string, workload: WorkloadName): Request {
 function wholeBody(text: string, workload: WorkloadName): Body {
   const body = valueOf(text);
   if (isRecord(body) && typeof body['type'] === 'string') return body;
-  throw attachedComplaint(({ requests }) => requests.notABody(printJson(typedBody(wordsOf(EXAMPLES[workload][0]!), workload))));
+  throw attachedComplaint(({ requests }) =>
+    requests.notABody(printJson(typedBody(wordsOf(EXAMPLES[workload][0]!), workload))),
+  );
 }
 
 function typedBody([type = '', ...words]: readonly string[], workload: WorkloadName): Body {
@@ -142,7 +144,9 @@ function inWords(body: Body, workload: WorkloadName): string | null {
   if (form === undefined || !fits(form, body)) return null;
   const type = body['type'] as string;
   const fields = Object.entries(form).map(([field, kind]) => fieldText(kind, body[field]!));
-  return canonical(bodyOf(type, form, wordsOf(fields.join(' ')))) === canonical(body) ? [type, ...fields].join(' ') : null;
+  return canonical(bodyOf(type, form, wordsOf(fields.join(' ')))) === canonical(body)
+    ? [type, ...fields].join(' ')
+    : null;
 }
 
 export function commandsOf(workload: WorkloadName): CommandLanguage {

@@ -46,7 +46,9 @@ function lackingPanel({ workload, memory, programs }: Observed, words: LackingWo
     return { type: 'table', id: 'lacking', title: words.title, empty: words.empty, columns, rows };
   };
   const ofRead = <R extends { readonly call: Call }>(read: R | undefined, lacks: (read: R) => TableCell): Cells =>
-    read === undefined ? [{ text: words.notRead, mood: 'muted' }, ''] : [words.read(read.call.op, read.call.at), lacks(read)];
+    read === undefined
+      ? [{ text: words.notRead, mood: 'muted' }, '']
+      : [words.read(read.call.op, read.call.at), lacks(read)];
   if (workload === 'broadcast' || workload === 'g-set') {
     const { acknowledged, lastReads } = memory as SetMemory;
     return panel(words.columns, acknowledged === null, (server) =>
