@@ -1,11 +1,11 @@
 /** `serve`: the page on this machine, until the program is stopped. */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import type { Server } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { parsed } from './arguments.ts';
-import { BadInput, EXIT, type Command } from './command.ts';
-import { addressOf, serveFolder } from './site.ts';
+import { BadInput, EXIT, type Command, type Context } from './command.ts';
+import { addressOf, listen, siteIn } from './site.ts';
 import { cli } from './words/words.ts';
 
 const words = cli.serve;
@@ -24,37 +24,47 @@ export const serve: Command = {
   async run(given, context) {
     const { values: flags, positionals } = parsed(given, { port: { type: 'string' }, open: { type: 'boolean' } });
     if (positionals[0] !== undefined) throw new BadInput(cli.wrong.tooMuchFor(positionals[0], 'serve'));
-    const site = fileURLToPath(new URL('../../dist', import.meta.url));
-    if (!existsSync(site)) throw new BadInput(words.notBuilt);
-    const server = flags.port === undefined ? await onFreePort(site) : await onPort(site, flags.port);
-    const address = addressOf(server);
-    context.write(`${address}\n`);
-    if (flags.open === true) open(address, () => context.warn(words.noBrowser(address)));
+    const site = siteIn(builtSite());
+    const server = flags.port === undefined ? await onFreePort(site) : await listenAt(site, flags.port);
+    announce(addressOf(server), flags.open === true, context);
     return new Promise((resolve) => server.once('close', () => resolve(EXIT.ok)));
   },
 };
 
-async function onPort(site: string, text: string): Promise<Server> {
+/** The folder of the built page. Throws BadInput if there is none. */
+export function builtSite(): string {
+  const folder = fileURLToPath(new URL('../../dist', import.meta.url));
+  if (!existsSync(folder)) throw new BadInput(words.notBuilt);
+  return folder;
+}
+
+export function announce(address: string, opens: boolean, context: Context): void {
+  context.write(`${address}\n`);
+  if (opens) open(address, () => context.warn(words.noBrowser(address)));
+}
+
+/** `text`: what `--port` says. Throws BadInput. */
+export async function listenAt(site: RequestListener, text: string): Promise<Server> {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : Infinity;
   if (port > LAST_PORT) throw new BadInput(words.noPort(text, LAST_PORT));
   try {
-    return await serveFolder(site, port);
+    return await listen(site, port);
   } catch (error) {
     throw new BadInput(words.portRefused(port, (error as { readonly code?: string }).code === 'EADDRINUSE'));
   }
 }
 
 /** The first that is free, from the usual one on. */
-async function onFreePort(site: string): Promise<Server> {
+async function onFreePort(site: RequestListener): Promise<Server> {
   for (let port = USUAL_PORT; port < LAST_PORT; port += 1) {
     try {
-      return await serveFolder(site, port);
+      return await listen(site, port);
     } catch (error) {
       const { code } = error as { readonly code?: string };
       if (code !== 'EADDRINUSE' && code !== 'EACCES') throw error;
     }
   }
-  return serveFolder(site, 0);
+  return listen(site, 0);
 }
 
 function open(address: string, failed: () => void): void {

@@ -1,6 +1,6 @@
 /** The built page over HTTP, for this machine alone: its own files and nothing else. */
-import { readFileSync, readdirSync } from 'node:fs';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { createServer, STATUS_CODES, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 
@@ -19,10 +19,22 @@ const ADDRESS = '127.0.0.1';
 /** A page of another site whose name was pointed at this machine sends its own name. */
 const HOSTS = [ADDRESS, 'localhost'];
 
-/** Serves the folder on the port; rejects with the error of the system, such as EADDRINUSE. */
-export function serveFolder(folder: string, port: number): Promise<Server> {
-  const files = filesOf(folder);
-  const server = createServer((request, response) => answer(files, request, response));
+export function isOwnHost(host = ''): boolean {
+  return HOSTS.includes(host.replace(/:\d+$/, ''));
+}
+
+/** Answers with the files of a folder. */
+export function siteIn(folder: string): RequestListener {
+  const files = filesIn(folder);
+  return (request, response) => {
+    if (!isOwnHost(request.headers.host)) return answerText(response, 403);
+    files(request, response, (request.url ?? '').replace(/[?#].*$/s, ''));
+  };
+}
+
+/** Rejects with the error of the system, such as EADDRINUSE. */
+export function listen(answer: RequestListener, port: number): Promise<Server> {
+  const server = createServer(answer);
   return new Promise((resolve, reject) => {
     server.once('error', reject).listen(port, ADDRESS, () => resolve(server.off('error', reject)));
   });
@@ -45,19 +57,28 @@ function filesOf(folder: string): Files {
   return new Map([...paths, ['/', join(folder, 'index.html')]]);
 }
 
-function answer(files: Files, { method, url = '', headers }: IncomingMessage, response: ServerResponse): void {
-  const refuse = (status: number, text: string) =>
-    response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
-  if (!HOSTS.includes(headers.host?.replace(/:\d+$/, '') ?? '')) return void refuse(403, 'Forbidden');
-  if (method !== 'GET' && method !== 'HEAD') return void refuse(405, 'Method Not Allowed');
-  const file = files.get(url.replace(/[?#].*$/s, ''));
-  if (file === undefined) return void refuse(404, 'Not Found');
+/** Answers a request for a path within the folder. */
+export function filesIn(folder: string): (request: IncomingMessage, response: ServerResponse, path: string) => void {
+  const files = filesOf(folder);
+  return ({ method }, response, path) => answerFile(files, method, path, response);
+}
+
+/** With the usual name of the status. */
+export function answerText(response: ServerResponse, status: number): void {
+  response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${STATUS_CODES[status]}\n`);
+}
+
+function answerFile(files: Files, method: string | undefined, path: string, response: ServerResponse): void {
+  if (method !== 'GET' && method !== 'HEAD') return answerText(response, 405);
+  const file = files.get(path);
+  // A new build may have taken it away.
+  if (file === undefined || !existsSync(file)) return answerText(response, 404);
   const content = readFileSync(file);
   response.writeHead(200, {
     'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
     'content-length': content.length,
     // The names of assets change with their content; the next version is served from the same address.
-    'cache-control': url.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
+    'cache-control': path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
     'x-content-type-options': 'nosniff',
   });
   response.end(method === 'HEAD' ? undefined : content);
