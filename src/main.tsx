@@ -6,7 +6,7 @@ import { beginLesson } from '#app/open-lesson.ts';
 import { keepPreferences, languageFor, storedPreferences } from '#app/preferences.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import { openHost } from '#hosts/open-host.ts';
-import { exhibits as released } from '#protocols/index.ts';
+import { attachedSource, exhibits as released } from '#protocols/index.ts';
 import { provideExhibits } from '#ui/shell/exhibits.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import '#ui/theme/tokens.css';
@@ -16,10 +16,11 @@ const app = () => import('#ui/shell/App.tsx');
 
 /** Not at the top level of the module: parts that are fetched later import from this one, and would wait for its end. */
 async function begin(): Promise<void> {
-  const exhibits = import.meta.env.DEV
-    ? [...released, ...(await import('#protocols/development.ts')).development]
-    : released;
   const query = new URLSearchParams(location.search);
+  const element = document.getElementById('root')!;
+  if (query.has('live')) return (await import('#ui/attached/live-page.tsx')).showLive(attachedSource, element);
+  const development = import.meta.env.DEV ? (await import('#protocols/development.ts')).development : [];
+  const exhibits = [...released, ...development, attachedSource];
   const embedded = query.get('embed') === '1';
   const presenting = query.has('present');
   const first = !presenting && isFirstVisit(location, embedded);
@@ -38,7 +39,7 @@ async function begin(): Promise<void> {
   });
   // For the console, for pages that embed the lab, and for the bench.
   Object.assign(globalThis, { lab });
-  const root = createRoot(document.getElementById('root')!);
+  const root = createRoot(element);
   if (first) {
     const { firstVisit } = await import('#ui/opening/first-visit.tsx');
     return firstVisit(lab, exhibits, root);
@@ -60,16 +61,16 @@ async function begin(): Promise<void> {
   }
   // What keeps the address true: of a run that has just begun there is nothing to say yet.
   const begun = lab.store.getState();
-  if (embedded) await hearPage(lab);
+  if (embedded) await hearPage(lab, exhibits);
   else keepPreferences(lab);
   const { syncAddress } = await import('#app/sync-address.ts');
   syncAddress(lab, exhibits, { opened, since: begun });
 }
 
 /** The page around the frame says who it is, or has nothing to say. */
-async function hearPage(lab: Lab): Promise<void> {
+async function hearPage(lab: Lab, exhibits: typeof released): Promise<void> {
   const origin = new URLSearchParams(location.search).get('origin');
-  if (origin !== null) (await import('#app/embedding.ts')).connectPage(lab, released, window.parent, origin);
+  if (origin !== null) (await import('#app/embedding.ts')).connectPage(lab, exhibits, window.parent, origin);
 }
 
 void begin();

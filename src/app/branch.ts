@@ -10,7 +10,7 @@ import { monitorMoment, initialMonitor, type Monitored } from '#checks/monitor.t
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { initialMoment } from '#kernel/kernel.ts';
-import { clockScheduler } from '#kernel/schedule.ts';
+import { clockScheduler, type Next } from '#kernel/schedule.ts';
 import { exhibitFor, type Exhibit, type Guarantee } from '#model/exhibit.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
@@ -157,11 +157,30 @@ export function nextBranchId(branches: readonly Branch[]): BranchId {
   return 1 + Math.max(...branches.map(({ id }) => id));
 }
 
-/** What a moment is while time stands still. */
-export function restingStatus(branch: Branch, cursor: number): 'violated' | 'stuck' | 'paused' {
-  if (violatedAt(branch, cursor)) return 'violated';
-  const atHead = cursor === branch.moments.length - 1;
-  return atHead && clockScheduler(branch.scenario)(branch.moments[cursor]!.world) === null ? 'stuck' : 'paused';
+/** Whether its servers are programs outside the lab: the kernel alone cannot take it further. */
+export function isAttached({ exhibit }: Pick<Branch, 'exhibit'>): boolean {
+  return exhibit.protocol.attached !== undefined;
+}
+
+/** What happens by itself after the newest moment. */
+export function upcoming(branch: Branch): Next | null {
+  return isAttached(branch) ? null : clockScheduler(branch.scenario)(branch.moments.at(-1)!.world);
+}
+
+/** Where a step leads: over events that are only a minor note, unless the branch ends with one. */
+export function stepFrom({ moments, exhibit }: Branch, cursor: number, direction: 1 | -1): number {
+  const isMinor = ([effect]: Moment['effects'] = []) => effect?.type === 'note' && exhibit.notes[effect.note]?.minor;
+  let seq = cursor + direction;
+  while (isMinor(moments[seq]?.effects)) seq += direction;
+  return seq;
+}
+
+/** What a moment is while time stands still. `hasEnded`: playing on has learnt that it is the end, whatever is broken. */
+export function restingStatus(branch: Branch, cursor: number, hasEnded = false): 'violated' | 'stuck' | 'paused' {
+  const isViolated = violatedAt(branch, cursor);
+  const isEnd = hasEnded || (!isViolated && cursor === branch.moments.length - 1 && upcoming(branch) === null);
+  // Programs may write at any time.
+  return isEnd && !isAttached(branch) ? 'stuck' : isViolated ? 'violated' : 'paused';
 }
 
 export function lawBrokenBy({ lessons }: Exhibit, lesson: string | null): string | null {

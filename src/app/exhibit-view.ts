@@ -3,9 +3,10 @@
  * lab's own words, so that no exhibit is ever asked about a message that is not its own.
  */
 import type { Exhibit } from '#model/exhibit.ts';
-import type { Language } from '#model/language.ts';
-import type { MessageView, View } from '#model/view.ts';
+import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
+import type { Cluster, MessageView, View } from '#model/view.ts';
 import { RESET } from '#model/world.ts';
+import type { Branch } from './branch.ts';
 import { appWords } from './words/words.ts';
 
 const known = new WeakMap<Exhibit, Map<Language, View>>();
@@ -35,4 +36,9 @@ function answering(view: View, language: Language): View {
     message: (message) => (message === RESET ? look : view.message(message)),
     epochsRise: view.epochsRise ?? true,
   };
+}
+
+/** What is drawn of a run's servers: the same at all its moments, so that nothing moves while one travels in it. */
+export function clusterOf({ exhibit, scenario, judgements }: Branch): Cluster {
+  return exhibit.views[FIXED_LANGUAGE].cluster?.(judgements.at(-1)!.observed) ?? scenario;
 }

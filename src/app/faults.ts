@@ -3,14 +3,15 @@
  * and the palette are all made. `choice: null` opens a dialog; `refused` says why it cannot be done now.
  */
 import { isolate } from '#kernel/partitions.ts';
-import { refusal } from '#kernel/permits.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { LinkId } from '#model/ids.ts';
 import { endsOf, linkId, type Packet, type World } from '#model/world.ts';
+import { isAttached } from './branch.ts';
+import { typeWord } from './live/wire.ts';
 import type { Dialog, LabState } from './state.ts';
-import { momentOf } from './state.ts';
+import { isRecording, momentOf, refusalOf } from './state.ts';
 
 export type FaultId =
   | 'crash'
@@ -28,6 +29,8 @@ export type FaultId =
   | 'deliver'
   | 'hold'
   | 'release'
+  | 'holdType'
+  | 'releaseType'
   | 'drop'
   | 'duplicate'
   | 'delay'
@@ -47,16 +50,18 @@ export interface Fault {
   readonly id: FaultId;
   /** The key that does it, once the thing is selected. */
   readonly key: string | null;
-  readonly does: { readonly choice: Choice } | { readonly dialog: Dialog };
+  /** `command`: of `lab attach`, in a live run. */
+  readonly does: { readonly choice: Choice } | { readonly dialog: Dialog } | { readonly command: string };
   readonly refused: Refusal | null;
 }
 
 /** Makes faults that are a choice, as the world of the moment on screen allows it. */
 function acting(state: LabState): (id: FaultId, key: string | null, choice: Choice) => Fault {
-  const { world } = momentOf(state);
-  const { scenario } = state.branch;
-  const { protocol } = state.branch.exhibit;
-  return (id, key, choice) => ({ id, key, does: { choice }, refused: refusal(scenario, world, choice, protocol) });
+  return (id, key, choice) => ({ id, key, does: { choice }, refused: refusalOf(state, choice) });
+}
+
+function asking(state: LabState, id: FaultId, key: string | null, dialog: Dialog): Fault {
+  return { id, key, does: { dialog }, refused: isRecording(state) ? { kind: 'recording' } : null };
 }
 
 /** `timer`: which timer 'fire' means, usually the one drawn as the arc. */
@@ -86,13 +91,14 @@ export function nodeFaults(state: LabState, node: NodeId): readonly Fault[] {
   }
   if (cuts.length > 0) faults.push(act('rejoin', 'i', { type: 'mend', links: cuts }));
   else if (everybody.length > 1) faults.push(act('isolate', 'i', isolate(everybody, node)));
-  faults.push({ id: 'clock', key: null, does: { dialog: { type: 'clock', node } }, refused: null });
+  if (!isAttached(state)) faults.push(asking(state, 'clock', null, { type: 'clock', node }));
   return [...faults, requestFault(state, node)];
 }
 
 function requestFault(state: LabState, node: NodeId): Fault {
   const dialog = requestOf(state, node);
-  return { id: 'request', key: 'q', does: { dialog }, refused: dialog.client === '' ? { kind: 'no-client' } : null };
+  const fault = asking(state, 'request', 'q', dialog);
+  return dialog.client === '' ? { ...fault, refused: { kind: 'no-client' } } : fault;
 }
 
 /** What is asked of a client, or of a server by the first client that waits for nothing. `node` null: nobody is meant. */
@@ -113,10 +119,20 @@ export function packetFaults(state: LabState, packet: Packet): readonly Fault[] 
     packet.held
       ? act('release', 'h', { type: 'release', packet: packet.id })
       : act('hold', 'h', { type: 'hold', packet: packet.id }),
-    { id: 'delay', key: null, does: { dialog: { type: 'delay', packet: packet.id } }, refused: null },
+    ...typeFaults(state, packet),
+    asking(state, 'delay', null, { type: 'delay', packet: packet.id }),
     act('duplicate', null, { type: 'duplicate', packet: packet.id }),
     act('drop', 'Delete', { type: 'drop', packet: packet.id }),
   ];
+}
+
+/** A program repeats what is not confirmed, so holding one message seldom withholds anything. */
+function typeFaults({ live }: LabState, { from, to, message }: Packet): readonly Fault[] {
+  if (live === undefined) return [];
+  const name = `${linkId(from, to)} ${typeWord((message as { readonly type: string }).type)}`;
+  const isHeld = live.standing.includes(`hold ${name}`);
+  const command = `${isHeld ? 'release' : 'hold'} ${name}`;
+  return [{ id: isHeld ? 'releaseType' : 'holdType', key: 't', does: { command }, refused: null }];
 }
 
 export function linkFaults(state: LabState, link: LinkId): readonly Fault[] {
@@ -134,22 +150,22 @@ export function linkFaults(state: LabState, link: LinkId): readonly Fault[] {
     both.some((id) => is(id, 'held'))
       ? act('releaseLink', 'h', { type: 'releaseLink', links: both })
       : act('holdLink', 'h', { type: 'holdLink', links: both }),
-    act('reset', 'z', { type: 'reset', links: both }),
-    { id: 'tuneLink', key: null, does: { dialog: { type: 'link', link } }, refused: null },
+    ...(isAttached(state) ? [] : [act('reset', 'z', { type: 'reset', links: both })]),
+    asking(state, 'tuneLink', null, { type: 'link', link }),
   ];
 }
 
 export function clusterFaults(state: LabState): readonly Fault[] {
   const { world } = momentOf(state);
   return [
-    { id: 'partition', key: null, does: { dialog: { type: 'partition' } }, refused: null },
+    asking(state, 'partition', null, { type: 'partition' }),
     {
       id: 'heal',
       key: null,
       does: { choice: { type: 'heal' } },
-      refused: wounded(world) ? null : { kind: 'nothing-to-heal' },
+      refused: wounded(world) ? refusalOf(state, { type: 'heal' }) : { kind: 'nothing-to-heal' },
     },
-    { id: 'network', key: null, does: { dialog: { type: 'network' } }, refused: null },
+    asking(state, 'network', null, { type: 'network' }),
   ];
 }
 

@@ -9,7 +9,7 @@ import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { explainRefusal } from '#model/words/words.ts';
-import { LOOK_AHEAD, type BranchId, type Stops } from './branch.ts';
+import { isAttached, LOOK_AHEAD, stepFrom, type BranchId, type Stops } from './branch.ts';
 import type { Outcome } from './playback.ts';
 import { Run, type OpenHost } from './run.ts';
 import { Screen } from './screen.ts';
@@ -26,6 +26,9 @@ export interface PairedControls extends Pick<Run, 'seek' | 'leap' | 'choose' | '
   step(direction: Direction): Promise<Outcome>;
 }
 
+/** `Kind`: another kind of run than the one whose nodes live in the page. */
+type Options = Partial<ScreenState> & { readonly lesson?: string | null; readonly Kind?: typeof Run };
+
 export class Lab {
   /** To be read: what stands here is written by the run and the screen. */
   readonly store: StoreApi<LabState>;
@@ -41,11 +44,11 @@ export class Lab {
     openHost: OpenHost,
     exhibit: Exhibit,
     scenario: Scenario,
-    { lesson = null, ...change }: Partial<ScreenState> & { readonly lesson?: string | null },
+    { lesson = null, Kind = Run, ...change }: Options,
     screen = new Screen(change),
   ) {
     this.screen = screen;
-    this.run = new Run(openHost, exhibit, scenario, lesson, {
+    this.run = new Kind(openHost, exhibit, scenario, lesson, {
       replaced: (before) => {
         if (this.run.store.getState().branch.scenario !== before) resetTimeline(this.timeline);
         screen.store.setState({ fetching: null, problem: null, dialog: null });
@@ -89,9 +92,10 @@ export class Lab {
   /** One event on or back. */
   step(direction: Direction): void {
     const { run } = this;
-    this.go(
-      () => this.paired?.step(direction) ?? (direction === 1 ? run.step() : run.seek(run.store.getState().cursor - 1)),
-    );
+    this.go(() => {
+      const { branch, cursor } = run.store.getState();
+      return this.paired?.step(direction) ?? (direction === 1 ? run.step() : run.seek(stepFrom(branch, cursor, -1)));
+    });
   }
 
   /** To where all that was in flight has landed, or back to where that began. */
@@ -108,8 +112,8 @@ export class Lab {
     this.go(async () => {
       const outcome = await this.controls.leap(direction, await load());
       const { problems } = this.words;
-      if (outcome === 'stuck')
-        this.showProblem({ kind: 'choice', title: problems.noStop, detail: problems.noStopDetail(LOOK_AHEAD) });
+      const detail = isAttached(this.store.getState()) ? '' : problems.noStopDetail(LOOK_AHEAD);
+      if (outcome === 'stuck') this.showProblem({ kind: 'choice', title: problems.noStop, detail });
       return outcome;
     });
   }

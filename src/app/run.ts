@@ -7,9 +7,8 @@ import type { HostErrorKind } from '#hosts/host.ts';
 import type { OpenedHost } from '#hosts/open-host.ts';
 import { begin } from '#kernel/begin.ts';
 import { commit } from '#kernel/commit.ts';
-import { refusal } from '#kernel/permits.ts';
 import { withLeaderName } from '#kernel/plan.ts';
-import { clockScheduler, type Next } from '#kernel/schedule.ts';
+import type { Next } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import type { Millis, Protocol } from '#model/protocol.ts';
@@ -24,10 +23,13 @@ import {
   firstBranch,
   forked,
   nextBranchId,
+  isAttached,
   latestAt,
   lawBrokenBy,
   LOOK_AHEAD,
   restingStatus,
+  stepFrom,
+  upcoming,
   type Branch,
   type BranchId,
   type Stops,
@@ -37,7 +39,7 @@ import type { Outcome } from './playback.ts';
 import { checkGuarantee, needsCheck } from './guarantee.ts';
 import type { Shared } from './share/shared.ts';
 import type { Flaw } from './share/words/flaw.ts';
-import type { RunState, Selection } from './state.ts';
+import { refusalOf, type RunState, type Selection } from './state.ts';
 import type { Waypoint } from './waypoint.ts';
 import { WholeRun } from './whole-run.ts';
 
@@ -109,10 +111,9 @@ export class Run {
 
   /** At the head: asks the host to live on, one moment after another. */
   private async live(branch: Branch, until: Millis, deadline: number, stop: Advance['stop']): Promise<Outcome> {
-    const scheduler = clockScheduler(branch.scenario);
     for (;;) {
       const { world } = branch.moments.at(-1)!;
-      const next = scheduler(world);
+      const next = upcoming(branch);
       if (next === null) return this.show(world.seq, Math.max(world.now, this.store.getState().time), 'stuck');
       if (next[0] > until) return this.show(world.seq, until, 'advanced');
       if (branch.moments.length > LIMITS.moments) return this.show(world.seq, world.now, 'limit');
@@ -125,9 +126,8 @@ export class Run {
   /** One event on: travels if the next moment is known, else lives it. */
   async step(): Promise<Outcome> {
     const { branch, cursor } = this.store.getState();
-    const known = branch.moments[cursor + 1];
-    if (known !== undefined) return this.show(cursor + 1, known.world.now, 'advanced');
-    const next = clockScheduler(branch.scenario)(branch.moments[cursor]!.world);
+    if (cursor < branch.moments.length - 1) return this.seek(stepFrom(branch, cursor, 1));
+    const next = upcoming(branch);
     if (next === null) return this.show(cursor, this.store.getState().time, 'stuck');
     if (branch.moments.length > LIMITS.moments) return 'limit';
     const violated = await this.happen(branch, next);
@@ -141,7 +141,7 @@ export class Run {
     if (direction === -1) return this.seek(before(branch, cursor) ?? 0);
     let stop = after(branch, cursor);
     while (stop === null && branch.moments.length < length + LOOK_AHEAD) {
-      const next = clockScheduler(branch.scenario)(branch.moments.at(-1)!.world);
+      const next = upcoming(branch);
       if (next === null) break;
       if (branch.moments.length > LIMITS.moments) return 'limit';
       await this.happen(branch, next);
@@ -175,7 +175,7 @@ export class Run {
   nextEvent(): Millis {
     const { branch, cursor } = this.store.getState();
     const known = branch.moments[cursor + 1]?.world.now;
-    return known ?? clockScheduler(branch.scenario)(branch.moments[cursor]!.world)?.[0] ?? Infinity;
+    return known ?? upcoming(branch)?.[0] ?? Infinity;
   }
 
   // Acts
@@ -190,7 +190,7 @@ export class Run {
     const { protocol } = branch.exhibit;
     // As it will be read from a link: what is finer than the text can say never happens.
     const choice = withLeaderName(protocol, world, parse(print(wanted)));
-    const why = refusal(branch.scenario, world, choice, protocol);
+    const why = refusalOf(this.store.getState(), choice);
     if (why !== null) return why;
     this.remember();
     const at = Math.max(world.now, Math.floor(when ?? time));
@@ -256,7 +256,7 @@ export class Run {
     const { branch, branches } = this.store.getState();
     const { rescheduled } = await import('./reschedule.ts');
     const moved = rescheduled(branch, seq, to);
-    if (moved === null) return;
+    if (moved === null || isAttached(branch)) return;
     const trace: Trace = { version: 1, scenario: moved.scenario, script: moved.script, length: LIMITS.moments };
     const { branch: fresh } = await this.built(
       branch.exhibit,
@@ -302,7 +302,7 @@ export class Run {
   }
 
   /** What is done next can be undone. */
-  private remember(): void {
+  protected remember(): void {
     this.past.push(this.waypoint());
     this.future = [];
   }
@@ -373,7 +373,7 @@ export class Run {
   }
 
   /** Puts a moment on the screen, of another branch if `change` has one: nobody ever sees a branch with a foreign cursor. */
-  private show(cursor: number, time: Millis, outcome: Outcome, change: Partial<RunState> = {}): Outcome {
+  protected show(cursor: number, time: Millis, outcome: Outcome, change: Partial<RunState> = {}): Outcome {
     const { branch, host } = { ...this.store.getState(), ...change };
     const living = this.nodes.living();
     this.store.setState({
@@ -381,8 +381,7 @@ export class Run {
       cursor,
       time,
       length: branch.moments.length,
-      // Playing on from a violation learns that this was the end.
-      rest: outcome === 'stuck' ? outcome : restingStatus(branch, cursor),
+      rest: restingStatus(branch, cursor, outcome === 'stuck'),
       undoable: this.past.length,
       redoable: this.future.length,
       host: living.join() === host.living.join() ? host : { ...host, living },

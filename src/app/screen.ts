@@ -142,7 +142,8 @@ export class Screen {
     return outcome;
   }
 
-  private fail(error: unknown): void {
+  /** The lab itself has failed. */
+  fail(error: unknown): void {
     const { problems } = appWords[this.store.getState().language];
     this.store.setState({
       problem: { kind: 'code', title: problems.code, detail: error instanceof Error ? error.message : String(error) },

@@ -2,12 +2,13 @@
 import { bridge, halves, isolate, majoritiesRing } from '#kernel/partitions.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import type { Choice } from '#model/choice.ts';
+import { clusterOf } from './exhibit-view.ts';
 import { momentOf, type LabState } from './state.ts';
 
 export type ShapeId = 'one' | 'halves' | 'bridge' | 'ring' | 'leader';
 
 export function shapesOf(state: LabState): readonly (readonly [ShapeId, Choice | null])[] {
-  const { servers } = state.branch.scenario;
+  const { servers } = clusterOf(state.branch);
   const leader = leaderOf(state.exhibit.protocol, momentOf(state).world);
   const from = (least: number, choice: () => Choice): Choice | null => (servers.length >= least ? choice() : null);
   return [

@@ -1,11 +1,15 @@
 /** What is: the plain data that every view selects from. A run writes what is true of it, the screen all the rest. */
 import type { Fallback } from '#hosts/open-host.ts';
+import { refusal } from '#kernel/permits.ts';
+import type { Choice } from '#model/choice.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { LinkId, PacketId } from '#model/ids.ts';
+import type { Refusal } from '#model/refusal.ts';
 import type { Moment } from '#model/world.ts';
-import type { Branch, BranchId } from './branch.ts';
+import { isAttached, type Branch, type BranchId } from './branch.ts';
+import type { LiveState } from './live/live-state.ts';
 import type { Mode } from './playback.ts';
 
 export type Status = Mode | RunState['rest'];
@@ -108,6 +112,8 @@ export interface RunState {
   };
   /** Work that takes long: 0 to 1; null: none. */
   readonly progress: number | null;
+  /** Only where the page follows `lab attach`. */
+  readonly live?: LiveState;
 }
 
 /** What all runs on a screen share: the clock, what covers them, and how the reader wants it. */
@@ -142,6 +148,17 @@ export const DEFAULT_PREFERENCES: Preferences = {
   motion: 'system',
   guides: true,
 };
+
+/** A saved run of attached programs: they are not there, so it can only be looked at. */
+export function isRecording(state: Pick<RunState, 'exhibit' | 'live'>): boolean {
+  return isAttached(state) && state.live === undefined;
+}
+
+/** Why a hand may not do this at the moment on screen. */
+export function refusalOf(state: Omit<RunState, 'rest'>, choice: Choice): Refusal | null {
+  if (isRecording(state)) return { kind: 'recording' };
+  return refusal(state.branch.scenario, momentOf(state).world, choice, state.exhibit.protocol);
+}
 
 /** The moment on screen. */
 export function momentOf({ branch, cursor }: Pick<RunState, 'branch' | 'cursor'>): Moment {

@@ -39,6 +39,8 @@ export async function openHost(
     host: new InPlaceHost(protocol),
     fallback: { why, detail },
   });
+  // Nothing is computed beyond a recording.
+  if (protocol.attached !== undefined) return { host: new InPlaceHost(protocol), fallback: null };
   if (spawn === spawnNode && typeof Worker === 'undefined') return inPlace('absent', 'this browser has no workers');
   const host = new WorkerHost({ spawn, protocol: protocol.name, build: BUILD, timeouts });
   try {

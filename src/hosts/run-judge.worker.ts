@@ -4,8 +4,8 @@ import { judgeRunInSlices, type RunJudgement } from '#checks/run-judgement.ts';
 import type { RunQuestion } from './run-judge.ts';
 
 async function judged({ protocol, disks, events, configurations }: RunQuestion): Promise<RunJudgement> {
-  const { exhibits } = await import('#protocols/index.ts');
-  const exhibit = await exhibits.find(({ name }) => name === protocol)?.load();
+  const { exhibits, attachedSource } = await import('#protocols/index.ts');
+  const exhibit = await [...exhibits, attachedSource].find(({ name }) => name === protocol)?.load();
   if (exhibit?.spec == null) throw new Error(`there is nothing to judge ${protocol} by`);
   return runToEnd(judgeRunInSlices(exhibit.spec, disks, events, configurations));
 }

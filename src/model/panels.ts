@@ -23,6 +23,7 @@ export type Panel =
   | LanesPanel
   | GridPanel
   | StatementsPanel
+  | OutputPanel
   | RingPanel
   | LockPanel
   | RulerPanel;
@@ -90,6 +91,20 @@ export interface TablePanel extends PanelBase {
   readonly rows: readonly { readonly node: NodeId | null; readonly cells: readonly (string | TableCell)[] }[];
   /** What to say when there are no rows. */
   readonly empty: string;
+}
+
+/** What nodes wrote, as it is. */
+export interface OutputPanel extends PanelBase {
+  readonly type: 'output';
+  readonly sources: readonly { readonly node: NodeId; readonly title: string; readonly lines: readonly OutputLine[] }[];
+  readonly empty: string;
+}
+
+/** `seq`: its event. Any mood but plain: the lab says it, not the node. */
+export interface OutputLine {
+  readonly seq: number;
+  readonly text: string;
+  readonly mood: Severity;
 }
 
 /** A cell that is coloured by an epoch, or wants to be seen. */

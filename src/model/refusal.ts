@@ -17,6 +17,10 @@ export type Refusal =
   | { readonly kind: 'on-connection'; readonly packet: PacketId }
   | { readonly kind: 'not-a-client'; readonly node: NodeId }
   | { readonly kind: 'not-a-program'; readonly node: NodeId }
+  /** A saved run of attached programs. */
+  | { readonly kind: 'recording' }
+  /** By the lab that runs attached programs, in its words. */
+  | { readonly kind: 'stated'; readonly why: string }
   | { readonly kind: 'two-groups' }
   | { readonly kind: 'no-plan-line' }
   /** It was done, and nothing is different. */

@@ -4,7 +4,7 @@
  */
 import type { Field, LaneMark, LogCell, MatrixCell, Panel, RingArc, RingKey, Span, Tone } from './panels.ts';
 import type { Fact, NodeId } from './protocol.ts';
-import type { Moment, NodeRecord } from './world.ts';
+import type { Moment, NodeRecord, World } from './world.ts';
 
 export interface Vote {
   readonly node: NodeId;
@@ -12,6 +12,8 @@ export interface Vote {
 }
 
 export interface NodeView {
+  /** Where it is known by another name than its id. */
+  readonly label?: string;
   /** In the reader's language: 'leader', 'client'. */
   readonly role: string;
   readonly tone: Tone;
@@ -48,6 +50,8 @@ export interface MessageView {
   /** Replies: did the receiver agree? */
   readonly answer: 'yes' | 'no' | null;
   readonly epoch: number | null;
+  /** The same was sent on its link before. */
+  readonly repeated?: boolean;
   /** All fields under their names in the paper. */
   readonly fields: readonly Field[];
 }
@@ -63,6 +67,7 @@ export type LegendMark =
   | 'holds'
   | 'timer'
   | 'votes'
+  | 'repeated'
   | MessageView['kind']
   | 'match'
   | 'next'
@@ -89,10 +94,27 @@ export interface LegendEntry {
   readonly text: string;
 }
 
+/** The servers that are drawn; `pairs`: the links that are drawn while nothing is wrong with them. Absent: all. */
+export interface Cluster {
+  readonly servers: readonly NodeId[];
+  readonly pairs?: readonly (readonly [NodeId, NodeId])[];
+}
+
+/** What the choice of a moment did. `code`: what a program wrote, as it is. */
+export interface EventText {
+  readonly title: string;
+  readonly text: string | null;
+  readonly code?: string;
+}
+
 export interface View<S = unknown, M = unknown, D = unknown, G = unknown> {
   node(record: NodeRecord<S, D>, id: NodeId): NodeView;
   message(message: M): MessageView;
   panels(moment: Moment<S, M, D>, observed: G): readonly Panel[];
+  /** Absent: all servers of the scenario. */
+  cluster?(observed: G): Cluster;
+  /** In the place of the lab's own sentence about a choice; null: that one is right. */
+  event?(moment: Moment<S, M, D>, was: World<S, M, D>): EventText | null;
   readonly legend: readonly LegendEntry[];
   /** The decision of a fact, by the name that cells of panels have for it; without it: its slot. */
   decision?(fact: Fact): string | null;

@@ -9,6 +9,8 @@ import type { ChoiceContext, ChoiceDescription } from './words/types.ts';
 
 /** Of any moment but the beginning. `was`: the world before. */
 export function choiceText(exhibit: Exhibit, language: Language, moment: Moment, was: World): ChoiceDescription {
+  const own = viewOf(exhibit, language).event?.(moment, was);
+  if (own != null) return own;
   const choice = moment.choice!;
   const words = choiceWords[language];
   const packet = moment.packet ?? ('packet' in choice ? was.packets.find(({ id }) => id === choice.packet) : undefined);

@@ -47,3 +47,8 @@ export const ANSWERED_HEADER = 'lab-answered';
 
 /** Bytes. */
 export const LONGEST_COMMAND = 65_536;
+
+/** Any text may be a type; in a fault it is one word, and the separators of a script are not in it. */
+export function typeWord(type: string): string {
+  return type.replace(/[^\w.:/-]/g, '_');
+}

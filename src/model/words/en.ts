@@ -15,6 +15,8 @@ export const en: ModelWords = {
       `${packet} travels on a connection, which carries each message once and reports its own loss`,
     'not-a-client': ({ node }) => `${node} is not a client`,
     'not-a-program': ({ node }) => `${node} is not an attached program`,
+    recording: () => 'the programs of this saved run are not here',
+    stated: ({ why }) => why,
     'two-groups': () => 'a node stands in two groups',
     unchanged: () => 'it was so already',
     'no-plan-line': () => 'the plan has no further line',

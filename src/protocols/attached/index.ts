@@ -10,18 +10,20 @@ import { exportedOperation, registers } from './judge/spec.ts';
 import type { Request } from './node/requests.ts';
 import { workloadOf, type Durable, type Message, type State } from './node/state.ts';
 import { anyCommands, commandsOf } from './text/commands.ts';
+import { withProcesses, type Processes } from './view/processes.ts';
 import { attachedView } from './view/view.ts';
 import { attachedComplaint, attachedWords } from './words/words.ts';
 
 const origin = { source: 'Maelstrom, protocol', rule: null };
 
 /** What does not depend on the workload. */
-const general: Exhibit = exhibit<State, Message, Durable, Observed>({
+const general: Exhibit = exhibit<State, Message, Durable, Observed & { readonly processes: Processes }>({
   protocol: attached,
-  views: inEachLanguage(() => attachedView),
+  views: inEachLanguage((language) => attachedView(attachedWords[language])),
   words: attachedWords,
-  notes: Object.fromEntries(Object.keys(attachedWords.en.notes).map((note) => [note, origin])),
-  observer: attachedObserver,
+  glossary: async () => (await import('./words/glossary.ts')).attachedGlossary,
+  notes: {...Object.fromEntries(Object.keys(attachedWords.en.notes).map((note) => [note, origin])), log: { ...origin, minor: true }, 'log-skipped': { ...origin, minor: true }},
+  observer: withProcesses(attachedObserver),
   laws: [],
   rules: [],
   spec: registers,

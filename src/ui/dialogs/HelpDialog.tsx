@@ -1,7 +1,7 @@
 /** Every key, and what mouse and touch do. Made from the same lists that the keys are bound from. */
 import { faultWords } from '#ui/faults/words/words.ts';
 import { PRESENTER_KEYS } from '#ui/presentation/presenter-keys.ts';
-import { commands } from '#ui/shell/commands.ts';
+import { commands, isOffered } from '#ui/shell/commands.ts';
 import { shownKey } from '#ui/shell/time-commands.ts';
 import { shellWords } from '#ui/shell/words/words.ts';
 import controls from '#ui/theme/controls.module.css';
@@ -34,7 +34,7 @@ export function HelpDialog() {
       <h3 className={styles.sub}>{words.keys}</h3>
       <ul className={styles.keys}>
         {commands
-          .filter(({ keys }) => keys.length > 0)
+          .filter(({ id, keys }) => keys.length > 0 && isOffered(id, lab.store.getState()))
           .map(({ id, keys }) => (
             <li key={id}>
               <span>{shell.commands[id]}</span>

@@ -1,5 +1,6 @@
 /** The cluster cut into groups, by hand or in a shape that Jepsen names: the way without dragging. */
 import { useState } from 'react';
+import { clusterOf } from '#app/exhibit-view.ts';
 import { shapesOf } from '#app/shapes.ts';
 import type { Choice } from '#model/choice.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
@@ -13,7 +14,7 @@ const LETTERS = ['A', 'B', 'C', 'D'];
 export function PartitionDialog() {
   const lab = useLab();
   const words = useWords(dialogWords).partition;
-  const servers = useLabState((state) => state.branch.scenario.servers);
+  const servers = useLabState((state) => clusterOf(state.branch).servers);
   const shapes = shapesOf(lab.store.getState());
   const middle = Math.floor(servers.length / 2);
   const [group, setGroup] = useState<{ readonly [node: string]: number }>(() =>

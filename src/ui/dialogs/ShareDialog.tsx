@@ -1,11 +1,14 @@
 /** A link to this very moment, or a file if the run is too long for one. */
 import { useEffect, useState } from 'react';
 import { linkTo } from '#app/address.ts';
+import { isAttached } from '#app/branch.ts';
 import { exerciseOn } from '#app/exercises/exercise-status.ts';
 import type { Link } from '#app/share/codec.ts';
+import { attachedWords } from '#ui/attached/words/words.ts';
+import { pageAddress } from '#ui/page-address.ts';
 import { saveFile } from '#ui/shell/files.ts';
 import { shellWords } from '#ui/shell/words/words.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import { ExportField } from './ExportField.tsx';
@@ -27,7 +30,9 @@ export function ShareDialog() {
       current = false;
     };
   }, [lab]);
-  const page = `${location.origin}${location.pathname}`;
+  const page = useLabState(pageAddress);
+  const isLive = useLabState(({ live }) => live !== undefined);
+  const { linkHint } = useWords(attachedWords);
   const url = link === null ? '' : `${page}#${link.fragment}`;
   const embed =
     link === null
@@ -38,7 +43,7 @@ export function ShareDialog() {
     setCopied(true);
   };
   return (
-    <DialogFrame title={words.title} text={exerciseOn(lab)?.challenge === null ? words.handIn : words.text}>
+    <DialogFrame title={words.title} text={isLive ? linkHint : exerciseOn(lab)?.challenge === null ? words.handIn : words.text}>
       {link?.size === 'too-long' ? (
         <p className={styles.wrong} role="alert">
           {words.tooLong}
@@ -79,6 +84,7 @@ function OtherWays() {
   const lab = useLab();
   const words = useWords(dialogWords).share;
   const { commands } = useWords(shellWords);
+  const attached = useLabState(isAttached);
   return (
     <>
       <button type="button" className={controls.button} onClick={() => void saveFile(lab)}>
@@ -87,9 +93,9 @@ function OtherWays() {
       <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'picture' })}>
         {commands.picture}
       </button>
-      <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'exercise' })}>
+{!attached && <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'exercise' })}>
         {words.asExercise}
-      </button>
+      </button>}
       <ExportField />
     </>
   );

@@ -1,4 +1,5 @@
 /** Everything that can be found, and what choosing it does. Other protocols join as soon as their code has come. */
+import { clusterOf } from '#app/exhibit-view.ts';
 import { nodeFaults } from '#app/faults.ts';
 import type { Lab } from '#app/lab.ts';
 import { beginLesson } from '#app/open-lesson.ts';
@@ -43,7 +44,7 @@ export function actsOf(state: LabState): readonly Entry[] {
       shortcut: key === undefined ? null : shownKey(shell, key),
       run,
     }));
-  const faults = [...branch.scenario.servers, ...branch.scenario.clients].flatMap((node) =>
+  const faults = [...clusterOf(branch).servers, ...branch.scenario.clients].flatMap((node) =>
     nodeFaults(state, node)
       .filter(({ refused }) => refused === null)
       .map((fault): Entry => {

@@ -14,6 +14,7 @@ const RingView = lazyPart(async () => (await import('./kinds/ring/RingView.tsx')
 const Locks = lazyPart(async () => (await import('./kinds/locks/Locks.tsx')).Locks);
 const Ruler = lazyPart(async () => (await import('./kinds/ruler/Ruler.tsx')).Ruler);
 const Statements = lazyPart(async () => (await import('./kinds/statements/Statements.tsx')).Statements);
+const Output = lazyPart(async () => (await import('./kinds/output/Output.tsx')).Output);
 const TableView = lazyPart(async () => (await import('./kinds/table/TableView.tsx')).TableView);
 
 interface Props {
@@ -58,6 +59,8 @@ function Kind({ panel, explained }: Omit<Props, 'titled'>) {
       return <QuorumGrid panel={panel} explained={explained} />;
     case 'statements':
       return <Statements panel={panel} />;
+    case 'output':
+      return <Output panel={panel} />;
     case 'locks':
       return <Locks panel={panel} />;
     case 'ruler':

@@ -7,6 +7,7 @@ import { Tabs } from '@base-ui/react/tabs';
 import { useEffect, useRef } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { useStore } from 'zustand';
+import { isAttached } from '#app/branch.ts';
 import type { Panel as Shown } from '#model/panels.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
@@ -153,7 +154,8 @@ function usePanels(): readonly Shown[] {
 function useMoreTabs(): readonly MoreTabId[] {
   const view = useView();
   const { branch, world } = useNow();
-  return haveEpochs(view, world, branch.scenario.servers) ? MORE_TABS : MORE_TABS.filter((id) => id !== 'terms');
+  const hasEpochs = haveEpochs(view, world, branch.scenario.servers);
+  return MORE_TABS.filter((id) => (id === 'terms' ? hasEpochs : id !== 'rules' || !isAttached(branch)));
 }
 
 /** 'Node n3' on the tab of the selected thing, if it is a node. No two tabs have one name. */

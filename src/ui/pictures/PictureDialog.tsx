@@ -3,6 +3,7 @@ import { useCallback, useMemo, useState } from 'react';
 import { linkTo } from '#app/address.ts';
 import { DialogFrame } from '#ui/dialogs/DialogFrame.tsx';
 import dialogs from '#ui/dialogs/dialogs.module.css';
+import { pageAddress } from '#ui/page-address.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import { measureWords } from '#ui/words/words.ts';
@@ -21,7 +22,7 @@ export function PictureDialog() {
   const words = useWords(pictureWords);
   const [settings, setSettings] = useState(() => suggestedSettings(lab));
   const link = useResult(useCallback(() => linkTo(lab), [lab]));
-  const address = link.value === null ? null : `${location.origin}${location.pathname}#${link.value.fragment}`;
+  const address = link.value === null ? null : `${pageAddress(lab.store.getState())}#${link.value.fragment}`;
   const linkable = address === null || address.length <= LONGEST_ADDRESS;
   const ready = address !== null && mistakeIn(settings, endOfRun(lab)) === null;
   const options = useMemo(

@@ -3,7 +3,7 @@ import { Menu } from '@base-ui/react/menu';
 import type { ReactNode } from 'react';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
-import { commandOf } from './commands.ts';
+import { commandOf, isOffered } from './commands.ts';
 import { shownKey } from './time-commands.ts';
 import { shellWords } from './words/words.ts';
 
@@ -11,6 +11,7 @@ export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
   const lab = useLab();
   const words = useWords(shellWords);
   const { branches, branchId } = useLabState(({ branches, branchId }) => ({ branches, branchId }));
+  const compares = useLabState((state) => isOffered('compare', state));
   return (
     <Menu.Root>
       <Menu.Trigger className={controls.button} aria-label={words.branches} title={words.branches}>
@@ -29,10 +30,10 @@ export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
               ))}
             </Menu.RadioGroup>
             <div className={controls.separator} />
-            <Menu.Item className={controls.item} onClick={() => commandOf('compare').run(lab)}>
+{compares && <Menu.Item className={controls.item} onClick={() => commandOf('compare').run(lab)}>
               {words.commands.compare}
               <span className={controls.key}>{commandOf('compare').keys.map((key) => shownKey(words, key))[0]}</span>
-            </Menu.Item>
+            </Menu.Item>}
             <Menu.Item className={controls.item} onClick={() => lab.openDialog({ type: 'branches' })}>
               {words.rename}…
             </Menu.Item>

@@ -1,11 +1,12 @@
 /** What is needed now and then: undo, files, the cluster's faults, how the lab looks and behaves. */
 import { Menu } from '@base-ui/react/menu';
 import { Ellipsis } from 'lucide-react';
+import { isAttached } from '#app/branch.ts';
 import type { Preferences } from '#app/state.ts';
 import { inEachLanguage, LANGUAGES, type Language } from '#model/language.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
-import { commandOf } from './commands.ts';
+import { commandOf, isOffered } from './commands.ts';
 import { shownKey, type CommandId } from './time-commands.ts';
 import { shellWords } from './words/words.ts';
 
@@ -27,6 +28,9 @@ export function MainMenu() {
     host,
     language,
   }));
+  const attached = useLabState(isAttached);
+  const offered = useLabState((state) => SECTIONS.flat().filter((id) => isOffered(id, state)));
+  const sections = SECTIONS.map((ids) => ids.filter((id) => offered.includes(id))).filter((ids) => ids.length > 0);
   return (
     <Menu.Root>
       <Menu.Trigger className={controls.icon} aria-label={words.more} title={words.more}>
@@ -35,7 +39,7 @@ export function MainMenu() {
       <Menu.Portal>
         <Menu.Positioner sideOffset={4} align="end" style={{ zIndex: 30 }}>
           <Menu.Popup className={controls.popup}>
-            {SECTIONS.map((section) => (
+            {sections.map((section) => (
               <div key={section[0]}>
                 {section.map((id) => (
                   <CommandItem key={id} id={id} />
@@ -43,7 +47,7 @@ export function MainMenu() {
                 <div className={controls.separator} />
               </div>
             ))}
-            {TOGGLES.map((key) => (
+            {(attached ? ['keys'] as const : TOGGLES).map((key) => (
               <Menu.CheckboxItem
                 key={key}
                 className={controls.item}
@@ -76,10 +80,10 @@ export function MainMenu() {
               value={preferences.motion}
               choose={(motion) => lab.setPreferences({ motion })}
             />
-            <div className={controls.separator} />
+{!attached && <><div className={controls.separator} />
             <div className={controls.label}>
               {host.kind === 'workers' ? words.workers(host.living.length) : words.inPlace}
-            </div>
+            </div></>}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>

@@ -2,6 +2,7 @@
 import { CircleAlert, X } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { isAttached } from '#app/branch.ts';
 import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
@@ -25,10 +26,12 @@ export function Notices() {
       language,
     }),
   );
+  const attached = useLabState(isAttached);
   const [seen, setSeen] = useState(false);
   const state = status === 'stuck' && lab.paired === null ? words.status.stuck : null;
   return (
     <div className={styles.notices}>
+      {attached && (<LazyPart><AttachedBar /></LazyPart>)}
       <Leading />
       {problem !== null && (
         <div className={`${styles.notice} ${styles.problem}`} role="alert">
@@ -83,6 +86,7 @@ export function Notices() {
   );
 }
 
+const AttachedBar = lazyPart(async () => (await import('#ui/attached/AttachedBar.tsx')).AttachedBar);
 const LessonLine = lazyPart(async () => (await import('./LessonLine.tsx')).LessonLine);
 const ExerciseBar = lazyPart(async () => (await import('#ui/exercises/ExerciseBar.tsx')).ExerciseBar);
 const LessonBar = lazyPart(async () => (await import('#ui/course/LessonBar.tsx')).LessonBar);

@@ -1,5 +1,6 @@
 /** The end of the top bar, which comes after the first picture: other branches, searches, the menu, and how to share. */
 import { GitBranch, GitCompare, Search, Share2 } from 'lucide-react';
+import { isAttached } from '#app/branch.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { BranchMenu } from './BranchMenu.tsx';
@@ -36,10 +37,11 @@ function Branches({ narrow }: { readonly narrow: boolean }) {
   const lab = useLab();
   const words = useWords(shellWords);
   const several = useLabState(({ branches }) => branches.length > 1);
+  const attached = useLabState(isAttached);
   return (
     <>
       {several && <BranchMenu icon={<GitBranch size={16} aria-hidden />} />}
-      {!narrow && (
+      {!narrow && !attached && (
         <button
           type="button"
           className={`${controls.button} ${styles.compare}`}
@@ -59,9 +61,10 @@ function Branches({ narrow }: { readonly narrow: boolean }) {
 function Searches() {
   const lab = useLab();
   const words = useWords(shellWords);
+  const attached = useLabState(isAttached);
   return (
     <>
-      <SearchButton />
+      {!attached && <SearchButton />}
       <button
         type="button"
         className={`${controls.icon} ${styles.palette}`}

@@ -1,7 +1,8 @@
 /** The top bar: what runs, its scenario, the transport, and the ways to share and compare. */
 import { ChevronDown, LayoutGrid } from 'lucide-react';
+import { isAttached } from '#app/branch.ts';
 import { Deferred } from '#ui/deferred.tsx';
-import { lazyPart } from '#ui/lazy.tsx';
+import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { useLab, useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { ProtocolButton } from './ProtocolButton.tsx';
@@ -12,6 +13,7 @@ import { useFittingItems } from './use-fitting-items.ts';
 import { shellWords } from './words/words.ts';
 
 const ProtocolMenu = lazyPart(async () => (await import('./ProtocolMenu.tsx')).ProtocolMenu);
+const Subject = lazyPart(async () => (await import('#ui/attached/Subject.tsx')).Subject);
 const Tools = lazyPart(async () => (await import('./Tools.tsx')).Tools);
 const ScenarioPicker = lazyPart(async () => (await import('./ScenarioPicker.tsx')).ScenarioPicker);
 
@@ -41,10 +43,11 @@ export function TopBar({ narrow }: { readonly narrow: boolean }) {
 function Pickers() {
   const lab = useLab();
   const words = useWords(shellWords);
-  const embedded = useLabState((state) => state.embedded);
+  const alone = useLabState(({ embedded, live }) => embedded || live !== undefined);
+  const attached = useLabState(isAttached);
   return (
     <div className={styles.group} data-part="menus">
-      {!embedded && (
+      {!alone && (
         <>
           <button
             type="button"
@@ -56,14 +59,14 @@ function Pickers() {
             <LayoutGrid size={16} aria-hidden />
             <span className={styles.homeName}>{words.protocols}</span>
           </button>
-          <Deferred fallback={<ProtocolButton disabled />}>
+{!attached && <Deferred fallback={<ProtocolButton disabled />}>
             <ProtocolMenu />
-          </Deferred>
+          </Deferred>}
         </>
       )}
-      <Deferred fallback={<StillPicker />}>
+{attached ? <LazyPart><Subject /></LazyPart> : <Deferred fallback={<StillPicker />}>
         <ScenarioPicker />
-      </Deferred>
+      </Deferred>}
     </div>
   );
 }

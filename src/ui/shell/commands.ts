@@ -2,10 +2,11 @@
  * All commands of the lab, once: the palette lists them, keys and buttons call them. What can be done to a selected
  * node, link or message stands in `#app/faults.ts` instead.
  */
+import { isAttached } from '#app/branch.ts';
 import { activeLab } from '#app/compare/comparison-status.ts';
 import { requestOf } from '#app/faults.ts';
 import type { Lab } from '#app/lab.ts';
-import { momentOf } from '#app/state.ts';
+import { isRecording, momentOf, type LabState } from '#app/state.ts';
 import { goToFirstWrong, hasWrong } from '#ui/panels/clients/first-wrong.ts';
 import { togglePresentation } from '#ui/presentation/toggle.ts';
 import type { TimelineCommand } from '#ui/timeline/commands.ts';
@@ -23,7 +24,7 @@ const onFiles =
   (lab: Lab): void =>
     void import('./files.ts').then((files) => files[what](lab));
 
-export const commands: readonly Command[] = [
+const all: readonly Command[] = [
   ...timeCommands,
   { id: 'undo', keys: ['$mod+z'], run: (lab) => activeLab(lab).undo(), available: ({ undoable }) => undoable > 0 },
   {
@@ -98,6 +99,23 @@ export const commands: readonly Command[] = [
     available: ({ branch }) => branch.scenario.clients.length > 0,
   },
 ];
+
+/** What needs simulated servers; what opens another run, which would take the place of the programs; what needs them. */
+const ABSENT: { readonly [where in 'attached' | 'live' | 'recording']: readonly CommandId[] } = {
+  attached: ['undo', 'redo', 'search', 'scenario', 'restart', 'compare', 'tour'],
+  live: ['home', 'learn', 'rules', 'placement', 'locks', 'open', 'opening', 'present'],
+  recording: ['request', 'partition', 'heal', 'network'],
+};
+
+/** Whether the kind of run on screen has this command at all. */
+export function isOffered(id: CommandId, state: LabState): boolean {
+  return !isAttached(state) || ![...ABSENT.attached, ...ABSENT[isRecording(state) ? 'recording' : 'live']].includes(id);
+}
+
+export const commands = all.map((command): Command => ({
+  ...command,
+  available: (state) => isOffered(command.id, state) && (command.available?.(state) ?? true),
+}));
 
 /** A request goes to the selected node if there is one, else to whom the client likes. */
 function askRequest(lab: Lab): void {

@@ -16,6 +16,8 @@ export function exhibits(): readonly ExhibitSource[] {
   return sources;
 }
 
+const listed = () => sources.filter(({ unlisted }) => unlisted !== true);
+
 /** A part that explains events comes together with the words that the first exhibit has begun without. */
 export async function withExplanations<T>(part: Promise<T>): Promise<T> {
   return (await Promise.all([part, sources[0]?.load()]))[0];
@@ -38,7 +40,7 @@ export interface KnownExhibits {
 /** All exhibits, each as soon as it is there. */
 export function useExhibits(): KnownExhibits {
   const [known, setKnown] = useState(() =>
-    sources.map(({ name, group }): LoadedExhibit => ({ name, group, exhibit: come.get(name) ?? null, failed: false })),
+    listed().map(({ name, group }): LoadedExhibit => ({ name, group, exhibit: come.get(name) ?? null, failed: false })),
   );
   const load = useCallback(() => {
     let stays = true;
@@ -47,7 +49,7 @@ export function useExhibits(): KnownExhibits {
       if (stays)
         setKnown((all) => all.map((one) => (one.name === name ? { ...one, exhibit, failed: exhibit === null } : one)));
     };
-    for (const { name, load: fetch } of sources)
+    for (const { name, load: fetch } of listed())
       if (!come.has(name))
         fetch().then(
           (exhibit) => update(name, exhibit),

@@ -8,6 +8,7 @@ import { guideOf } from '#app/guide/guide-status.ts';
 import { beginLesson } from '#app/open-lesson.ts';
 import { appWords } from '#app/words/words.ts';
 import { TextError } from '#model/sentence.ts';
+import { followerOf } from '#ui/attached/use-live.ts';
 import { exhibits } from './exhibits.ts';
 
 /** Downloads the branch on screen, or both runs of a comparison, as a readable file. */
@@ -49,6 +50,7 @@ export function openFile(lab: Lab): void {
 }
 
 export async function openBlob(lab: Lab, file: File): Promise<void> {
+  if (lab.store.getState().live !== undefined) return followerOf(lab).run.open();
   try {
     admitFile(file.size);
     const bytes = new Uint8Array(await file.arrayBuffer());

@@ -7,6 +7,7 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { createKeybindingsHandler } from 'tinykeys';
 import { activeLab } from '#app/compare/comparison-status.ts';
+import { clusterOf } from '#app/exhibit-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
 import { perform } from '#ui/faults/perform.ts';
@@ -39,7 +40,7 @@ function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
   for (const command of [...commands, ...ownKeys]) {
     const { id, keys, run, available } = command;
     // Keys may come faster than the run moves: whether there is a step back shows when its turn has come.
-    const canTry = timeCommands.some((other) => other === command) ? undefined : available;
+    const canTry = timeCommands.some((other) => other.id === id) ? undefined : available;
     for (const key of keys) {
       const reach = !key.includes('$mod') ? 'single' : id === 'undo' || id === 'redo' ? 'edits' : 'everywhere';
       bindings[key] = (event) => {
@@ -112,7 +113,7 @@ export const TYPING = `textarea, [contenteditable], input:not(${['checkbox', 'ra
   .join()})`;
 
 function selectByDigit(lab: Lab, key: string): boolean {
-  const node = lab.store.getState().branch.scenario.servers[Number(key) - 1];
+  const node = clusterOf(lab.store.getState().branch).servers[Number(key) - 1];
   if (!/^[1-9]$/.test(key) || node === undefined) return false;
   lab.select({ type: 'node', node });
   return true;

@@ -8,7 +8,7 @@ import { sampleColour, useEpochs } from '#ui/sample-colour.ts';
 import { useLabState } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { Cylinder, Padlock, Bars, Cross, Crown, Ending, PauseBars, VoteDot, Scissors } from './glyphs.tsx';
-import { Answer, Shape } from './MessageSign.tsx';
+import { Answer, Repeated, Shape } from './MessageSign.tsx';
 import styles from './Legend.module.css';
 import stage from './stage.module.css';
 import type { StageMark, StageWords } from './words/types.ts';
@@ -54,6 +54,7 @@ const OF_EXHIBIT: { readonly [mark in LegendMark]?: ReactNode } = {
     </>
   ),
   reply: <Shape kind="reply" hollow size={7} />,
+  repeated: (<><Shape kind="request" hollow={false} size={7} /><Repeated size={7} /></>),
   heartbeat: <Shape kind="heartbeat" hollow={false} size={4} />,
   heartbeatReply: <Shape kind="heartbeatReply" hollow size={4} />,
   client: <Shape kind="client" hollow={false} size={7} />,

@@ -16,15 +16,28 @@ import type { StageWords } from './words/types.ts';
 
 export type Pair = readonly [NodeId, NodeId];
 
-/** The pairs that are drawn: servers among each other, and clients where something is to be seen. */
-export function drawnPairs(
+/** The pairs of servers that are drawn: all, or the `usual` ones and those of `links`, with which something is wrong. */
+export function serverPairs(
+  servers: readonly NodeId[],
+  usual: readonly Pair[] | undefined,
+  links: World['links'],
+  store?: NodeId,
+): readonly Pair[] {
+  return pairsOf(servers).filter(([a, b]) =>
+    usual === undefined
+      ? a !== store && b !== store // No server talks to a store.
+      : linkId(a, b) in links || linkId(b, a) in links || usual.some((pair) => pair[0] === a && pair[1] === b),
+  );
+}
+
+/** Those of a client and a server where something is to be seen. */
+export function clientPairs(
   servers: readonly NodeId[],
   clients: readonly NodeId[],
   links: World['links'],
   inTouch: ReadonlySet<string>,
-  store?: NodeId,
 ): readonly Pair[] {
-  const outside = clients
+  return clients
     .flatMap((client) => servers.map((server): Pair => [client, server]))
     .filter(
       ([client, server]) =>
@@ -32,9 +45,6 @@ export function drawnPairs(
         links[linkId(client, server)] !== undefined ||
         links[linkId(server, client)] !== undefined,
     );
-  // No server talks to a store.
-  const inside = pairsOf(servers).filter(([a, b]) => a !== store && b !== store);
-  return [...inside, ...outside];
 }
 
 interface Props {

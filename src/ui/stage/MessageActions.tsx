@@ -45,7 +45,7 @@ export function MessageActions({ scene: { flights, layout } }: { readonly scene:
   return (
     <div ref={bar} className={styles.actions} role="toolbar" aria-label={targetLabel(words, packet)}>
       {faults
-        .filter(({ does }) => 'choice' in does)
+        .filter(({ does }) => !('dialog' in does))
         .map((fault) => (
           <button
             key={fault.id}

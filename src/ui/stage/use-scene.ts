@@ -1,5 +1,6 @@
 /** What stands on the stage at the moment on screen, folded once a moment: places, looks, groups, flights and stops. */
 import { useMemo } from 'react';
+import { clusterOf } from '#app/exhibit-view.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import { keyOf, type TabStop } from './stops.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -10,7 +11,7 @@ import { groupsOf, isCut, type Groups } from './groups.ts';
 import { longestTimeout } from './longest.ts';
 import { lookOfNode } from './looks.ts';
 import { layoutStage, type Layout, type Size } from './layout.ts';
-import { drawnPairs, type Pair } from './Links.tsx';
+import { clientPairs, serverPairs, type Pair } from './Links.tsx';
 import { keyOfFlight, MAX_MARKS } from './Messages.tsx';
 
 export interface Scene {
@@ -33,18 +34,22 @@ export function useScene(size: Size | null, arrange = layoutStage): Scene | null
   const moment = useLabState(momentOf);
   const { scenario } = branch;
   const { world } = moment;
+  const { servers, pairs: usual } = clusterOf(branch);
   const layout = useMemo(
-    () => (size === null ? null : arrange(size, scenario.servers, scenario.clients)),
-    [size, scenario, arrange],
+    () => (size === null ? null : arrange(size, servers, scenario.clients)),
+    [size, servers, scenario, arrange],
   );
-  const groups = useMemo(() => groupsOf(scenario.servers, (a, b) => isCut(world.links, a, b)), [scenario, world.links]);
+  const groups = useMemo(() => groupsOf(servers, (a, b) => isCut(world.links, a, b)), [servers, world.links]);
   const flights = useMemo(() => flightsAt(branch, cursor), [branch, cursor]);
   const touched = inTouch(flights, scenario.clients);
   const view = useView();
-  const store = scenario.servers.find((id) => lookOfNode(view, world.nodes[id]!, id).store === true);
+  const store = servers.find((id) => lookOfNode(view, world.nodes[id]!, id).store === true);
   const pairs = useMemo(
-    () => drawnPairs(scenario.servers, scenario.clients, world.links, new Set(touched.split(',')), store),
-    [scenario, world.links, touched, store],
+    () => [
+      ...serverPairs(servers, usual, groups.length > 1 ? {} : world.links, store),
+      ...clientPairs(servers, scenario.clients, world.links, new Set(touched.split(','))),
+    ],
+    [servers, usual, groups, scenario, world.links, touched, store],
   );
   if (layout === null) return null;
   return {
@@ -57,7 +62,7 @@ export function useScene(size: Size | null, arrange = layoutStage): Scene | null
     groups,
     flights,
     pairs,
-    stops: stopsOf(scenario, flights, pairs),
+    stops: stopsOf([...servers, ...scenario.clients], flights, pairs),
   };
 }
 
@@ -70,12 +75,12 @@ function inTouch(flights: readonly Flight[], clients: readonly string[]): string
 }
 
 function stopsOf(
-  { servers, clients }: Scene['scenario'],
+  nodes: readonly string[],
   flights: readonly Flight[],
   pairs: readonly Pair[],
 ): readonly TabStop[] {
   return [
-    ...[...servers, ...clients].map((node): TabStop => ({ key: keyOf({ type: 'node', node }), ring: 'nodes' })),
+    ...nodes.map((node): TabStop => ({ key: keyOf({ type: 'node', node }), ring: 'nodes' })),
     ...flights
       .slice(0, MAX_MARKS)
       .filter(({ lost }) => lost === null)

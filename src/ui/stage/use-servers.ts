@@ -1,4 +1,5 @@
 /** The servers as menus and dialogs name them, and which of them can still reach each other. */
+import { clusterOf } from '#app/exhibit-view.ts';
 import { momentOf } from '#app/state.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useCatalogue, useLabState, useView, useWords } from '#ui/use-lab.ts';
@@ -13,7 +14,7 @@ export function useServers(): readonly { readonly id: NodeId; readonly name: str
   const view = useView();
   const catalogue = useCatalogue();
   const { nodes } = useLabState(momentOf).world;
-  const servers = useLabState(({ branch }) => branch.scenario.servers);
+  const servers = useLabState(({ branch }) => clusterOf(branch).servers);
   return servers.map((id) => {
     const record = nodes[id]!;
     const look = lookOfNode(view, record, id);
@@ -28,6 +29,6 @@ export function useServers(): readonly { readonly id: NodeId; readonly name: str
 
 export function useGroups(): Groups {
   const { links } = useLabState(momentOf).world;
-  const servers = useLabState(({ branch }) => branch.scenario.servers);
+  const servers = useLabState(({ branch }) => clusterOf(branch).servers);
   return groupsOf(servers, (a, b) => isCut(links, a, b));
 }

@@ -5,6 +5,7 @@
 import { CircleX, Clock3, PauseCircle, ShieldCheck } from 'lucide-react';
 import { useMemo, useRef } from 'react';
 import type { Branch } from '#app/branch.ts';
+import { clusterOf } from '#app/exhibit-view.ts';
 import { idleLinesAt } from '#app/idle-lines.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { Deferred } from '#ui/deferred.tsx';
@@ -163,7 +164,7 @@ function why(
   { client, invoked }: Waiting,
   words: StripWords,
 ): string {
-  return waitingReason(branch.moments, cursor, branch.scenario.servers, client, invoked.seq, words.reasons);
+  return waitingReason(branch.moments, cursor, clusterOf(branch).servers, client, invoked.seq, words.reasons);
 }
 
 function waitingWords(now: Now, words: StripWords): readonly string[] {

@@ -1,8 +1,9 @@
 /** What opens at a flag: each act of it, with the way there and another time for it. */
 import { Popover } from '@base-ui/react/popover';
 import { useState, type RefObject } from 'react';
+import { isAttached } from '#app/branch.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import type { Flag } from './faults.ts';
 import styles from './Timeline.module.css';
 import { timelineWords } from './words/words.ts';
@@ -37,6 +38,7 @@ function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void 
   const lab = useLab();
   const words = useWords(timelineWords);
   const [to, setTo] = useState(String(flag.at));
+  const movable = useLabState((state) => !isAttached(state));
   const wanted = Number(to);
   const sound = /^\d+$/.test(to.trim()) && wanted <= 10_000_000;
   return (
@@ -64,7 +66,7 @@ function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void 
         >
           {words.goThere}
         </button>
-        <label className={styles.moveTo}>
+{movable && <><label className={styles.moveTo}>
           {words.moveTo}
           <input
             className={controls.field}
@@ -77,7 +79,7 @@ function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void 
         </label>
         <button type="submit" className={controls.button} disabled={!sound || wanted === flag.at}>
           {words.move}
-        </button>
+        </button></>}
       </div>
     </form>
   );

@@ -175,7 +175,7 @@ function FlagButton({
         data-refused={flags.every(({ refused, error }) => refused !== null || error !== null)}
         aria-haspopup="dialog"
         aria-expanded={open}
-        title={alone ? words.flagHint : undefined}
+        title={alone && movable ? words.flagHint : undefined}
         aria-label={flags.map((one) => words.flag(one.text, one.at)).join('; ')}
         {...handlers}
         onFocus={onFocus}

@@ -1,5 +1,6 @@
 /** The frame of the diagram: canvas, handle, flags and tooltip, kept together by `Diagram`. */
 import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import { clusterOf } from '#app/exhibit-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Drawn } from '#ui/glossary/word-at.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';
@@ -82,7 +83,7 @@ export function SpaceTime() {
 function Picture({ canvas }: { readonly canvas: RefObject<HTMLCanvasElement | null> }) {
   const words = useWords(timelineWords);
   const { branch, rough } = useLabState((state) => ({ branch: state.branch, rough: Math.floor(state.length / 100) }));
-  const { servers, clients } = branch.scenario;
+  const [{ servers }, { clients }] = [clusterOf(branch), branch.scenario];
   const { seq, now } = branch.moments[Math.min(branch.moments.length - 1, Math.max(rough * 100, 0))]!.world;
   return (
     <canvas

@@ -237,10 +237,10 @@ export function paintNames(scene: Scene): void {
         : scene.words.epochShort(scene.epochWord, scene.epochText(segment.epoch));
     const colour = epochColour(segment?.epoch ?? null);
     if (layout.vertical) {
-      write(scene, lane.id, epoch === '' ? 20 : 13, across, { fill, size: 12, bold: !lane.client, align: 'center' });
+      write(scene, lane.label, epoch === '' ? 20 : 13, across, { fill, size: 12, bold: !lane.client, align: 'center' });
       write(scene, epoch, 28, across, { fill: colour, size: 10.5, bold: true, align: 'center' });
     } else {
-      write(scene, lane.id, 16, across, { fill, size, bold: !lane.client });
+      write(scene, lane.label, 16, across, { fill, size, bold: !lane.client });
       write(scene, epoch, epoch.length > 3 ? 60 : 58, across, {
         fill: colour,
         size: size - (epoch.length > 3 ? 2 : 1),

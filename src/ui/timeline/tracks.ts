@@ -2,7 +2,8 @@
  * What the diagram draws, folded from the moments of a branch as they come: lanes, arrows, bars, bands and flags, each
  * in the order of time. Growing by one moment costs the same at the end of a long run as at its beginning.
  */
-import type { Branch } from '#app/branch.ts';
+import { isAttached, type Branch } from '#app/branch.ts';
+import { clusterOf } from '#app/exhibit-view.ts';
 import type { CommandLanguage } from '#model/exhibit.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Tone } from '#model/panels.ts';
@@ -29,6 +30,7 @@ export interface Segment extends Point {
 
 export interface Lane {
   readonly id: NodeId;
+  readonly label: string;
   readonly client: boolean;
   readonly segments: Segment[];
 }
@@ -96,8 +98,9 @@ export interface Tracks {
 }
 
 export function emptyTracks(branch: Branch, view: View): Tracks {
-  const { servers, clients } = branch.scenario;
-  const lanes = [...servers, ...clients].map((id): Lane => ({ id, client: clients.includes(id), segments: [] }));
+  const [{ servers }, { clients }] = [clusterOf(branch), branch.scenario];
+  const { nodes } = branch.moments[0]!.world;
+  const lanes = [...servers, ...clients].map((id): Lane => ({ id, label: view.node(nodes[id]!, id).label ?? id, client: clients.includes(id), segments: [] }));
   return {
     view,
     commands: branch.exhibit.commands,
@@ -122,7 +125,8 @@ const known = new WeakMap<readonly Moment[], Tracks>();
 /** The tracks of a branch as far as they have been drawn up; its column of moments is what a branch is known by. */
 export function tracksOf(branch: Branch, view: View): Tracks {
   const found = known.get(branch.moments);
-  if (found?.view === view) return found;
+  const lanes = clusterOf(branch).servers.length + branch.scenario.clients.length;
+  if (found?.view === view && found.lanes.length === lanes) return found;
   const fresh = emptyTracks(branch, view);
   known.set(branch.moments, fresh);
   return fresh;
@@ -135,7 +139,8 @@ export function extendTracks(tracks: Tracks, branch: Branch, length: number): vo
     const before = branch.moments[tracks.length - 1];
     takeIn(tracks, moment, before?.world ?? null);
     const flag = before === undefined ? null : flagOf(moment, before.world);
-    if (flag !== null) tracks.flags.push(flag);
+    // A workload's requests would bury the faults; their bars show them.
+    if (flag !== null && !(isAttached(branch) && moment.choice?.type === 'request')) tracks.flags.push(flag);
     violations(tracks, branch, tracks.length);
   }
   brokenPromise(tracks, branch);
@@ -153,8 +158,8 @@ function takeIn(tracks: Tracks, moment: Moment, was: World | null): void {
   if (was === null || world.packets !== was.packets) beginArrows(tracks, world);
   if (moment.choice !== null && 'packet' in moment.choice) alterArrow(tracks, moment.choice.packet, world);
   if (was !== null && world.links !== was.links) changeBand(tracks, moment);
-  if (node === null) return;
-  const lane = tracks.laneOf.get(node)!;
+  const lane = tracks.laneOf.get(node ?? '');
+  if (lane === undefined) return;
   tracks.density.add(lane, world.now);
   claims(tracks, moment, lane);
 }

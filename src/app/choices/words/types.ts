@@ -1,12 +1,10 @@
 /** What a choice did when no rule of the protocol speaks for itself. */
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
+import type { EventText } from '#model/view.ts';
 
 /** A headline, and a sentence where one is worth it. */
-export interface ChoiceDescription {
-  readonly title: string;
-  readonly text: string | null;
-}
+export type ChoiceDescription = EventText;
 
 /** `message`: the packet's type, if the choice is about a packet; `answer`: what it tells a client. */
 export interface ChoiceContext {

@@ -32,11 +32,6 @@ export type Fault = { readonly on: MessageName } & (
   | { readonly kind: 'outage'; readonly outage: Outage; readonly lasts: Millis | null }
 );
 
-/** Any text may be a type; in a name it is one word, and the separators of a script are not in it. */
-export function typeWord(type: string): string {
-  return type.replace(/[^\w.:/-]/g, '_');
-}
-
 export function printName({ link, type, count }: MessageName): string {
   return `${link} ${type}${count === null ? '' : `#${count}`}`;
 }

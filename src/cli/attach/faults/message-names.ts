@@ -1,8 +1,9 @@
 /** Gives each message of a run its name (see `fault.ts`). */
+import { typeWord } from '#app/live/wire.ts';
 import type { PacketId } from '#model/ids.ts';
 import { linkId, type Moment, type Packet } from '#model/world.ts';
 import type { Message } from '#protocols/attached/node/state.ts';
-import { typeWord, type MessageName } from './fault.ts';
+import type { MessageName } from './fault.ts';
 
 export class MessageNames {
   private readonly counts = new Map<string, number>();

@@ -1,6 +1,7 @@
 /** English for attached programs. */
 import { CONSISTENCY_MODELS, TOPOLOGIES, WORKLOADS, type NoteTerms } from '#protocols/attached/node/state.ts';
 import { asTyped, noteTexts, titledTexts } from '#protocols/kit/words/texts.ts';
+import { viewEnglish } from './en-view.ts';
 import { malformedReply, workloadEnglish, workloadLaws } from './en-workloads.ts';
 import type { AttachedWords } from './types.ts';
 
@@ -14,6 +15,7 @@ export const attachedEnglish: AttachedWords = {
   ...workloadEnglish,
   noDisks: 'the disk of an attached program is its own, and cannot be given',
   noRandomTests: 'attached programs are tested by `lab attach --test`',
+  view: viewEnglish,
   rules: {},
   laws: workloadLaws,
   lessons: {},

@@ -2,6 +2,7 @@
 import type { WordsOf } from '#protocols/kit/words/catalogue.ts';
 import type { LawTerms } from '#protocols/attached/judge/calls.ts';
 import type { NoteTerms, SETTINGS } from '#protocols/attached/node/state.ts';
+import type { ViewWords } from './view-types.ts';
 import type { WorkloadWords } from './workload-types.ts';
 
 type All = WordsOf<{
@@ -16,6 +17,7 @@ type All = WordsOf<{
 }>;
 
 export interface AttachedWords extends Omit<All, 'client' | 'view'>, WorkloadWords {
+  readonly view: ViewWords;
   readonly noDisks: string;
   readonly noRandomTests: string;
 }

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { timerText } from '#model/exhibit.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
+import { attachedWords } from '#ui/attached/words/words.ts';
 import { FaultButtons } from '#ui/faults/FaultButtons.tsx';
 import { useCatalogue, useView, useWords } from '#ui/use-lab.ts';
 import { measureWords } from '#ui/words/words.ts';
@@ -15,7 +16,8 @@ import styles from './Selected.module.css';
 export function NodeInspector({ node }: { readonly node: NodeId }) {
   const { selected } = useWords(panelWords);
   const { duration } = useWords(measureWords);
-  const { world, was } = useNow();
+  const { process } = useWords(attachedWords);
+  const { world, was, branch } = useNow();
   const view = useView();
   const record = world.nodes[node];
   const before = was?.world.nodes[node];
@@ -26,6 +28,21 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
   }, [view, node, record, before]);
   const target = useMemo(() => ({ type: 'node', node }) as const, [node]);
   if (record === undefined) return null;
+  const acts = (
+    <Group title={selected.acts} part="acts">
+      <FaultButtons target={target} />
+    </Group>
+  );
+  if (branch.exhibit.protocol.attached?.isProgram(node) === true)
+    return (
+      <>
+        {acts}
+        <Group title={process.title}>
+          <Fields fields={fields} />
+          <p className={styles.soft}>{process.unseen}</p>
+        </Group>
+      </>
+    );
   const on = (place: 'disk' | 'memory') => fields.filter((field) => field.on === place);
   return (
     <>
@@ -35,9 +52,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
           <code>{record.error}</code>
         </div>
       )}
-      <Group title={selected.acts} part="acts">
-        <FaultButtons target={target} />
-      </Group>
+      {acts}
       <Group title={selected.disk}>
         {on('disk').length > 0 ? <Fields fields={on('disk')} /> : <p className={styles.soft}>{selected.noFields}</p>}
         {record.unsynced.length > 0 && <p className={styles.unsynced}>{selected.unsynced(record.unsynced.length)}</p>}

@@ -5,7 +5,7 @@ import { epochsOf, MAX_SPANS, stepsOf } from './steps.ts';
 function segment(at: number, epoch: number | null, status: Segment['status'] = 'up'): Segment {
   return { seq: at, at, status, epoch, tone: 'following', role: 'follower' };
 }
-const lane = (...segments: Segment[]): Lane => ({ id: 'n1', client: false, segments });
+const lane = (...segments: Segment[]): Lane => ({ id: 'n1', label: '', client: false, segments });
 
 test('a stretch reaches to the next one, the last to the end of the run', () => {
   const { stretches } = stepsOf(lane(segment(0, 0), segment(100, 1), segment(250, 2)), 300);

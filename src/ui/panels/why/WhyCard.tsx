@@ -18,6 +18,8 @@ import styles from './WhyCard.module.css';
 
 const ContradictedClaims = lazyPart(async () => (await import('#ui/claims/ContradictedClaims.tsx')).ContradictedClaims);
 
+const LatestInput = lazyPart(async () => (await import('#ui/attached/EventDetails.tsx')).LatestInput);
+
 /** Notes that are shown before the rest is asked for. */
 const FEW = 2;
 
@@ -62,6 +64,7 @@ export function WhyCard() {
           <>
             <h2 className={styles.title}>{event.said.title}</h2>
             {event.said.text !== null && <Paragraph text={event.said.text} />}
+{event.said.code !== undefined && <p className={styles.code}>{event.said.code}</p>}
           </>
         )
       ) : (
@@ -85,6 +88,7 @@ export function WhyCard() {
       {(event.sent.length > 0 || event.lost.length > 0) && (
         <p className={styles.traffic}>{[...event.sent, ...event.lost].join(' ')}</p>
       )}
+      {now.moment.choice?.type === 'say' && (<LazyPart><LatestInput /></LazyPart>)}
       <Claims />
       {stuck && (
         <>

@@ -2,6 +2,7 @@
  * What a moment did, in words: the choice, the rules that spoke, what was sent, what was lost. Pure, so that the card,
  * the live region and the tests say the same.
  */
+import { isAttached } from '#app/branch.ts';
 import { timerText, type Catalogue, type Exhibit } from '#model/exhibit.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import type { View, Why } from '#model/view.ts';
@@ -66,12 +67,12 @@ export function describeMoment(now: Now, language: Language): MomentText {
         ? speech.words.beginning
         : choiceText(exhibit, language, moment, was.world),
     notes: notesOf(now, speech),
-    sent: sentOf(now, speech),
+    sent: choice?.type === 'say' || (isAttached(branch) && choice?.type === 'request') ? [] : sentOf(now, speech),
     lost: lostOf(now, speech),
     torn: node !== null && choice !== null && 'cut' in choice ? speech.words.torn(node, moment.effects.length) : null,
     error: fresh ? error : null,
     refused: moment.refused === null ? null : speech.words.refusedPlan(moment.refused),
-    changes: changesOf(now, speech),
+    changes: isAttached(branch) ? null : changesOf(now, speech),
     by: byOf(now),
   };
 }
@@ -144,7 +145,8 @@ function named(packet: Packet, view: View): string {
 }
 
 function byOf({ branch, moment, was }: Now): MomentText['by'] {
-  if (was === null) return null;
+  // What programs and a workload do is in the script as well.
+  if (was === null || isAttached(branch)) return null;
   if (branch.script.some(([seq]) => seq === was.world.seq)) return 'hand';
   return moment.world.planned > was.world.planned ? 'plan' : null;
 }

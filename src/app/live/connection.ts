@@ -1,0 +1,104 @@
+/** The page's end of `wire.ts`: reads the log, asks again after a lost connection, and sends commands in order. */
+import { yieldToEventLoop } from '#hosts/event-loop.ts';
+import { ANSWERED_HEADER, type Update } from './wire.ts';
+
+/** Between attempts to reach the lab, real ms. */
+const RETRY = 1_000;
+/** Longest stretch of reading before the screen gets its turn, real ms. */
+const SLICE = 20;
+
+/** `fetch`, with addresses relative to the page. */
+export type Fetch = (path: string, options: RequestInit) => Promise<Response>;
+
+export interface Reader {
+  take(update: Update): void | Promise<void>;
+  lost(): void;
+}
+
+export class Connection {
+  private readonly fetch: Fetch;
+  private readonly abort = new AbortController();
+  private tail: Promise<unknown> = Promise.resolve();
+  /** In the log. */
+  private position = 0;
+  private answered = 0;
+  /** Commands that have been answered, until the log shows what they did. */
+  private waiting: { readonly answered: number; readonly done: () => void }[] = [];
+  private isConnected = false;
+
+  constructor(fetch: Fetch) {
+    this.fetch = fetch;
+  }
+
+  /** Until `close`, or until the lab exits. Rejects with what the reader throws. */
+  async read(reader: Reader): Promise<void> {
+    const { signal } = this.abort;
+    while (!signal.aborted) {
+      let deadline = performance.now() + SLICE;
+      for await (const update of this.updates()) {
+        this.isConnected = true;
+        this.position += update.entries.length;
+        await reader.take(update);
+        this.answered = update.status?.answered ?? this.answered;
+        this.release();
+        if (update.status?.end === 'closed') this.close();
+        if (performance.now() < deadline) continue;
+        await yieldToEventLoop();
+        deadline = performance.now() + SLICE;
+      }
+      this.isConnected = false;
+      this.release();
+      if (signal.aborted) return;
+      reader.lost();
+      await new Promise((resolve) => setTimeout(resolve, RETRY));
+    }
+  }
+
+  /** Resolves when the reader has seen what it did: with why it was not done, or ''. null: the lab did not answer. */
+  send(command: string): Promise<string | null> {
+    const answer = this.tail.then(async () => {
+      try {
+        const response = await this.fetch('act', { method: 'POST', body: command, signal: this.abort.signal });
+        const refusal = await response.text();
+        const answered = Number(response.headers.get(ANSWERED_HEADER));
+        await new Promise<void>((done) => {
+          this.waiting.push({ answered, done });
+          this.release();
+        });
+        return refusal;
+      } catch {
+        return null;
+      }
+    });
+    this.tail = answer;
+    return answer;
+  }
+
+  close(): void {
+    this.abort.abort();
+  }
+
+  private release(): void {
+    const isShown = ({ answered }: { readonly answered: number }) => !this.isConnected || answered <= this.answered;
+    for (const { done } of this.waiting.filter(isShown)) done();
+    this.waiting = this.waiting.filter((command) => !isShown(command));
+  }
+
+  /** Those of one connection, however it ends. */
+  private async *updates(): AsyncGenerator<Update> {
+    try {
+      const response = await this.fetch(`stream?from=${this.position}`, { signal: this.abort.signal });
+      if (!response.ok) return;
+      const text = response.body!.pipeThrough(new TextDecoderStream()).getReader();
+      let rest = '';
+      for (let chunk = await text.read(); !chunk.done; chunk = await text.read()) {
+        const lines = chunk.value.split('\n');
+        lines[0] = rest + lines[0]!;
+        rest = lines.pop()!;
+        for (const line of lines) yield JSON.parse(line) as Update;
+      }
+    } catch {
+      // The reader is told that the connection is lost.
+    }
+  }
+}

@@ -1,0 +1,47 @@
+/** What events are called where the lab's usual sentences, made for simulated servers, would be untrue. */
+import type { EventText } from '#model/view.ts';
+import type { Moment, World } from '#model/world.ts';
+import { printJson } from '#protocols/attached/node/json.ts';
+import { addressOf, isProgram } from '#protocols/attached/node/names.ts';
+import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
+import type { ViewWords } from '#protocols/attached/words/view-types.ts';
+import { clip } from './clip.ts';
+
+/** Characters. */
+const LONGEST = { type: 40, body: 400 } as const;
+
+export function eventText(
+  { choice, effects, packet, losses, world }: Moment<State, Message, Durable>,
+  was: World<State, Message, Durable>,
+  { events: words }: ViewWords,
+): EventText | null {
+  const bodyOf = ({ body }: Message) => clip(printJson(body), LONGEST.body);
+  const send = effects.find((effect) => effect.type === 'send');
+  switch (choice?.type) {
+    case 'say': {
+      if (send === undefined) return null;
+      const { type, repeats } = send.message;
+      const title = words.sent(choice.node, clip(type, LONGEST.type), addressOf(send.to), repeats !== undefined);
+      return { title, text: null, code: bodyOf(send.message) };
+    }
+    case 'deliver': {
+      if (packet === null || packet.reset === true || losses.some((loss) => loss.packet.id === packet.id)) return null;
+      const { from, to, message } = packet;
+      const title = words.received(addressOf(to), clip(message.type, LONGEST.type), addressOf(from));
+      return { title, text: null, code: bodyOf(message) };
+    }
+    case 'request':
+      if (send === undefined) return null;
+      return { title: words.asks(choice.node, addressOf(send.to)), text: null, code: bodyOf(send.message) };
+    case 'restart':
+      return isProgram(choice.node) ? words.started(choice.node, was.nodes[choice.node]!.boots > 0) : null;
+    case 'crash':
+      return isProgram(choice.node) && world.nodes[choice.node]!.status === 'down' ? words.crashed(choice.node) : null;
+    case 'pause':
+      return isProgram(choice.node) ? words.paused(choice.node) : null;
+    case 'resume':
+      return isProgram(choice.node) ? words.resumed(choice.node) : null;
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,35 @@
+/** How a message looks: its body as its program wrote it. */
+import type { MessageView } from '#model/view.ts';
+import { printJson } from '#protocols/attached/node/json.ts';
+import type { Message } from '#protocols/attached/node/state.ts';
+import type { ViewWords } from '#protocols/attached/words/view-types.ts';
+import { clip } from './clip.ts';
+
+/** Characters. */
+const LONGEST = { type: 40, label: 30, name: 60, value: 10_000 } as const;
+const MOST_FIELDS = 100;
+
+const ENVELOPE = ['type', 'msg_id', 'in_reply_to'];
+
+export function messageView({ type, body, repeats }: Message, words: ViewWords): MessageView {
+  const all = Object.entries(body);
+  const fields = all
+    .slice(0, MOST_FIELDS)
+    .map(([name, value]) => ({ name: clip(name, LONGEST.name), value: clip(printJson(value), LONGEST.value) }));
+  const values = fields.filter(({ name }) => !ENVELOPE.includes(name)).map(({ value }) => clip(value, LONGEST.label));
+  const label = clip([type, ...values].join(' '), LONGEST.label);
+  const added = [
+    ...(all.length > MOST_FIELDS ? [{ name: '…', value: words.moreFields(all.length - MOST_FIELDS) }] : []),
+    ...(repeats === undefined ? [] : [{ name: words.repetitionOf, value: clip(repeats, LONGEST.name) }]),
+  ];
+  return {
+    type: clip(type, LONGEST.type),
+    letter: /[\p{L}\p{N}]/u.exec(type)?.[0].toUpperCase() ?? '',
+    label: repeats === undefined ? label : words.repeated(label),
+    kind: body['in_reply_to'] === undefined ? 'request' : 'reply',
+    answer: type === 'error' ? 'no' : null,
+    epoch: null,
+    fields: [...fields, ...added].map((field) => ({ ...field, on: 'memory' })),
+    repeated: repeats !== undefined,
+  };
+}

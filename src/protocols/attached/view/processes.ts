@@ -1,0 +1,125 @@
+/** What is remembered of the processes for the picture: it outlasts a crash, which a node's state does not. */
+import type { Observer } from '#model/exhibit.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { Cluster } from '#model/view.ts';
+import { isRecord, parseJson, type Body } from '#protocols/attached/node/json.ts';
+import { isProgram } from '#protocols/attached/node/names.ts';
+import { parseOutput, type Notice } from '#protocols/attached/node/output.ts';
+import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
+
+/** Of each program. */
+const LINES = 60;
+/** Among so many programs every link is drawn; among more, those that were used, while they are few enough to be told apart. */
+const FEW = { programs: 9, links: 80 } as const;
+
+export interface Line {
+  readonly seq: number;
+  /** crash, restart: by the lab. */
+  readonly kind: 'log' | Notice | 'unknown-destination' | 'crash' | 'restart';
+  readonly text: string;
+}
+
+export interface Process {
+  /** The latest. */
+  readonly lines: readonly Line[];
+  /** Messages of its lives that have ended. */
+  readonly received: number;
+  readonly sent: number;
+  /** Of its latest two `state` lines. */
+  readonly state: Body | null;
+  readonly stateBefore: Body | null;
+}
+
+export interface Processes {
+  readonly byNode: { readonly [node: NodeId]: Process };
+  readonly cluster: Cluster;
+  /** All servers of the scenario, and the pairs of them between which something was sent. */
+  readonly all: readonly NodeId[];
+  readonly used: ReadonlySet<string>;
+}
+
+const NEW: Process = { lines: [], received: 0, sent: 0, state: null, stateBefore: null };
+
+/** Another observer, whose memory gets one more field. */
+export function withProcesses<G extends object>(
+  other: Observer<State, Message, Durable, G>,
+): Observer<State, Message, Durable, G & { readonly processes: Processes }> {
+  return {
+    initial: (scenario) => ({ ...other.initial(scenario), processes: processesObserver.initial(scenario) }),
+    observe(observed, moment, was) {
+      const others = other.observe(observed, moment, was);
+      const processes = processesObserver.observe(observed.processes, moment, was);
+      return others === observed && processes === observed.processes ? observed : { ...others, processes };
+    },
+  };
+}
+
+const processesObserver: Observer<State, Message, Durable, Processes> = {
+  initial({ servers }) {
+    const byNode = Object.fromEntries(servers.filter(isProgram).map((node) => [node, NEW]));
+    return { byNode, all: servers, used: new Set(), cluster: clusterOf(servers, new Set()) };
+  },
+  observe(processes, { choice, node, effects, world }, was) {
+    const send = effects.find((effect) => effect.type === 'send');
+    if (send !== undefined) return withLink(processes, node!, send.to);
+    if (choice?.type !== 'say' && choice?.type !== 'crash' && choice?.type !== 'restart') return processes;
+    const before = processes.byNode[choice.node];
+    const { state, boots } = was.nodes[choice.node]!;
+    if (before === undefined || (choice.type === 'restart' && boots === 0)) return processes;
+    const line = choice.type === 'say' ? lineOf(choice.text) : { kind: choice.type, text: '' };
+    const reported = line.kind === 'log' ? stateIn(line.text) : null;
+    let after = { ...before, state: reported, stateBefore: before.state };
+    if (reported === null) after = withLine(before, { ...line, seq: world.seq });
+    if (choice.type === 'crash' && state?.kind === 'program')
+      after = { ...after, received: before.received + state.received, sent: before.sent + state.sent };
+    return { ...processes, byNode: { ...processes.byNode, [choice.node]: after } };
+  },
+};
+
+/** A message that was not sent had no receiver. */
+function lineOf(text: string): Omit<Line, 'seq'> {
+  const output = parseOutput(text);
+  return output.kind === 'message' ? { kind: 'unknown-destination', text: output.dest } : output;
+}
+
+function withLine(process: Process, line: Line): Process {
+  // The crash that follows an exit is the same thing.
+  if (line.kind === 'crash' && process.lines.at(-1)?.kind === 'exit') return process;
+  return { ...process, lines: [...process.lines.slice(1 - LINES), line] };
+}
+
+/** `state {…}`, with or without `#` before it. */
+function stateIn(line: string): Body | null {
+  const json = /^(?:#\s*)?state\s+(\{.*)$/s.exec(line)?.[1];
+  try {
+    const state = json === undefined ? null : parseJson(json);
+    return isRecord(state) ? state : null;
+  } catch {
+    return null;
+  }
+}
+
+function withLink(processes: Processes, from: NodeId, to: NodeId): Processes {
+  const { all, cluster } = processes;
+  const isToClient = !all.includes(from) || !all.includes(to);
+  const key = isToClient ? (all.includes(to) ? to : from) : keyOf(from, to);
+  if (processes.used.has(key) || (isToClient && isProgram(key))) return processes;
+  const used = new Set([...processes.used, key, from, to]);
+  const { servers, pairs } = clusterOf(all, used);
+  // The same list stays the same object: layouts are remembered by it.
+  const isSame = servers.length === cluster.servers.length;
+  return { ...processes, used, cluster: { servers: isSame ? cluster.servers : servers, pairs } };
+}
+
+function clusterOf(all: readonly NodeId[], used: ReadonlySet<string>): Required<Cluster> {
+  const servers = all.filter((id) => isProgram(id) || used.has(id));
+  const isSmall = all.filter(isProgram).length <= FEW.programs;
+  const pairs = servers
+    .flatMap((a, at) => servers.slice(at + 1).map((b) => [a, b] as const))
+    .filter(([a, b]) => used.has(keyOf(a, b)) || (isSmall && isProgram(a) && isProgram(b)));
+  return { servers, pairs: pairs.length > FEW.links ? [] : pairs };
+}
+
+function keyOf(a: NodeId, b: NodeId): string {
+  return a < b ? `${a} ${b}` : `${b} ${a}`;
+}

@@ -1,0 +1,84 @@
+/** The tab Programs: each process with its messages, the state that it reports, and the end of its standard error. */
+import { getOwn } from '#base/own.ts';
+import type { OutputLine, OutputPanel, Panel, TableCell, TablePanel } from '#model/panels.ts';
+import type { World } from '#model/world.ts';
+import { printJson } from '#protocols/attached/node/json.ts';
+import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
+import type { ViewWords } from '#protocols/attached/words/view-types.ts';
+import { clip } from './clip.ts';
+import type { Line, Process, Processes } from './processes.ts';
+
+const MOST_FIELDS = 12;
+/** Characters. */
+const LONGEST = { name: 30, value: 120 } as const;
+
+type ByNode = Processes['byNode'];
+
+export function programPanels(
+  words: ViewWords,
+): (world: World<State, Message, Durable>, processes: Processes) => readonly Panel[] {
+  // Asked for with every picture, and seldom different.
+  const panels = new WeakMap<ByNode, readonly Panel[]>();
+  const shown = new WeakMap<readonly Line[], readonly OutputLine[]>();
+  const linesOf = (lines: readonly Line[]) =>
+    shown.get(lines) ?? shown.set(lines, lines.map((line) => outputLine(line, words))).get(lines)!;
+  return (world, { byNode }) => {
+    if (!panels.has(byNode)) panels.set(byNode, [...statePanels(byNode, words), outputPanel(byNode, linesOf, words)]);
+    return [processPanel(world, byNode, words), ...panels.get(byNode)!];
+  };
+}
+
+function processPanel(world: World<State, Message, Durable>, byNode: ByNode, words: ViewWords): TablePanel {
+  const { tab, processes } = words.programs;
+  const rows = Object.entries(byNode).map(([node, { received, sent, lines }]) => {
+    const { state, status, boots } = world.nodes[node]!;
+    const now = state?.kind === 'program' ? state : { received: 0, sent: 0 };
+    const last = lines.at(-1);
+    const text =
+      status !== 'down' ? processes[status] : boots === 0 ? processes.unborn : last?.kind === 'exit' ? processes.ended(clip(last.text, LONGEST.name)) : processes.down;
+    const mood = status === 'up' || boots === 0 ? 'plain' : status === 'paused' ? 'warn' : 'bad';
+    const counts = [received + now.received, sent + now.sent, boots].map(String);
+    return { node, cells: [node, { text, mood } satisfies TableCell, ...counts] };
+  });
+  return { type: 'table', id: 'processes', tab, title: processes.title, columns: processes.columns, rows, empty: '' };
+}
+
+function statePanels(byNode: ByNode, { programs: { tab, state: words } }: ViewWords): readonly TablePanel[] {
+  const reporting = Object.entries(byNode).filter(([, { state }]) => state !== null);
+  if (reporting.length === 0) return [];
+  const all = [...new Set(reporting.flatMap(([, { state }]) => Object.keys(state!)))];
+  const names = all.slice(0, MOST_FIELDS);
+  const cell = ({ state, stateBefore }: Process, name: string): string => {
+    const [now, was] = [state!, stateBefore ?? state!].map((fields) => getOwn(fields, name));
+    const [text, old] = [now, was].map((value) => (value === undefined ? words.absent : printJson(value)));
+    return text === old ? clip(text!, LONGEST.value) : words.changed(clip(text!, LONGEST.value), clip(old!, LONGEST.value));
+  };
+  return [
+    {
+      type: 'table',
+      id: 'state',
+      tab,
+      title: words.title(names.length, all.length),
+      columns: [words.program, ...names.map((name) => clip(name, LONGEST.name))],
+      rows: reporting.map(([node, process]) => ({ node, cells: [node, ...names.map((name) => cell(process, name))] })),
+      empty: '',
+    },
+  ];
+}
+
+function outputPanel(
+  byNode: ByNode,
+  linesOf: (lines: readonly Line[]) => readonly OutputLine[],
+  { programs: { tab, output } }: ViewWords,
+): OutputPanel {
+  const sources = Object.entries(byNode)
+    .filter(([, { lines }]) => lines.length > 0)
+    .map(([node, { lines }]) => ({ node, title: output.of(node), lines: linesOf(lines) }));
+  return { type: 'output', id: 'output', tab, title: output.title, sources, empty: output.empty };
+}
+
+function outputLine({ seq, kind, text }: Line, { programs: { output } }: ViewWords): OutputLine {
+  if (kind === 'log') return { seq, text, mood: 'plain' };
+  const mood = kind === 'exit' || kind === 'crash' ? 'bad' : kind === 'restart' ? 'muted' : 'warn';
+  return { seq, text: output.notices[kind](clip(text, 200)), mood };
+}

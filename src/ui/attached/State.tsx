@@ -1,0 +1,28 @@
+/** How the programs are: a word, and a sentence about it. */
+import { CircleAlert, CircleDot, CirclePause, History, RotateCcw } from 'lucide-react';
+import type { ReactNode } from 'react';
+import styles from './attached.module.css';
+
+const ICONS = { live: CircleDot, stopped: CirclePause, past: History, busy: RotateCcw, bad: CircleAlert } as const;
+
+export interface StateProps {
+  readonly tone: keyof typeof ICONS;
+  readonly text: readonly [word: string, sentence: string];
+  readonly children?: ReactNode;
+}
+
+export function State({ tone, text: [word, sentence], children }: StateProps) {
+  const Icon = ICONS[tone];
+  return (
+    <div className={styles.state} data-tone={tone}>
+      {/* Only the word is announced: sentences count events and seconds. */}
+      <strong role="status">
+        <Icon size={15} aria-hidden />
+        {word}
+      </strong>
+      <p>
+        {sentence} {children}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+import { LIMITS } from '#model/world.ts';
+import type { AttachedWords } from './types.ts';
+
+const LIMIT = {
+  events: `${LIMITS.moments.toLocaleString('en')} events`,
+  packets: `${LIMITS.packets.toLocaleString('en')} messages in flight`,
+  text: 'what programs may write',
+};
+
+export const en: AttachedWords = {
+  connecting: 'Connecting to your programs …',
+  noRun: 'There is no live run at this address. Start one with “npx consensus-lab attach ./your-program”, and open the address that it prints.',
+  subject: (processes, workload) => `${processes} ${processes === 1 ? 'process' : 'processes'} · ${workload}`,
+  bar: 'Attached programs',
+  states: {
+    live: ['Live', 'Pause (Space) stops the network and the programs.'],
+    stopped: ['Stopped', 'The network and the programs stand still. Next event (.) lets one thing happen; Play goes on.'],
+    violated: ['Stopped', 'A promise is broken here. Go back to see how it came about; Play goes on.'],
+    past: (isGoing, seconds) => [
+      'In the past',
+      isGoing ? `The programs go on, ${seconds.toFixed(1)} s ahead of this picture.` : 'The programs stand still at the newest event.',
+    ],
+    earlierBranch: ['Earlier branch', 'This is how the run went before a rerun. It can only be looked at.'],
+    rerun: (reached, until) => ['Rerunning', `Fresh processes are sent the same messages: event ${reached} of ${until}.`],
+    lost: ['Not connected', 'The lab does not answer; trying again. The run so far can be looked at and saved.'],
+    ended: (end) =>
+      end === 'closed'
+        ? ['Ended', 'The lab has exited. The run can be looked at and saved as long as this page stays open.']
+        : ['Ended', `The run has reached its limit of ${LIMIT[end]}. It can be looked at, saved, and rerun to an earlier event.`],
+    recording: ['Saved run', 'It can be looked at, but its programs are not here. To go on with them:'],
+  },
+  rerunCommand: (program) => `consensus-lab attach --rerun FILE ${program}`,
+  toPresent: 'Back to the present',
+  stop: 'Stop the programs',
+  rerunHere: 'Rerun to here',
+  rerunHint: 'Fresh processes run the same up to this event. What came after it stays as a branch.',
+  save: 'Save the run',
+  clients: {
+    label: 'Clients',
+    idle: 'Clients are off',
+    running: 'Clients are sending',
+    finishing: 'Faults have ended; clients are finishing',
+    finished: 'Clients have finished',
+    on: 'Start clients',
+    off: 'Stop clients',
+    finish: 'Finish',
+    finishHint: 'Ends all faults, gives the servers time to agree, and makes the final reads if the workload has any',
+  },
+  standing: { label: 'Standing faults', end: (fault) => `End “${fault}”` },
+  offer: {
+    title: 'Rerun to this event?',
+    text: (seq, seconds) =>
+      `The programs are already past event ${seq}. To act there, fresh processes are sent the same messages up to that event, which takes about ${seconds} s. What came after it stays as a branch to look at.`,
+    what: 'To be done:',
+    now: 'Do it at the present',
+    rerun: 'Rerun, then do it',
+  },
+  divergence: {
+    title: (seq) => `The rerun went another way at event ${seq}.`,
+    text: (node) =>
+      `${node} did not write the same, as happens where a program depends on chance or on exact times. The rerun has stopped there, and nothing else was done.`,
+    recorded: 'Before',
+    instead: 'Now',
+    nothing: 'nothing',
+    goOn: 'Go on from there',
+  },
+  latestInput: (node, seq) => `The last message that reached ${node}, event ${seq}`,
+  process: {
+    title: 'Its process',
+    unseen: 'The lab cannot see a program’s memory, files, timers or clock. Its log stands in the tab Programs.',
+  },
+  linkHint: 'This link holds the run itself, and opens where “npx consensus-lab serve” runs.',
+};

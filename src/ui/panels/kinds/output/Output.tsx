@@ -1,0 +1,41 @@
+/** A panel of what nodes wrote: for each its latest lines, each with the way to its event. */
+import { memo } from 'react';
+import type { OutputLine, OutputPanel } from '#model/panels.ts';
+import { Empty } from '#ui/panels/kinds/parts/Lines.tsx';
+import { panelWords } from '#ui/panels/words/words.ts';
+import { useLab, useWords } from '#ui/use-lab.ts';
+import styles from './Output.module.css';
+
+export function Output({ panel: { sources, empty } }: { readonly panel: OutputPanel }) {
+  if (sources.length === 0) return <Empty text={empty} />;
+  return sources.map((source) => <Source key={source.node} {...source} />);
+}
+
+const Source = memo(function Source({ node, title, lines }: OutputPanel['sources'][number]) {
+  return (
+    <div className={styles.source}>
+      <b>{node}</b>
+      <div className={styles.scroller} role="group" aria-label={title} tabIndex={0}>
+        <ol className={styles.lines}>
+          {lines.map((line) => (
+            <Line key={line.seq} {...line} />
+          ))}
+        </ol>
+      </div>
+    </div>
+  );
+});
+
+const Line = memo(function Line({ seq, text, mood }: OutputLine) {
+  const lab = useLab();
+  const words = useWords(panelWords);
+  return (
+    <li data-mood={mood}>
+      {/* The keyboard has the table of events for this; here it would have hundreds of stops. */}
+      <span className={styles.event} title={words.event(seq)} onClick={() => lab.seek(seq)}>
+        {seq}
+      </span>
+      <samp>{text}</samp>
+    </li>
+  );
+});
