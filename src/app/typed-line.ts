@@ -1,5 +1,4 @@
 /** Typed text as a line of a plan: `cut n1>n2` is done at once, `500ms crash leader` at that time. */
-import { refusal } from '#kernel/permits.ts';
 import { withLeaderName } from '#kernel/plan.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -7,7 +6,7 @@ import type { Refusal } from '#model/refusal.ts';
 import { TextError } from '#model/sentence.ts';
 import { isVerb, parse, parsePlanned } from '#model/text.ts';
 import { explainRefusal } from '#model/words/words.ts';
-import { momentOf, type LabState } from './state.ts';
+import { momentOf, refusalOf, type LabState } from './state.ts';
 
 export interface TypedLine {
   readonly choice: Choice;
@@ -43,6 +42,5 @@ function readLine(state: LabState, line: string, timed: boolean): TypedLine | st
 
 function refused(state: LabState, choice: Choice): Refusal | null {
   const { world } = momentOf(state);
-  const { scenario, exhibit } = state.branch;
-  return refusal(scenario, world, withLeaderName(exhibit.protocol, world, choice), exhibit.protocol);
+  return refusalOf(state, withLeaderName(state.exhibit.protocol, world, choice));
 }

@@ -1,6 +1,13 @@
 /** The built page over HTTP, for this machine alone: its own files and nothing else. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { createServer, STATUS_CODES, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  STATUS_CODES,
+  type IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 

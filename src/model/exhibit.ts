@@ -200,9 +200,12 @@ export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
   /** Where each note comes from, and the switch that turns its rule off, if there is one. `notable`: the way from landmark to landmark stops at it. */
   readonly notes: {
     readonly [note: string]: {
- readonly source: string; readonly rule: RuleId | null; readonly notable?: true;
- /** Steps pass over an event that begins with it. */
- readonly minor?: true };
+      readonly source: string;
+      readonly rule: RuleId | null;
+      readonly notable?: true;
+      /** Steps pass over an event that begins with it. */
+      readonly minor?: true;
+    };
   };
   readonly observer: Observer<S, M, D, G>;
   readonly laws: readonly Law<S, M, D, G>[];

@@ -2,15 +2,7 @@
  * A run that happens elsewhere, in `lab attach`. Its choices come from the lab's log, and the kernel in the page computes
  * the same worlds from them. Whatever would add a moment is sent to the lab as a command.
  */
-import {
-  extend,
-  firstViolation,
-  forked,
-  latestAt,
-  nextBranchId,
-  type Branch,
-  type Stops,
-} from '#app/branch.ts';
+import { extend, firstViolation, forked, latestAt, nextBranchId, type Branch, type Stops } from '#app/branch.ts';
 import type { Outcome } from '#app/playback.ts';
 import { Run, type Advance } from '#app/run.ts';
 import type { RunState } from '#app/state.ts';

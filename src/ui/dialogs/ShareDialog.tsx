@@ -43,7 +43,10 @@ export function ShareDialog() {
     setCopied(true);
   };
   return (
-    <DialogFrame title={words.title} text={isLive ? linkHint : exerciseOn(lab)?.challenge === null ? words.handIn : words.text}>
+    <DialogFrame
+      title={words.title}
+      text={isLive ? linkHint : exerciseOn(lab)?.challenge === null ? words.handIn : words.text}
+    >
       {link?.size === 'too-long' ? (
         <p className={styles.wrong} role="alert">
           {words.tooLong}
@@ -93,9 +96,11 @@ function OtherWays() {
       <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'picture' })}>
         {commands.picture}
       </button>
-{!attached && <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'exercise' })}>
-        {words.asExercise}
-      </button>}
+      {!attached && (
+        <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'exercise' })}>
+          {words.asExercise}
+        </button>
+      )}
       <ExportField />
     </>
   );

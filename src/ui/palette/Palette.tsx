@@ -5,6 +5,7 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { Dialog } from '@base-ui/react/dialog';
 import { useCallback, useDeferredValue, useMemo, useRef, useState, type KeyboardEvent } from 'react';
+import { isAttached } from '#app/branch.ts';
 import { activeLab } from '#app/compare/comparison-status.ts';
 import { typedLine, type TypedLine } from '#app/typed-line.ts';
 import type { LabState } from '#app/state.ts';
@@ -154,7 +155,12 @@ function useEntries(state: LabState, known: readonly LoadedExhibit[]): readonly 
   const { exhibit, language } = state;
   const settled = known.every((one) => one.exhibit !== null || one.failed);
   const own = useMemo(
-    () => [...actsOf(state), ...entriesOf(exhibit, language, true), ...learnEntries(state)],
+    () => [
+      ...actsOf(state),
+      // Attached programs have no scenario to begin with, and no tab for their settings.
+      ...entriesOf(exhibit, language, true).filter(({ kind }) => kind === 'law' || !isAttached(state)),
+      ...(state.live === undefined ? learnEntries(state) : []),
+    ],
     [state, exhibit, language],
   );
   return useMemo(() => {

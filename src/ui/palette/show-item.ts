@@ -6,8 +6,8 @@ import { openPartOf, type Item } from '#ui/open-part.ts';
 
 /** That of another protocol is shown beside its first scenario. */
 export async function showItem(lab: Lab, exhibit: Exhibit, item: Item): Promise<void> {
-  const { id, scenario } = exhibit.lessons[0]!;
-  if (lab.store.getState().exhibit !== exhibit) await lab.open(exhibit, scenario, id);
+  const [first] = exhibit.lessons;
+  if (lab.store.getState().exhibit !== exhibit) await lab.open(exhibit, first!.scenario, first!.id);
   comparisonOf(lab).getState()?.showDetails(0);
   openPartOf(lab).setState({ part: 'panels', tab: item.kind === 'law' ? 'laws' : 'rules', item });
 }

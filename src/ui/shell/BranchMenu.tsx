@@ -30,10 +30,12 @@ export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
               ))}
             </Menu.RadioGroup>
             <div className={controls.separator} />
-{compares && <Menu.Item className={controls.item} onClick={() => commandOf('compare').run(lab)}>
-              {words.commands.compare}
-              <span className={controls.key}>{commandOf('compare').keys.map((key) => shownKey(words, key))[0]}</span>
-            </Menu.Item>}
+            {compares && (
+              <Menu.Item className={controls.item} onClick={() => commandOf('compare').run(lab)}>
+                {words.commands.compare}
+                <span className={controls.key}>{commandOf('compare').keys.map((key) => shownKey(words, key))[0]}</span>
+              </Menu.Item>
+            )}
             <Menu.Item className={controls.item} onClick={() => lab.openDialog({ type: 'branches' })}>
               {words.rename}…
             </Menu.Item>

@@ -47,7 +47,7 @@ export function MainMenu() {
                 <div className={controls.separator} />
               </div>
             ))}
-            {(attached ? ['keys'] as const : TOGGLES).map((key) => (
+            {(attached ? (['keys'] as const) : TOGGLES).map((key) => (
               <Menu.CheckboxItem
                 key={key}
                 className={controls.item}
@@ -80,10 +80,14 @@ export function MainMenu() {
               value={preferences.motion}
               choose={(motion) => lab.setPreferences({ motion })}
             />
-{!attached && <><div className={controls.separator} />
-            <div className={controls.label}>
-              {host.kind === 'workers' ? words.workers(host.living.length) : words.inPlace}
-            </div></>}
+            {!attached && (
+              <>
+                <div className={controls.separator} />
+                <div className={controls.label}>
+                  {host.kind === 'workers' ? words.workers(host.living.length) : words.inPlace}
+                </div>
+              </>
+            )}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>

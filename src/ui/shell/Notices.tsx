@@ -31,7 +31,11 @@ export function Notices() {
   const state = status === 'stuck' && lab.paired === null ? words.status.stuck : null;
   return (
     <div className={styles.notices}>
-      {attached && (<LazyPart><AttachedBar /></LazyPart>)}
+      {attached && (
+        <LazyPart>
+          <AttachedBar />
+        </LazyPart>
+      )}
       <Leading />
       {problem !== null && (
         <div className={`${styles.notice} ${styles.problem}`} role="alert">

@@ -59,14 +59,22 @@ function Pickers() {
             <LayoutGrid size={16} aria-hidden />
             <span className={styles.homeName}>{words.protocols}</span>
           </button>
-{!attached && <Deferred fallback={<ProtocolButton disabled />}>
-            <ProtocolMenu />
-          </Deferred>}
+          {!attached && (
+            <Deferred fallback={<ProtocolButton disabled />}>
+              <ProtocolMenu />
+            </Deferred>
+          )}
         </>
       )}
-{attached ? <LazyPart><Subject /></LazyPart> : <Deferred fallback={<StillPicker />}>
-        <ScenarioPicker />
-      </Deferred>}
+      {attached ? (
+        <LazyPart>
+          <Subject />
+        </LazyPart>
+      ) : (
+        <Deferred fallback={<StillPicker />}>
+          <ScenarioPicker />
+        </Deferred>
+      )}
     </div>
   );
 }

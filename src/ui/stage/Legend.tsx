@@ -54,7 +54,12 @@ const OF_EXHIBIT: { readonly [mark in LegendMark]?: ReactNode } = {
     </>
   ),
   reply: <Shape kind="reply" hollow size={7} />,
-  repeated: (<><Shape kind="request" hollow={false} size={7} /><Repeated size={7} /></>),
+  repeated: (
+    <>
+      <Shape kind="request" hollow={false} size={7} />
+      <Repeated size={7} />
+    </>
+  ),
   heartbeat: <Shape kind="heartbeat" hollow={false} size={4} />,
   heartbeatReply: <Shape kind="heartbeatReply" hollow size={4} />,
   client: <Shape kind="client" hollow={false} size={7} />,

@@ -74,11 +74,7 @@ function inTouch(flights: readonly Flight[], clients: readonly string[]): string
   return [...new Set(pairs)].sort().join();
 }
 
-function stopsOf(
-  nodes: readonly string[],
-  flights: readonly Flight[],
-  pairs: readonly Pair[],
-): readonly TabStop[] {
+function stopsOf(nodes: readonly string[], flights: readonly Flight[], pairs: readonly Pair[]): readonly TabStop[] {
   return [
     ...nodes.map((node): TabStop => ({ key: keyOf({ type: 'node', node }), ring: 'nodes' })),
     ...flights

@@ -66,20 +66,24 @@ function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void 
         >
           {words.goThere}
         </button>
-{movable && <><label className={styles.moveTo}>
-          {words.moveTo}
-          <input
-            className={controls.field}
-            inputMode="numeric"
-            size={7}
-            value={to}
-            aria-invalid={!sound}
-            onChange={(event) => setTo(event.target.value)}
-          />
-        </label>
-        <button type="submit" className={controls.button} disabled={!sound || wanted === flag.at}>
-          {words.move}
-        </button></>}
+        {movable && (
+          <>
+            <label className={styles.moveTo}>
+              {words.moveTo}
+              <input
+                className={controls.field}
+                inputMode="numeric"
+                size={7}
+                value={to}
+                aria-invalid={!sound}
+                onChange={(event) => setTo(event.target.value)}
+              />
+            </label>
+            <button type="submit" className={controls.button} disabled={!sound || wanted === flag.at}>
+              {words.move}
+            </button>
+          </>
+        )}
       </div>
     </form>
   );

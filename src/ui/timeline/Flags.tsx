@@ -14,8 +14,9 @@ import {
   type RefObject,
 } from 'react';
 import type { Branch } from '#app/branch.ts';
+import { isAttached } from '#app/branch.ts';
 import type { Millis } from '#model/protocol.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import type { Diagram } from './diagram.ts';
 import { FlagMenu } from './FlagMenu.tsx';
 import type { PlacedFlag } from './flag-places.ts';
@@ -161,7 +162,7 @@ function FlagButton({
   const button = useRef<HTMLButtonElement>(null);
   const [flag] = flags;
   const alone = flags.length === 1;
-  const movable = alone ? flag : null;
+  const movable = useLabState((state) => (alone && !isAttached(state) ? flag : null));
   const { handlers, onKeyDown: drag, wasDragged } = useFlagDrag(movable, diagram, moving, setMoving, onMove);
   return (
     <>
@@ -175,7 +176,7 @@ function FlagButton({
         data-refused={flags.every(({ refused, error }) => refused !== null || error !== null)}
         aria-haspopup="dialog"
         aria-expanded={open}
-        title={alone && movable ? words.flagHint : undefined}
+        title={movable !== null ? words.flagHint : undefined}
         aria-label={flags.map((one) => words.flag(one.text, one.at)).join('; ')}
         {...handlers}
         onFocus={onFocus}

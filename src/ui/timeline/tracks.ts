@@ -100,7 +100,12 @@ export interface Tracks {
 export function emptyTracks(branch: Branch, view: View): Tracks {
   const [{ servers }, { clients }] = [clusterOf(branch), branch.scenario];
   const { nodes } = branch.moments[0]!.world;
-  const lanes = [...servers, ...clients].map((id): Lane => ({ id, label: view.node(nodes[id]!, id).label ?? id, client: clients.includes(id), segments: [] }));
+  const lanes = [...servers, ...clients].map((id): Lane => ({
+    id,
+    label: view.node(nodes[id]!, id).label ?? id,
+    client: clients.includes(id),
+    segments: [],
+  }));
   return {
     view,
     commands: branch.exhibit.commands,

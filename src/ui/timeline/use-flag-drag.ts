@@ -7,7 +7,6 @@ import {
   type RefObject,
   type SetStateAction,
 } from 'react';
-import { isAttached } from '#app/branch.ts';
 import type { Millis } from '#model/protocol.ts';
 import { useLab } from '#ui/use-lab.ts';
 import type { Diagram } from './diagram.ts';
@@ -55,7 +54,7 @@ export function useFlagDrag(
   const lab = useLab();
   const press = useRef<{ readonly x: number; readonly y: number; moved: boolean } | null>(null);
   const move = (to: (was: Millis) => Millis): void => {
-    if (flag === null || isAttached(lab.store.getState())) return;
+    if (flag === null) return;
     setMoving((was) => {
       const time = to(was?.to ?? flag.at);
       return { flag, to: time, place: diagram.current?.placeOf(time) ?? {} };

@@ -26,7 +26,7 @@ export function messageView({ type, body, repeats }: Message, words: ViewWords):
     type: clip(type, LONGEST.type),
     letter: /[\p{L}\p{N}]/u.exec(type)?.[0].toUpperCase() ?? '',
     label: repeats === undefined ? label : words.repeated(label),
-    kind: body['in_reply_to'] === undefined ? 'request' : 'reply',
+    kind: body['in_reply_to'] === undefined && !type.endsWith('_ok') ? 'request' : 'reply',
     answer: type === 'error' ? 'no' : null,
     epoch: null,
     fields: [...fields, ...added].map((field) => ({ ...field, on: 'memory' })),

@@ -21,7 +21,13 @@ export function programPanels(
   const panels = new WeakMap<ByNode, readonly Panel[]>();
   const shown = new WeakMap<readonly Line[], readonly OutputLine[]>();
   const linesOf = (lines: readonly Line[]) =>
-    shown.get(lines) ?? shown.set(lines, lines.map((line) => outputLine(line, words))).get(lines)!;
+    shown.get(lines) ??
+    shown
+      .set(
+        lines,
+        lines.map((line) => outputLine(line, words)),
+      )
+      .get(lines)!;
   return (world, { byNode }) => {
     if (!panels.has(byNode)) panels.set(byNode, [...statePanels(byNode, words), outputPanel(byNode, linesOf, words)]);
     return [processPanel(world, byNode, words), ...panels.get(byNode)!];
@@ -35,7 +41,13 @@ function processPanel(world: World<State, Message, Durable>, byNode: ByNode, wor
     const now = state?.kind === 'program' ? state : { received: 0, sent: 0 };
     const last = lines.at(-1);
     const text =
-      status !== 'down' ? processes[status] : boots === 0 ? processes.unborn : last?.kind === 'exit' ? processes.ended(clip(last.text, LONGEST.name)) : processes.down;
+      status !== 'down'
+        ? processes[status]
+        : boots === 0
+          ? processes.unborn
+          : last?.kind === 'exit'
+            ? processes.ended(clip(last.text, LONGEST.name))
+            : processes.down;
     const mood = status === 'up' || boots === 0 ? 'plain' : status === 'paused' ? 'warn' : 'bad';
     const counts = [received + now.received, sent + now.sent, boots].map(String);
     return { node, cells: [node, { text, mood } satisfies TableCell, ...counts] };
@@ -51,7 +63,9 @@ function statePanels(byNode: ByNode, { programs: { tab, state: words } }: ViewWo
   const cell = ({ state, stateBefore }: Process, name: string): string => {
     const [now, was] = [state!, stateBefore ?? state!].map((fields) => getOwn(fields, name));
     const [text, old] = [now, was].map((value) => (value === undefined ? words.absent : printJson(value)));
-    return text === old ? clip(text!, LONGEST.value) : words.changed(clip(text!, LONGEST.value), clip(old!, LONGEST.value));
+    return text === old
+      ? clip(text!, LONGEST.value)
+      : words.changed(clip(text!, LONGEST.value), clip(old!, LONGEST.value));
   };
   return [
     {

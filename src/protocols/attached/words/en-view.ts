@@ -16,7 +16,7 @@ export const viewEnglish: ViewWords = {
     following: 'a process of your program',
     store: 'one of Maelstrom’s services, shown once it is used',
     request: 'a message, with the first letter of its type',
-    reply: 'a reply: it has “in_reply_to”',
+    reply: 'a reply: it has “in_reply_to”, or its type ends with “_ok”',
     repeated: 'a repetition: the same body was sent on this link before',
   },
   events: {
@@ -25,7 +25,10 @@ export const viewEnglish: ViewWords = {
     asks: (client, server) => `${client} sent a request to ${server}`,
     started: (node, isRestart) =>
       isRestart
-        ? { title: `${node} restarted`, text: 'A new process, which is sent init. It finds only what the last one wrote to files.' }
+        ? {
+            title: `${node} restarted`,
+            text: 'A new process, which is sent init. It finds only what the last one wrote to files.',
+          }
         : { title: `${node} started`, text: 'A process of the program, which is sent init.' },
     crashed: (node) => ({
       title: `${node} crashed`,

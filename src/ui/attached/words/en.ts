@@ -9,24 +9,36 @@ const LIMIT = {
 
 export const en: AttachedWords = {
   connecting: 'Connecting to your programs …',
-  noRun: 'There is no live run at this address. Start one with “npx consensus-lab attach ./your-program”, and open the address that it prints.',
+  noRun:
+    'There is no live run at this address. Start one with “npx consensus-lab attach ./your-program”, and open the address that it prints.',
   subject: (processes, workload) => `${processes} ${processes === 1 ? 'process' : 'processes'} · ${workload}`,
   bar: 'Attached programs',
   states: {
     live: ['Live', 'Pause (Space) stops the network and the programs.'],
-    stopped: ['Stopped', 'The network and the programs stand still. Next event (.) lets one thing happen; Play goes on.'],
+    stopped: [
+      'Stopped',
+      'The network and the programs stand still. Next event (.) lets one thing happen; Play goes on.',
+    ],
     violated: ['Stopped', 'A promise is broken here. Go back to see how it came about; Play goes on.'],
     past: (isGoing, seconds) => [
       'In the past',
-      isGoing ? `The programs go on, ${seconds.toFixed(1)} s ahead of this picture.` : 'The programs stand still at the newest event.',
+      isGoing
+        ? `The programs go on, ${seconds.toFixed(1)} s ahead of this picture.`
+        : 'The programs stand still at the newest event.',
     ],
     earlierBranch: ['Earlier branch', 'This is how the run went before a rerun. It can only be looked at.'],
-    rerun: (reached, until) => ['Rerunning', `Fresh processes are sent the same messages: event ${reached} of ${until}.`],
+    rerun: (reached, until) => [
+      'Rerunning',
+      `Fresh processes are sent the same messages: event ${reached} of ${until}.`,
+    ],
     lost: ['Not connected', 'The lab does not answer; trying again. The run so far can be looked at and saved.'],
     ended: (end) =>
       end === 'closed'
         ? ['Ended', 'The lab has exited. The run can be looked at and saved as long as this page stays open.']
-        : ['Ended', `The run has reached its limit of ${LIMIT[end]}. It can be looked at, saved, and rerun to an earlier event.`],
+        : [
+            'Ended',
+            `The run has reached its limit of ${LIMIT[end]}. It can be looked at, saved, and rerun to an earlier event.`,
+          ],
     recording: ['Saved run', 'It can be looked at, but its programs are not here. To go on with them:'],
   },
   rerunCommand: (program) => `consensus-lab attach --rerun FILE ${program}`,
@@ -38,7 +50,7 @@ export const en: AttachedWords = {
   clients: {
     label: 'Clients',
     idle: 'Clients are off',
-    running: 'Clients are sending',
+    running: 'Clients are on',
     finishing: 'Faults have ended; clients are finishing',
     finished: 'Clients have finished',
     on: 'Start clients',

@@ -11,7 +11,10 @@ export interface AttachedWords {
   readonly bar: string;
   /** Each is a word and a sentence. */
   readonly states: {
-    readonly [state in 'live' | 'stopped' | 'violated' | 'earlierBranch' | 'lost' | 'recording']: readonly [string, string];
+    readonly [state in 'live' | 'stopped' | 'violated' | 'earlierBranch' | 'lost' | 'recording']: readonly [
+      string,
+      string,
+    ];
   } & {
     readonly past: (isGoing: boolean, seconds: number) => readonly [string, string];
     readonly rerun: (reached: number, until: number) => readonly [string, string];

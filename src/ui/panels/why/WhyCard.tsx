@@ -64,7 +64,7 @@ export function WhyCard() {
           <>
             <h2 className={styles.title}>{event.said.title}</h2>
             {event.said.text !== null && <Paragraph text={event.said.text} />}
-{event.said.code !== undefined && <p className={styles.code}>{event.said.code}</p>}
+            {event.said.code !== undefined && <p className={styles.code}>{event.said.code}</p>}
           </>
         )
       ) : (
@@ -88,7 +88,11 @@ export function WhyCard() {
       {(event.sent.length > 0 || event.lost.length > 0) && (
         <p className={styles.traffic}>{[...event.sent, ...event.lost].join(' ')}</p>
       )}
-      {now.moment.choice?.type === 'say' && (<LazyPart><LatestInput /></LazyPart>)}
+      {now.moment.choice?.type === 'say' && (
+        <LazyPart>
+          <LatestInput />
+        </LazyPart>
+      )}
       <Claims />
       {stuck && (
         <>
