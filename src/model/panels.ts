@@ -1,5 +1,7 @@
 /** What the panels of a protocol show, as data: for each kind what stands where, never how it is drawn. */
 import type { LockBar, LockLane, LockLine, LockMark, QueuePlace } from './lock-chart.ts';
+import type { OutputPanel } from './output-panel.ts';
+import type { PanelBase } from './panel-base.ts';
 import type { Millis, NodeId } from './protocol.ts';
 import type { Ruler } from './ruler.ts';
 
@@ -29,13 +31,6 @@ export type Panel =
   | RulerPanel;
 
 export type RulerPanel = PanelBase & Ruler;
-
-interface PanelBase {
-  readonly id: string;
-  readonly title: string;
-  /** Panels of one tab stand under each other. Without it a panel has a tab of its own, and all tables share one. */
-  readonly tab?: string;
-}
 
 /** The weight of a statement. good: it holds; warn: it waits or is at risk; bad: damage; muted: less important. */
 export type Severity = 'plain' | 'good' | 'warn' | 'bad' | 'muted';
@@ -91,20 +86,6 @@ export interface TablePanel extends PanelBase {
   readonly rows: readonly { readonly node: NodeId | null; readonly cells: readonly (string | TableCell)[] }[];
   /** What to say when there are no rows. */
   readonly empty: string;
-}
-
-/** What nodes wrote, as it is. */
-export interface OutputPanel extends PanelBase {
-  readonly type: 'output';
-  readonly sources: readonly { readonly node: NodeId; readonly title: string; readonly lines: readonly OutputLine[] }[];
-  readonly empty: string;
-}
-
-/** `seq`: its event. Any mood but plain: the lab says it, not the node. */
-export interface OutputLine {
-  readonly seq: number;
-  readonly text: string;
-  readonly mood: Severity;
 }
 
 /** A cell that is coloured by an epoch, or wants to be seen. */

@@ -94,10 +94,11 @@ export interface LegendEntry {
   readonly text: string;
 }
 
-/** The servers that are drawn; `pairs`: the links that are drawn while nothing is wrong with them. Absent: all. */
+/** The servers that are drawn. */
 export interface Cluster {
   readonly servers: readonly NodeId[];
-  readonly pairs?: readonly (readonly [NodeId, NodeId])[];
+  /** Whether their link is. `links`: the troubles that no partition shows. Absent: all are. */
+  readonly drawsLink?: (a: NodeId, b: NodeId, links: World['links']) => boolean;
 }
 
 /** What the choice of a moment did. `code`: what a program wrote, as it is. */

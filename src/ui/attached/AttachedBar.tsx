@@ -5,6 +5,8 @@ import styles from './attached.module.css';
 import { State } from './State.tsx';
 import { attachedWords } from './words/words.ts';
 
+export { Subject } from './Subject.tsx';
+
 const LiveBar = lazyPart(async () => (await import('./LiveBar.tsx')).LiveBar);
 
 export function AttachedBar() {

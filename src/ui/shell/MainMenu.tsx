@@ -29,8 +29,6 @@ export function MainMenu() {
     language,
   }));
   const attached = useLabState(isAttached);
-  const offered = useLabState((state) => SECTIONS.flat().filter((id) => isOffered(id, state)));
-  const sections = SECTIONS.map((ids) => ids.filter((id) => offered.includes(id))).filter((ids) => ids.length > 0);
   return (
     <Menu.Root>
       <Menu.Trigger className={controls.icon} aria-label={words.more} title={words.more}>
@@ -39,14 +37,7 @@ export function MainMenu() {
       <Menu.Portal>
         <Menu.Positioner sideOffset={4} align="end" style={{ zIndex: 30 }}>
           <Menu.Popup className={controls.popup}>
-            {sections.map((section) => (
-              <div key={section[0]}>
-                {section.map((id) => (
-                  <CommandItem key={id} id={id} />
-                ))}
-                <div className={controls.separator} />
-              </div>
-            ))}
+            <Sections />
             {(attached ? (['keys'] as const) : TOGGLES).map((key) => (
               <Menu.CheckboxItem
                 key={key}
@@ -93,6 +84,19 @@ export function MainMenu() {
       </Menu.Portal>
     </Menu.Root>
   );
+}
+
+function Sections() {
+  const offered = useLabState((state) => SECTIONS.flat().filter((id) => isOffered(id, state)));
+  const sections = SECTIONS.map((ids) => ids.filter((id) => offered.includes(id))).filter((ids) => ids.length > 0);
+  return sections.map((section) => (
+    <div key={section[0]}>
+      {section.map((id) => (
+        <CommandItem key={id} id={id} />
+      ))}
+      <div className={controls.separator} />
+    </div>
+  ));
 }
 
 /** What a language calls itself. */

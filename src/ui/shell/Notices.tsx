@@ -26,16 +26,10 @@ export function Notices() {
       language,
     }),
   );
-  const attached = useLabState(isAttached);
   const [seen, setSeen] = useState(false);
   const state = status === 'stuck' && lab.paired === null ? words.status.stuck : null;
   return (
     <div className={styles.notices}>
-      {attached && (
-        <LazyPart>
-          <AttachedBar />
-        </LazyPart>
-      )}
       <Leading />
       {problem !== null && (
         <div className={`${styles.notice} ${styles.problem}`} role="alert">
@@ -96,11 +90,18 @@ const ExerciseBar = lazyPart(async () => (await import('#ui/exercises/ExerciseBa
 const LessonBar = lazyPart(async () => (await import('#ui/course/LessonBar.tsx')).LessonBar);
 const GuideBar = lazyPart(async () => (await import('#ui/guide/GuideBar.tsx')).GuideBar);
 
-/** Who leads through the scenario; without a guide, what to watch for. */
+/** Who leads through the scenario; without a guide, what to watch for; of attached programs, how they are. */
 function Leading() {
   const guide = useStore(guideOf(useLab()));
   // After closing a guide the reader knows what the scenario is about.
   const says = useLabState(({ lesson, about }) => about !== '' || (lesson !== null && guide === null));
+  const attached = useLabState(isAttached);
+  if (attached)
+    return (
+      <LazyPart>
+        <AttachedBar />
+      </LazyPart>
+    );
   if (guide === null || guide === 'closed')
     return says ? (
       <LazyPart fallback={<div className={styles.lesson} />}>

@@ -13,7 +13,7 @@ import { useFittingItems } from './use-fitting-items.ts';
 import { shellWords } from './words/words.ts';
 
 const ProtocolMenu = lazyPart(async () => (await import('./ProtocolMenu.tsx')).ProtocolMenu);
-const Subject = lazyPart(async () => (await import('#ui/attached/Subject.tsx')).Subject);
+const Subject = lazyPart(async () => (await import('#ui/attached/AttachedBar.tsx')).Subject);
 const Tools = lazyPart(async () => (await import('./Tools.tsx')).Tools);
 const ScenarioPicker = lazyPart(async () => (await import('./ScenarioPicker.tsx')).ScenarioPicker);
 

@@ -8,7 +8,7 @@ import { sampleColour, useEpochs } from '#ui/sample-colour.ts';
 import { useLabState } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { Cylinder, Padlock, Bars, Cross, Crown, Ending, PauseBars, VoteDot, Scissors } from './glyphs.tsx';
-import { Answer, Repeated, Shape } from './MessageSign.tsx';
+import { Answer, Shape } from './MessageSign.tsx';
 import styles from './Legend.module.css';
 import stage from './stage.module.css';
 import type { StageMark, StageWords } from './words/types.ts';
@@ -57,7 +57,7 @@ const OF_EXHIBIT: { readonly [mark in LegendMark]?: ReactNode } = {
   repeated: (
     <>
       <Shape kind="request" hollow={false} size={7} />
-      <Repeated size={7} />
+      <circle r={10.5} fill="none" stroke="currentColor" strokeWidth={1.5} strokeDasharray="2.5 2.5" />
     </>
   ),
   heartbeat: <Shape kind="heartbeat" hollow={false} size={4} />,

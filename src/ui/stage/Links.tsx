@@ -16,28 +16,15 @@ import type { StageWords } from './words/types.ts';
 
 export type Pair = readonly [NodeId, NodeId];
 
-/** The pairs of servers that are drawn: all, or the `usual` ones and those of `links`, with which something is wrong. */
-export function serverPairs(
-  servers: readonly NodeId[],
-  usual: readonly Pair[] | undefined,
-  links: World['links'],
-  store?: NodeId,
-): readonly Pair[] {
-  return pairsOf(servers).filter(([a, b]) =>
-    usual === undefined
-      ? a !== store && b !== store // No server talks to a store.
-      : linkId(a, b) in links || linkId(b, a) in links || usual.some((pair) => pair[0] === a && pair[1] === b),
-  );
-}
-
-/** Those of a client and a server where something is to be seen. */
-export function clientPairs(
+/** The pairs that are drawn: servers among each other, and clients where something is to be seen. */
+export function drawnPairs(
   servers: readonly NodeId[],
   clients: readonly NodeId[],
   links: World['links'],
   inTouch: ReadonlySet<string>,
+  isDrawn: (a: NodeId, b: NodeId) => boolean,
 ): readonly Pair[] {
-  return clients
+  const outside = clients
     .flatMap((client) => servers.map((server): Pair => [client, server]))
     .filter(
       ([client, server]) =>
@@ -45,6 +32,8 @@ export function clientPairs(
         links[linkId(client, server)] !== undefined ||
         links[linkId(server, client)] !== undefined,
     );
+  const inside = pairsOf(servers).filter(([a, b]) => isDrawn(a, b));
+  return [...inside, ...outside];
 }
 
 interface Props {

@@ -19,7 +19,7 @@ interface Props {
 export function MessageSign({ look, lane, size, thin, held, reset, fromServer }: Props) {
   return (
     <g className={styles.mark}>
-      <circle className={styles.halo} r={size + 4} />
+      <circle className={styles.halo} r={size + 4} data-repeated={look.repeated} />
       <g transform={`rotate(${bearing(lane).toFixed(1)})`}>
         {!thin && <line className={styles.trail} x1={-size - 20} x2={-size} />}
         {held ? (
@@ -28,7 +28,6 @@ export function MessageSign({ look, lane, size, thin, held, reset, fromServer }:
           <path className={styles.head} d={headPath(thin ? 4.5 : size + 1, thin ? 2.4 : 3.4)} />
         )}
       </g>
-      {look.repeated === true && <Repeated size={size} />}
       {reset ? (
         <Scissors size={size + 1} />
       ) : (
@@ -46,10 +45,6 @@ export function MessageSign({ look, lane, size, thin, held, reset, fromServer }:
       {look.answer !== null && !thin && <Answer answer={look.answer} at={size * 0.8} />}
     </g>
   );
-}
-
-export function Repeated({ size }: { readonly size: number }) {
-  return <circle r={size + 3} fill="none" stroke="currentColor" strokeWidth={1.5} strokeDasharray="2.5 2.5" />;
 }
 
 /** Longer than wide, so that its tip cannot be mistaken. */

@@ -87,11 +87,7 @@ export const ServerMark = memo(function ServerMark({
       <circle className={styles.halo} r={radius + 5} />
       {stepping && <circle className={styles.stepping} r={radius + 2} />}
       <Body {...{ record, look, longest, hatch, radius, ring, body }} />
-      <text
-        className={styles.id}
-        y={lower - radius * 0.06}
-        fontSize={clamp(radius * 0.42, 12, 18) * (look.label === undefined ? 1 : 0.8)}
-      >
+      <text className={styles.id} y={lower - radius * 0.06} fontSize={clamp(radius * 0.42, 12, 18)}>
         {look.label ?? place.id}
       </text>
       <text className={styles.sub} y={lower + Math.max(radius * 0.3, leastText * 0.6)} fontSize={sizeOf(sub)}>

@@ -11,7 +11,7 @@ import { groupsOf, isCut, type Groups } from './groups.ts';
 import { longestTimeout } from './longest.ts';
 import { lookOfNode } from './looks.ts';
 import { layoutStage, type Layout, type Size } from './layout.ts';
-import { clientPairs, serverPairs, type Pair } from './Links.tsx';
+import { drawnPairs, type Pair } from './Links.tsx';
 import { keyOfFlight, MAX_MARKS } from './Messages.tsx';
 
 export interface Scene {
@@ -34,7 +34,7 @@ export function useScene(size: Size | null, arrange = layoutStage): Scene | null
   const moment = useLabState(momentOf);
   const { scenario } = branch;
   const { world } = moment;
-  const { servers, pairs: usual } = clusterOf(branch);
+  const { servers, drawsLink } = clusterOf(branch);
   const layout = useMemo(
     () => (size === null ? null : arrange(size, servers, scenario.clients)),
     [size, servers, scenario, arrange],
@@ -44,13 +44,12 @@ export function useScene(size: Size | null, arrange = layoutStage): Scene | null
   const touched = inTouch(flights, scenario.clients);
   const view = useView();
   const store = servers.find((id) => lookOfNode(view, world.nodes[id]!, id).store === true);
-  const pairs = useMemo(
-    () => [
-      ...serverPairs(servers, usual, groups.length > 1 ? {} : world.links, store),
-      ...clientPairs(servers, scenario.clients, world.links, new Set(touched.split(','))),
-    ],
-    [servers, usual, groups, scenario, world.links, touched, store],
-  );
+  const pairs = useMemo(() => {
+    // No server talks to a store.
+    const isDrawn = (a: string, b: string) =>
+      drawsLink?.(a, b, groups.length > 1 ? {} : world.links) ?? (a !== store && b !== store);
+    return drawnPairs(servers, scenario.clients, world.links, new Set(touched.split(',')), isDrawn);
+  }, [servers, drawsLink, groups, scenario, world.links, touched, store]);
   if (layout === null) return null;
   return {
     moment,

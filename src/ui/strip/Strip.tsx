@@ -4,7 +4,7 @@
  */
 import { CircleX, Clock3, PauseCircle, ShieldCheck } from 'lucide-react';
 import { useMemo, useRef } from 'react';
-import type { Branch } from '#app/branch.ts';
+import { isAttached, type Branch } from '#app/branch.ts';
 import { clusterOf } from '#app/exhibit-view.ts';
 import { idleLinesAt } from '#app/idle-lines.ts';
 import type { NodeRecord } from '#model/world.ts';
@@ -36,7 +36,7 @@ export function Strip() {
       <LawNames laws={laws} />
       <HistoryState now={now} />
       <Trouble now={now} />
-      <Cost costs={now.costs} />
+      <Cost now={now} />
       <LaterWordTips area={line} focusable="button" />
     </section>
   );
@@ -140,7 +140,7 @@ function Trouble({ now: { branch, cursor, world } }: { readonly now: Now }) {
   );
 }
 
-function Cost({ costs }: { readonly costs: Costs }) {
+function Cost({ now: { costs, branch } }: { readonly now: Now }) {
   const { costs: words } = useWords(stripWords);
   const { bytes, ratio } = useWords(measureWords);
   const { sent, lost, forcedWrites, decided } = costs;
@@ -149,7 +149,7 @@ function Cost({ costs }: { readonly costs: Costs }) {
       <span>{words.sent(sent)}</span>
       <span>{words.lost(lost)}</span>
       <span>{words.bytes(bytes(costs.bytes))}</span>
-      <span className={styles.wide}>{words.forcedWrites(forcedWrites)}</span>
+      {!isAttached(branch) && <span className={styles.wide}>{words.forcedWrites(forcedWrites)}</span>}
       {decided > 0 && (
         <span className={styles.wider}>{words.perCommand(ratio(sent, decided), ratio(forcedWrites, decided))}</span>
       )}

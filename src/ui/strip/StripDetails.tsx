@@ -1,4 +1,5 @@
 /** All that the strip knows, in its popover: nothing of it depends on the width of the screen. */
+import { isAttached } from '#app/branch.ts';
 import { idleLinesAt } from '#app/idle-lines.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
@@ -109,21 +110,25 @@ function LawLine({
   );
 }
 
-function CostTable({ now: { costs } }: { readonly now: Now }) {
+function CostTable({ now: { costs, branch } }: { readonly now: Now }) {
   const { costs: words } = useWords(stripWords);
   const { bytes, ratio } = useWords(measureWords);
   const { sent, delivered, lost, forcedWrites, decided } = costs;
-  const rows: readonly (readonly [string, string])[] = [
+  const traffic: readonly (readonly [string, string])[] = [
     [words.rows.sent, String(sent)],
     [words.rows.delivered, String(delivered)],
     [words.rows.lost, String(lost)],
     [words.rows.bytes, bytes(costs.bytes)],
+  ];
+  const others: typeof traffic = [
     [words.rows.forcedWrites, String(forcedWrites)],
     [words.rows.decided, String(decided)],
     [words.rows.messagesPer, ratio(sent, decided)],
     [words.rows.writesPer, ratio(forcedWrites, decided)],
     [words.rows.bytesPer, decided === 0 ? '–' : bytes(Math.round(costs.bytes / decided))],
   ];
+  // The lab sees neither the disks of attached programs nor their decisions.
+  const rows = isAttached(branch) ? traffic : [...traffic, ...others];
   return (
     <table className={styles.table}>
       <tbody>

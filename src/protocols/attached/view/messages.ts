@@ -8,8 +8,17 @@ import { clip } from './clip.ts';
 /** Characters. */
 const LONGEST = { type: 40, label: 30, name: 60, value: 10_000 } as const;
 const MOST_FIELDS = 100;
+const COLOURS = 7;
 
 const ENVELOPE = ['type', 'msg_id', 'in_reply_to'];
+
+/** There are no epochs, so their colours tell types apart; a reply has that of its request. */
+function colourOf(type: string): number {
+  const name = type.slice(0, LONGEST.type).replace(/_ok$/, '');
+  let sum = 0;
+  for (let at = 0; at < name.length; at++) sum = (sum * 31 + name.charCodeAt(at)) % 1_009;
+  return 1 + (sum % COLOURS);
+}
 
 export function messageView({ type, body, repeats }: Message, words: ViewWords): MessageView {
   const all = Object.entries(body);
@@ -28,7 +37,7 @@ export function messageView({ type, body, repeats }: Message, words: ViewWords):
     label: repeats === undefined ? label : words.repeated(label),
     kind: body['in_reply_to'] === undefined && !type.endsWith('_ok') ? 'request' : 'reply',
     answer: type === 'error' ? 'no' : null,
-    epoch: null,
+    epoch: colourOf(type),
     fields: [...fields, ...added].map((field) => ({ ...field, on: 'memory' })),
     repeated: repeats !== undefined,
   };

@@ -2,6 +2,7 @@
 import type { Observer } from '#model/exhibit.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Cluster } from '#model/view.ts';
+import { linkId } from '#model/world.ts';
 import { isRecord, parseJson, type Body } from '#protocols/attached/node/json.ts';
 import { isProgram } from '#protocols/attached/node/names.ts';
 import { parseOutput, type Notice } from '#protocols/attached/node/output.ts';
@@ -33,7 +34,7 @@ export interface Process {
 export interface Processes {
   readonly byNode: { readonly [node: NodeId]: Process };
   readonly cluster: Cluster;
-  /** All servers of the scenario, and the pairs of them between which something was sent. */
+  /** All servers of the scenario, and those of them, and pairs of them, that something was sent to or from. */
   readonly all: readonly NodeId[];
   readonly used: ReadonlySet<string>;
 }
@@ -105,19 +106,24 @@ function withLink(processes: Processes, from: NodeId, to: NodeId): Processes {
   const key = isToClient ? (all.includes(to) ? to : from) : keyOf(from, to);
   if (processes.used.has(key) || (isToClient && isProgram(key))) return processes;
   const used = new Set([...processes.used, key, from, to]);
-  const { servers, pairs } = clusterOf(all, used);
+  const next = clusterOf(all, used);
   // The same list stays the same object: layouts are remembered by it.
-  const isSame = servers.length === cluster.servers.length;
-  return { ...processes, used, cluster: { servers: isSame ? cluster.servers : servers, pairs } };
+  const { servers } = next.servers.length === cluster.servers.length ? cluster : next;
+  return { ...processes, used, cluster: { ...next, servers } };
 }
 
-function clusterOf(all: readonly NodeId[], used: ReadonlySet<string>): Required<Cluster> {
+function clusterOf(all: readonly NodeId[], used: ReadonlySet<string>): Cluster {
   const servers = all.filter((id) => isProgram(id) || used.has(id));
   const isSmall = all.filter(isProgram).length <= FEW.programs;
-  const pairs = servers
-    .flatMap((a, at) => servers.slice(at + 1).map((b) => [a, b] as const))
-    .filter(([a, b]) => used.has(keyOf(a, b)) || (isSmall && isProgram(a) && isProgram(b)));
-  return { servers, pairs: pairs.length > FEW.links ? [] : pairs };
+  const isLegible = [...used].filter((key) => key.includes(' ')).length <= FEW.links;
+  return {
+    servers,
+    drawsLink: (a, b, links) =>
+      (isSmall && isProgram(a) && isProgram(b)) ||
+      (isLegible && used.has(keyOf(a, b))) ||
+      linkId(a, b) in links ||
+      linkId(b, a) in links,
+  };
 }
 
 function keyOf(a: NodeId, b: NodeId): string {

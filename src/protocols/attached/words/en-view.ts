@@ -15,7 +15,7 @@ export const viewEnglish: ViewWords = {
   legend: {
     following: 'a process of your program',
     store: 'one of Maelstrom’s services, shown once it is used',
-    request: 'a message, with the first letter of its type',
+    request: 'a message, with the first letter and the colour of its type',
     reply: 'a reply: it has “in_reply_to”, or its type ends with “_ok”',
     repeated: 'a repetition: the same body was sent on this link before',
   },

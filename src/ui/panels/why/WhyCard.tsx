@@ -59,17 +59,7 @@ export function WhyCard() {
           <p>{event.refused.text}</p>
         </>
       )}
-      {first === undefined ? (
-        event.refused === null && (
-          <>
-            <h2 className={styles.title}>{event.said.title}</h2>
-            {event.said.text !== null && <Paragraph text={event.said.text} />}
-            {event.said.code !== undefined && <p className={styles.code}>{event.said.code}</p>}
-          </>
-        )
-      ) : (
-        <Note entry={first} first />
-      )}
+      {first === undefined ? event.refused === null && <Said said={event.said} /> : <Note entry={first} first />}
       {event.torn !== null && <p className={styles.warning}>{event.torn}</p>}
       {event.error !== null && (
         <p className={styles.bad}>
@@ -101,6 +91,16 @@ export function WhyCard() {
         </>
       )}
     </div>
+  );
+}
+
+function Said({ said: { title, text, code } }: Pick<MomentText, 'said'>) {
+  return (
+    <>
+      <h2 className={styles.title}>{title}</h2>
+      {text !== null && <Paragraph text={text} />}
+      {code !== undefined && <p className={styles.code}>{code}</p>}
+    </>
   );
 }
 

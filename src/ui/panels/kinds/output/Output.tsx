@@ -1,6 +1,6 @@
 /** A panel of what nodes wrote: for each its latest lines, each with the way to its event. */
 import { memo } from 'react';
-import type { OutputLine, OutputPanel } from '#model/panels.ts';
+import type { OutputLine, OutputPanel } from '#model/output-panel.ts';
 import { Empty } from '#ui/panels/kinds/parts/Lines.tsx';
 import { panelWords } from '#ui/panels/words/words.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';
