@@ -22,7 +22,11 @@ const general: Exhibit = exhibit<State, Message, Durable, Observed & { readonly 
   views: inEachLanguage((language) => attachedView(attachedWords[language])),
   words: attachedWords,
   glossary: async () => (await import('./words/glossary.ts')).attachedGlossary,
-  notes: {...Object.fromEntries(Object.keys(attachedWords.en.notes).map((note) => [note, origin])), log: { ...origin, minor: true }, 'log-skipped': { ...origin, minor: true }},
+  notes: {
+    ...Object.fromEntries(Object.keys(attachedWords.en.notes).map((note) => [note, origin])),
+    log: { ...origin, minor: true },
+    'log-skipped': { ...origin, minor: true },
+  },
   observer: withProcesses(attachedObserver),
   laws: [],
   rules: [],

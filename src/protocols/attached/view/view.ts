@@ -12,7 +12,9 @@ import { workloadPanels } from './workload-panels.ts';
 
 const MARKS = ['following', 'store', 'request', 'reply', 'repeated'] as const;
 
-export function attachedView(all: AttachedWords): View<State, Message, Durable, Observed & { readonly processes: Processes }> {
+export function attachedView(
+  all: AttachedWords,
+): View<State, Message, Durable, Observed & { readonly processes: Processes }> {
   const words = all.view;
   const programs = programPanels(words);
   return {
@@ -20,7 +22,10 @@ export function attachedView(all: AttachedWords): View<State, Message, Durable, 
     message: (message) => messageView(message, words),
     event: (moment, was) => eventText(moment, was, words),
     cluster: ({ processes }) => processes.cluster,
-    panels: ({ world }, observed) => [...programs(world, observed.processes), ...workloadPanels(observed, all).map((panel) => ({ ...panel, tab: words.workloadTab }))],
+    panels: ({ world }, observed) => [
+      ...programs(world, observed.processes),
+      ...workloadPanels(observed, all).map((panel) => ({ ...panel, tab: words.workloadTab })),
+    ],
     legend: MARKS.map((mark) => ({ mark, text: words.legend[mark] })),
   };
 }

@@ -1,6 +1,7 @@
 /** What the event on screen did, which rule said so and where it stands in the paper, and what follows. */
 import { ArrowLeftToLine, ArrowRightToLine, CircleX } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { isAttached } from '#app/branch.ts';
 import { promiseWords, verdictAt } from '#app/verdict.ts';
 import { operationsIn, ToOperations } from '#ui/panels/clients/ToOperations.tsx';
 import { wrongText } from '#ui/panels/clients/wrong-text.ts';
@@ -18,6 +19,7 @@ import styles from './WhyCard.module.css';
 
 const ContradictedClaims = lazyPart(async () => (await import('#ui/claims/ContradictedClaims.tsx')).ContradictedClaims);
 
+const LostValue = lazyPart(async () => (await import('#ui/attached/EventDetails.tsx')).LostValue);
 const LatestInput = lazyPart(async () => (await import('#ui/attached/EventDetails.tsx')).LatestInput);
 
 /** Notes that are shown before the rest is asked for. */
@@ -165,17 +167,22 @@ function RuleSwitch({ rule }: { readonly rule: string }) {
   );
 }
 
-function Violations({ now: { judged, cursor, history } }: { readonly now: Now }) {
+function Violations({ now: { judged, cursor, history, branch } }: { readonly now: Now }) {
   const words = useWords(panelWords);
   const catalogue = useCatalogue();
   return judged.broken
     .filter(({ seq }) => seq === cursor)
-    .map(({ law, terms }) => (
+    .map(({ law, terms }, index, verdicts) => (
       <div key={law} className={styles.violation}>
         <h2 className={styles.title}>
           <CircleX size={15} aria-hidden /> {words.why.violated(catalogue.laws[law]?.title ?? law)}
         </h2>
         <Paragraph text={catalogue.laws[law]?.violation(terms) ?? ''} />
+        {isAttached(branch) && (
+          <LazyPart>
+            <LostValue verdict={verdicts[index]!} />
+          </LazyPart>
+        )}
         <ToOperations history={history} ops={operationsIn(terms, history)} />
       </div>
     ));
