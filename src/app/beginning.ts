@@ -7,7 +7,7 @@ import type { RunState } from './state.ts';
 export function beginning(exhibit: Exhibit, scenario: Scenario, lesson: string | null): RunState {
   const branch = firstBranch(exhibit, scenario);
   return {
-    exhibit,
+    exhibit: branch.exhibit,
     lesson,
     about: '',
     law: lawBrokenBy(exhibit, lesson),

@@ -27,12 +27,10 @@ export async function replayInSlices(
   let deadline = performance.now() + SLICE;
   for (let next = run.next(); ; next = run.next()) {
     if (next.done === true) {
-      branch.script.push(...next.value.trace.script);
-      return { branch, flaw: next.value.flaw };
+      return { branch: { ...branch, script: [...next.value.trace.script] }, flaw: next.value.flaw };
     }
     if (next.value.world.now > until) {
-      branch.script.push(...shared.trace.script);
-      return { branch, flaw: null };
+      return { branch: { ...branch, script: [...shared.trace.script] }, flaw: null };
     }
     if (next.value.choice !== null) extend(branch, next.value);
     if (needsCheck(branch)) await checkGuarantee(branch);

@@ -89,6 +89,7 @@ export function shortenRun(
   run: Trace,
   wanted: string | undefined,
 ): { readonly law: string; readonly trace: Trace } {
+  if (exhibit.protocol.attached !== undefined) throw new BadInput(words.attachedShrink);
   const { law, trace } = broken(exhibit, run, wanted);
   const shrinking = new Shrink(exhibit, trace, law);
   while (!shrinking.advance(Infinity));

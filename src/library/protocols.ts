@@ -1,5 +1,5 @@
 /** All protocols at once, for functions that answer at once. Commands load the one that they need. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit, ExhibitSource } from '#model/exhibit.ts';
 import chubby from '#protocols/chubby/index.ts';
 import consulLock from '#protocols/consul-lock/index.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';
@@ -37,7 +37,10 @@ const exhibits: { readonly [name in ProtocolName]: Exhibit } = {
 };
 
 /** For code that loads them by name. */
-export const sources = Object.entries(exhibits).map(([name, exhibit]) => ({ name, load: async () => exhibit }));
+export const sources: readonly ExhibitSource[] = [
+  ...Object.entries(exhibits).map(([name, exhibit]) => ({ name, load: async () => exhibit })),
+  { name: 'attached', unlisted: true, load: async () => (await import('#protocols/attached/index.ts')).default },
+];
 
 /** Throws BadInput: a program may have been given any text. */
 export function exhibitOf(name: string): Exhibit {

@@ -1,4 +1,5 @@
 /** A run, played or replayed, and what came of it. */
+import { exhibitNamed } from '#app/exhibits.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import { replaying } from '#app/share/replaying.ts';
@@ -80,10 +81,9 @@ export async function linkTo(sources: readonly ExhibitSource[], trace: GivenTrac
   if (trace === null || typeof trace !== 'object') throw new BadInput(words.noTrace);
   checkedOptions('trace', TraceForm, trace);
   const { protocol } = trace.scenario;
-  const source = sources.find(({ name }) => name === protocol);
-  if (source === undefined)
-    throw badInputOf({ kind: 'unknown-protocol', name: protocol, known: sources.map(({ name }) => name) });
-  return linkOf(await source.load(), trace as unknown as Trace);
+  const found = await exhibitNamed(sources, protocol);
+  if ('kind' in found) throw badInputOf(found);
+  return linkOf(found, trace as unknown as Trace);
 }
 
 export async function linkOf(exhibit: Exhibit, trace: Trace): Promise<string> {

@@ -34,17 +34,19 @@ export class Connection {
   async read(reader: Reader): Promise<void> {
     const { signal } = this.abort;
     while (!signal.aborted) {
-      let deadline = performance.now() + SLICE;
+      let busy = 0;
       for await (const update of this.updates()) {
+        const begun = performance.now();
         this.isConnected = true;
         this.position += update.entries.length;
         await reader.take(update);
         this.answered = update.status?.answered ?? this.answered;
         this.release();
         if (update.status?.end === 'closed') this.close();
-        if (performance.now() < deadline) continue;
+        busy += performance.now() - begun;
+        if (busy < SLICE) continue;
         await yieldToEventLoop();
-        deadline = performance.now() + SLICE;
+        busy = 0;
       }
       this.isConnected = false;
       this.release();

@@ -2,7 +2,7 @@
  * Keeps a page and `lab attach` in step. Whether the run goes on is the lab's state: pausing in any page stops the bus and
  * the programs, and every page that follows the run plays while it goes.
  */
-import { breaksAt } from '#app/branch.ts';
+import { breaksAt, firstViolation } from '#app/branch.ts';
 import { Lab } from '#app/lab.ts';
 import type { ScreenState } from '#app/state.ts';
 import { appWords } from '#app/words/words.ts';
@@ -27,6 +27,8 @@ export class Follower implements Remote {
   private readonly switches: ('stop' | 'go')[] = [];
   /** The user has pressed Play: when the picture reaches the event at which the lab stands, the lab is to go on. */
   private mayGo = false;
+  /** The event from which the run last went on while this page watched; violations before it have been passed. */
+  private resumedAt: number | null = null;
 
   constructor(connection: Connection, exhibit: Exhibit, scenario: Scenario, screen: Partial<ScreenState>) {
     this.connection = connection;
@@ -40,7 +42,8 @@ export class Follower implements Remote {
       stops: (branch, seq) => breaksAt(branch, seq, null),
     });
     this.lab.screen.store.subscribe((now, before) => this.screenChanged(now, before));
-    this.run.store.subscribe(({ live }, before) => {
+    this.run.store.subscribe(({ live, judgements }, before) => {
+      if (judgements !== before.judgements) this.showLateViolation();
       if (live?.offer != null && before.live?.offer == null) this.lab.pause();
     });
   }
@@ -51,8 +54,10 @@ export class Follower implements Remote {
 
   take(update: Update): void {
     const { run, lab } = this;
+    const [wasGoing, head] = [run.isGoing, run.current.moments.length - 1];
     run.take(update, isMoving(lab.screen.store.getState()));
     if (update.status === undefined || !run.isGoing) return;
+    if (!wasGoing) this.resumedAt = this.resumedAt === null ? run.current.moments.length - 1 : head;
     this.mayGo = false;
     if (run.state.isFollowing && this.switches.length === 0 && lab.screen.store.getState().mode === 'paused')
       lab.play();
@@ -106,6 +111,15 @@ export class Follower implements Remote {
     this.run.change({ offer: null });
     this.toPresent();
     for (const command of commands) if (!(await this.command(command))) return;
+  }
+
+  /** Some violations are found only a while after their event. The run stops for them all the same. */
+  private showLateViolation(): void {
+    const { run } = this;
+    const head = run.current.moments.length - 1;
+    const since = Math.min(head, this.resumedAt ?? 0);
+    const seq = firstViolation(run.current, since, head);
+    if (seq !== null && run.state.isFollowing) this.lab.seek(seq);
   }
 
   private report(command: string, refusal: string): boolean {

@@ -88,8 +88,12 @@ test.each([
     '{"consensusLab": 1, "protocol": "gossip", "network": {"loss": "ten"}}',
     "bad-number: 'ten' is no value for loss; a share such as 10%, at most 100%",
   ],
-  [`"${'x'.repeat(4_000_000)}"`, 'too-large: it is too large: more than 4,000,000 characters'],
 ])('%.60s', async (text, answer) => {
   if (typeof answer === 'string') expect(flawText(await readFile(EXHIBITS, text))).toBe(answer);
   else expect(flawText(await readFile(EXHIBITS, text))).toMatch(answer);
+});
+
+test('a file beyond the limit is not read', async () => {
+  const opened = await readFile(EXHIBITS, 'x'.repeat(200_000_001));
+  expect(flawText(opened)).toBe('too-large: it is too large: more than 200,000,000 characters');
 });

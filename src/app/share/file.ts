@@ -11,8 +11,8 @@ import { notOpened, openParsed, type Opened, type ParsedRun, type ScriptLine, ty
 import type { Flaw } from './words/flaw.ts';
 import { detailed } from './words/words.ts';
 
-/** Characters of a file. */
-export const FILE_LIMIT = 4_000_000;
+/** Characters of a file. That of attached programs holds every line that they wrote. */
+export const FILE_LIMIT = 200_000_000;
 
 const Nodes = v.optional(v.union([v.number(), v.array(v.string())]));
 const Share = v.optional(v.union([v.number(), v.string()]));

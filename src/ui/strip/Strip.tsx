@@ -15,7 +15,7 @@ import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import { waitingIn } from '#ui/panels/clients/operations.ts';
 import { LawIcon } from '#ui/panels/laws/LawIcon.tsx';
 import { lawStatuses, type LawStatus } from '#ui/panels/laws/law-status.ts';
-import { useNow, type Costs, type Now } from '#ui/panels/now.ts';
+import { useNow, type Now } from '#ui/panels/now.ts';
 import { measureWords } from '#ui/words/words.ts';
 import styles from './Strip.module.css';
 import { waitingReason } from './waiting.ts';

@@ -1,7 +1,7 @@
 import type { LiveWords } from './types.ts';
 
 export const en: LiveWords = {
-  branch: (seq) => `rerun to event ${seq}`,
+  branch: (seq) => `rerun, new after event ${seq}`,
   future: 'the programs have not reached that time, and cannot be fast-forwarded',
   earlierBranch: 'this branch has no programs any more; go back to the present',
   exited: 'the lab has exited, and the programs with it',

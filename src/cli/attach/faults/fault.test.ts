@@ -1,8 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { typeWord } from '#app/live/wire.ts';
 import { inPlaceSetup } from '#testing/attach/in-place.ts';
 import { numberedBroadcast } from '#testing/attach/numbered-broadcast.ts';
 import { choicesAfter, commands, startedSession } from '#testing/attach/session.ts';
-import { parseFaults, printFaults, typeWord } from './fault.ts';
+import { parseFaults, printFaults } from './fault.ts';
 import { NEMESES, randomFaults } from './random.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,0 +1,68 @@
+/** Pages on a session, without HTTP and on the test's clock: the page's own connection reads the server's own feed. */
+import { Writable } from 'node:stream';
+import { onTestFinished, vi } from 'vitest';
+import { Connection, type Fetch } from '#app/live/connection.ts';
+import type { Follower } from '#app/live/follower.ts';
+import { openLive } from '#app/live/open-live.ts';
+import { ANSWERED_HEADER } from '#app/live/wire.ts';
+import { Feed } from '#cli/attach/page/feed.ts';
+import type { Session } from '#cli/attach/session.ts';
+import { attachedSource } from '#protocols/index.ts';
+import { onTestClock } from './in-place.ts';
+
+export class Pages {
+  readonly feed: Feed;
+  private isReachable = true;
+  private readonly breaks = new Set<() => void>();
+
+  constructor(session: Session) {
+    this.feed = new Feed(session);
+    vi.stubGlobal('requestAnimationFrame', (draw: (now: number) => void) =>
+      setTimeout(() => draw(performance.now()), 16),
+    );
+    onTestFinished(() => void vi.unstubAllGlobals());
+  }
+
+  async open(): Promise<Follower> {
+    const connection = new Connection(this.fetch);
+    const follower = (await onTestClock(openLive(connection, attachedSource, {})))!;
+    onTestFinished(() => {
+      connection.close();
+      follower.lab.dispose();
+    });
+    return follower;
+  }
+
+  /** False: the streams break, and nothing is answered. */
+  setReachable(isReachable: boolean): void {
+    this.isReachable = isReachable;
+    for (const end of this.breaks) end();
+    this.breaks.clear();
+  }
+
+  private readonly fetch: Fetch = async (path, { body }) => {
+    if (!this.isReachable) throw new TypeError('Failed to fetch');
+    if (path === 'act') {
+      const { refusal, answered } = await this.feed.command(body as string);
+      return new Response(refusal, { headers: { [ANSWERED_HEADER]: String(answered) } });
+    }
+    const stream = new ReadableStream<Uint8Array>({
+      start: (controller) => {
+        const out = new Writable({
+          write(chunk: Buffer, _, done) {
+            // Lines do not arrive whole.
+            for (const part of [chunk.subarray(0, 7), chunk.subarray(7)]) controller.enqueue(new Uint8Array(part));
+            done();
+          },
+          final: () => controller.close(),
+        });
+        this.breaks.add(() => {
+          out.destroy();
+          controller.error(new TypeError('network error'));
+        });
+        this.feed.add(out, Number(path.split('=')[1]));
+      },
+    });
+    return new Response(stream);
+  };
+}
