@@ -31,10 +31,10 @@ export interface Setup {
   launcher(run?: number): Launcher;
 }
 
-/** A person must be able to follow a run; a test should be over soon. */
+/** A person must be able to follow a run. A test should be over soon, and only faults, which a script can name, may reorder its messages. */
 const USUAL = {
   watched: { rate: '2', 'time-limit': '20s', latency: '200-300' },
-  tested: { rate: '20', 'time-limit': '3s', latency: '0-10' },
+  tested: { rate: '20', 'time-limit': '3s', latency: '2' },
 } as const;
 
 const USUAL_NODES = 3;

@@ -16,7 +16,7 @@ export const attachEnglish: AttachWords = {
     '--clients N': 'how many clients there are (one for each process, from 2 to 5); 2n is two for each',
     '--rate N': 'operations a second (2; with --test 20); 0: only those that you ask for',
     '--time-limit TIME': 'for how long clients begin operations (20s; with --test 3s)',
-    '--latency MIN-MAX': 'between servers, in ms (200-300; with --test 0-10)',
+    '--latency MIN-MAX': 'between servers, in ms (200-300; with --test 2)',
     '--topology NAME': `the neighbours that broadcast suggests (grid): ${TOPOLOGIES.join(', ')}`,
     '--consistency-model NAME':
       'what transactions must keep (strict-serializable): read-committed, snapshot-isolation, serializable, …',
