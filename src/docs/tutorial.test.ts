@@ -33,7 +33,7 @@ const commandsOf = (step: string) =>
 /** A pass must not depend on how busy the machine is, and a value that is lost stays lost however long one waits. */
 const PATIENCE = {
   pass: ['--timeout', '60s', '--settle', '60s'],
-  fail: ['--timeout', '60s', '--settle', '100ms', '--no-shrink'],
+  fail: ['--timeout', '60s', '--time-limit', '6s', '--settle', '100ms', '--no-shrink'],
 };
 
 test('each of the four steps has a command', () => {
@@ -49,11 +49,7 @@ test.concurrent.for(LANGUAGES)(
       const place = join(folder, `${name}-${index}`);
       mkdirSync(place);
       writeFileSync(join(place, file), source(name, index + 1));
-      if (name === 'go')
-        await promisify(execFile)('go', ['build', file], {
-          cwd: place,
-          env: { ...process.env, GOCACHE: join(folder, 'cache'), GOPATH: join(folder, 'go') },
-        });
+      if (name === 'go') await promisify(execFile)('go', ['build', file], { cwd: place });
       for (const { words, passes } of commandsOf(step)) {
         let said = '';
         const write = (text: string) => void (said += text);

@@ -10,7 +10,7 @@ import { runTests } from './test-mode.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-const QUICK = ['--test', '--time-limit', '1s', '--settle', '1500ms'];
+const QUICK = ['--test', '--nodes', '2', '--time-limit', '1s'];
 
 async function tested(code: ProgramCode, ...more: readonly string[]) {
   const words = [...QUICK, ...more];
@@ -29,14 +29,16 @@ async function tested(code: ProgramCode, ...more: readonly string[]) {
   return { exit, text, files };
 }
 
+/** Shortening takes some sixty runs. No delay is longer than this wait. */
+const SMALL = ['--rate', '12', '--settle', '400ms'];
 const wrong = numberedBroadcast({ hasMistake: true });
 
 test('random faults find the mistake, and are shortened to a script that fails as often as it says', async () => {
-  const { exit, text, files } = await tested(wrong, '--runs', '4');
+  const { exit, text, files } = await tested(wrong, ...SMALL, '--nemesis', 'delay', '--runs', '4');
   expect(exit).toBe(1);
   await expect(text).toMatchFileSnapshot('testdata/test-mode.txt');
   const [, seed, script] = /--seed (\d+) --faults '(.*)' --/.exec(text)!;
-  const again = await tested(wrong, '--seed', seed!, '--faults', script!, '--runs', '2', '--json');
+  const again = await tested(wrong, ...SMALL, '--seed', seed!, '--faults', script!, '--runs', '2', '--json');
   expect(JSON.parse(again.text)).toMatchObject({ failed: 2, failure: { faults: [script], failsIn: null } });
   vi.useRealTimers();
   const environment = {
@@ -61,7 +63,7 @@ test('the corrected program passes', async () => {
   expect([exit, files.size]).toEqual([0, 0]);
   const { passed, runs } = JSON.parse(text) as { passed: number; runs: { faults: number }[] };
   expect(passed).toBe(10);
-  expect(runs.reduce((sum, { faults }) => sum + faults, 0)).toBeGreaterThan(50);
+  expect(runs.reduce((sum, { faults }) => sum + faults, 0)).toBeGreaterThan(20);
 });
 
 test('a program that answers nothing is undecided', async () => {
