@@ -32,6 +32,7 @@ import { badInputOf, readText } from '#library/input.ts';
 import { eventText, judgementOf } from '#library/judge.ts';
 import { findingsOf } from '#library/transactions.ts';
 import type { TransactionFindings } from '#library/types.ts';
+import { exhibitFor } from '#model/exhibit.ts';
 import type { Plain } from '#model/protocol.ts';
 import { parsed, wholeNumber } from './arguments.ts';
 import { BadInput, EXIT, writeJson, type Command, type Context } from './command.ts';
@@ -205,9 +206,12 @@ function historyCase(context: Context, text: string, { format, model, consistenc
 }
 
 /** A run, replayed; by the promise of its exhibit, or by a model that is named, in the terms of the export. */
-async function runCase(context: Context, file: string, { model, consistency, initial }: Question): Promise<Case> {
-  const { exhibit, shared } = await openRun(context, file);
+async function runCase(context: Context, file: string, question: Question): Promise<Case> {
+  const { exhibit: general, shared } = await openRun(context, file);
   const { scenario } = shared.trace;
+  const exhibit = exhibitFor(general, scenario);
+  const { isolation } = exhibit.laws.find((law) => law.isolation !== undefined) ?? {};
+  const { model = isolation?.workload, consistency = isolation?.model as Promised | undefined, initial } = question;
   const { moments, flaw } = replayWithMoments(exhibit, shared);
   const differed = flaw?.kind === 'differs' || flaw?.kind === 'ended-early';
   if (flaw !== null && !differed) throw badInputOf(flaw);

@@ -1,4 +1,5 @@
 /** A live run in a person's hands, in the page or the terminal: its clients, its faults, and the commands that steer it. */
+import { IsolationJudge } from '#app/attached/isolation-judge.ts';
 import { breaksAt } from '#app/branch.ts';
 import { readText } from '#library/input.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
@@ -33,6 +34,12 @@ export class Session {
   divergence: Divergence | null = null;
   /** Called with each run that takes the place of the last, before anything happens in it. */
   onRun: ((live: LiveRun) => void) | null = null;
+  /** Called when a violation is found after its event, as those of transactions are. */
+  onLateViolation: ((seq: number) => void) | null = null;
+  private readonly isolation = new IsolationJudge(({ seq }) => {
+    this.live.stop();
+    this.onLateViolation?.(seq);
+  });
   private readonly setup: Setup;
   private injector: Injector;
   private work = new AbortController();
@@ -83,6 +90,7 @@ export class Session {
 
   close(): void {
     this.work.abort();
+    this.isolation.stop();
     this.live.close();
   }
 
@@ -143,6 +151,7 @@ export class Session {
     const { live } = this;
     live.listen(({ world }) => {
       if (breaksAt(live.branch, world.seq, null)) live.stop();
+      this.isolation.follow(live.branch);
     });
     return new Injector(live, faults);
   }

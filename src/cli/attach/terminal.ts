@@ -28,6 +28,7 @@ export class Terminal {
     this.context = context;
     this.follow(session.live);
     session.onRun = (live) => this.follow(live);
+    session.onLateViolation = (seq) => violationLines(session.live.branch, seq).forEach((line) => this.write(line));
   }
 
   /** Until the lines end, or one is `quit`. `echo`: they were not typed, so they are not on the screen yet. */

@@ -19,7 +19,7 @@ function fateText(fate: Fate): string {
 export const trailEnglish: TrailWords = {
   title: (value) => `Where ${value.length > 40 ? `${value.slice(0, 40)}…` : value} went`,
   missed: (server) => `What may not have reached ${server}`,
-  origin: (server, op, at) => `${op} with it was sent to ${server} at ${at} ms`,
+  origin: (server, op, at) => `a client sent it to ${server} at ${at} ms (${op})`,
   message: (id, type, sent, fate) => `${id} ${type} sent at ${sent} ms, ${fateText(fate)}`,
   more: (count) => `and ${count} more ${count === 1 ? 'message' : 'messages'}`,
   notSent: (server, reached) =>

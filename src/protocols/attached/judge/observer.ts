@@ -33,7 +33,7 @@ export interface Observed {
   /** By operation. */
   readonly open: Table<Call>;
   readonly tally: Tally;
-  /** By program, what it has written last that was no message. */
+  /** By program, what its process has written last that was no message. */
   readonly lastLines: Table<readonly string[]>;
   /** How many replies were malformed, and the first of them. */
   readonly malformed: { readonly count: number; readonly first: NoteTerms['malformed-reply'] } | null;
@@ -87,6 +87,7 @@ export const attachedObserver: Observer<State, Message, Durable, Observed> = {
     let [observed, { violations }] = [was, was];
     const report: Report = (law, terms) => void (violations = { [law]: terms, ...violations });
     const { seq, now: at } = moment.world;
+    if (moment.choice?.type === 'crash') observed = { ...was, lastLines: withoutKey(was.lastLines, moment.choice.node) };
     for (const effect of moment.effects) {
       if (effect.type === 'invoke') {
         const request = effect.command as Request & { readonly server: NodeId };

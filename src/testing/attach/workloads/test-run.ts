@@ -1,0 +1,14 @@
+/** A run as `attach --test` makes it, of a program in place. Needs fake timers. */
+import { splitWords } from '#cli/attach/flags.ts';
+import { USUAL_NEMESES, type Nemesis } from '#cli/attach/faults/random.ts';
+import { Tester, type TestResult } from '#cli/attach/test-runs/test-run.ts';
+import { inPlaceSetup, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
+
+/** `flags`: parted by spaces; `faults`: as after --faults. */
+export async function testRun(code: ProgramCode, flags: string, faults = ''): Promise<TestResult> {
+  const words = ['--test', ...flags.split(' '), '--faults', faults];
+  const setup = await inPlaceSetup(code, words);
+  const nemeses = (splitWords(words).flags.nemesis?.split(',') ?? USUAL_NEMESES) as readonly Nemesis[];
+  const tester = new Tester(setup, 1, () => undefined);
+  return onTestClock(tester.run({ seed: setup.scenario.seed, faults: setup.faults, nemeses }));
+}
