@@ -48,6 +48,7 @@ export function printReport(
 function summary(exhibit: Exhibit, scenario: Scenario, document: RunDocument): string {
   const { events, now, leaders, committed, nodes, messages, forcedWrites, operations, link } = document;
   const { name, epoch } = exhibit.words[LANGUAGE];
+  const isJudgedByLaws = exhibit.protocol.attached !== undefined && document.undecided === 'no-specification';
   const ended = (wanted: string) => operations.filter(({ outcome }) => outcome === wanted).length;
   return [
     words.title(name, scenario.servers.length, scenario.clients.length, scenario.seed, events, now),
@@ -67,7 +68,7 @@ function summary(exhibit: Exhibit, scenario: Scenario, document: RunDocument): s
     headed('messages', words.messages(messages.sent, messages.delivered, messages.lost, forcedWrites)),
     headed('operations', words.operations(operations.length, ended('ok'), ended('fail'), ended('unknown'))),
     ...document.withoutEffect.map(({ line, why }) => headed('idle', words.withoutEffect(line, why))),
-    ...lawLines(document),
+    ...lawLines(isJudgedByLaws ? { ...document, undecided: null } : document),
     ...operations
       .filter(({ op }) => document.lostWrites.includes(op))
       .map(({ op, command }) => headed('lost', words.lostWrite(op, command))),

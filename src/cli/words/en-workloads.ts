@@ -15,7 +15,7 @@ export const workloadEnglish: WorkloadWords = {
     nothingAsked: 'nothing was asked',
     nothingAnswered: 'nothing was answered',
     nothingSucceeded: 'no operation succeeded',
-    neverSucceeded: (type, count) => `no ${type} succeeded, of ${count}`,
+    neverSucceeded: (type, count) => `no ${type} succeeded (${count} asked)`,
     notRead: (servers) => `no final read of ${servers.join(', ')} was answered`,
     shareNotJudged: 'the run ended before its availability was judged',
     tooManyOrders: 'the search for an order of the operations ended at its limit',

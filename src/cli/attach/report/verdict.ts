@@ -35,8 +35,9 @@ const INDENT = '  ';
 /** Where the monitor has given up: some seconds, unless it is decided sooner. */
 const CONFIGURATIONS = 1_000_000;
 
-/** If none of so many requests of a type has succeeded, that is no bad luck. */
-const ENOUGH = 8;
+/** Of these a short run has so few that a fault may hit all: that none succeeded counts only from `ENOUGH` on. */
+const RARE = ['cas', 'commit_offsets', 'list_committed_offsets'];
+const ENOUGH = 3;
 
 export async function verdictOf(branch: Branch): Promise<RunVerdict> {
   const { exhibit, judgements, histories, moments } = branch;
@@ -140,9 +141,10 @@ function whyUndecided({ histories }: Branch, observed: Observed): string | null 
     malformed !== null || operations.some(({ returned }) => returned?.outcome === 'ok' || returned?.result != null);
   if (!isAnswered) return words.why.nothingAnswered;
   if (tally.ok === 0) return tally.begun === 0 ? words.why.nothingAsked : words.why.nothingSucceeded;
-  const [type, counts] =
-    Object.entries(tally.types).find(([, { begun, ok }]) => ok === 0 && (begun >= ENOUGH || malformed !== null)) ?? [];
-  if (type !== undefined) return words.why.neverSucceeded(type, counts!.begun);
+  for (const [type, { ok, fail, unknown }] of Object.entries(tally.types)) {
+    const enough = RARE.includes(type) && malformed === null ? ENOUGH : 1;
+    if (ok === 0 && fail + unknown >= enough) return words.why.neverSucceeded(type, fail + unknown);
+  }
   const unread = unreadPrograms(observed);
   if (unread.length > 0) return words.why.notRead(unread);
   return tally.ok * 100 < availability * (tally.ok + tally.fail + tally.unknown) ? words.why.shareNotJudged : null;

@@ -45,7 +45,7 @@ const MISTAKES: readonly (readonly [law: string, name: string, code: ProgramCode
   ['UniqueIds', 'counts on each server', programs.ids('own-counter'), `-w unique-ids ${CALM}`],
   ['NothingLost', 'ignores what was overtaken', numberedBroadcast({ hasMistake: true }), `-w broadcast ${CALM} --time-limit 2`, 'hold n0>n2 tell#1 until tell#2'],
   ['NothingLost', 'sends once', programs.set('sends-once'), `-w g-set ${CALM}`, 'drop n1>n0 gossip#1'],
-  ['NothingLost', 'forgets in a crash', programs.set('sends-once'), `-w g-set ${CALM}`, 'crash n2 at c1>n0 read#1 for 10ms'],
+  ['NothingLost', 'forgets in a crash', programs.set('sends-once'), `-w g-set ${CALM}`, 'crash n2 at c1>n0 read#2 for 10ms'],
   ['NothingLost', 'crashes before it gossips', programs.set(), `-w broadcast ${CALM}`, 'crash n0 at n0>c1 broadcast_ok#1 for 10ms'],
   ['NothingInvented', 'keeps the ids of messages', programs.set('keeps-ids'), `-w broadcast ${CALM}`],
   ['CounterAddsUp', 'counts in lww-kv', programs.storedCounter('lww-kv'), `-w g-counter ${CALM}`],

@@ -9,14 +9,23 @@ export type Body = { readonly [field: string]: Plain };
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
-/** Throws the SyntaxError of `JSON.parse`. */
+/** What is nested more deeply would overflow the stack of whatever compares or prints it. */
+const DEEPEST = 200;
+
+/** Throws a SyntaxError. */
 export function parseJson(text: string): Plain {
   const read = JSON.parse(text) as Plain;
+  if (text.length > 2 * DEEPEST && isDeeperThan(DEEPEST, read)) throw new SyntaxError('nested too deeply');
   if (!/\d{16}/.test(text)) return read;
   const isLong = (token: string) => /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token));
   return JSON.parse(
     text.replace(STRING_OR_NUMBER, (token) => (isLong(token) ? `{"$integer":"${token}"}` : token)),
   ) as Plain;
+}
+
+function isDeeperThan(levels: number, value: Plain): boolean {
+  if (value === null || typeof value !== 'object') return false;
+  return levels === 0 || Object.values(value).some((part) => isDeeperThan(levels - 1, part));
 }
 
 export function printJson(value: unknown): string {
