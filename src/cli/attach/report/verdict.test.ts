@@ -20,7 +20,8 @@ async function labOn(branch: Branch, line: string) {
   const files: { [path: string]: string } = {};
   saveRun({ save: (path: string, text: string) => void (files[path] = text) } as Context, branch, 'run.lab.json');
   vi.useRealTimers();
-  if (line.includes('history.edn')) files['history.edn'] = (await commandLine('trace run.lab.json --format edn', { files })).out;
+  if (line.includes('history.edn'))
+    files['history.edn'] = (await commandLine('trace run.lab.json --format edn', { files })).out;
   const result = await commandLine(line, { files });
   vi.useFakeTimers();
   return result;
@@ -33,14 +34,22 @@ test('a program that does not do its work never passes', async () => {
     [serverOf(() => ({ generate: () => failure(10) })), '-w unique-ids'],
     [serverOf(() => ({ broadcast: () => ({}), read: () => ({ value: [] }) })), '-w broadcast'],
     [serverOf(() => ({ add: () => failure(13), read: () => ({ value: 0 }) })), '-w g-counter'],
-    [serverOf(({ id }) => ({ add: () => ({}), read: () => (id === 'n0' ? { value: 1 } : undefined) })), '-w g-counter --rate 1 --clients 1'],
+    [
+      serverOf(({ id }) => ({ add: () => ({}), read: () => (id === 'n0' ? { value: 1 } : undefined) })),
+      '-w g-counter --rate 1 --clients 1',
+    ],
     [serverOf(() => ({ read: () => ({ messages: [] }) })), '-w broadcast --timeout 5'],
   ];
   const said: string[][] = [];
   for (const [code, flags] of cases) {
     const { verdict } = await testRun(code, `${CALM} ${flags}`);
     expect.soft(verdict.state, flags).toBe('undecided');
-    said.push(verdict.lines.slice(0, verdict.lines.findIndex((line) => line.startsWith('  operations'))));
+    said.push(
+      verdict.lines.slice(
+        0,
+        verdict.lines.findIndex((line) => line.startsWith('  operations')),
+      ),
+    );
   }
   expect(said).toMatchInlineSnapshot(`
     [
@@ -55,16 +64,18 @@ test('a program that does not do its work never passes', async () => {
         "  the first error, to c1.1: {"code":10,"text":"refused"}",
       ],
       [
-        "undecided: no read succeeded, of 5",
+        "undecided: no read succeeded (5 asked)",
         "  26 malformed replies. The reply of n0 to c1.1 needs a field “messages” that is a list: {"type":"read_ok","in_reply_to":1,"value":[]}",
       ],
       [
-        "undecided: no add succeeded, of 15",
+        "undecided: no add succeeded (15 asked)",
         "  the first error, to c2.1: {"code":13,"text":"refused"}",
       ],
       [
-        "FAIL The counter adds up  (event 50, 2006 ms)",
-        "  The final read of n0 (c1.12) is 0, but the acknowledged additions make 1.",
+        "undecided: no final read of n1, n2 was answered",
+      ],
+      [
+        "undecided: no broadcast succeeded (3 asked)",
       ],
     ]
   `);
@@ -75,7 +86,9 @@ test('ids that differ in their 64th bit are different', async () => {
     let id = 2n ** 63n;
     return (system) => (line) => {
       const { src, body } = JSON.parse(line) as { src: string; body: { type: string; msg_id: number } };
-      system.write(`{"dest":"${src}","body":{"type":"${body.type}_ok","in_reply_to":${body.msg_id},"id":${(id += step)}}}`);
+      system.write(
+        `{"dest":"${src}","body":{"type":"${body.type}_ok","in_reply_to":${body.msg_id},"id":${(id += step)}}}`,
+      );
     };
   };
   expect((await testRun(wide(1n), `-w unique-ids ${CALM}`)).verdict.state).toBe('pass');
@@ -106,19 +119,22 @@ test('verdicts on lin-kv are those of `check` with the strict register', { timeo
   expect(states.join(' ')).toMatchInlineSnapshot(`"pass pass pass fail pass pass fail pass fail fail fail fail"`);
 });
 
-test.for(['txn-list-append', 'txn-rw-register'])('an anomaly of %s is the same for `replay` and `check`', async (workload) => {
-  const flags = `-w ${workload} --nemesis none --time-limit 1 --rate 100 --consistency-model serializable`;
-  const { verdict, branch } = await testRun(programs.transactions('lin-kv', 'blind-write'), flags);
-  const replayed = await labOn(branch, 'replay run.lab.json');
-  expect(replayed.code).toBe(1);
-  expect(replayed.out).toContain(verdict.lines[1]!.trim());
-  expect(replayed.out).toContain(`event ${verdict.broken!.seq}`);
-  expect(replayed.out).not.toContain('not checked');
-  const sound = (await testRun(programs.transactions('seq-kv'), flags)).branch;
-  const codes = async (line: string) => [(await labOn(branch, line)).code, (await labOn(sound, line)).code];
-  expect(await codes('check run.lab.json')).toEqual([1, 0]);
-  expect(await codes('check history.edn --consistency serializable')).toEqual([1, 0]);
-});
+test.for(['txn-list-append', 'txn-rw-register'])(
+  'an anomaly of %s is the same for `replay` and `check`',
+  async (workload) => {
+    const flags = `-w ${workload} --nemesis none --time-limit 1 --rate 100 --consistency-model serializable`;
+    const { verdict, branch } = await testRun(programs.transactions('lin-kv', 'blind-write'), flags);
+    const replayed = await labOn(branch, 'replay run.lab.json');
+    expect(replayed.code).toBe(1);
+    expect(replayed.out).toContain(verdict.lines[1]!.trim());
+    expect(replayed.out).toContain(`event ${verdict.broken!.seq}`);
+    expect(replayed.out).not.toContain('not checked');
+    const sound = (await testRun(programs.transactions('seq-kv'), flags)).branch;
+    const codes = async (line: string) => [(await labOn(branch, line)).code, (await labOn(sound, line)).code];
+    expect(await codes('check run.lab.json')).toEqual([1, 0]);
+    expect(await codes('check history.edn --consistency serializable')).toEqual([1, 0]);
+  },
+);
 
 test('a saved run has only the laws of its workload', async () => {
   const lawsOf = async (code: ProgramCode, flags: string) => {
@@ -144,7 +160,9 @@ test('a live run stops at an anomaly, which is written down at its event', async
   const seq = await onTestClock(found);
   expect([live.isStopped, firstViolation(live.branch, 0, live.world.seq)]).toEqual([true, seq]);
   expect(live.branch.histories[seq]!.open).not.toEqual(live.branch.histories[seq - 1]!.open);
-  expect(violationLines(live.branch, seq)[1]).toMatchInlineSnapshot(`"  G-single-item-realtime: read skew, with the order in real time. T1 is c2.1 (1 = nil); T2 is c1.1 (1 ← 5). T1 read 1 = nil, which T2 replaced with 5; T2 ended before T1 began."`);
+  expect(violationLines(live.branch, seq)[1]).toMatchInlineSnapshot(
+    `"  G-single-item-realtime: read skew, with the order in real time. T1 is c2.1 (1 = nil); T2 is c1.1 (1 ← 5). T1 read 1 = nil, which T2 replaced with 5; T2 ended before T1 began."`,
+  );
   expect((await verdictOf(live.branch)).lines.filter((line) => line.startsWith('FAIL'))).toHaveLength(1);
 });
 
@@ -157,10 +175,12 @@ test('transactions that write a value twice cannot be judged, and that is said',
 
 test('models and availability are named as in Maelstrom', async () => {
   const configOf = async (...flags: string[]) => (await inPlaceSetup(programs.echo(), flags)).scenario.config;
-  expect(await configOf('--consistency-models', 'read-committed,serializable', '--availability', '0.95')).toMatchObject({
-    consistencyModel: 'serializable',
-    availability: 95,
-  });
+  expect(await configOf('--consistency-models', 'read-committed,serializable', '--availability', '0.95')).toMatchObject(
+    {
+      consistencyModel: 'serializable',
+      availability: 95,
+    },
+  );
   await expect(configOf('--consistency-model', 'acid')).rejects.toThrow('there is no model "acid"');
   await expect(configOf('--consistency-model', 'repeatable-read,snapshot-isolation')).rejects.toThrow('none of');
   await expect(configOf('--availability', '90')).rejects.toThrow('neither total nor a share');

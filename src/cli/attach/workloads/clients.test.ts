@@ -25,7 +25,10 @@ function operationsOf({ branch }: Pick<LiveRun, 'branch'>) {
 
 test('what a client asks, and whom, depends on the seed and not on timing; it has one open operation', async () => {
   const asked = async (flags: string) => {
-    const run = await testRun(programs.transactions('lin-kv'), `-w txn-list-append --nodes 5 --clients 2 --time-limit 2 ${flags}`);
+    const run = await testRun(
+      programs.transactions('lin-kv'),
+      `-w txn-list-append --nodes 5 --clients 2 --time-limit 2 ${flags}`,
+    );
     const all = operationsOf(run);
     expect(new Set(all.map(({ server }) => server)).size).toBe(5);
     return ['c1', 'c2'].map((client) => {
@@ -65,7 +68,13 @@ test('a client that is crashed or paused goes on afterwards; a stopped run is as
   expect(operationsOf(live)).toHaveLength(length);
   await commands(session, 'go');
   await onTestClock(running);
-  expect(new Set(operationsOf(live).slice(length).map(({ client }) => client))).toEqual(new Set(['c1', 'c2', 'c3']));
+  expect(
+    new Set(
+      operationsOf(live)
+        .slice(length)
+        .map(({ client }) => client),
+    ),
+  ).toEqual(new Set(['c1', 'c2', 'c3']));
 });
 
 test.for([0, 40])('at rate %d clients end at the signal', async (rate) => {
@@ -117,7 +126,9 @@ test('the end repairs every fault, and is early where all servers agree', async 
 test('a program that gossips every 5 s is not accused, unless it is given less time', async () => {
   const slow = serverOf((server) => {
     const values = new Set<number>();
-    server.every(5_000, () => server.others.forEach((other) => server.send(other, { type: 'all', values: [...values] })));
+    server.every(5_000, () =>
+      server.others.forEach((other) => server.send(other, { type: 'all', values: [...values] })),
+    );
     return {
       broadcast: ({ message }: { message: number }) => (values.add(message), {}),
       all: (body: { values: number[] }) => body.values.forEach((value) => values.add(value)),

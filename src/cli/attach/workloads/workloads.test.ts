@@ -30,12 +30,16 @@ test('every workload has a correct program', () => {
   expect(new Set(CORRECT.map(([flags]) => flags.split(' ')[1]))).toEqual(new Set(WORKLOADS));
 });
 
-test.for(CORRECT)('a correct program passes under random faults: %s', { timeout: 5_000 * SEEDS + 20_000 }, async ([flags, code]) => {
-  for (let seed = 1; seed <= SEEDS; seed++) {
-    const { verdict } = await testRun(code, `${flags} --seed ${seed}`);
-    expect.soft(verdict.state, `seed ${seed}: ${verdict.lines.join('\n')}`).toBe('pass');
-  }
-});
+test.for(CORRECT)(
+  'a correct program passes under random faults: %s',
+  { timeout: 5_000 * SEEDS + 20_000 },
+  async ([flags, code]) => {
+    for (let seed = 1; seed <= SEEDS; seed++) {
+      const { verdict } = await testRun(code, `${flags} --seed ${seed}`);
+      expect.soft(verdict.state, `seed ${seed}: ${verdict.lines.join('\n')}`).toBe('pass');
+    }
+  },
+);
 
 const CALM = '--nemesis none --time-limit 1 --settle 1';
 
@@ -43,20 +47,63 @@ const MISTAKES: readonly (readonly [law: string, name: string, code: ProgramCode
   ['EchoMatches', 'changes the text', programs.echo('lower-case'), `-w echo ${CALM}`],
   ['KeepsRunning', 'dies', programs.echo('exits'), `-w echo ${CALM}`],
   ['UniqueIds', 'counts on each server', programs.ids('own-counter'), `-w unique-ids ${CALM}`],
-  ['NothingLost', 'ignores what was overtaken', numberedBroadcast({ hasMistake: true }), `-w broadcast ${CALM} --time-limit 2`, 'hold n0>n2 tell#1 until tell#2'],
+  [
+    'NothingLost',
+    'ignores what was overtaken',
+    numberedBroadcast({ hasMistake: true }),
+    `-w broadcast ${CALM} --time-limit 2`,
+    'hold n0>n2 tell#1 until tell#2',
+  ],
   ['NothingLost', 'sends once', programs.set('sends-once'), `-w g-set ${CALM}`, 'drop n1>n0 gossip#1'],
-  ['NothingLost', 'forgets in a crash', programs.set('sends-once'), `-w g-set ${CALM}`, 'crash n2 at c1>n0 read#2 for 10ms'],
-  ['NothingLost', 'crashes before it gossips', programs.set(), `-w broadcast ${CALM}`, 'crash n0 at n0>c1 broadcast_ok#1 for 10ms'],
+  [
+    'NothingLost',
+    'forgets in a crash',
+    programs.set('sends-once'),
+    `-w g-set ${CALM}`,
+    'crash n2 at c1>n0 read#2 for 10ms',
+  ],
+  [
+    'NothingLost',
+    'crashes before it gossips',
+    programs.set(),
+    `-w broadcast ${CALM}`,
+    'crash n0 at n0>c1 broadcast_ok#1 for 10ms',
+  ],
   ['NothingInvented', 'keeps the ids of messages', programs.set('keeps-ids'), `-w broadcast ${CALM}`],
   ['CounterAddsUp', 'counts in lww-kv', programs.storedCounter('lww-kv'), `-w g-counter ${CALM}`],
   ['CounterAddsUp', 'sends once', programs.gossipCounter('sends-once'), `-w pn-counter ${CALM}`, 'drop n1>n0 added#1'],
   ['linearizability', 'stores in seq-kv', programs.proxy('seq-kv'), `-w lin-kv ${CALM} --time-limit 3`],
   ['Isolation', 'reads from seq-kv', programs.transactions('seq-kv'), `-w txn-list-append ${CALM} --time-limit 3`],
-  ['Isolation', 'writes without comparing', programs.transactions('lin-kv', 'blind-write'), `-w txn-list-append ${CALM} --rate 100 --consistency-model snapshot-isolation`],
-  ['Isolation', 'answers from its own store', programs.localTransactions(), `-w txn-rw-register ${CALM} --latency 200 --consistency-model serializable --rate 50`],
-  ['Isolation', 'sends writes in the wrong order', programs.localTransactions('sends-first-writes'), `-w txn-rw-register ${CALM} --rate 100 --consistency-model read-committed`],
-  ['Availability', 'aborts at a conflict', programs.transactions('lin-kv'), `-w txn-rw-register ${CALM} --rate 100 --availability total`],
-  ['Availability', 'aborts too often', programs.transactions('lin-kv'), `-w txn-rw-register ${CALM} --rate 100 --availability 0.9`],
+  [
+    'Isolation',
+    'writes without comparing',
+    programs.transactions('lin-kv', 'blind-write'),
+    `-w txn-list-append ${CALM} --rate 100 --consistency-model snapshot-isolation`,
+  ],
+  [
+    'Isolation',
+    'answers from its own store',
+    programs.localTransactions(),
+    `-w txn-rw-register ${CALM} --latency 200 --consistency-model serializable --rate 50`,
+  ],
+  [
+    'Isolation',
+    'sends writes in the wrong order',
+    programs.localTransactions('sends-first-writes'),
+    `-w txn-rw-register ${CALM} --rate 100 --consistency-model read-committed`,
+  ],
+  [
+    'Availability',
+    'aborts at a conflict',
+    programs.transactions('lin-kv'),
+    `-w txn-rw-register ${CALM} --rate 100 --availability total`,
+  ],
+  [
+    'Availability',
+    'aborts too often',
+    programs.transactions('lin-kv'),
+    `-w txn-rw-register ${CALM} --rate 100 --availability 0.9`,
+  ],
   ['UniqueOffsets', 'appends without comparing', programs.kafka('blind-write'), `-w kafka ${CALM} --rate 100`],
   ['OffsetsRise', 'polls the newest first', programs.kafka('newest-first'), `-w kafka ${CALM}`],
   ['NoRecordSkipped', 'polls from the record after', programs.kafka('skips-one'), `-w kafka ${CALM}`],

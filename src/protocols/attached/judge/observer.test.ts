@@ -91,7 +91,15 @@ test('a server is read to the end by a probe that shows all, until more is added
 });
 
 test('stable latency lasts until the last read that lacked a value; probes count in no figure', () => {
-  const lines = ['n0 add 1 = null', 'n1 read = []', 'n0 add 2 = null', 'n0 add 3 = null', 'n1 read = [3]', 'n0 read', 'n1 probe read = [2]'];
+  const lines = [
+    'n0 add 1 = null',
+    'n1 read = []',
+    'n0 add 2 = null',
+    'n0 add 3 = null',
+    'n1 read = [3]',
+    'n0 read',
+    'n1 probe read = [2]',
+  ];
   const observed = observe('g-set', ...lines);
   expect(figuresOf(observed)).toMatchObject({
     operations: { begun: 6, ok: 5 },

@@ -87,7 +87,8 @@ export const attachedObserver: Observer<State, Message, Durable, Observed> = {
     let [observed, { violations }] = [was, was];
     const report: Report = (law, terms) => void (violations = { [law]: terms, ...violations });
     const { seq, now: at } = moment.world;
-    if (moment.choice?.type === 'crash') observed = { ...was, lastLines: withoutKey(was.lastLines, moment.choice.node) };
+    if (moment.choice?.type === 'crash')
+      observed = { ...was, lastLines: withoutKey(was.lastLines, moment.choice.node) };
     for (const effect of moment.effects) {
       if (effect.type === 'invoke') {
         const request = effect.command as Request & { readonly server: NodeId };

@@ -33,7 +33,12 @@ const CASES: readonly (readonly [WorkloadName, string, Body, string])[] = [
   ['kafka', 'poll k 0', { type: 'poll_ok', msgs: { k: null } }, 'ok {"k":[]}'],
   ['kafka', 'poll k 0', { type: 'poll_ok', msgs: { k: [0, 1] } }, 'fail, needs msgs records'],
   ['kafka', 'list_committed_offsets k', { type: 'list_committed_offsets_ok', offsets: null }, 'ok {}'],
-  ['kafka', 'list_committed_offsets k', { type: 'list_committed_offsets_ok', offsets: [] }, 'fail, needs offsets offsets'],
+  [
+    'kafka',
+    'list_committed_offsets k',
+    { type: 'list_committed_offsets_ok', offsets: [] },
+    'fail, needs offsets offsets',
+  ],
 ];
 
 test('replies end their operations as Maelstrom has it, or more kindly', () => {

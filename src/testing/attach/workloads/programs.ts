@@ -74,7 +74,8 @@ export const gossipCounter = (mistake?: 'sends-once') =>
 /** One key of a service. lww-kv loses additions; in seq-kv a read is stale unless a write comes before it. */
 export const storedCounter = (service: 'seq-kv' | 'lww-kv') =>
   serverOf((server) => ({
-    add: ({ delta }: { delta: number }) => update<number>(server, service, 'sum', 0, (sum) => sum + delta).then(() => ({})),
+    add: ({ delta }: { delta: number }) =>
+      update<number>(server, service, 'sum', 0, (sum) => sum + delta).then(() => ({})),
     async read() {
       await server.call(service, { type: 'write', key: server.id, value: 0 });
       return { value: (await server.call(service, { type: 'read', key: 'sum' }))['value'] ?? 0 };
@@ -114,7 +115,8 @@ export const transactions = (service: 'lin-kv' | 'seq-kv', mistake?: 'blind-writ
       const from = ((await server.call(service, { type: 'read', key: 'root' }))['value'] ?? {}) as Store;
       const [to, reply] = executed(from, txn);
       if (txn.every(([f]) => f === 'r')) return reply;
-      const write = mistake === undefined ? { type: 'cas', from, to, create_if_not_exists: true } : { type: 'write', value: to };
+      const write =
+        mistake === undefined ? { type: 'cas', from, to, create_if_not_exists: true } : { type: 'write', value: to };
       const { type } = await server.call(service, { ...write, key: 'root' } as Fields);
       return type === 'error' ? failure(30) : reply;
     },
@@ -137,7 +139,13 @@ export const localTransactions = (mistake?: 'sends-first-writes') =>
     };
   });
 
-type LogMistake = 'blind-write' | 'newest-first' | 'skips-one' | 'never-the-last' | 'offset-as-message' | 'lists-the-end';
+type LogMistake =
+  | 'blind-write'
+  | 'newest-first'
+  | 'skips-one'
+  | 'never-the-last'
+  | 'offset-as-message'
+  | 'lists-the-end';
 
 /** Each log is one key of lin-kv. Offsets are sparse: 10, 20, 30. */
 export const kafka = (mistake?: LogMistake) =>
