@@ -62,6 +62,39 @@ describe('the bus', () => {
     expect(lines.at(-1)).toEqual({ src: 'lin-tso', dest: 'n0', body: { type: 'ts_ok', ts: 0, in_reply_to: 7 } });
   });
 
+  test.each([
+    ['a program', 'n1', ['n0>n1', 'n1>c1']],
+    ['a service', 'lin-kv', ['n0>linkv', 'linkv>c1']],
+  ])('a request that is forwarded to %s under the name of its client is answered there', async (_, next, links) => {
+    const forwarding = greeting((system) => (line) => {
+      const { src, dest, body } = JSON.parse(line);
+      const reply = { src: dest, dest: src, body: { type: 'write_ok', in_reply_to: body.msg_id } };
+      system.write(JSON.stringify(dest === 'n0' ? { src, dest: next, body } : reply));
+    });
+    const session = await startedSession(forwarding, '-w', 'lin-kv', '--latency', '10');
+    await commands(session, 'request c1>n0 write 1 2');
+    await pass(100);
+    const { moments } = session.live.branch;
+    expect(moments.flatMap(({ packet }) => (packet ? [`${packet.from}>${packet.to}`] : []))).toEqual([
+      'c1>n0',
+      ...links,
+    ]);
+    expect(moments.at(-1)!.effects).toContainEqual(expect.objectContaining({ type: 'reply', outcome: 'ok' }));
+  });
+
+  test.each(['n7', 'linkv', '', 7])(
+    'a message from %j, which is no client or program, is its writer’s',
+    async (src) => {
+      const code = greeting((system) => (line) => {
+        if (line.includes('"c1"')) system.write(JSON.stringify({ src, dest: 'n1', body: { type: 'tell' } }));
+      });
+      const { heard, lines } = overheard(code);
+      await commands(await startedSession(heard, '--latency', '10'), 'request c1>n0 read');
+      await pass(100);
+      expect(lines.at(-1)).toMatchObject({ src: 'n0', dest: 'n1' });
+    },
+  );
+
   test('the trace replays to the same worlds without programs, also through its text', async () => {
     const session = await startedSession(broadcast, '--rate', '20');
     await commands(session, 'clients on');

@@ -175,7 +175,7 @@ export class LiveRun {
     if (output.kind === 'message') {
       const { dest, body } = output;
       this.programs.of(node)!.renumber(dest, body['msg_id'], body['msg_id']);
-      const repeats = isProgram(dest) ? this.repetitions.originalOf(node, dest, body) : undefined;
+      const repeats = isProgram(dest) ? this.repetitions.originalOf(node, output) : undefined;
       if (repeats !== undefined) written = { ...output, repeats };
     }
     this.act({ type: 'say', node, text: printOutput(written) });
@@ -238,7 +238,7 @@ export class LiveRun {
     this.text += text.length;
     const output = parseOutput(text);
     if (output.kind !== 'message' || !isProgram(output.dest) || output.repeats !== undefined) return;
-    this.repetitions.add(node, output.dest, output.body, `${linkId(node, output.dest)}#${was.nodes[node]!.sent + 1}`);
+    this.repetitions.add(node, output, `${linkId(node, output.dest)}#${was.nodes[node]!.sent + 1}`);
   }
 
   /** After a crash the kernel refuses them. */

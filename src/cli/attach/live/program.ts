@@ -4,6 +4,7 @@ import type { Scenario } from '#model/trace.ts';
 import { printJson, type Body } from '#protocols/attached/node/json.ts';
 import { addressOf } from '#protocols/attached/node/names.ts';
 import { messageIn, type Output } from '#protocols/attached/node/output.ts';
+import type { Message } from '#protocols/attached/node/state.ts';
 import type { Launcher, Process } from '#cli/attach/process/launch.ts';
 import { sleep } from './clock.ts';
 import { GREETER, greetingsOf } from './greetings.ts';
@@ -63,8 +64,7 @@ export class Program {
     return (this.greetings[0]?.['type'] as string | undefined) ?? null;
   }
 
-  deliver(from: NodeId, body: Body): void {
-    const src = addressOf(from);
+  deliver(from: NodeId, { src = addressOf(from), body }: Message): void {
     const id = body['in_reply_to'];
     const real = id === undefined ? undefined : this.realIds.get(`${src} ${printJson(id)}`);
     const line = printJson({ src, dest: this.node, body: real === undefined ? body : { ...body, in_reply_to: real } });
@@ -115,10 +115,10 @@ export class Program {
       this.remember(line);
       return this.emit({ kind: 'not-a-message', text: line.slice(0, QUOTED) });
     }
-    const { dest, body } = message;
+    const { src = this.node, dest, body } = message;
     if (dest !== GREETER) {
       this.wrote = performance.now();
-      return this.emit({ kind: 'message', dest, body });
+      return this.emit({ kind: 'message', ...(src !== this.node && { src }), dest, body });
     }
     if (this.awaited === null || body['type'] !== `${this.awaited}_ok`) return this.log(line);
     this.greetings = this.greetings.slice(1);

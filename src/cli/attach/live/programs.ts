@@ -40,7 +40,7 @@ export class Programs {
     if (choice?.type === 'restart')
       this.lives.set(id, new Program(this.launcher, this.scenario, id, boots > 1, (output) => this.emit(id, output)));
     const isDelivery = packet !== null && losses.every((loss) => loss.packet !== packet);
-    if (isDelivery) this.lives.get(id)!.deliver(packet.from, (packet.message as Message).body);
+    if (isDelivery) this.lives.get(id)!.deliver(packet.from, packet.message as Message);
     if (isDelivery || choice?.type === 'restart') this.giveTurn(id);
     else this.signal(id);
   }

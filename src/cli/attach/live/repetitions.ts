@@ -3,27 +3,27 @@ import { createHash } from 'node:crypto';
 import { canonical } from '#base/fingerprint.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Body } from '#protocols/attached/node/json.ts';
+import type { MessageOutput } from '#protocols/attached/node/output.ts';
 
 /** What a message says. Which number its sender gives it is not part of that. */
-export function contentOf(dest: string, { msg_id: _, ...content }: Body): string {
-  return canonical([dest, content]);
+export function contentOf({ src, dest, body: { msg_id: _, ...content } }: MessageOutput): string {
+  return canonical([src ?? null, dest, content]);
 }
 
 export class Repetitions {
   private readonly originals = new Map<string, PacketId>();
 
   /** The first packet from this node with that destination and body. */
-  originalOf(from: NodeId, dest: string, body: Body): PacketId | undefined {
-    return this.originals.get(keyOf(from, dest, body));
+  originalOf(from: NodeId, message: MessageOutput): PacketId | undefined {
+    return this.originals.get(keyOf(from, message));
   }
 
-  add(from: NodeId, dest: string, body: Body, packet: PacketId): void {
-    const key = keyOf(from, dest, body);
+  add(from: NodeId, message: MessageOutput, packet: PacketId): void {
+    const key = keyOf(from, message);
     if (!this.originals.has(key)) this.originals.set(key, packet);
   }
 }
 
-function keyOf(from: NodeId, dest: string, body: Body): string {
-  return from + createHash('sha1').update(contentOf(dest, body)).digest('base64');
+function keyOf(from: NodeId, message: MessageOutput): string {
+  return from + createHash('sha1').update(contentOf(message)).digest('base64');
 }

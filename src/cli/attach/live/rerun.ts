@@ -33,7 +33,7 @@ type Written = { readonly node: NodeId; readonly output: Output; readonly conten
 export async function rerun(live: LiveRun, { moments, script }: Recording, until: number): Promise<Divergence | null> {
   let written: Written[] = [];
   live.diverted = (node, output) => {
-    if (output.kind === 'message') written.push({ node, output, content: contentOf(output.dest, output.body) });
+    if (output.kind === 'message') written.push({ node, output, content: contentOf(output) });
     else if (output.kind === 'exit') written.push({ node, output, content: null });
   };
   const scripted = new Map(script.map(([seq, , choice]) => [seq + 1, choice]));
@@ -75,8 +75,9 @@ async function expectLine(live: LiveRun, written: Written[], choice: Choice, seq
   const { node, text } = choice;
   const recorded = parseOutput(text);
   if (recorded.kind !== 'message') return null;
-  const { dest, body } = recorded;
-  const wanted = contentOf(dest, body);
+  const { repeats: _, ...line } = recorded;
+  const { dest, body } = line;
+  const wanted = contentOf(recorded);
   const program = live.programs.of(node)!;
   const begun = performance.now();
   for (let ready = begun; live.end === null; await sleep(2)) {
@@ -92,5 +93,5 @@ async function expectLine(live: LiveRun, written: Written[], choice: Choice, seq
   }
   const other = written.find((line) => line.node === node);
   const instead = other === undefined ? null : printOutput(other.output);
-  return { seq, node, recorded: printOutput({ kind: 'message', dest, body }), instead };
+  return { seq, node, recorded: printOutput(line), instead };
 }

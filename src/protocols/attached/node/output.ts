@@ -7,16 +7,27 @@ const NOTICES = ['exit', 'not-a-message', 'too-long', 'throttled', 'log-skipped'
 
 export type Notice = (typeof NOTICES)[number];
 
+/** `{"dest":"n1","body":{…}}` */
+export interface MessageOutput {
+  readonly kind: 'message';
+  /** Only if it is not the writer: a program may forward a request in the name of its client. */
+  readonly src?: string;
+  readonly dest: string;
+  readonly body: Body;
+  /** The first message on this link with the same body, apart from `msg_id`. */
+  readonly repeats?: PacketId;
+}
+
 export type Output =
-  /** `{"dest":"n1","body":{…}}`. `repeats`: the first message on this link with the same body, apart from `msg_id`. */
-  | { readonly kind: 'message'; readonly dest: string; readonly body: Body; readonly repeats?: PacketId }
+  | MessageOutput
   /** `# …`: a line of standard error. */
   | { readonly kind: 'log'; readonly text: string }
   /** `! exit code 3` */
   | { readonly kind: Notice; readonly text: string };
 
 export function printOutput(output: Output): string {
-  if (output.kind === 'message') return printJson({ dest: output.dest, body: output.body, repeats: output.repeats });
+  if (output.kind === 'message')
+    return printJson({ src: output.src, dest: output.dest, body: output.body, repeats: output.repeats });
   return `${output.kind === 'log' ? '#' : `! ${output.kind}`} ${output.text}`.trim();
 }
 
@@ -29,7 +40,7 @@ export function parseOutput(text: string): Output {
 }
 
 /** A line of Maelstrom's protocol; null if it is none. */
-export function messageIn(line: string): Extract<Output, { kind: 'message' }> | null {
+export function messageIn(line: string): MessageOutput | null {
   let read: unknown;
   try {
     read = parseJson(line);
@@ -37,7 +48,13 @@ export function messageIn(line: string): Extract<Output, { kind: 'message' }> | 
     return null;
   }
   if (!isRecord(read)) return null;
-  const { dest, body, repeats } = read;
+  const { src, dest, body, repeats } = read;
   if (typeof dest !== 'string' || !isRecord(body)) return null;
-  return typeof repeats === 'string' ? { kind: 'message', dest, body, repeats } : { kind: 'message', dest, body };
+  return {
+    kind: 'message',
+    ...(typeof src === 'string' && { src }),
+    dest,
+    body,
+    ...(typeof repeats === 'string' && { repeats }),
+  };
 }

@@ -1,6 +1,6 @@
 /** The step of a node that stands for a process: what the process wrote becomes a message or a note. */
-import type { Input } from '#model/protocol.ts';
-import { nodeAt } from './names.ts';
+import type { Input, NodeId } from '#model/protocol.ts';
+import { isService, nodeAt } from './names.ts';
 import { parseOutput } from './output.ts';
 import { messageOf, type AttachedTurn, type Message, type ProgramState } from './state.ts';
 
@@ -10,10 +10,11 @@ export function stepProgram(turn: AttachedTurn<ProgramState>, input: Input<Messa
   if (input.type !== 'request') return;
   const output = parseOutput(input.command);
   if (output.kind !== 'message') return turn.note(output.kind, { text: output.text });
-  const { dest, body, repeats } = output;
+  const { src, dest, body, repeats } = output;
+  const exists = (id: NodeId) => state.env.servers.includes(id) || state.env.clients.includes(id);
   const to = nodeAt(dest);
-  if (!state.env.servers.includes(to) && !state.env.clients.includes(to))
-    return turn.note('unknown-destination', { dest });
+  if (!exists(to)) return turn.note('unknown-destination', { dest });
   state.sent += 1;
-  turn.send(to, repeats === undefined ? messageOf(body) : { ...messageOf(body), repeats });
+  const isForwarded = src !== undefined && exists(src) && !isService(src);
+  turn.send(to, { ...messageOf(body), ...(isForwarded && { src }), ...(repeats !== undefined && { repeats }) });
 }

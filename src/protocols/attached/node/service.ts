@@ -7,9 +7,9 @@ import { messageOf, type AttachedTurn, type Message, type ServiceState } from '.
 export function stepService(turn: AttachedTurn<ServiceState>, input: Input<Message>): void {
   if (input.type !== 'message') return;
   const { state } = turn;
-  const { body } = input.message;
-  const [data, reply] = serve(state.env.self as ServiceId, state.data, input.from, body);
+  const { src = input.from, body } = input.message;
+  const [data, reply] = serve(state.env.self as ServiceId, state.data, src, body);
   state.data = data;
   turn.persist({ kind: 'service', data });
-  turn.send(input.from, messageOf(body['msg_id'] === undefined ? reply : { ...reply, in_reply_to: body['msg_id'] }));
+  turn.send(src, messageOf(body['msg_id'] === undefined ? reply : { ...reply, in_reply_to: body['msg_id'] }));
 }

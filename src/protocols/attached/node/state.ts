@@ -10,7 +10,8 @@ import type { ServiceData } from './services.ts';
 export interface Message {
   readonly type: string;
   readonly body: Body;
-  /** See `Output`. */
+  /** See `MessageOutput`. A client or a program of the run. */
+  readonly src?: NodeId;
   readonly repeats?: PacketId;
 }
 
