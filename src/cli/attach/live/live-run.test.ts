@@ -59,7 +59,7 @@ describe('the bus', () => {
     await pass(300);
     const times = session.live.branch.moments.flatMap(({ packet, world }) => (packet ? [world.now - packet.sent] : []));
     expect(times).toEqual([0, 100, 100]);
-    expect(lines.at(-1)).toEqual({ src: 'lin-tso', dest: 'n0', body: { type: 'ts_ok', ts: 0, in_reply_to: 7 } });
+    expect(lines.at(-1)).toEqual({ id: 3, src: 'lin-tso', dest: 'n0', body: { type: 'ts_ok', ts: 0, in_reply_to: 7 } });
   });
 
   test.each([

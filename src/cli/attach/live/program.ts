@@ -36,6 +36,7 @@ export class Program {
   private isRunning = true;
   private isKilled = false;
   private wrote = -Infinity;
+  private nextId = 0;
 
   constructor(
     launcher: Launcher,
@@ -67,7 +68,7 @@ export class Program {
   deliver(from: NodeId, { src = addressOf(from), body }: Message): void {
     const id = body['in_reply_to'];
     const real = id === undefined ? undefined : this.realIds.get(`${src} ${printJson(id)}`);
-    const line = printJson({ src, dest: this.node, body: real === undefined ? body : { ...body, in_reply_to: real } });
+    const line = this.lineOf(src, real === undefined ? body : { ...body, in_reply_to: real });
     if (this.early !== null && id === undefined) this.early.push(line);
     else this.process.write(line);
   }
@@ -102,9 +103,14 @@ export class Program {
     this.process.kill();
   }
 
+  /** Maelstrom's protocol does not mention `id`, but Maelstrom sends it, and a parser written from its logs may require it. */
+  private lineOf(src: string, body: Body): string {
+    return printJson({ id: this.nextId++, src, dest: this.node, body });
+  }
+
   private greet(): void {
     const [body] = this.greetings;
-    if (body !== undefined) return this.process.write(printJson({ src: GREETER, dest: this.node, body }));
+    if (body !== undefined) return this.process.write(this.lineOf(GREETER, body));
     for (const line of this.early ?? []) this.process.write(line);
     this.early = null;
   }
