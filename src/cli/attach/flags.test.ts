@@ -14,6 +14,11 @@ test('the lab’s flags stand before or after the program, and its own stay with
   expect(() => split('--nodse 3 ./node')).toThrow(/--nodes/);
 });
 
+test('--bin names a file, as in Maelstrom', () => {
+  const commands = ['--bin echo.py', '--bin demo/echo.py', '--bin /bin/echo'].map((line) => split(line).command);
+  expect(commands).toEqual([['./echo.py'], ['demo/echo.py'], ['/bin/echo']]);
+});
+
 test('a command line of Maelstrom means the same, and the run keeps no path or argument', async () => {
   const { flags, command } = split(
     '-w Broadcast --bin /home/me/bin/node --node-count 25 --concurrency 2n --time-limit 20 --rate 100 --latency 100 --topology tree4 -- --key=secret',

@@ -66,5 +66,10 @@ export function splitWords(words: readonly string[]): { readonly flags: Flags; r
     if (takesValue && value === undefined && at + 1 < words.length) own.push(words[(at += 1)]!);
   }
   const { values: flags } = parsed(own, OPTIONS);
-  return { flags, command: flags.bin === undefined ? command : [flags.bin, ...command] };
+  return { flags, command: flags.bin === undefined ? command : [asFile(flags.bin), ...command] };
+}
+
+/** To Maelstrom `--bin echo.py` is a file of this folder, not a command on the PATH. */
+function asFile(path: string): string {
+  return /^[^/\\]+$/.test(path) ? `./${path}` : path;
 }
