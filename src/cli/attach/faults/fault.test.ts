@@ -17,7 +17,7 @@ test('every random fault is read from its text; each kind comes, and only those 
     Array.from({ length: 400 }, (_, index) => ({ link, type: typeWord('a; b#'), count: index + 1 })),
   );
   const drawn = (nemeses: readonly (typeof NEMESES)[number][]) =>
-    names.flatMap((name) => randomFaults(scenario, load, nemeses)(name) ?? []);
+    names.flatMap((name) => randomFaults(scenario, load, nemeses)(name, 0) ?? []);
   const kinds = (faults: ReturnType<typeof drawn>) =>
     [
       ...new Set(faults.map((fault) => `${fault.on.link} ${fault.kind === 'outage' ? fault.outage.type : fault.kind}`)),
@@ -34,6 +34,22 @@ test('every random fault is read from its text; each kind comes, and only those 
     'n1>linkv delay',
   ]);
   expect(kinds(drawn(['drop']))).toEqual(['n0>n1 drop']);
+});
+
+test.each([
+  [20, 50],
+  [1_000, 50],
+  [1_000, 500],
+])('at --rate %i with a request each %i ms, about two outages begin in a run', async (rate, pause) => {
+  const { scenario, load } = await inPlaceSetup(code, ['--rate', String(rate), '--time-limit', '10']);
+  const seeds = Array.from({ length: 50 }, (_, seed) => seed);
+  const outages = seeds.flatMap((seed) => {
+    const chance = randomFaults({ ...scenario, seed }, load, ['partition']);
+    return Array.from({ length: load.timeLimit / pause }, (_, at) =>
+      chance({ link: 'c1>n0', type: 'read', count: at + 1 }, at * pause),
+    ).filter((fault) => fault !== null);
+  });
+  expect(Math.round(outages.length / seeds.length)).toBe(2);
 });
 
 test.each(['delay n0>n1 tell#1', 'drop n0>n1 tell#0', 'drop n0>n1 tell#1 until tell#2', 'crash n1', 'explode'])(

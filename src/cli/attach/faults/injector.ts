@@ -2,13 +2,14 @@
 import { linksBetween } from '#kernel/partitions.ts';
 import type { Choice } from '#model/choice.ts';
 import type { PacketId } from '#model/ids.ts';
+import type { Millis } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import type { LiveRun } from '#cli/attach/live/live-run.ts';
 import { printName, type Fault, type MessageName, type Outage } from './fault.ts';
 import { matches, MessageNames } from './message-names.ts';
 
 /** The fault that chance has for a message, if any. */
-export type Chance = (name: MessageName) => Fault | null;
+export type Chance = (name: MessageName, now: Millis) => Fault | null;
 
 export class Injector {
   /** Those that have happened, in order. */
@@ -68,7 +69,7 @@ export class Injector {
     if (delivered !== undefined) this.arrive(delivered);
     if (packet === null) return;
     const name = this.names.of(packet.id)!;
-    const drawn = this.chance?.(name) ?? null;
+    const drawn = this.chance?.(name, moment.world.now) ?? null;
     for (const fault of this.faults) if (matches(fault.on, name)) this.inject(fault, packet.id);
     if (drawn !== null) this.inject(drawn, packet.id);
   }

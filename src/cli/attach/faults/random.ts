@@ -4,7 +4,7 @@
  */
 import { Dice } from '#base/dice.ts';
 import { hashOfText } from '#base/prng.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { endsOf } from '#model/world.ts';
 import { isProgram } from '#protocols/attached/node/names.ts';
@@ -32,15 +32,30 @@ export function randomFaults({ seed, servers, clients }: Scenario, load: Load, n
     (kind) => nemeses.includes(kind) && (kind !== 'partition' || programs.length > 1),
   );
   const outageOdds = Math.max(2, Math.round((load.rate * load.timeLimit) / 1_000 / OUTAGES));
-  return (on) => {
+  const shortfall = shortfallOf(load);
+  return (on, now) => {
     const dice = new Dice(hashOfText(printName(on), seed));
     const [from, to] = endsOf(on.link);
     if (clients.includes(to)) return null;
     if (!clients.includes(from)) return messageFault(dice, on, nemeses, isProgram(from) && isProgram(to));
-    // A client's requests are the same in every run of a seed, and so are the outages that they bring about.
-    if (outages.length === 0 || !dice.once(outageOdds)) return null;
+    // A client's requests are the same in every run of a seed. So are the outages that they bring about, while clients keep pace.
+    if (outages.length === 0 || dice.below(outageOdds) >= shortfall(now)) return null;
     const outage = outageOf(dice, dice.pick(outages), programs);
     return { kind: 'outage', on, outage, lasts: SHORTEST_OUTAGE + dice.below(Math.ceil(load.timeLimit / 2) + 1) };
+  };
+}
+
+/**
+ * Called for each request: for how many it stands. Clients wait for replies, so a slow program or a high rate leaves them far
+ * behind, and with the odds of the full rate a run would have no outage at all.
+ */
+function shortfallOf({ rate }: Load): (now: Millis) => number {
+  let first: Millis | undefined;
+  let requests = 0;
+  return (now) => {
+    first ??= now;
+    requests += 1;
+    return Math.max(1, Math.floor((rate * (now - first)) / 1_000 / requests));
   };
 }
 
