@@ -2,6 +2,7 @@
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { cpus } from 'node:os';
 import { exhibits } from '#protocols/index.ts';
+import { attachFigures } from './attach.ts';
 import { browserFigures } from './browser.ts';
 import { compareFigures } from './compare.ts';
 import { COST_CASES } from './cost-cases.ts';
@@ -24,8 +25,9 @@ const print = (figures: readonly Figure[]): void => {
 
 write(`${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}, Node ${process.version}`);
 const [raft, ...others] = await Promise.all(exhibits.map(({ load }) => load()));
-// `npm run bench -- compare` measures only the comparison.
-if (!process.argv.includes('compare')) {
+// `npm run bench -- compare` measures only the comparison, `-- attach` only the page on attached programs.
+const only = ['compare', 'attach'].find((part) => process.argv.includes(part));
+if (only === undefined) {
   print(kernelFigures(raft!));
   print(protocolFigures(raft!, others));
   print(historyFigures());
@@ -41,4 +43,5 @@ if (!process.argv.includes('compare')) {
   print(await exploreFigures(raft!));
   print(await browserFigures(raft!));
 }
-print(await compareFigures(raft!));
+if (only !== 'attach') print(await compareFigures(raft!));
+if (only !== 'compare') print(await attachFigures());

@@ -70,6 +70,11 @@ export function filesIn(folder: string): (request: IncomingMessage, response: Se
   return ({ method }, response, path) => answerFile(files, method, path, response);
 }
 
+/** The files that browsers may keep for ever, relative to the page. */
+export function assetsIn(folder: string): readonly string[] {
+  return [...filesOf(folder).keys()].filter((path) => path.startsWith('/assets/')).map((path) => path.slice(1));
+}
+
 /** With the usual name of the status. */
 export function answerText(response: ServerResponse, status: number): void {
   response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${STATUS_CODES[status]}\n`);

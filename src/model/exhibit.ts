@@ -203,7 +203,7 @@ export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
       readonly source: string;
       readonly rule: RuleId | null;
       readonly notable?: true;
-      /** Steps pass over an event that begins with it. */
+      /** Steps pass over an event that begins with it, and the card does not explain it. */
       readonly minor?: true;
     };
   };

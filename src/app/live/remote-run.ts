@@ -12,6 +12,7 @@ import type { Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import { parse, print } from '#model/text.ts';
+import type { Moment } from '#model/world.ts';
 import type { LiveState } from './live-state.ts';
 import type { Entry, LiveStatus, Update } from './wire.ts';
 import type { LiveWords } from './words/types.ts';
@@ -120,13 +121,21 @@ export class RemoteRun extends Run {
     return Math.max(now, this.current.moments.at(-1)!.world.now);
   }
 
-  /** The newest event; or the violation at which the lab has stopped, if only what programs wrote has come since. */
+  /** The violation at which the lab has stopped, if only what programs did by themselves has come since. */
+  private stoppedAt(): number | null {
+    if (this.isGoing) return null;
+    const branch = this.current;
+    const { moments } = branch;
+    const isExit = ({ effects }: Moment) => effects.some((effect) => effect.type === 'note' && effect.note === 'exit');
+    let last = moments.length - 1;
+    while (last > 1 && (moments[last]!.choice!.type === 'say' || isExit(moments[last - 1]!))) last--;
+    return firstViolation(branch, Math.max(0, last - 1), moments.length - 1);
+  }
+
   showPresent(): void {
     const branch = this.current;
     const head = branch.moments.length - 1;
-    let last = head;
-    while (!this.isGoing && branch.moments[last]!.choice?.type === 'say') last--;
-    const cursor = (this.isGoing ? null : firstViolation(branch, Math.max(0, last - 1), head)) ?? head;
+    const cursor = this.stoppedAt() ?? head;
     const { now } = branch.moments[cursor]!.world;
     const time = cursor === head ? Math.max(now, this.present()) : now;
     super.show(cursor, time, 'advanced', { branch, branchId: branch.id });
@@ -214,7 +223,8 @@ export class RemoteRun extends Run {
   protected override show(cursor: number, time: Millis, outcome: Outcome, change?: Partial<RunState>): Outcome {
     super.show(cursor, time, outcome, change);
     const { branch } = this.store.getState();
-    this.change({ isFollowing: branch === this.current && cursor === branch.moments.length - 1 });
+    const isPresent = cursor === branch.moments.length - 1 || (outcome === 'stopped' && cursor === this.stoppedAt());
+    this.change({ isFollowing: branch === this.current && isPresent });
     return outcome;
   }
 }

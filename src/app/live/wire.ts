@@ -1,6 +1,7 @@
 /**
  * What `lab attach` and its page say to each other. The page reads a log, `GET stream?from=N`, one `Update` a line, and
  * sends commands, `POST act`. The log only grows, so a page that lost the connection asks from where it stands.
+ * `GET parts` lists the files of the page's code.
  */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -25,7 +25,6 @@ const general: Exhibit = exhibit<State, Message, Durable, Observed & { readonly 
   notes: {
     ...Object.fromEntries(Object.keys(attachedWords.en.notes).map((note) => [note, origin])),
     log: { ...origin, minor: true },
-    'log-skipped': { ...origin, minor: true },
   },
   observer: withProcesses(attachedObserver),
   laws: [],

@@ -11,6 +11,9 @@ import { LabContext } from '#ui/use-lab.ts';
 import styles from './attached.module.css';
 import { attachedWords } from './words/words.ts';
 
+/** The first pictures go first, ms. */
+const CACHE_AFTER = 1_000;
+
 export async function showLive(source: ExhibitSource, element: HTMLElement): Promise<void> {
   const preferences = storedPreferences();
   const language = languageFor(preferences, navigator.languages);
@@ -24,8 +27,13 @@ export async function showLive(source: ExhibitSource, element: HTMLElement): Pro
     );
   say(words.connecting);
   provideExhibits([source]);
-  // Clients begin when a page connects, so all that draws them is fetched first.
-  const [{ App }] = await Promise.all([import('#ui/shell/App.tsx'), import('#ui/shell/Desktop.tsx'), source.load()]);
+  // Clients begin when a page connects, so all that draws them is fetched first; and what saves a run.
+  const [{ App }] = await Promise.all([
+    import('#ui/shell/App.tsx'),
+    import('#ui/shell/Desktop.tsx'),
+    source.load(),
+    import('#app/share/file.ts'),
+  ]);
   const connection = new Connection((path, options) => fetch(path, options));
   const follower = await openLive(connection, source, { preferences, language });
   if (follower === null) return say(words.noRun);
@@ -38,6 +46,18 @@ export async function showLive(source: ExhibitSource, element: HTMLElement): Pro
       <App />
     </LabContext>,
   );
+  setTimeout(() => void cacheParts(), CACHE_AFTER);
+}
+
+/** Parts of the page are fetched when they are first needed, and by then the lab may have exited: the browser keeps them all. */
+async function cacheParts(): Promise<void> {
+  try {
+    const parts = (await (await fetch('parts')).json()) as readonly string[];
+    for (const part of parts) await (await fetch(part, { priority: 'low' })).arrayBuffer();
+    document.documentElement.toggleAttribute('data-cached', true);
+  } catch {
+    // A part that is missing says so when it is needed.
+  }
 }
 
 function keepPlace(follower: Follower): void {

@@ -1,4 +1,6 @@
 /** Every key, and what mouse and touch do. Made from the same lists that the keys are bound from. */
+import { isAttached } from '#app/branch.ts';
+import { attachedWords } from '#ui/attached/words/words.ts';
 import { faultWords } from '#ui/faults/words/words.ts';
 import { PRESENTER_KEYS } from '#ui/presentation/presenter-keys.ts';
 import { commands, isOffered } from '#ui/shell/commands.ts';
@@ -16,8 +18,10 @@ export function HelpDialog() {
   const words = useWords(dialogWords).help;
   const shell = useWords(shellWords);
   const faults = useWords(faultWords);
+  const own = useWords(attachedWords).help;
+  const attached = isAttached(lab.store.getState());
   return (
-    <DialogFrame title={words.title} text={words.text} wide>
+    <DialogFrame title={words.title} text={attached ? own.text : words.text} wide>
       <button
         type="button"
         className={`${controls.button} ${styles.first}`}
@@ -27,7 +31,7 @@ export function HelpDialog() {
       </button>
       <h3 className={styles.sub}>{words.mouse}</h3>
       <ul className={styles.lines}>
-        {words.mouseLines.map((line) => (
+        {[...words.mouseLines, ...(attached ? [own.travel] : words.timelineLines)].map((line) => (
           <li key={line}>{line}</li>
         ))}
       </ul>

@@ -1,9 +1,11 @@
 /** Any command, from any client, to any server. */
 import { useState } from 'react';
+import { isAttached } from '#app/branch.ts';
 import { momentOf } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
+import { attachedWords } from '#ui/attached/words/words.ts';
 import { lookOfNode } from '#ui/stage/looks.ts';
 import { useGroups, useServers } from '#ui/stage/use-servers.ts';
 import { useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
@@ -14,7 +16,7 @@ import { dialogWords } from './words/words.ts';
 
 export function RequestDialog({ client: first, to: preset }: { readonly client: NodeId; readonly to: NodeId | null }) {
   const lab = useLab();
-  const words = useWords(dialogWords).request;
+  const words = useRequestWords();
   const view = useView();
   const { nodes } = useLabState(momentOf).world;
   const { clients, commands, language, begun } = useLabState(({ branch, exhibit, language, cursor }) => ({
@@ -81,6 +83,11 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
       </div>
     </DialogFrame>
   );
+}
+
+function useRequestWords() {
+  const [usual, attached] = [useWords(dialogWords).request, useWords(attachedWords).request];
+  return useLabState(isAttached) ? { ...usual, ...attached } : usual;
 }
 
 /** What each server is; of a cluster that is parted, side by side. */

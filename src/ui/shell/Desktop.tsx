@@ -1,14 +1,17 @@
 /** On a desk everything at once, in areas whose borders can be dragged and moved by arrow keys. */
 import { useEffect } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
+import { clusterOf } from '#app/exhibit-view.ts';
+import { LIMITS } from '#model/world.ts';
 import { useComparison } from '#ui/compare/use-comparison.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { Panels } from '#ui/panels/Panels.tsx';
+import { layoutCrowd } from '#ui/stage/crowd-layout.ts';
 import { interaction } from '#ui/stage/interaction.ts';
 import { Stage } from '#ui/stage/Stage.tsx';
 import { Strip } from '#ui/strip/Strip.tsx';
 import { Timeline } from '#ui/timeline/Timeline.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './App.module.css';
 import { useKeys } from './keys.ts';
 import { useMedia } from './use-media.ts';
@@ -35,7 +38,11 @@ export function Desktop({ onWhole }: { readonly onWhole: (() => void) | undefine
 
 function OneRun() {
   const words = useWords(shellWords);
-  const time = useMedia('(height < 760px)') ? 27 : 32;
+  const low = useMedia('(height < 760px)');
+  const crowded = useLabState(
+    ({ branch }) => clusterOf(branch).servers.length + branch.scenario.clients.length > LIMITS.servers + LIMITS.clients,
+  );
+  const time = (low ? 27 : 32) + (crowded ? 8 : 0);
   return (
     <>
       <Group orientation="vertical" className={styles.group}>
@@ -43,7 +50,7 @@ function OneRun() {
           <Group orientation="horizontal">
             <Panel defaultSize="57" minSize="30">
               <section className={styles.area} aria-label={words.stage}>
-                <Stage interaction={interaction} />
+                <Stage interaction={interaction} arrange={layoutCrowd} />
               </section>
             </Panel>
             <Separator className={styles.across} aria-label={words.resizeAcross} />

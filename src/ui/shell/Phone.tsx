@@ -5,6 +5,7 @@ import { useComparison } from '#ui/compare/use-comparison.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { InspectorSheet } from '#ui/panels/InspectorSheet.tsx';
 import { Panels } from '#ui/panels/Panels.tsx';
+import { layoutCrowd } from '#ui/stage/crowd-layout.ts';
 import { interaction } from '#ui/stage/interaction.ts';
 import { Stage } from '#ui/stage/Stage.tsx';
 import { Strip } from '#ui/strip/Strip.tsx';
@@ -32,7 +33,7 @@ export function Phone({ onWhole }: { readonly onWhole: (() => void) | undefined 
       <main ref={main} className={styles.phone} tabIndex={-1}>
         {alone === 'stage' && (
           <section className={`${styles.area} ${styles.stacked}`} aria-label={words.stage}>
-            <Stage interaction={interaction} />
+            <Stage interaction={interaction} arrange={layoutCrowd} />
             <InspectorSheet />
           </section>
         )}

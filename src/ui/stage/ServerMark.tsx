@@ -91,7 +91,7 @@ export const ServerMark = memo(function ServerMark({
         {look.label ?? place.id}
       </text>
       <text className={styles.sub} y={lower + Math.max(radius * 0.3, leastText * 0.6)} fontSize={sizeOf(sub)}>
-        {inside && sub}
+        {inside && sizeOf(sub) > 4.5 && sub}
       </text>
       {leads && <Crown y={-radius - (look.votes.length > 0 ? OVER_VOTES : 8)} size={radius >= 30 ? 9 : 7} />}
       {look.votes.length > 0 && <VoteDots votes={look.votes} radius={radius + 10} />}

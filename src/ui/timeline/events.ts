@@ -51,7 +51,8 @@ function what(branch: Branch, seq: number, { view, catalogue, words }: RowContex
   if (packet !== null) return words.message(view.message(packet.message).type, packet.from, packet.to) + torn;
   if (choice.type === 'fire') return words.table.fires(timerText(catalogue, choice.timer)) + torn;
   if (choice.type === 'restart' && world.nodes[choice.node]?.boots === 1) return words.table.boot(choice.node) + torn;
-  return print(choice);
+  // What programs write may be of any length.
+  return print(choice).slice(0, 300);
 }
 
 /** Losses, a change of role, claims and what was sent, in the order of their weight. */

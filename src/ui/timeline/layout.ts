@@ -19,6 +19,8 @@ export interface Layout {
 }
 
 export const ROW = 22;
+/** More lanes than a simulated cluster has are drawn as closely as need be, so that all are in sight. */
+const MANY_LANES = 14;
 
 export function layoutOf(width: number, height: number, lanes: number, vertical: boolean): Layout {
   if (vertical)
@@ -44,7 +46,7 @@ export function layoutOf(width: number, height: number, lanes: number, vertical:
     extent: Math.max(1, width - 66 - 6),
     ruler: 22,
     lanes: 30,
-    pitch: Math.max(8, (foot - 30) / lanes),
+    pitch: Math.max(lanes > MANY_LANES ? 1 : 8, (foot - 30) / lanes),
     foot,
     rows,
   };

@@ -130,7 +130,7 @@ function paintRole(scene: Scene, stretch: Stretch): void {
 }
 
 function thickest({ layout }: Scene): number {
-  return Math.max(6, Math.min(14, layout.pitch * 0.55));
+  return Math.max(layout.pitch < 8 ? 1 : 6, Math.min(14, layout.pitch * 0.55));
 }
 
 function stroke(

@@ -220,7 +220,10 @@ export function paintNames(scene: Scene): void {
   ctx.fillStyle = palette('var(--surface)');
   ctx.fillRect(0, layout.ruler, layout.start - 2, Math.max(layout.foot, layout.height));
   const size = Math.max(9, Math.min(12, layout.pitch));
+  // Where lanes are closer than their names, only some are named.
+  const every = Math.ceil((layout.vertical ? 22 : 8) / layout.pitch);
   tracks.lanes.forEach((lane, index) => {
+    if (index % every !== 0) return;
     const across = laneAt(layout, index);
     const chosen = state.selection?.type === 'node' && state.selection.node === lane.id;
     const segment = segmentAt(lane, state.time, state.cursor);

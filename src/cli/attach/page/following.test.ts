@@ -174,6 +174,16 @@ describe('faults', () => {
     expect(branch.judgements[cursor]!.broken).toMatchObject([{ law: 'NothingLost', seq: cursor }]);
   });
 
+  test('when a program dies the page rests at that event, and counts it as the present', async () => {
+    const { session, page } = await begun(greeting((system) => () => system.exit(3)));
+    await choose(page, 'request c1>n0 read');
+    await pass(200);
+    expect(momentOf(shown(page)).choice).toEqual(parse('say n0 ! exit code 3'));
+    expect(shown(page)).toMatchObject({ status: 'violated', live: { isFollowing: true } });
+    await choose(page, 'restart n0');
+    expectPresent(page, session);
+  });
+
   test('what cannot be done to a program is not offered, and if asked for, refused with the reason', async () => {
     const { page } = await stopped();
     expect(nodeFaults(shown(page), 'n0').map(({ id }) => id)).toEqual(['crash', 'pause', 'isolate', 'request']);

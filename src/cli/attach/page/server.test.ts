@@ -15,7 +15,8 @@ import { servePage } from './server.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lab-page-'));
 const site = join(folder, 'site');
-mkdirSync(site);
+mkdirSync(join(site, 'assets'), { recursive: true });
+writeFileSync(join(site, 'assets/part.js'), '');
 writeFileSync(join(site, 'index.html'), 'the page');
 writeFileSync(join(folder, 'beside.txt'), 'not of the page');
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -97,6 +98,12 @@ test('without the secret, or with a foreign Host or Origin, nothing is found and
       expect([answer.status, answer.text], `${path} ${JSON.stringify(headers)}`).toEqual([404, 'Not Found\n']);
   }
   expect([session.live.world.seq, session.clients]).toEqual([seq, 'idle']);
+});
+
+test('the page is told its parts, and the browser may keep them', async () => {
+  const { ask, secret } = await served();
+  expect((await ask(`${secret}parts`)).text).toBe('["assets/part.js"]');
+  expect((await ask(`${secret}assets/part.js`)).headers['cache-control']).toContain('immutable');
 });
 
 test('no path leads out of the site, and each path has its method', async () => {

@@ -9,7 +9,7 @@ import type { Flags } from '#cli/attach/flags.ts';
 import type { Session } from '#cli/attach/session.ts';
 import type { Context } from '#cli/command.ts';
 import { announce, builtSite, listenAt } from '#cli/serve.ts';
-import { addressOf, answerText, filesIn, isOwnHost } from '#cli/site.ts';
+import { addressOf, answerText, assetsIn, filesIn, isOwnHost } from '#cli/site.ts';
 import { Feed } from './feed.ts';
 
 const HEADERS = new Map([
@@ -30,6 +30,7 @@ export async function servePage(
 ): Promise<{ close(): void }> {
   const folder = `/${randomBytes(16).toString('hex')}/`;
   const files = filesIn(site);
+  const parts = JSON.stringify(assetsIn(site));
   const feed = new Feed(session);
   // After a rerun the run stands where the user asked for it.
   let awaitsPage = session.generation === 1;
@@ -52,6 +53,7 @@ export async function servePage(
     response.setHeaders(HEADERS);
     if (!isAdmitted(request, folder)) return answerText(response, 404);
     const [path = '', query] = request.url!.slice(folder.length - 1).split('?');
+    if (path === '/parts') return void response.writeHead(200, { 'content-type': 'application/json' }).end(parts);
     if (path !== '/stream' && path !== '/act') return files(request, response, path);
     if (request.method !== (path === '/act' ? 'POST' : 'GET')) return answerText(response, 405);
     if (path === '/stream') return stream(new URLSearchParams(query).get('from') ?? '0', response);

@@ -3,12 +3,13 @@ import type { EventText } from '#model/view.ts';
 import type { Moment, World } from '#model/world.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import { addressOf, isProgram } from '#protocols/attached/node/names.ts';
+import { parseOutput } from '#protocols/attached/node/output.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
 import type { ViewWords } from '#protocols/attached/words/view-types.ts';
 import { clip } from './clip.ts';
 
 /** Characters. */
-const LONGEST = { type: 40, body: 400 } as const;
+const LONGEST = { type: 40, body: 400, log: 2_000 } as const;
 
 export function eventText(
   { choice, effects, packet, losses, world }: Moment<State, Message, Durable>,
@@ -19,7 +20,11 @@ export function eventText(
   const send = effects.find((effect) => effect.type === 'send');
   switch (choice?.type) {
     case 'say': {
-      if (send === undefined) return null;
+      if (send === undefined) {
+        const output = parseOutput(choice.text);
+        if (output.kind !== 'log') return { title: words.noticed(choice.node), text: null };
+        return { title: words.logged(choice.node), text: null, code: clip(output.text, LONGEST.log) };
+      }
       const { type, repeats } = send.message;
       const title = words.sent(choice.node, clip(type, LONGEST.type), addressOf(send.to), repeats !== undefined);
       return { title, text: null, code: bodyOf(send.message) };

@@ -71,6 +71,7 @@ const processesObserver: Observer<State, Message, Durable, Processes> = {
     const reported = line.kind === 'log' ? stateIn(line.text) : null;
     let after = { ...before, state: reported, stateBefore: before.state };
     if (reported === null) after = withLine(before, { ...line, seq: world.seq });
+    if (choice.type === 'restart') after = { ...after, state: null, stateBefore: null };
     if (choice.type === 'crash' && state?.kind === 'program')
       after = { ...after, received: before.received + state.received, sent: before.sent + state.sent };
     return { ...processes, byNode: { ...processes.byNode, [choice.node]: after } };

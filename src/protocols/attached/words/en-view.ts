@@ -22,6 +22,8 @@ export const viewEnglish: ViewWords = {
   events: {
     sent: (from, type, to, isRepetition) => `${from} sent ${type} to ${to}${isRepetition ? ' again' : ''}`,
     received: (to, type, from) => `${to} received ${type} from ${from}`,
+    logged: (node) => `${node} wrote to standard error`,
+    noticed: (node) => `About the process of ${node}`,
     asks: (client, server) => `${client} sent a request to ${server}`,
     started: (node, isRestart) =>
       isRestart

@@ -15,6 +15,8 @@ export interface ViewWords {
   readonly events: {
     readonly sent: (from: string, type: string, to: string, isRepetition: boolean) => string;
     readonly received: (to: string, type: string, from: string) => string;
+    readonly logged: (node: NodeId) => string;
+    readonly noticed: (node: NodeId) => string;
     readonly asks: (client: NodeId, server: string) => string;
     readonly started: (node: NodeId, isRestart: boolean) => EventText;
     readonly crashed: (node: NodeId) => EventText;

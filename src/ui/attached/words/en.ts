@@ -14,12 +14,9 @@ export const en: AttachedWords = {
   subject: (processes, workload) => `${processes} ${processes === 1 ? 'process' : 'processes'} · ${workload}`,
   bar: 'Attached programs',
   states: {
-    live: ['Live', 'Pause (Space) stops the network and the programs.'],
-    stopped: [
-      'Stopped',
-      'The network and the programs stand still. Next event (.) lets one thing happen; Play goes on.',
-    ],
-    violated: ['Stopped', 'A promise is broken here. Go back to see how it came about; Play goes on.'],
+    live: ['Live', 'Pause stops the network and the programs.'],
+    stopped: ['Stopped', 'The network and the programs stand still. Step through events, or play on.'],
+    violated: ['Stopped', 'Something is violated here. Go back to see how it came about, or play on.'],
     past: (isGoing, seconds) => [
       'In the past',
       isGoing
@@ -80,6 +77,15 @@ export const en: AttachedWords = {
   process: {
     title: 'Its process',
     unseen: 'The lab cannot see a program’s memory, files, timers or clock. Its log stands in the tab Programs.',
+  },
+  request: {
+    text: 'The client sends it once, and waits for the reply until its timeout.',
+    server: 'Send to',
+    anyServer: 'the first program',
+  },
+  help: {
+    text: 'Everything can be done by mouse, by touch and by keyboard. Every fault is recorded, and shows on the time line.',
+    travel: 'Click or drag on the time line to travel. To act in the past, a live run is rerun with fresh processes.',
   },
   linkHint: 'This link holds the run itself, and opens where “npx consensus-lab serve” runs.',
 };

@@ -37,5 +37,8 @@ export interface AttachedWords {
   };
   readonly latestInput: (node: NodeId, seq: number) => string;
   readonly process: Texts<'title' | 'unseen'>;
+  /** In the place of the dialogs' sentences about simulated servers. */
+  readonly request: Texts<'text' | 'server' | 'anyServer'>;
+  readonly help: Texts<'text' | 'travel'>;
   readonly linkHint: string;
 }

@@ -138,6 +138,8 @@ export const en: DialogWords = {
       'Drag from one node to another to cut their link.',
       'Drag along a link to cut it in that direction only.',
       'Drag a loop around nodes on the empty stage to partition them from the rest.',
+    ],
+    timelineLines: [
       'Click or drag on the time line to travel. Acting in the past keeps the old future as a branch.',
       'Drag a flag on the time line to move that fault to another time.',
     ],

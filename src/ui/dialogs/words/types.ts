@@ -127,6 +127,7 @@ export interface DialogWords {
     readonly things: string;
     readonly mouse: string;
     readonly mouseLines: readonly string[];
+    readonly timelineLines: readonly string[];
     readonly selectKeys: string;
     readonly presenting: string;
     readonly presenterKeys: { readonly next: string; readonly remote: string; readonly results: string };

@@ -86,6 +86,7 @@ function notesOf({ moment, branch }: Now, { exhibit, catalogue }: Speech): reado
   return moment.effects.flatMap((effect): ExplainedNote[] => {
     if (effect.type !== 'note') return [];
     const known = exhibit.notes[effect.note];
+    if (known?.minor === true) return [];
     const say = catalogue.notes[effect.note];
     const why = say?.(effect.with, moment.node ?? '', branch.scenario.off) ?? { title: effect.note, text: '' };
     return [{ ...why, note: effect.note, source: known?.source ?? null, rule: known?.rule ?? null }];

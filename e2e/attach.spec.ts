@@ -1,0 +1,123 @@
+// The page on real processes. Nothing depends on how fast they are: only a hand asks, and what matters is held.
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { attachProcess, type AttachProcess } from '#testing/attach/attach-process.ts';
+import { findings } from './axe.ts';
+import { elsewhere, expect, test } from './lab.ts';
+
+test.setTimeout(120_000);
+
+let attached: AttachProcess;
+test.beforeEach(async () => {
+  attached = await attachProcess(['--rate', '0', '--latency', '1', '--timeout', '600s', '--settle', '0s']);
+});
+test.afterEach(async ({ page }) => {
+  await page.close();
+  await attached.end();
+});
+
+const bar = (page: Page) => page.getByRole('region', { name: 'Attached programs' });
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const state = (page: Page) => bar(page).getByRole('status').first();
+
+/** Fetching all parts ahead takes seconds. */
+const withoutCaching = (page: Page) => page.route('**/parts', (route) => route.fulfill({ json: [] }));
+
+/** Until everything stands where it will stay. */
+async function open(page: Page): Promise<void> {
+  await page.goto(attached.address);
+  await expect(state(page)).toHaveText('Live');
+  await expect(page.getByRole('group', { name: 'Standard error of n0' })).toContainText('<b>listening</b>');
+}
+
+/** By the client's menu; the dialog suggests the next value. */
+async function broadcast(page: Page, value: number): Promise<void> {
+  await page.getByRole('button', { name: /^client c1/ }).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /^n0/ }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Send' }).click();
+  await expect(page.getByRole('main').locator('svg').getByText(`broadcast ${value} → ok`)).toBeVisible();
+}
+
+test('one late message loses a value, by mouse alone; the saved run opens without programs', async ({
+  lab,
+  page,
+  browser,
+}) => {
+  await open(page);
+  await page.getByRole('button', { name: 'link between n0 and n2' }).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Hold all messages on it' }).click();
+  await broadcast(page, 1);
+  await broadcast(page, 2);
+  const held = page.getByRole('button', { name: 'message tell from n0 to n2, held' });
+  await held.filter({ hasText: 'tell 2 2' }).locator('circle').first().click({ force: true });
+  await expect(state(page)).toHaveText('Stopped');
+  await page.getByRole('toolbar').getByRole('button', { name: 'Deliver now' }).click();
+  await expect(held).toHaveCount(1);
+  await button(page, 'Finish').click();
+  const card = page.locator('[data-part=why]');
+  await expect(card).toContainText('Violated: Nothing is lost');
+  await expect(card).toContainText(/n0>n2#\d+.*overtaken by n0>n2#\d+/);
+  await expect(state(page)).toHaveText('Stopped');
+  expect(await findings(lab)).toEqual([]);
+
+  await page.locator('html[data-cached]').waitFor({ state: 'attached' });
+  await attached.end();
+  await expect(bar(page)).toContainText('The lab has exited');
+  await button(page, 'Share').click();
+  const link = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(link).toHaveValue(/^http:\/\/127\.0\.0\.1:4173\/#s=/);
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save the run').click()]);
+  const buffer = await readFile(await download.path());
+
+  await elsewhere(browser, async (other) => {
+    const asked: string[] = [];
+    other.page.on('request', (request) => asked.push(request.url()));
+    await other.openAt(5);
+    const chooser = other.page.waitForEvent('filechooser');
+    await other.page.keyboard.press('Control+o');
+    await (await chooser).setFiles({ name: 'run.lab.json', mimeType: 'application/json', buffer });
+    await expect(other.page.locator('[data-part=why]')).toContainText('Violated: Nothing is lost');
+    await expect(bar(other.page)).toContainText('consensus-lab attach --rerun FILE');
+    await expect(other.page.getByRole('alert')).toHaveCount(0);
+    expect(asked.filter((url) => /stream|live-page/.test(url))).toEqual([]);
+  });
+});
+
+test('two pages show one run, a reloaded one is back where it was, and acting in the past reruns it', async ({
+  lab,
+  page,
+  browser,
+}) => {
+  await withoutCaching(page);
+  await open(page);
+  await broadcast(page, 1);
+  await elsewhere(browser, async (other) => {
+    await withoutCaching(other.page);
+    await open(other.page);
+    await other.page.getByRole('button', { name: 'Play or pause', pressed: true }).click();
+    await expect(state(page)).toHaveText('Stopped');
+    await page.keyboard.press('Home');
+    await lab.rests(0);
+    // All ten nodes start before anything else happens.
+    for (let seq = 1; seq <= 10; seq++) await button(page, 'Next event').click();
+    await lab.rests(10);
+    await page.reload();
+    await lab.rests(10);
+    await expect(state(page)).toHaveText('In the past');
+
+    await expect(page.getByRole('separator').first()).toBeVisible();
+    await page.getByRole('button', { name: /^node n1/ }).click({ button: 'right' });
+    await page.getByRole('menuitem', { name: /^Crash/ }).click();
+    await button(page, 'Rerun, then do it').click();
+    for (const one of [page, other.page]) {
+      await expect(one.getByRole('button', { name: 'node n1, down' })).toBeVisible();
+      await expect(one.getByRole('button', { name: 'Branches' })).toHaveText('2/2');
+    }
+    await other.page.close();
+  });
+  await page.getByRole('button', { name: 'Branches' }).click();
+  await page.getByRole('menuitemradio', { name: 'original run' }).click();
+  await expect(state(page)).toHaveText('Earlier branch');
+  await expect(page.getByRole('main').locator('svg').getByText('broadcast 1 → ok')).toBeVisible();
+});

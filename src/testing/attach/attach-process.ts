@@ -1,0 +1,30 @@
+/** `lab attach` from its sources, with `broadcast-process.ts` as the program. The page must have been built. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import { root } from '#setup/dependencies.mjs';
+
+const RUN = 'src/setup/run.mjs';
+
+export interface AttachProcess {
+  readonly address: string;
+  /** As by Ctrl+C. */
+  end(): Promise<void>;
+}
+
+export async function attachProcess(flags: readonly string[], ...ofProgram: readonly string[]): Promise<AttachProcess> {
+  const program = [process.execPath, RUN, 'src/testing/attach/broadcast-process.ts', ...ofProgram];
+  const child = spawn(process.execPath, [RUN, 'src/cli/main.ts', 'attach', ...flags, '--', ...program], { cwd: root });
+  const ended = once(child, 'close');
+  let complaints = '';
+  child.stderr.on('data', (piece) => (complaints += piece));
+  const first = await Promise.race([once(createInterface({ input: child.stdout }), 'line'), ended.then(() => null)]);
+  if (first === null) throw new Error(complaints);
+  return {
+    address: first[0] as string,
+    async end() {
+      child.kill('SIGINT');
+      await ended;
+    },
+  };
+}

@@ -1,0 +1,34 @@
+/** Runs of attached programs may have more clients than a column holds: those stand in rows below the servers. */
+import type { NodeId } from '#model/protocol.ts';
+import { LIMITS } from '#model/world.ts';
+import type { Place } from './lane.ts';
+import { layoutStage, type Layout, type Size } from './layout.ts';
+
+/** px. `end`: the room of the legend's button. */
+const ROW = { height: 52, pitch: 48, start: 10, end: 100 } as const;
+const MOST_ROWS = 4;
+
+export function layoutCrowd(size: Size, servers: readonly NodeId[], clients: readonly NodeId[]): Layout {
+  if (clients.length <= LIMITS.clients) return layoutStage(size, servers, clients);
+  const width = size.width - ROW.start - (size.width < 560 ? ROW.end / 2 : ROW.end);
+  const rows = Math.min(MOST_ROWS, Math.ceil((clients.length * ROW.pitch) / width));
+  const perRow = Math.ceil(clients.length / rows);
+  const pitch = width / perRow;
+  const top = size.height - rows * ROW.height;
+  const above = layoutStage({ width: size.width, height: top + 16 }, servers, []);
+  const places = clients.map((id, index): Place => ({
+    id,
+    shape: 'box',
+    x: ROW.start + pitch * ((index % perRow) + 0.5),
+    y: top + ROW.height * Math.floor(index / perRow) + 16,
+    halfWidth: Math.min(30, pitch / 2 - 2),
+    halfHeight: 12,
+  }));
+  return {
+    ...above,
+    height: size.height,
+    clients: places,
+    places: { ...above.places, ...Object.fromEntries(places.map((place) => [place.id, place])) },
+    clientWidth: pitch - 4,
+  };
+}
