@@ -6,7 +6,7 @@ import { layoutStage, type Layout, type Size } from './layout.ts';
 
 /** px. `end`: the room of the legend's button. */
 const ROW = { height: 52, pitch: 48, start: 10, end: 100 } as const;
-const MOST_ROWS = 4;
+const MOST_ROWS = 3;
 
 export function layoutCrowd(size: Size, servers: readonly NodeId[], clients: readonly NodeId[]): Layout {
   if (clients.length <= LIMITS.clients) return layoutStage(size, servers, clients);
