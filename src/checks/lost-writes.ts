@@ -46,7 +46,7 @@ export function written(
   { effects }: Moment,
   was: World,
 ): Writes {
-  if (spec?.reads === undefined || spec.touches === undefined) return writes;
+  if (spec?.reads === undefined || spec.touches === undefined || spec.isHidden) return writes;
   let now = writes;
   for (const effect of effects) {
     if (effect.type === 'invoke' && !spec.reads(effect.command))

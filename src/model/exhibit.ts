@@ -74,6 +74,8 @@ export interface Spec {
   reads?(command: Plain): boolean;
   /** The command in an exported history, whose answer is its result. Absent: its `op`, `key` and `value` say it. */
   exported?(command: Plain): { readonly f: string; readonly key: string; readonly value: Plain };
+  /** The lab cannot see where servers keep the state, and so does not look for lost writes. */
+  readonly isHidden?: true;
   /** What is known of such stores helps to judge long histories: commands on single keys have `op`, `key`, `value`, `old` and `new`. */
   readonly store?: 'key-value';
 }

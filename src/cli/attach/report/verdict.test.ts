@@ -119,6 +119,20 @@ test('verdicts on lin-kv are those of `check` with the strict register', { timeo
   expect(states.join(' ')).toMatchInlineSnapshot(`"pass pass pass fail pass pass fail pass fail fail fail fail"`);
 });
 
+test('where the monitor gives up, the whole run is judged', { timeout: 60_000 }, async () => {
+  const wrongAt = (key: number | null) =>
+    serverOf((server) => {
+      const pass = (body: never) => server.call('lin-kv', body).then(({ in_reply_to: _, ...reply }) => reply);
+      return { read: (body: never) => (body['key'] === key ? { value: 99 } : pass(body)), write: pass, cas: pass };
+    });
+  const flags = '-w lin-kv --nodes 1 --clients 15 --rate 1000 --time-limit 400ms --latency 20-60 --nemesis none';
+  const [sound, wrong] = [await testRun(wrongAt(null), flags), await testRun(wrongAt(1), flags)];
+  for (const { branch } of [sound, wrong])
+    expect(branch.monitors.at(-1)).toMatchObject({ lost: expect.any(Number), wrong: null });
+  expect(sound.verdict.state).toBe('pass');
+  expect(wrong.verdict.lines[1]).toContain('found 99');
+});
+
 test.for(['txn-list-append', 'txn-rw-register'])(
   'an anomaly of %s is the same for `replay` and `check`',
   async (workload) => {
@@ -135,6 +149,15 @@ test.for(['txn-list-append', 'txn-rw-register'])(
     expect(await codes('check history.edn --consistency serializable')).toEqual([1, 0]);
   },
 );
+
+test('a write is not called lost because the lab cannot see a program’s memory', async () => {
+  const store = serverOf(() => ({ write: () => ({}) }));
+  const session = await startedSession(store, '-w', 'lin-kv');
+  await commands(session, 'request c1>n0 write x text');
+  await onTestClock(session.live.wait(10));
+  const { out } = await labOn(session.live.branch, 'replay run.lab.json --json');
+  expect(JSON.parse(out)).toMatchObject({ operations: [{ outcome: 'ok' }], lostWrites: [] });
+});
 
 test('a saved run has only the laws of its workload', async () => {
   const lawsOf = async (code: ProgramCode, flags: string) => {

@@ -41,7 +41,7 @@ test.for(CORRECT)(
   },
 );
 
-const CALM = '--nemesis none --time-limit 1 --settle 1';
+const CALM = '--nemesis none --time-limit 1 --settle 1 --latency 0-10';
 
 const MISTAKES: readonly (readonly [law: string, name: string, code: ProgramCode, flags: string, faults?: string])[] = [
   ['EchoMatches', 'changes the text', programs.echo('lower-case'), `-w echo ${CALM}`],

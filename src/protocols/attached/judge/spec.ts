@@ -7,10 +7,7 @@ import type { Body } from '#protocols/attached/node/json.ts';
 import { addedBy, formOf, isRead, type Request } from '#protocols/attached/node/requests.ts';
 import type { WorkloadName } from '#protocols/attached/node/state.ts';
 
-/**
- * Registers by key; a missing one is null. It has no `reads`: with them the lab would look for lost writes in the memory of
- * servers, and it cannot see that of a program.
- */
+/** Registers by key; a missing one is null. */
 export const registers: Spec = {
   initial: {},
   apply(state, command) {
@@ -23,6 +20,8 @@ export const registers: Spec = {
     const matches = canonical(current) === canonical(from) || (current === null && creates === true);
     return [matches ? holding(to) : state, matches];
   },
+  reads: (command) => isRead((command as Request).body),
+  isHidden: true,
   touches(command) {
     const { body } = command as Request;
     return formOf('lin-kv', body) === undefined ? [] : [canonical(body['key'])];

@@ -66,7 +66,7 @@ function lackingPanel({ workload, memory, programs }: Observed, words: LackingWo
   if (workload !== 'kafka') return null;
   const logs = entriesOf(memory as Logs)
     .flatMap(([key, log]) => (endOf(log) === null ? [] : [{ key, end: endOf(log)!, polled: log.polled }]))
-    .sort((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }));
+    .sort((a, b) => a.key.length - b.key.length || (a.key < b.key ? -1 : 1));
   return panel(words.pollColumns, logs.length === 0, (server) => {
     const behind = logs.filter(({ end, polled }) => end > (polled[server] ?? -Infinity));
     return [listCell(behind, ({ key, end }) => words.record(key, end), words)];

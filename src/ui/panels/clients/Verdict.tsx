@@ -31,6 +31,8 @@ export function Verdict() {
   );
   const shows = useTimeline(({ order }) => order);
   const bad = verdict.broken !== null;
+  // There the laws of the workload judge what clients saw.
+  if (verdict.state === 'unjudged' && branch.exhibit.protocol.attached !== undefined) return null;
   return (
     <section className={styles.verdict} data-state={bad ? 'broken' : verdict.state} aria-label={words.name}>
       <h3 className={styles.title}>
