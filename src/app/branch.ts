@@ -167,12 +167,9 @@ export function upcoming(branch: Branch): Next | null {
   return isAttached(branch) ? null : clockScheduler(branch.scenario)(branch.moments.at(-1)!.world);
 }
 
-/** Where a step leads: over events that are only a minor note, unless the branch ends with one. */
+/** Where a step leads; perhaps beyond an end of the branch. */
 export function stepFrom({ moments, exhibit }: Branch, cursor: number, direction: 1 | -1): number {
-  const isMinor = ([effect]: Moment['effects'] = []) => effect?.type === 'note' && exhibit.notes[effect.note]?.minor;
-  let seq = cursor + direction;
-  while (isMinor(moments[seq]?.effects)) seq += direction;
-  return seq;
+  return exhibit.stepFrom?.(moments, cursor, direction) ?? cursor + direction;
 }
 
 /** What a moment is while time stands still. `hasEnded`: playing on has learnt that it is the end, whatever is broken. */

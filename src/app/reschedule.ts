@@ -6,7 +6,7 @@ import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Planned, Scenario, Scripted } from '#model/trace.ts';
 
-import { latestAt, type Branch } from './branch.ts';
+import { isAttached, latestAt, type Branch } from './branch.ts';
 
 export interface Rescheduled {
   readonly scenario: Scenario;
@@ -17,8 +17,9 @@ export interface Rescheduled {
   readonly from: number;
 }
 
-/** null if the moment at `seq` was neither made by hand nor planned. */
+/** null if the moment at `seq` was neither made by hand nor planned, or if programs would have to run again. */
 export function rescheduled(branch: Branch, seq: number, to: Millis): Rescheduled | null {
+  if (isAttached(branch)) return null;
   const moment = branch.moments[seq];
   const before = branch.moments[seq - 1];
   if (moment?.choice == null || before === undefined) return null;

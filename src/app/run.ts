@@ -23,7 +23,6 @@ import {
   firstBranch,
   forked,
   nextBranchId,
-  isAttached,
   latestAt,
   lawBrokenBy,
   LOOK_AHEAD,
@@ -256,7 +255,7 @@ export class Run {
     const { branch, branches } = this.store.getState();
     const { rescheduled } = await import('./reschedule.ts');
     const moved = rescheduled(branch, seq, to);
-    if (moved === null || isAttached(branch)) return;
+    if (moved === null) return;
     const trace: Trace = { version: 1, scenario: moved.scenario, script: moved.script, length: LIMITS.moments };
     const { branch: fresh } = await this.built(
       branch.exhibit,

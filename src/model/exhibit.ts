@@ -205,7 +205,7 @@ export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
       readonly source: string;
       readonly rule: RuleId | null;
       readonly notable?: true;
-      /** Steps pass over an event that begins with it, and the card does not explain it. */
+      /** The card does not explain it: `View.event` says all. */
       readonly minor?: true;
     };
   };
@@ -219,6 +219,8 @@ export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly guides?: () => Promise<{ readonly [language in Language]: Guides }>;
   /** The words that its headings and labels take for granted; fetched once there is a label to explain. */
   readonly glossary?: () => Promise<{ readonly [language in Language]: readonly GlossaryEntry[] }>;
+  /** Where a step leads, if it passes over some events. */
+  stepFrom?(moments: readonly Moment[], cursor: number, direction: 1 | -1): number;
   /** Kinds of timers that random tests let fire. Seeds draw from the list: its order never changes. */
   readonly timers: readonly string[];
   /** What clients may count on in this scenario while its rules are on; null: there is no `spec` to judge by. */

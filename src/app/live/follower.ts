@@ -10,14 +10,13 @@ import type { Exhibit } from '#model/exhibit.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Connection } from './connection.ts';
 import { isSteerable } from './live-state.ts';
+import { showInRealTime } from './real-time.ts';
 import { RemoteRun, type Remote } from './remote-run.ts';
 import type { Update } from './wire.ts';
 import { liveWords } from './words/words.ts';
 
 /** A picture that plays in real time and is no further behind has caught up, ms. */
 const CAUGHT_UP = 100;
-/** Of the time line, px per ms: programs are followed in real time, and not slowed down as simulated servers are. */
-const SCALE = 0.25;
 
 export class Follower implements Remote {
   readonly lab: Lab;
@@ -33,10 +32,10 @@ export class Follower implements Remote {
   constructor(connection: Connection, exhibit: Exhibit, scenario: Scenario, screen: Partial<ScreenState>) {
     this.connection = connection;
     const noHost = () => Promise.reject(new Error('the nodes of a live run are elsewhere'));
-    this.lab = new Lab(noHost, exhibit, scenario, { ...screen, speed: 1, Kind: RemoteRun });
+    this.lab = new Lab(noHost, exhibit, scenario, { ...screen, Kind: RemoteRun });
     this.run = this.lab.run as RemoteRun;
     this.run.remote = this;
-    this.lab.timeline.setState(({ viewport }) => ({ viewport: { ...viewport, scale: SCALE } }));
+    showInRealTime(this.lab);
     this.lab.screen.follow({
       frame: (time, elapsed) => ({ until: this.frameEnd(time, elapsed), rushing: false }),
       stops: (branch, seq) => breaksAt(branch, seq, null),

@@ -10,6 +10,7 @@ import { exportedOperation, registers } from './judge/spec.ts';
 import type { Request } from './node/requests.ts';
 import { workloadOf, type Durable, type Message, type State } from './node/state.ts';
 import { anyCommands, commandsOf } from './text/commands.ts';
+import { stepOverLogs } from './view/events.ts';
 import { withProcesses, type Processes } from './view/processes.ts';
 import { attachedView } from './view/view.ts';
 import { attachedComplaint, attachedWords } from './words/words.ts';
@@ -31,6 +32,7 @@ const general: Exhibit = exhibit<State, Message, Durable, Observed & { readonly 
   rules: [],
   spec: registers,
   commands: anyCommands,
+  stepFrom: stepOverLogs,
   lessons: [],
   timers: [],
   guarantee: ({ config }) => (workloadOf(config) === 'lin-kv' ? 'linearizable' : null),

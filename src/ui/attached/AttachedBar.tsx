@@ -1,6 +1,9 @@
 /** The line above a run of attached programs: whether they run, and what can be done about that. */
+import { useLayoutEffect } from 'react';
+import { showInRealTime } from '#app/live/real-time.ts';
+import { isRecording } from '#app/state.ts';
 import { lazyPart } from '#ui/lazy.tsx';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './attached.module.css';
 import { State } from './State.tsx';
 import { attachedWords } from './words/words.ts';
@@ -10,12 +13,21 @@ export { Subject } from './Subject.tsx';
 const LiveBar = lazyPart(async () => (await import('./LiveBar.tsx')).LiveBar);
 
 export function AttachedBar() {
+  return useLabState(isRecording) ? <RecordingBar /> : <LiveBar />;
+}
+
+function RecordingBar() {
+  const lab = useLab();
   const words = useWords(attachedWords);
-  const isLive = useLabState(({ live }) => live !== undefined);
-  const program = useLabState(({ branch }) => branch.scenario.config['program'] as string);
-  if (isLive) return <LiveBar />;
+  const scenario = useLabState(({ branch }) => branch.scenario);
+  const program = scenario.config['program'] as string;
+  useLayoutEffect(() => {
+    const { speed } = lab.store.getState();
+    showInRealTime(lab);
+    return () => lab.setSpeed(speed);
+  }, [lab, scenario]);
   return (
-    <section className={styles.bar} aria-label={words.bar}>
+    <section className={`${styles.bar} ${styles.recording}`} aria-label={words.bar}>
       <State tone="past" text={words.states.recording}>
         <code>{words.rerunCommand(/^\S+$/.test(program) ? `./${program}` : program)}</code>
       </State>

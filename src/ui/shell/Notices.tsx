@@ -27,7 +27,7 @@ export function Notices() {
     }),
   );
   const [seen, setSeen] = useState(false);
-  const state = status === 'stuck' && lab.paired === null ? words.status.stuck : null;
+  const state = status === 'stuck' && lab.paired === null ? words.stuck : null;
   return (
     <div className={styles.notices}>
       <Leading />

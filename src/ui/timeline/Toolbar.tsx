@@ -14,6 +14,7 @@ import {
   X,
 } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
+import { isAttached } from '#app/branch.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useTimeline, useWords } from '#ui/use-lab.ts';
@@ -30,17 +31,20 @@ export function Toolbar() {
   const follow = useTimeline((state) => state.follow);
   const order = useTimeline((state) => state.order);
   const clients = useLabState(({ branch }) => branch.scenario.clients.length > 0);
+  const attached = useLabState(isAttached);
   const hides = useTimeline((state) => state.hideHeartbeats);
   return (
     <div className={styles.toolbar} role="group" aria-label={words.toolbar}>
       <Filter />
-      <Tool
-        label={words.hideHeartbeats}
-        pressed={hides}
-        onClick={() => lab.timeline.setState({ hideHeartbeats: !hides })}
-      >
-        <HeartOff size={15} aria-hidden />
-      </Tool>
+      {!attached && (
+        <Tool
+          label={words.hideHeartbeats}
+          pressed={hides}
+          onClick={() => lab.timeline.setState({ hideHeartbeats: !hides })}
+        >
+          <HeartOff size={15} aria-hidden />
+        </Tool>
+      )}
       {diagram && clients && (
         <Tool label={words.order} pressed={order} onClick={() => lab.timeline.setState({ order: !order })}>
           <Route size={15} aria-hidden />

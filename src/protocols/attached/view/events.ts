@@ -50,3 +50,11 @@ export function eventText(
       return null;
   }
 }
+
+/** Many programs log several lines for each message, so steps pass over those. */
+export function stepOverLogs(moments: readonly Moment[], cursor: number, direction: 1 | -1): number {
+  const isLog = (moment?: Moment) => moment?.effects.some((effect) => effect.type === 'note' && effect.note === 'log');
+  let seq = cursor + direction;
+  while (isLog(moments[seq])) seq += direction;
+  return seq;
+}

@@ -42,8 +42,15 @@ export function figureTexts(
 /** null: the workload promises nothing for the end. */
 function lackingPanel({ workload, memory, programs }: Observed, words: LackingWords): TablePanel | null {
   const panel = (columns: readonly string[], isEmpty: boolean, cellsOf: (server: NodeId) => Cells): TablePanel => {
-    const rows = isEmpty ? [] : programs.map((node) => ({ node, cells: cellsOf(node) }));
-    return { type: 'table', id: 'lacking', title: words.title, empty: words.empty, columns, rows };
+    const rows = isEmpty ? [] : programs.map((node) => ({ node, cells: [node, ...cellsOf(node)] }));
+    return {
+      type: 'table',
+      id: 'lacking',
+      title: words.title,
+      empty: words.empty,
+      columns: [words.server, ...columns],
+      rows,
+    };
   };
   const ofRead = <R extends { readonly call: Call }>(read: R | undefined, lacks: (read: R) => TableCell): Cells =>
     read === undefined

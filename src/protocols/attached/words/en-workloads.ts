@@ -139,6 +139,7 @@ export const workloadEnglish: WorkloadWords = {
   lacking: {
     title: 'What servers lack',
     empty: 'Nothing has been acknowledged.',
+    server: 'server',
     columns: ['last read', 'acknowledged before it, and missing'],
     pollColumns: ['acknowledged, and beyond what its polls have returned'],
     notRead: 'none yet',

@@ -21,6 +21,7 @@ export interface WorkloadWords {
     readonly spread: (median: number, max: number) => string;
   };
   readonly lacking: {
+    readonly server: string;
     readonly title: string;
     readonly empty: string;
     readonly columns: readonly [lastRead: string, lacks: string];

@@ -76,6 +76,7 @@ export const en: AttachedWords = {
   latestInput: (node, seq) => `The last message that reached ${node}, event ${seq}`,
   process: {
     title: 'Its process',
+    inside: 'Inside it',
     unseen: 'The lab cannot see a program’s memory, files, timers or clock. Its log stands in the tab Programs.',
   },
   request: {

@@ -36,7 +36,7 @@ export interface AttachedWords {
     readonly text: (node: NodeId) => string;
   };
   readonly latestInput: (node: NodeId, seq: number) => string;
-  readonly process: Texts<'title' | 'unseen'>;
+  readonly process: Texts<'title' | 'inside' | 'unseen'>;
   /** In the place of the dialogs' sentences about simulated servers. */
   readonly request: Texts<'text' | 'server' | 'anyServer'>;
   readonly help: Texts<'text' | 'travel'>;

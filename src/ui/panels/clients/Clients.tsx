@@ -2,6 +2,7 @@
 import { Check, CircleHelp, Clock3, X } from 'lucide-react';
 import { memo, useMemo } from 'react';
 import { Virtualizer } from 'virtua';
+import { guaranteeOf, isAttached } from '#app/branch.ts';
 import { lostAt } from '#app/verdict.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
@@ -28,9 +29,11 @@ export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLE
   const lost = lostAt(branch, cursor);
   const list = useMemo(() => itemsOf(clients, history), [clients, history]);
   if (clients.length === 0) return <p className={styles.none}>{words.none}</p>;
+  // Most workloads of attached programs have laws in the place of a specification.
+  const isJudgedByLaws = useLabState(({ branch }) => isAttached(branch) && guaranteeOf(branch) === null);
   return (
     <div className={styles.list}>
-      <Verdict />
+      {!isJudgedByLaws && <Verdict />}
       <Virtualizer scrollRef={scroller}>
         {list.map((item) =>
           'count' in item ? (

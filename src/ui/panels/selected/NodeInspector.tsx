@@ -39,6 +39,8 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
         {acts}
         <Group title={process.title}>
           <Fields fields={fields} />
+        </Group>
+        <Group title={process.inside}>
           <p className={styles.soft}>{process.unseen}</p>
         </Group>
       </>

@@ -115,9 +115,5 @@ export const en: ShellWords = {
     firstWrong: 'Go to the first wrong operation',
     order: 'Time line: show the order of the operations',
   },
-  status: {
-    stuck: 'Nothing more will happen. Send a request or change the cluster to continue.',
-    violated: 'A law or a promise to clients is broken at this moment.',
-    broken: 'The lab stopped because of an internal error.',
-  },
+  stuck: 'Nothing more will happen. Send a request or change the cluster to continue.',
 };

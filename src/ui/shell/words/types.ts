@@ -59,5 +59,5 @@ export interface ShellWords {
   /** The names of keys that are not letters. */
   readonly keyNames: { readonly [key: string]: string };
   readonly commands: { readonly [id in CommandId]: string };
-  readonly status: { readonly stuck: string; readonly violated: string; readonly broken: string };
+  readonly stuck: string;
 }

@@ -1,0 +1,13 @@
+/** Programs are watched in real time, and not slowed down as simulated servers are. */
+import type { Lab } from '#app/lab.ts';
+
+/** Of the time line, px per ms. */
+const SCALE = 0.25;
+
+export function showInRealTime(lab: Lab): void {
+  lab.setSpeed(1);
+  const { time } = lab.store.getState();
+  lab.timeline.setState(({ viewport }) => ({
+    viewport: { ...viewport, scale: SCALE, start: Math.max(0, time - (0.8 * viewport.extent) / SCALE) },
+  }));
+}
