@@ -53,7 +53,7 @@ export async function showLive(source: ExhibitSource, element: HTMLElement): Pro
 async function cacheParts(): Promise<void> {
   try {
     const parts = (await (await fetch('parts')).json()) as readonly string[];
-    for (const part of parts) await (await fetch(part, { priority: 'low' })).arrayBuffer();
+    await Promise.all(parts.map(async (part) => (await fetch(part, { priority: 'low' })).arrayBuffer()));
     document.documentElement.toggleAttribute('data-cached', true);
   } catch {
     // A part that is missing says so when it is needed.

@@ -7,7 +7,7 @@ import { linkId, type Moment, type Packet, type World } from '#model/world.ts';
 import type { WaitingWords } from './words/types.ts';
 
 /** How far back the client's last message is looked for, in moments. */
-const LOOK_BACK = 2_000;
+const LOOK_BACK = 20_000;
 
 /** `since`: the seq of the call; `cursor`: the moment on screen. */
 export function waitingReason(

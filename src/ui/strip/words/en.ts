@@ -62,7 +62,6 @@ export const en: StripWords = {
     lost: (count) => `lost ${number(count)}`,
     bytes: (text) => `bytes ${text}`,
     forcedWrites: (count) => `forced writes ${number(count)}`,
-    decided: (count) => `${number(count)} committed`,
     perCommand: (messages, writes) => `per entry ${messages} messages, ${writes} writes`,
     rows: {
       sent: 'Messages sent',

@@ -59,7 +59,6 @@ export interface CostWords {
   readonly lost: (count: number) => string;
   readonly bytes: (text: string) => string;
   readonly forcedWrites: (count: number) => string;
-  readonly decided: (count: number) => string;
   readonly perCommand: (messages: string, writes: string) => string;
   readonly rows: {
     readonly sent: string;

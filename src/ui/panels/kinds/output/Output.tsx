@@ -3,8 +3,11 @@ import { memo } from 'react';
 import type { OutputLine, OutputPanel } from '#model/output-panel.ts';
 import { Empty } from '#ui/panels/kinds/parts/Lines.tsx';
 import { panelWords } from '#ui/panels/words/words.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './Output.module.css';
+
+/** While the run plays only so many lines are drawn: a program may replace them all for every picture. */
+const IN_SIGHT = 8;
 
 export function Output({ panel: { sources, empty } }: { readonly panel: OutputPanel }) {
   if (sources.length === 0) return <Empty text={empty} />;
@@ -12,12 +15,13 @@ export function Output({ panel: { sources, empty } }: { readonly panel: OutputPa
 }
 
 const Source = memo(function Source({ node, title, lines }: OutputPanel['sources'][number]) {
+  const isPlaying = useLabState(({ status }) => status === 'playing');
   return (
     <div className={styles.source}>
       <b>{node}</b>
       <div className={styles.scroller} role="group" aria-label={title} tabIndex={0}>
         <ol className={styles.lines}>
-          {lines.map((line) => (
+          {(isPlaying ? lines.slice(-IN_SIGHT) : lines).map((line) => (
             <Line key={line.seq} {...line} />
           ))}
         </ol>
