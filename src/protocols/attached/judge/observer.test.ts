@@ -155,8 +155,8 @@ test('a run of 20,000 operations keeps all its values', () => {
 function panelsOf(observed: Observed): readonly (readonly string[])[] {
   return workloadPanels(observed, attachedWords.en).map((panel) => [
     panel.title,
-    ...(panel.type === 'table' ? panel.rows : []).map(({ node, cells }) =>
-      [node ?? [], cells.map((cell) => (typeof cell === 'string' ? cell : cell.text))].flat().join(' | '),
+    ...(panel.type === 'table' ? panel.rows : []).map(({ cells }) =>
+      cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)).join(' | '),
     ),
   ]);
 }

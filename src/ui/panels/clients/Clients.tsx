@@ -30,7 +30,7 @@ export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLE
   const list = useMemo(() => itemsOf(clients, history), [clients, history]);
   if (clients.length === 0) return <p className={styles.none}>{words.none}</p>;
   // Most workloads of attached programs have laws in the place of a specification.
-  const isJudgedByLaws = useLabState(({ branch }) => isAttached(branch) && guaranteeOf(branch) === null);
+  const isJudgedByLaws = isAttached(branch) && guaranteeOf(branch) === null;
   return (
     <div className={styles.list}>
       {!isJudgedByLaws && <Verdict />}
