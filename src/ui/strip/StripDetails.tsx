@@ -3,6 +3,7 @@ import { isAttached } from '#app/branch.ts';
 import { idleLinesAt } from '#app/idle-lines.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
+import { panelWords } from '#ui/panels/words/words.ts';
 import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
 import { measureWords } from '#ui/words/words.ts';
 import { LawIcon } from '#ui/panels/laws/LawIcon.tsx';
@@ -111,21 +112,21 @@ function LawLine({
 }
 
 function CostTable({ now: { costs, branch } }: { readonly now: Now }) {
-  const { costs: words } = useWords(stripWords);
+  const { costs: words } = useWords(panelWords);
   const { bytes, ratio } = useWords(measureWords);
   const { sent, delivered, lost, forcedWrites, decided } = costs;
   const traffic: readonly (readonly [string, string])[] = [
-    [words.rows.sent, String(sent)],
-    [words.rows.delivered, String(delivered)],
-    [words.rows.lost, String(lost)],
-    [words.rows.bytes, bytes(costs.bytes)],
+    [words.sent, String(sent)],
+    [words.delivered, String(delivered)],
+    [words.lost, String(lost)],
+    [words.bytes, bytes(costs.bytes)],
   ];
   const others: typeof traffic = [
-    [words.rows.forcedWrites, String(forcedWrites)],
-    [words.rows.decided, String(decided)],
-    [words.rows.messagesPer, ratio(sent, decided)],
-    [words.rows.writesPer, ratio(forcedWrites, decided)],
-    [words.rows.bytesPer, decided === 0 ? '–' : bytes(Math.round(costs.bytes / decided))],
+    [words.forcedWrites, String(forcedWrites)],
+    [words.decided, String(decided)],
+    [words.messagesPer, ratio(sent, decided)],
+    [words.writesPer, ratio(forcedWrites, decided)],
+    [words.bytesPer, decided === 0 ? '–' : bytes(Math.round(costs.bytes / decided))],
   ];
   // The lab sees neither the disks of attached programs nor their decisions.
   const rows = isAttached(branch) ? traffic : [...traffic, ...others];

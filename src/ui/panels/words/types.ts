@@ -21,6 +21,18 @@ export interface PanelWords {
   readonly more: (count: number) => string;
   readonly node: (id: NodeId) => string;
   readonly down: string;
+  /** The rows of the table of costs. */
+  readonly costs: {
+    readonly sent: string;
+    readonly delivered: string;
+    readonly lost: string;
+    readonly bytes: string;
+    readonly forcedWrites: string;
+    readonly decided: string;
+    readonly messagesPer: string;
+    readonly writesPer: string;
+    readonly bytesPer: string;
+  };
   readonly status: { readonly [status in NodeRecord['status']]: string };
   /** 'term 3'; `value`: as the exhibit writes it. */
   readonly epochOf: (epoch: string, value: string) => string;

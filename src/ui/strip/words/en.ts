@@ -63,16 +63,5 @@ export const en: StripWords = {
     bytes: (text) => `bytes ${text}`,
     forcedWrites: (count) => `forced writes ${number(count)}`,
     perCommand: (messages, writes) => `per entry ${messages} messages, ${writes} writes`,
-    rows: {
-      sent: 'Messages sent',
-      delivered: 'Messages delivered',
-      lost: 'Messages lost',
-      bytes: 'Bytes sent',
-      forcedWrites: 'Forced writes',
-      decided: 'Entries committed',
-      messagesPer: 'Messages per entry',
-      writesPer: 'Forced writes per entry',
-      bytesPer: 'Bytes per entry',
-    },
   },
 };

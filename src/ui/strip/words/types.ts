@@ -60,15 +60,4 @@ export interface CostWords {
   readonly bytes: (text: string) => string;
   readonly forcedWrites: (count: number) => string;
   readonly perCommand: (messages: string, writes: string) => string;
-  readonly rows: {
-    readonly sent: string;
-    readonly delivered: string;
-    readonly lost: string;
-    readonly bytes: string;
-    readonly forcedWrites: string;
-    readonly decided: string;
-    readonly messagesPer: string;
-    readonly writesPer: string;
-    readonly bytesPer: string;
-  };
 }
