@@ -188,11 +188,11 @@ const FILES = {
 test.each([
   [
     '',
-    'lab: a command is missing; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, node, serve, help',
+    'lab: a command is missing; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, attach, node, serve, help',
   ],
   [
     'walk',
-    "lab: there is no command 'walk'; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, node, serve, help",
+    "lab: there is no command 'walk'; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, attach, node, serve, help",
   ],
   ['run', 'lab run: a protocol is missing; one of: gossip'],
   ['run rafft', "lab run: there is no protocol 'rafft'; one of: gossip"],
@@ -253,7 +253,7 @@ test.each([
   ['rules rafft', "lab rules: there is no protocol 'rafft'; one of: gossip"],
   [
     'help walk',
-    "lab help: there is no command 'walk'; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, node, serve, help",
+    "lab help: there is no command 'walk'; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, attach, node, serve, help",
   ],
 ])('bad input: %s', async (line, answer) => {
   const { code, out, err } = await call(line, FILES);

@@ -113,10 +113,11 @@ test('what help says of plans and files is true', async () => {
   expect(assemble(raft, { plan }).flaws).toEqual([]);
   const verbs = new Set(parsePlan(plan.join('\n')).map(([, choice]) => choice.type));
   expect(verbs.size).toBe(PLAN.length);
+  // Only the scheduler makes the choice `plan`, and only a program `say`.
   const said = PLAN.flat().join(' ').match(/\w+/g);
   expect(said).toEqual(
     expect.arrayContaining(
-      Object.keys(CATEGORY).flatMap((type) => (type === 'plan' ? [] : [type.replace('Link', '')])),
+      Object.keys(CATEGORY).flatMap((type) => (type === 'plan' || type === 'say' ? [] : [type.replace('Link', '')])),
     ),
   );
   expect(await readFile(exhibits, FILE)).toMatchObject({

@@ -51,7 +51,7 @@ export function keysPage(): string {
           ]),
         ),
       },
-      { title: help.mouse, text: help.mouseLines.map((line) => `- ${line}`).join('\n') },
+      { title: help.mouse, text: [...help.mouseLines, ...help.timelineLines].map((line) => `- ${line}`).join('\n') },
     ],
   );
 }

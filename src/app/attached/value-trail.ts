@@ -9,8 +9,8 @@ import type { Verdict } from '#checks/judge.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import { linkId, type Moment, type Packet } from '#model/world.ts';
-import type { Fate } from './words/trail-types.ts';
-import { trailWords } from './words/trail-words.ts';
+import type { Fate } from './words/types.ts';
+import { trailWords } from './words/words.ts';
 
 /** `seq`: the moment that it is about; null: none. */
 export interface TrailLine {

@@ -1,5 +1,5 @@
 import type { Loss } from '#model/world.ts';
-import type { Fate, TrailWords } from './trail-types.ts';
+import type { Fate, TrailWords } from './types.ts';
 
 const LOSSES: { readonly [why in Loss['why']]: string } = {
   loss: 'lost by the network',

@@ -1,0 +1,46 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { formats } from '#app/exports/formats.ts';
+import type { Context } from '#cli/command.ts';
+import { lab } from '#cli/lab.ts';
+import { replay } from '#library/index.ts';
+import { numberedBroadcast } from '#testing/attach/numbered-broadcast.ts';
+import { commands, startedSession } from '#testing/attach/session.ts';
+import { saveRun } from './save.ts';
+
+afterEach(() => void vi.useRealTimers());
+
+test('a saved run replays without programs, by the command and the library, and goes into every format', async () => {
+  vi.useFakeTimers();
+  const session = await startedSession(
+    numberedBroadcast({ hasMistake: true }),
+    '--latency',
+    '50',
+    '--faults',
+    'delay n0>n2 tell#1 100ms',
+  );
+  await commands(session, 'request c1>n0 broadcast 1', 'request c2>n0 broadcast "a; <b> #2"');
+  await vi.advanceTimersByTimeAsync(300);
+  await commands(session, 'crash n1', 'request c3>n2 final read');
+  session.close();
+  vi.useRealTimers();
+  let file = '';
+  saveRun({ save: (_, text) => void (file = text) } as Context, session.live.branch, 'run.lab.json');
+  const run = async (...words: readonly string[]) => {
+    let text = '';
+    const write = (piece: string) => void (text += piece);
+    return {
+      code: await lab(words, { exhibits: [], write, log: () => undefined, read: () => file, save: () => undefined }),
+      text,
+    };
+  };
+  expect(await run('replay', 'run.lab.json')).toEqual({
+    code: 1,
+    text: expect.stringContaining('The final read of n2 (c3.1) lacks 1'),
+  });
+  expect((await replay(file)).laws).toMatchObject({ NothingLost: 'broken' });
+  for (const format of Object.keys(formats))
+    expect(await run('trace', 'run.lab.json', '--format', format), format).toEqual({
+      code: 1,
+      text: expect.stringContaining('broadcast'),
+    });
+});
