@@ -142,7 +142,10 @@ export class Session {
       this.clients = 'finishing';
       injector.end();
       await finishWorkload(live, load, signal);
-      if (!signal.aborted) this.clients = 'finished';
+      if (signal.aborted) return;
+      this.clients = 'finished';
+      // Else the time line would scroll away from all that has happened, and heartbeats would use up the run's events.
+      live.stop();
     })();
   }
 

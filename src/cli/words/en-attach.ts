@@ -97,7 +97,7 @@ export const attachEnglish: AttachWords = {
       'hold n0>n2 tell': 'holds every message of this type on this link, until release n0>n2 tell',
       'crash n1': 'also restart, pause, resume, partition n0 | n1,n2, heal, and the other lines of a plan',
       'clients on, clients off': 'starts or stops the workload',
-      finish: 'ends all faults and makes the final reads',
+      finish: 'ends all faults, makes the final reads, and stops',
       'rerun 120': 'runs the same again with fresh processes, up to that event',
       'wait 500ms': 'waits before the next command',
       quit: 'ends the programs and prints the verdict',

@@ -155,6 +155,15 @@ describe('stopping and stepping', () => {
     expect(choicesAfter(session, seq)).toEqual(['say n0 # timeout']);
   });
 
+  test('the run stops when the clients have finished', async () => {
+    const session = await startedSession(broadcast, '--time-limit', '1s');
+    await commands(session, 'clients on');
+    await pass(900);
+    expect(session.live.isStopped).toBe(false);
+    await pass(3_000);
+    expect([session.clients, session.live.isStopped]).toEqual(['finished', true]);
+  });
+
   test('steps bring the clients’ next operation', async () => {
     const session = await startedSession(broadcast);
     await commands(session, 'stop', 'clients on', 'step');
