@@ -57,7 +57,8 @@ export class Follower implements Remote {
     run.take(update, isMoving(lab.screen.store.getState()));
     if (update.status === undefined || !run.isGoing) return;
     if (!wasGoing) this.resumedAt = this.resumedAt === null ? run.current.moments.length - 1 : head;
-    this.mayGo = false;
+    // What the lab says before a `stop` has reached it must not cancel the Play that followed the `stop`.
+    if (this.switches.at(-1) !== 'stop') this.mayGo = false;
     if (run.state.isFollowing && this.switches.length === 0 && lab.screen.store.getState().mode === 'paused')
       lab.play();
   }
@@ -79,6 +80,8 @@ export class Follower implements Remote {
   }
 
   goesOn(): boolean {
+    // A frame that had to wait for a command may find a dialog open; playing goes on after that.
+    if (this.lab.screen.store.getState().dialog !== null) return true;
     if (this.mayGo && isSteerable(this.run.state) && this.run.state.end === null) this.switchTo('go');
     this.mayGo = false;
     return this.switches.at(-1) === 'go';

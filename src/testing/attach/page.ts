@@ -12,6 +12,8 @@ import { onTestClock } from './in-place.ts';
 
 export class Pages {
   readonly feed: Feed;
+  /** How long a command takes to reach the lab, ms. */
+  delay = 0;
   private isReachable = true;
   private readonly breaks = new Set<() => void>();
 
@@ -43,6 +45,7 @@ export class Pages {
   private readonly fetch: Fetch = async (path, { body }) => {
     if (!this.isReachable) throw new TypeError('Failed to fetch');
     if (path === 'act') {
+      if (this.delay > 0) await new Promise((resolve) => setTimeout(resolve, this.delay));
       const { refusal, answered } = await this.feed.command(body as string);
       return new Response(refusal, { headers: { [ANSWERED_HEADER]: String(answered) } });
     }
