@@ -109,7 +109,8 @@ export class Cluster {
   private revived({ id, status, state, durable, unsynced, timers, boots, error }: NodeContent): NodeRecord {
     return {
       status,
-      state: state === null ? null : { ...state, env: this.env(id) },
+      // The spread last: with a field added behind it, V8 gives each object a hidden class of its own.
+      state: state === null ? null : { env: this.env(id), ...state },
       durable,
       unsynced,
       timers: Object.fromEntries(timers.map((timer) => [timer, RUNNING])),
@@ -140,7 +141,7 @@ export class Cluster {
   /** The packet of that number under some name. */
   packetOf(packet: number, count: number): Packet {
     const content = this.packets.value(packet);
-    return { ...content, id: `${content.from}>${content.to}#${count}`, sent: 0, seq: 0, due: 0, held: false };
+    return { id: `${content.from}>${content.to}#${count}`, sent: 0, seq: 0, due: 0, held: false, ...content };
   }
 
   /** The place of the node that a packet goes to. */

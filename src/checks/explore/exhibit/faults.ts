@@ -72,10 +72,10 @@ export class Faults {
     const known = this.known.get(rest);
     if (known !== undefined) return known;
     const open: RemainingBudgets = {
+      shape: this.shape(rest),
       ...(Object.fromEntries(COUNTS.map((count) => [count, this.left(rest, count) > 0])) as {
         [count in BudgetName]: boolean;
       }),
-      shape: this.shape(rest),
     };
     this.known.set(rest, open);
     return open;
