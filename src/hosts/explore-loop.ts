@@ -12,7 +12,15 @@ import { isForeseeable, type Path, type Space } from '#checks/explore/space.ts';
 import { Search } from '#checks/explore/search.ts';
 import { NO_PARENT } from '#checks/explore/table.ts';
 import type { Plain } from '#model/protocol.ts';
-import type { Batch, FromExplorer, LevelOrigins, WorkerProgress, Subject, ToExplorer } from './explore-wire.ts';
+import type {
+  Batch,
+  BetweenExplorers,
+  FromExplorer,
+  LevelOrigins,
+  WorkerProgress,
+  Subject,
+  ToExplorer,
+} from './explore-wire.ts';
 import { atMostEvery, Pausable } from './event-loop.ts';
 import { HelperLine, lookingAhead, SHARED_MEMORY } from './explore-helper.ts';
 
@@ -100,8 +108,11 @@ class Explorer {
         ? null
         : { port, codec: new StateCodec(space), indices: [], sources: [], through: 0, origins: null },
     );
-    for (const line of this.lines)
-      if (line !== null) line.port.onmessage = (event) => this.hear(line, event.data as Batch | LevelOrigins);
+    for (const line of this.lines) {
+      if (line === null) continue;
+      line.port.onmessage = (event) => this.hear(line, event.data as BetweenExplorers);
+      if (!this.joins) line.port.postMessage({ type: 'order', met: this.search.order } satisfies BetweenExplorers);
+    }
   }
 
   /** Works until there is nothing more to do (of this level), then says so. */
@@ -218,7 +229,8 @@ class Explorer {
     line.sources = [];
   }
 
-  private hear(line: Line, message: Batch | LevelOrigins): void {
+  private hear(line: Line, message: BetweenExplorers): void {
+    if (message.type === 'order') return this.opened.space.adoptOrder?.(message.met);
     if (message.type === 'origins') {
       line.origins = message.origins;
       return this.rest();

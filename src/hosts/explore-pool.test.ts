@@ -253,6 +253,48 @@ test.each<ModelName>(['2pc', 'abd'])('%s: a search that is soon over has one wor
   expect(count).toBe(1);
 });
 
+describe('states are shared out only if the search will last', () => {
+  withoutSharedMemory();
+  // The same speed on every machine: a millisecond passes with each look at the clock.
+  beforeEach(() => {
+    let now = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now++);
+    return () => clock.mockRestore();
+  });
+
+  async function started(servers: number, bounds = {}) {
+    let workers = 0;
+    const spawn = () => {
+      if (++workers === 2) exploration.stop();
+      return here();
+    };
+    const terms = { size: { servers }, bounds: { ...NO_BOUNDS, ...bounds }, workers: 2, alone: 250, spawn };
+    const exploration = explore('2pc', terms);
+    const result = await exploration.result;
+    expect(result.milliseconds).toBeGreaterThan(250);
+    return { workers, ...result };
+  }
+
+  test('not in one that is small, or has a near bound', async () => {
+    expect(await started(7)).toMatchObject({ workers: 1, end: 'all' });
+    expect(await started(11, { states: 500_000 })).toMatchObject({ workers: 1, end: 'states' });
+  });
+
+  test('but in a large one', async () => {
+    expect(await started(11)).toMatchObject({ workers: 2, end: 'stopped' });
+  });
+
+  test('the first worker has all the memory while it is alone; later the bound is for all together', async () => {
+    const terms = { size: { servers: 8 }, bounds: { ...NO_BOUNDS, bytes: 4e6 } };
+    const one = await explore('2pc', terms).result;
+    const alone = await explore('2pc', { ...terms, workers: 2, alone: Infinity }).result;
+    expect(alone).toMatchObject({ end: 'bytes', distinct: one.distinct });
+    const shared = await explore('2pc', { ...terms, workers: 3 }).result;
+    expect(shared.end).toBe('bytes');
+    expect(shared.bytes).toBeLessThan(2 * terms.bounds.bytes);
+  });
+});
+
 describe('a worker that fails', () => {
   withoutSharedMemory();
 

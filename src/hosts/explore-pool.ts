@@ -4,6 +4,7 @@
  */
 import { assert } from '#base/assert.ts';
 import { sumByName } from '#base/sums.ts';
+import { statesAhead } from '#checks/explore/forecast.ts';
 import type { EncodedStates } from '#checks/explore/state-codec.ts';
 import type { Stage } from '#checks/explore/path.ts';
 import type { SearchEnd, Violation } from '#checks/explore/search.ts';
@@ -61,6 +62,8 @@ export interface ExploreResult extends Omit<ExploreProgress, 'violations'> {
 const ALONE = 250;
 /** The usual `SearchOptions.opening`. Until about then the engine compiles on a second core, and another worker would hinder it. */
 const OPENING = 30_000;
+/** Seconds that one worker is expected to need still, from which on others make up for compiling and learning the steps again. */
+const WORTH_SHARING = 6;
 /** Real milliseconds between two words on the progress. */
 const EVERY = 200;
 
@@ -149,8 +152,7 @@ export class Exploration {
   private start(me: number): BackgroundWorker<ToExplorer> {
     const { options, shared } = this;
     const { bounds } = options;
-    const count = shared || options.order === 'random' ? options.workers : 1;
-    const own = { ...bounds, bytes: bounds.bytes / count, states: shared ? Infinity : bounds.states };
+    const own = { ...bounds, bytes: bounds.bytes / (options.order === 'random' ? options.workers : 1) };
     const worker = startWorker<ToExplorer, FromExplorer>(this.spawn, {
       receive: (message) => this.hear(me, message),
       failed: (why) => this.fail(why),
@@ -202,20 +204,22 @@ export class Exploration {
       this.phase = 'running';
       this.clock.start();
     }
-    const { distinct, frontier } = this.sums();
+    const sums = this.sums();
+    const { distinct, bytes } = sums;
     this.clock.note(distinct);
     if (this.awaited > 0 && part.end === null && this.clock.milliseconds >= this.alone) {
       if (!this.shared) this.addHelpers();
-      else if (this.isWorthSharing(distinct - frontier, frontier)) this.addJoiners();
+      else if (this.isWorthSharing(sums)) this.addJoiners();
     }
     if (distinct >= this.options.bounds.states) this.halt('states');
+    if (this.shared && this.workers.length > 1 && bytes > this.options.bounds.bytes) this.halt('bytes');
     if (performance.now() - this.said > EVERY) this.say();
   }
 
-  /** With fewer states ahead than the others have to repeat, it would probably be over before they are ready. */
-  private isWorthSharing(expanded: number, frontier: number): boolean {
-    const opening = this.options.opening!;
-    return expanded >= opening && (this.alone === 0 || frontier >= opening);
+  private isWorthSharing(sums: Omit<WorkerProgress, 'end' | 'violations'>): boolean {
+    const { opening, bounds } = this.options;
+    if (sums.distinct - sums.frontier < opening!) return false;
+    return this.alone === 0 || statesAhead(sums, bounds) >= WORTH_SHARING * this.clock.topSpeed;
   }
 
   private addJoiners(): void {

@@ -94,6 +94,14 @@ export interface LevelOrigins {
   readonly origins: Int32Array;
 }
 
+/** From the first worker to those who join, before any state: see `Space.adoptOrder`. */
+export interface SuccessorOrder {
+  readonly type: 'order';
+  readonly met: Plain;
+}
+
+export type BetweenExplorers = Batch | LevelOrigins | SuccessorOrder;
+
 /** A line between every two; at each place those of one worker, null for itself. */
 export function portsAmong(workers: number): (MessagePort | null)[][] {
   const ports = Array.from({ length: workers }, () => Array<MessagePort | null>(workers).fill(null));

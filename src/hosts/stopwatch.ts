@@ -1,8 +1,12 @@
 /** Real milliseconds over which the speed is taken. */
 const WINDOW = 1000;
+/** The same for the highest speed. */
+const LAP = 150;
 
 /** Time worked, and the speed of late. */
 export class Stopwatch {
+  /** The highest speed so far: neither compiling at the start nor a busy moment of the machine lowers it. */
+  topSpeed = 0;
   private before = 0;
   private since: number | null = null;
   private marks: (readonly [milliseconds: number, distinct: number])[] = [[0, 0]];
@@ -27,6 +31,9 @@ export class Stopwatch {
 
   note(distinct: number): void {
     const { milliseconds } = this;
+    const [from, first] = this.marks.findLast(([at]) => at <= milliseconds - LAP) ?? [milliseconds, distinct];
+    if (from < milliseconds)
+      this.topSpeed = Math.max(this.topSpeed, ((distinct - first) / (milliseconds - from)) * 1000);
     this.marks.push([milliseconds, distinct]);
     while (this.marks.length > 2 && this.marks[1]![0] < milliseconds - WINDOW) this.marks.shift();
   }

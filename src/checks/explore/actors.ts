@@ -177,8 +177,12 @@ export class ActorSpace implements Space {
     return this.states.hash(states[at]!);
   }
 
-  fixOrder(): void {
-    this.flight.fixOrder();
+  fixOrder(): Plain {
+    return this.flight.fixOrder();
+  }
+
+  adoptOrder(met: Plain): void {
+    this.flight.adoptOrder(met);
   }
 
   private drop(states: Int32Array, at: number, envelope: number, out: Successors): void {

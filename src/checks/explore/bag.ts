@@ -1,10 +1,10 @@
 /**
- * What is in flight: bags (multisets: any may arrive next), each kept once, and their changes remembered: what one step
- * takes out and puts in is a number too, and (bag, change) -> bag is a look-up.
+ * What is in flight: bags (multisets: any may arrive next), each kept once. What one step takes out and puts in is a
+ * number too. What comes of a change is computed each time: a table of (bag, change) is larger than the caches, and slower.
  */
 import { canonical } from '#base/fingerprint.ts';
+import type { Plain } from '#model/protocol.ts';
 import { Lists } from './lists.ts';
-import { Memo } from './memo.ts';
 import { mix, type Pool } from './pool.ts';
 
 const NOTHING = -1;
@@ -18,7 +18,6 @@ export class Bags extends Lists {
   /** The id of the one without items. */
   readonly EMPTY: number;
   private readonly changes = new Lists(() => null);
-  private readonly changed = new Memo();
   protected scratch = new Int32Array(64);
   private readonly pool: Pool | null;
   /** Items from this id on are ordered by their content. */
@@ -31,23 +30,26 @@ export class Bags extends Lists {
   }
 
   override get bytes(): number {
-    return super.bytes + this.changes.bytes + this.changed.bytes;
+    return super.bytes + this.changes.bytes;
   }
 
-  /** Items that get their ids from now on stand behind the others, in an order that is the same in every worker. */
-  fixOrder(): void {
-    if (this.pool !== null) this.late = this.pool.size;
+  /** Items that get their ids from now on stand behind the others, ordered by content. Returns the others. */
+  fixOrder(): Plain {
+    if (this.pool === null) return [];
+    this.late = this.pool.size;
+    return Array.from({ length: this.late }, (_, item) => this.packed(item));
+  }
+
+  /** Gives items the ids that they had where `fixOrder` returned them. The pool must be empty. */
+  adoptOrder(met: Plain): void {
+    if (this.pool === null) return;
+    for (const item of met as readonly Plain[]) this.pool.unpack!(item, (_, id) => id);
+    this.late = this.pool.size;
   }
 
   /** The number of a change: takes out one `taken` (null: nothing), then puts in each of `added`. */
   changeOf(taken: number | null, added: readonly number[]): number {
     return this.changes.id([taken ?? NOTHING, ...added]);
-  }
-
-  /** What comes of a change. What it takes out must be there. */
-  change(bag: number, change: number): number {
-    const known = this.changed.get(bag, change);
-    return known >= 0 ? known : this.changed.set(bag, change, this.compute(bag, change));
   }
 
   plus(bag: number, item: number): number {
@@ -62,7 +64,8 @@ export class Bags extends Lists {
     return this.changes.toArray(change).slice(1);
   }
 
-  private compute(bag: number, change: number): number {
+  /** What comes of a change. What it takes out must be there. */
+  change(bag: number, change: number): number {
     const { changes } = this;
     const start = this.start(bag);
     const end = this.start(bag + 1);
@@ -128,11 +131,11 @@ export class Bags extends Lists {
     const pool = this.pool!;
     const a = pool.hash(other);
     const b = pool.hash(item);
-    return a === b ? this.textOf(other) > this.textOf(item) : a > b;
+    return a === b ? canonical(this.packed(other)) > canonical(this.packed(item)) : a > b;
   }
 
-  private textOf(item: number): string {
-    return canonical(this.pool!.pack!(item, (_, id) => id));
+  private packed(item: number): Plain {
+    return this.pool!.pack!(item, (_, id) => id);
   }
 
   /** A sum has no order. */

@@ -3,6 +3,7 @@
  * pause it, report its progress, or share the thread.
  */
 import { seeded } from '#base/prng.ts';
+import type { Plain } from '#model/protocol.ts';
 import { Breadth, Depth, Walk, type Frontier } from './frontier.ts';
 import { Ahead, type ThreadMemory } from './ahead.ts';
 import { Origins, queueOf } from './ranks.ts';
@@ -83,6 +84,8 @@ const LOOK = 1024;
 export class Search {
   readonly space: Space;
   readonly table: StateTable;
+  /** After the opening: what those who join need for `Space.adoptOrder`. */
+  order: Plain = null;
   private readonly options: SearchOptions;
   private readonly share: Share | null;
   private readonly frontier: Frontier;
@@ -113,7 +116,6 @@ export class Search {
     this.out = new Successors(space.width);
     this.alone = share === null || share.me === 0;
     if (this.alone) this.begin();
-    else repeatOpening(space, options);
     this.frontier = frontierOf(this.table, options, share !== null);
   }
 
@@ -144,7 +146,7 @@ export class Search {
       if (this.table.count - this.foreign >= this.options.bounds.states) this.end ??= 'states';
       if (++this.expanded % LOOK === 0 && this.bytes > this.options.bounds.bytes) this.end ??= 'bytes';
       if (this.expanded !== this.options.opening || !this.alone) continue;
-      this.space.fixOrder?.();
+      this.order = this.space.fixOrder?.() ?? null;
       if (this.share !== null) return false;
     }
     return this.end === null;
@@ -354,14 +356,6 @@ export class Search {
     if (this.share === null) this.end ??= this.frontier.bounded ? 'depth' : 'all';
     return false;
   }
-}
-
-/**
- * A worker that is to join asks its space what the first one asked, so that both have successors in the same order. That
- * also compiles its code and teaches it the usual steps, while the first one goes on.
- */
-function repeatOpening(space: Space, options: SearchOptions): void {
-  new Search(space, { ...options, bounds: NO_BOUNDS }).advance(options.opening!);
 }
 
 function frontierOf(table: StateTable, { order, bounds, seed }: SearchOptions, waits: boolean): Frontier {

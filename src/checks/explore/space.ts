@@ -52,10 +52,12 @@ export interface Space {
   /** Whose state it is: 32 bits, the same in every worker. Best made of one part that few steps change, so that most successors stay at home. */
   owner(states: Int32Array, at: number): number;
   /**
-   * From now on the order of successors does not depend on what is met first. Spaces that were asked the same until now
-   * have the same order afterwards, whatever each is asked. Absent: it never depends on that.
+   * From now on the order of successors does not depend on what is met first. Returns what was met until now. Absent: it
+   * never depends on that.
    */
-  fixOrder?(): void;
+  fixOrder?(): Plain;
+  /** For a space that has been asked nothing: it has the order of the one whose `fixOrder` returned this. */
+  adoptOrder?(met: Plain): void;
 
   // ---- for liveness ----
   /** Whether a fair scheduler must take this action in the end if it can be taken all the time: deliveries and timers are, faults and wishes are not. Absent: all are. Needs actions whose numbers mean the same in all states. */

@@ -4,6 +4,7 @@
  */
 import { Bags } from '#checks/explore/bag.ts';
 import { mix } from '#checks/explore/pool.ts';
+import type { Plain } from '#model/protocol.ts';
 import type { Cluster, PacketContent } from './cluster.ts';
 
 /** What travels alone is in no channel. */
@@ -36,9 +37,15 @@ export class PacketBags extends Bags {
     );
   }
 
-  override fixOrder(): void {
-    super.fixOrder();
+  override fixOrder(): Plain {
     this.lateChannels = this.names.length;
+    return { packets: super.fixOrder(), channels: [...this.names] };
+  }
+
+  override adoptOrder(met: Plain): void {
+    const { packets, channels } = met as { readonly packets: Plain; readonly channels: readonly string[] };
+    super.adoptOrder(packets);
+    this.lateChannels = this.names.push(...channels);
   }
 
   /** The net in which each packet bears another number. */

@@ -367,8 +367,12 @@ export class ExhibitSpace implements Space, Parts {
     return this.verdicts.observations.hash(states[at + this.width - 3]!);
   }
 
-  fixOrder(): void {
-    this.wires.fixOrder();
+  fixOrder(): Plain {
+    return this.wires.fixOrder();
+  }
+
+  adoptOrder(met: Plain): void {
+    this.wires.adoptOrder(met);
   }
 
   fair(action: number): boolean {
