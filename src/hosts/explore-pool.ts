@@ -58,12 +58,13 @@ export interface ExploreResult extends Omit<ExploreProgress, 'violations'> {
   readonly violations: readonly ExploreViolation[];
 }
 
-/** Real milliseconds of work after which others join the first worker: a short search is over before they would be there. */
+/** Real milliseconds of work before others may join the first worker: until then its speed says little. */
 const ALONE = 250;
 /** The usual `SearchOptions.opening`. Until about then the engine compiles on a second core, and another worker would hinder it. */
 const OPENING = 30_000;
-/** Seconds that one worker is expected to need still, from which on others make up for compiling and learning the steps again. */
+/** Others join if one worker is forecast to need so many more seconds. Those that get states must first learn the protocol's steps. */
 const WORTH_SHARING = 6;
+const WORTH_LOOKING_AHEAD = 1;
 /** Real milliseconds between two words on the progress. */
 const EVERY = 200;
 
@@ -101,7 +102,8 @@ export class Exploration {
 
   /**
    * `onProgress`: about five times a second, and at the end. `spawn`: a fresh worker, here or in Node. `alone`: real
-   * milliseconds of work until others are started to join the first one, which goes on meanwhile; with 0 it waits for them.
+   * milliseconds of work until others may be started to join the first one, which goes on meanwhile; with 0 they always
+   * are, and it waits for them.
    */
   constructor(
     options: ExploreOptions,
@@ -207,19 +209,20 @@ export class Exploration {
     const sums = this.sums();
     const { distinct, bytes } = sums;
     this.clock.note(distinct);
-    if (this.awaited > 0 && part.end === null && this.clock.milliseconds >= this.alone) {
-      if (!this.shared) this.addHelpers();
-      else if (this.isWorthSharing(sums)) this.addJoiners();
+    if (this.awaited > 0 && part.end === null && this.isWorthJoining(sums)) {
+      if (this.shared) this.addJoiners();
+      else this.addHelpers();
     }
     if (distinct >= this.options.bounds.states) this.halt('states');
     if (this.shared && this.workers.length > 1 && bytes > this.options.bounds.bytes) this.halt('bytes');
     if (performance.now() - this.said > EVERY) this.say();
   }
 
-  private isWorthSharing(sums: Omit<WorkerProgress, 'end' | 'violations'>): boolean {
+  private isWorthJoining(sums: Omit<WorkerProgress, 'end' | 'violations'>): boolean {
     const { opening, bounds } = this.options;
-    if (sums.distinct - sums.frontier < opening!) return false;
-    return this.alone === 0 || statesAhead(sums, bounds) >= WORTH_SHARING * this.clock.topSpeed;
+    const { alone, clock, shared } = this;
+    if (clock.milliseconds < alone || (shared && sums.distinct - sums.frontier < opening!)) return false;
+    return alone === 0 || statesAhead(sums, bounds) >= (shared ? WORTH_SHARING : WORTH_LOOKING_AHEAD) * clock.topSpeed;
   }
 
   private addJoiners(): void {

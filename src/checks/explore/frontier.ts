@@ -26,7 +26,6 @@ export class Breadth implements Frontier {
   bounded = false;
   private readonly table: StateTable;
   private readonly bound: number;
-  private readonly waits: boolean;
   /** The state that is looked at next. */
   cursor = 0;
   /** Where work is shared: the place of the latest state in its level, among those of all workers. */
@@ -37,11 +36,9 @@ export class Breadth implements Frontier {
   /** Where work is shared: the level by rank, which `cursor` and `end` then count. */
   private queue: Int32Array | null = null;
 
-  /** `waits`: at the end of a level it rests until `descend()`: others are still busy with that level. */
-  constructor(table: StateTable, bound: number, waits: boolean) {
+  constructor(table: StateTable, bound: number) {
     this.table = table;
     this.bound = bound;
-    this.waits = waits;
     this.end = table.count;
   }
 
@@ -61,17 +58,11 @@ export class Breadth implements Frontier {
         if (index === ELSEWHERE) continue;
         this.looked++;
         return index;
-      } else if (this.waits || !this.deeper()) return -1;
+      } else if (this.queue !== null || !this.deeper()) return -1;
     }
   }
 
-  /** Goes on to the next level. */
-  descend(): void {
-    this.end = this.table.count;
-    this.depth++;
-  }
-
-  /** Goes through a level that is shared: see `queueOf`. */
+  /** Goes through a level that is shared, and no further: others may still be busy with it. See `queueOf`. */
   follow(queue: Int32Array): void {
     this.queue = queue;
     this.cursor = 0;
@@ -85,7 +76,8 @@ export class Breadth implements Frontier {
 
   private deeper(): boolean {
     if (this.end === this.table.count) return false;
-    this.descend();
+    this.end = this.table.count;
+    this.depth++;
     return true;
   }
 

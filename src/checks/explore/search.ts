@@ -116,7 +116,7 @@ export class Search {
     this.out = new Successors(space.width);
     this.alone = share === null || share.me === 0;
     if (this.alone) this.begin();
-    this.frontier = frontierOf(this.table, options, share !== null);
+    this.frontier = frontierOf(this.table, options);
   }
 
   get bytes(): number {
@@ -137,7 +137,7 @@ export class Search {
     };
   }
 
-  /** Looks at up to so many states. False: it is at its end, or (if work is shared) at that of its level or opening. */
+  /** Looks at up to so many states. False: it is at its end, or (if work is shared) at that of its opening or of a shared level. */
   advance(expansions: number): boolean {
     for (let left = expansions; left > 0 && this.end === null; left--) {
       const index = this.frontier.next();
@@ -196,10 +196,7 @@ export class Search {
   descend(others: readonly Int32Array[]): void {
     const { table, origins, kept } = this;
     const frontier = this.frontier as Breadth;
-    if (this.alone) {
-      if (frontier.cursor === frontier.end) frontier.descend();
-      return;
-    }
+    if (this.alone) return;
     frontier.follow(queueOf(this.coming!.indices, this.coming!.origins, others));
     if (!this.sharing) frontier.depth++;
     this.sharing = false;
@@ -353,15 +350,15 @@ export class Search {
   }
 
   private rest(): boolean {
-    if (this.share === null) this.end ??= this.frontier.bounded ? 'depth' : 'all';
+    if (this.alone) this.end ??= this.frontier.bounded ? 'depth' : 'all';
     return false;
   }
 }
 
-function frontierOf(table: StateTable, { order, bounds, seed }: SearchOptions, waits: boolean): Frontier {
+function frontierOf(table: StateTable, { order, bounds, seed }: SearchOptions): Frontier {
   switch (order) {
     case 'breadth':
-      return new Breadth(table, bounds.depth, waits);
+      return new Breadth(table, bounds.depth);
     case 'depth':
       return new Depth(table, bounds.depth);
     case 'random':
