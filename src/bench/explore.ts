@@ -8,12 +8,16 @@ import { Exploration } from '#hosts/explore-pool.ts';
 import type { Subject } from '#hosts/explore-wire.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import type { Setup } from '#model/search.ts';
-import { figure, median, type Figure } from './figures.ts';
+import { figure, median, medianOf, type Figure } from './figures.ts';
 
 /** States of the Raft exhibit that are looked at. */
 const STATES = 1_000_000;
 /** Of those that workers share: each learns the protocol's steps by itself, which must not be what is measured. */
 const SHARED = 4_000_000;
+/** Too few for a second worker to pay. */
+const SMALL = 600_000;
+/** Of one worker and two in turns: single times differ by a tenth or more. */
+const ROUNDS = 5;
 
 export async function exploreFigures(raft: Exhibit): Promise<readonly Figure[]> {
   const setup = fewFaults(raft);
@@ -26,11 +30,10 @@ export async function exploreFigures(raft: Exhibit): Promise<readonly Figure[]> 
     searched(() => new ExhibitSpace(raft, setup, symmetric), null),
   );
   const raftSubject = { type: 'exhibit', setup, symmetric: false } as const;
-  const alone = await shared(raftSubject, SHARED, 1);
-  const both = await shared(raftSubject, SHARED, 2);
+  const both = await twoWorkers(raftSubject, SHARED);
+  const small = await twoWorkers(raftSubject, SMALL);
   const commitSubject = { type: 'model', name: '2pc', size: { ...MODEL_SIZES['2pc'], servers: 9 } } as const;
-  const commitAlone = await shared(commitSubject, Infinity, 1);
-  const commitBoth = await shared(commitSubject, Infinity, 2);
+  const commitBoth = await twoWorkers(commitSubject, Infinity);
   return [
     figure('explorer, two-phase commit with 8 resource managers', commit.speed, 'states/s', 700_000, 'at least'),
     figure('a state of it, all tables counted', commit.bytes, 'bytes', 64, 'at most'),
@@ -52,10 +55,11 @@ export async function exploreFigures(raft: Exhibit): Promise<readonly Figure[]> 
       320_000,
       'at least',
     ),
-    figure('against one worker as fast as it is', both.speed / alone.speed, 'times', 1.6, 'at least'),
+    figure('against one worker as fast as it is', both.gain, 'times', 1.6, 'at least'),
+    figure('the same in a small search (1, less the noise of a measurement)', small.gain, 'times', 0.95, 'at least'),
     figure(
       'two workers against one, two-phase commit with 9 resource managers',
-      commitBoth.speed / commitAlone.speed,
+      commitBoth.gain,
       'times',
       1.6,
       'at least',
@@ -89,6 +93,18 @@ function searched(open: () => Space, published: number | null): { readonly speed
     return distinct / seconds;
   });
   return { speed, bytes };
+}
+
+/** `gain`: their speed against that of one worker. */
+async function twoWorkers(subject: Subject, states: number): Promise<{ speed: number; gain: number; bytes: number }> {
+  const rounds = [];
+  for (let round = 0; round < ROUNDS; round++)
+    rounds.push({ one: await shared(subject, states, 1), two: await shared(subject, states, 2) });
+  return {
+    speed: medianOf(rounds.map(({ two }) => two.speed)),
+    gain: medianOf(rounds.map(({ one, two }) => two.speed / one.speed)),
+    bytes: rounds[0]!.two.bytes,
+  };
 }
 
 /** Distinct states a second in so many threads that share one search, and the bytes of each. */

@@ -20,8 +20,11 @@ export function line({ name, value, unit, goal, sense }: Figure): string {
 }
 
 export function median(runs: number, measure: () => number): number {
-  const values = Array.from({ length: runs }, measure).sort((a, b) => a - b);
-  return values[Math.floor(runs / 2)]!;
+  return medianOf(Array.from({ length: runs }, measure));
+}
+
+export function medianOf(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
 }
 
 function round(value: number): string {

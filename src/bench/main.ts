@@ -25,8 +25,8 @@ const print = (figures: readonly Figure[]): void => {
 
 write(`${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}, Node ${process.version}`);
 const [raft, ...others] = await Promise.all(exhibits.map(({ load }) => load()));
-// `npm run bench -- compare` measures only the comparison, `-- attach` only the page on attached programs.
-const only = ['compare', 'attach'].find((part) => process.argv.includes(part));
+// `npm run bench -- compare` measures only the comparison, `-- attach` the page on attached programs, `-- search` the search.
+const only = ['compare', 'attach', 'search'].find((part) => process.argv.includes(part));
 if (only === undefined) {
   print(kernelFigures(raft!));
   print(protocolFigures(raft!, others));
@@ -43,5 +43,6 @@ if (only === undefined) {
   print(await exploreFigures(raft!));
   print(await browserFigures(raft!));
 }
-if (only !== 'attach') print(await compareFigures(raft!));
-if (only !== 'compare') print(await attachFigures());
+if (only === 'search') print(await exploreFigures(raft!));
+if (only === undefined || only === 'compare') print(await compareFigures(raft!));
+if (only === undefined || only === 'attach') print(await attachFigures());
