@@ -39,6 +39,8 @@ interface Way {
   readonly names: Renaming;
   /** By place: the place to which its node comes. */
   readonly places: readonly number[];
+  /** The places of every two nodes of a set, first that of the one which comes to stand before the other. */
+  readonly pairs: Int32Array;
   readonly memo: Map<number, number>;
   /** Of packets. */
   rename: (packet: number) => number;
@@ -60,6 +62,8 @@ export class Symmetry {
   private readonly sets: ReadonlySet<string>;
   /** By record: what it is apart from names. */
   private features: Float64Array = new Float64Array(1024).fill(-1);
+  /** By place: those of the state that is being settled. */
+  private readonly present: Float64Array;
   private readonly scratch: Int32Array;
 
   /** `sets`: of nodes; `lists`: names of fields whose lists are sets. */
@@ -92,9 +96,11 @@ export class Symmetry {
         ),
       [new Map()],
     );
+    const placesUnder = (names: Renaming) => cluster.nodes.map((id) => cluster.places.get(names.get(id) ?? id)!);
     this.ways = renamings.map((names): Way => ({
       names,
-      places: cluster.nodes.map((id) => cluster.places.get(names.get(id) ?? id)!),
+      places: placesUnder(names),
+      pairs: orderedPairs(placesUnder(names), this.setOf),
       memo: new Map<number, number>(),
       records: new Int32Array(1024),
       packets: new Int32Array(1024),
@@ -103,6 +109,7 @@ export class Symmetry {
       rename: (packet) => packet,
     }));
     for (const way of this.ways) way.rename = (packet) => this.packet(way, packet);
+    this.present = new Float64Array(cluster.nodes.length);
     this.scratch = new Int32Array(cluster.nodes.length + 3);
   }
 
@@ -116,12 +123,13 @@ export class Symmetry {
 
   /** Replaces the state at `at` (records, what was observed, net, rest) by the one that stands for it. */
   settle(words: Int32Array, at: number): void {
-    const { ways } = this;
+    const { ways, present, scratch } = this;
+    for (let place = 0; place < present.length; place++) present[place] = this.feature(words[at + place]!);
     let best = -1;
     let least = 0;
     let rivals = 0;
     for (let way = 0; way < ways.length; way++) {
-      if (!this.isOrdered(ways[way]!, words, at)) continue;
+      if (!this.isOrdered(ways[way]!)) continue;
       rivals++;
       // With one order only, which is the rule, nothing need be hashed.
       if (rivals === 1) {
@@ -136,7 +144,7 @@ export class Symmetry {
     }
     if (best === 0) return;
     this.image(ways[best]!, words, at, false);
-    words.set(this.scratch, at);
+    for (let i = 0; i < scratch.length; i++) words[at + i] = scratch[i]!;
   }
 
   /** How many renamings there are, the one that changes nothing included. */
@@ -151,15 +159,9 @@ export class Symmetry {
   }
 
   /** True if under these names no node stands before a lesser one of its set. */
-  private isOrdered({ places }: Way, words: Int32Array, at: number): boolean {
-    const { setOf } = this;
-    for (let a = 0; a < places.length; a++) {
-      for (let b = a + 1; b < places.length; b++) {
-        if (setOf[a] !== setOf[b]) continue;
-        const [first, second] = [this.feature(words[at + a]!), this.feature(words[at + b]!)];
-        if (places[a]! < places[b]! ? first > second : second > first) return false;
-      }
-    }
+  private isOrdered({ pairs }: Way): boolean {
+    const { present } = this;
+    for (let i = 0; i < pairs.length; i += 2) if (present[pairs[i]!]! > present[pairs[i + 1]!]!) return false;
     return true;
   }
 
@@ -243,6 +245,14 @@ export class Symmetry {
     const place = this.cluster.places.get(text);
     return place === undefined ? hashText(text) : text === self ? -1 : -2 - this.setOf[place]!;
   }
+}
+
+function orderedPairs(places: readonly number[], setOf: readonly number[]): Int32Array {
+  return Int32Array.from(
+    places.flatMap((first, a) =>
+      places.flatMap((second, b) => (setOf[a] === setOf[b] && first < second ? [a, b] : [])),
+    ),
+  );
 }
 
 function permutations<T>(list: readonly T[]): readonly (readonly T[])[] {
