@@ -35,6 +35,11 @@ export async function withSite<R>(measureAll: (inPage: InPage) => Promise<R>): P
       const page = await context.newPage();
       // The functions that run in the page come through a compiler that names them with this.
       await page.addInitScript('globalThis.__name = (named) => named');
+      // The opening and the guides of scenarios would wait for a reader.
+      await page.addInitScript(() => {
+        localStorage.setItem('consensus-lab.opening', 'seen');
+        localStorage.setItem('consensus-lab.preferences', JSON.stringify({ guides: false }));
+      });
       const measured = await measure(page);
       await context.close();
       return measured;
