@@ -216,3 +216,30 @@ test('the rule lab finds a rule by its words, shows its violation, and searches 
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(lab.root).toHaveAttribute('data-status', 'violated', { timeout: 30_000 });
 });
+
+test('the rules that applied keep their places during a search, and are sorted by frequency after it', async ({
+  lab,
+  page,
+}) => {
+  await openSearch(lab);
+  for (const bound of ['Crashes', 'Timeouts']) await page.getByLabel(bound).fill('3');
+  await start(lab);
+  const rows = page
+    .locator('section', { has: page.getByRole('heading', { name: 'Rules that applied' }) })
+    .locator('li');
+  await expect(rows.filter({ hasText: /^vote granted/ })).toContainText(/\d/, { timeout: 30_000 });
+  await expect(rows.locator('code')).toHaveText(Object.keys(raft.notes).map((note) => note.replaceAll('-', ' ')));
+  await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  await expect(async () => {
+    const times = (await rows.locator('span').allTextContents()).map((text) => Number(text.replaceAll(/\D/g, '')));
+    expect(times).toEqual(times.toSorted((a, b) => b - a));
+  }).toPass();
+});
+
+test('on a phone the search that was begun comes into sight', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openSearch(lab);
+  await start(lab);
+  await expect(page.getByRole('dialog').getByRole('status')).toBeInViewport();
+  await expect(page.getByLabel('Treat identical servers as one')).not.toBeInViewport();
+});

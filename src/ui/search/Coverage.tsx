@@ -1,56 +1,67 @@
-/** Which notes nodes wrote while they were searched, the most frequent first, and which never came. */
+/** Which notes nodes wrote while they were searched, and which never came; at the end the most frequent first. */
 import { Check } from 'lucide-react';
+import { memo, useDeferredValue } from 'react';
+import type { Job } from '#app/searching/job.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './search.module.css';
+import type { SearchWords } from './words/types.ts';
 import { searchWords } from './words/words.ts';
 
-/** `counted`: how often is known, too. */
 export function Coverage({
-  coverage,
-  counted,
+  job: { request, status, coverage },
   exhibit,
 }: {
-  readonly coverage: { readonly [note: string]: number };
-  readonly counted: boolean;
+  readonly job: Job;
   readonly exhibit: Exhibit;
 }) {
   const words = useWords(searchWords);
+  // Rows that change places several times a second cannot be read, and are costly to lay out.
+  const sorted = useDeferredValue(status !== 'running' && status !== 'paused');
   const notes = Object.entries(exhibit.notes).map(([note, { source }]) => ({
     note,
     source,
     times: coverage[note] ?? 0,
   }));
-  const fired = notes.filter(({ times }) => times > 0).toSorted((a, b) => b.times - a.times);
-  const silent = notes.filter(({ times }) => times === 0);
+  if (sorted) notes.sort((a, b) => b.times - a.times);
+  const fired = notes.filter(({ times }) => times > 0);
   return (
-    <section>
+    <section className={styles.coverage}>
       <h3 className={styles.heading}>
         {words.coverage}
         <span className={styles.soft}>{words.fired(fired.length, notes.length)}</span>
       </h3>
       <p className={styles.soft}>{words.coverageText}</p>
-      <ul className={styles.notes}>
-        {fired.map(({ note, source, times }) => (
-          <li key={note} title={source}>
-            <code>{spaced(note)}</code>
-            {counted ? (
-              <span>{words.times(times)}</span>
-            ) : (
-              <Check size={13} className={styles.good} aria-label={words.seen} />
-            )}
-          </li>
-        ))}
-        {silent.map(({ note, source }) => (
-          <li key={note} title={source} data-silent>
-            <code>{spaced(note)}</code>
-            <span>{words.never}</span>
-          </li>
+      <ul className={styles.notes} style={{ '--rows': Math.ceil(notes.length / 2) } as React.CSSProperties}>
+        {notes.map((note) => (
+          <Note key={note.note} {...note} counted={request.kind === 'explore'} words={words} />
         ))}
       </ul>
     </section>
   );
 }
+
+interface NoteProps {
+  readonly note: string;
+  readonly source: string | undefined;
+  readonly times: number;
+  /** Otherwise it is only known whether it was written. */
+  readonly counted: boolean;
+  readonly words: SearchWords;
+}
+
+const Note = memo(function Note({ note, source, times, counted, words }: NoteProps) {
+  return (
+    <li title={source} data-silent={times === 0 || undefined}>
+      <code>{spaced(note)}</code>
+      {times === 0 || counted ? (
+        <span>{times === 0 ? words.never : words.times(times)}</span>
+      ) : (
+        <Check size={13} className={styles.good} aria-label={words.seen} />
+      )}
+    </li>
+  );
+});
 
 /** The names of notes are English words, joined for programs; they are the same in all languages. */
 function spaced(note: string): string {

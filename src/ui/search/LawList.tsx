@@ -1,5 +1,6 @@
 /** Every law of what is searched: broken or not, and what a search should come across, seen or not. */
 import { CircleDashed, TimerOff } from 'lucide-react';
+import { memo } from 'react';
 import type { Job } from '#app/searching/job.ts';
 import { isTried } from '#app/searching/law-words.ts';
 import type { Exhibit, Law } from '#model/exhibit.ts';
@@ -33,22 +34,28 @@ export function LawList({
       <h3 className={styles.heading}>{words.laws}</h3>
       <ul className={styles.laws}>
         {exhibit.laws.map((law) => {
-          const { name } = law;
-          const Untried = law.timed === true ? TimerOff : CircleDashed;
           const [state, text] = standingOf(law);
-          return (
-            <li key={name} data-state={state} title={said[name]?.text}>
-              {state === null ? (
-                <Untried size={15} className={styles.untried} aria-hidden />
-              ) : (
-                <LawIcon state={state} />
-              )}
-              <span>{said[name]?.title ?? name}</span>
-              <span className={styles.soft}>{text}</span>
-            </li>
-          );
+          return <LawRow key={law.name} law={law} said={said[law.name]} state={state} text={text} />;
         })}
       </ul>
     </section>
   );
 }
+
+interface RowProps {
+  readonly law: Law;
+  readonly said: { readonly title: string; readonly text: string } | undefined;
+  readonly state: LawStatus['state'] | null;
+  readonly text: string;
+}
+
+const LawRow = memo(function LawRow({ law, said, state, text }: RowProps) {
+  const Untried = law.timed === true ? TimerOff : CircleDashed;
+  return (
+    <li data-state={state} title={said?.text}>
+      {state === null ? <Untried size={15} className={styles.untried} aria-hidden /> : <LawIcon state={state} />}
+      <span>{said?.title ?? law.name}</span>
+      <span className={styles.soft}>{text}</span>
+    </li>
+  );
+});

@@ -1,5 +1,6 @@
 /** How far a search is: its figures, its result so far, which laws hold, and which rules were used. */
 import { ChevronDown, Pause, Play, Share2, Square } from 'lucide-react';
+import { useDeferredValue } from 'react';
 import { DRAWABLE } from '#app/searching/graph.ts';
 import type { Job } from '#app/searching/job.ts';
 import { symmetricNodes } from '#app/searching/fits.ts';
@@ -25,6 +26,8 @@ interface Props {
 
 export function Progress({ job, exhibit }: Props) {
   const words = useWords(searchWords);
+  // The long lists are first drawn in tasks of their own, after that of the click.
+  const listed = useDeferredValue(true, false);
   return (
     <>
       <div className={styles.bar}>
@@ -76,10 +79,12 @@ export function Progress({ job, exhibit }: Props) {
       )}
       <Picture job={job} exhibit={exhibit} />
       <Liveness job={job} exhibit={exhibit} />
-      <div className={styles.columns}>
-        <LawList job={job} exhibit={exhibit} />
-        <Coverage coverage={job.coverage} counted={job.request.kind === 'explore'} exhibit={exhibit} />
-      </div>
+      {listed && (
+        <div className={styles.columns}>
+          <LawList job={job} exhibit={exhibit} />
+          <Coverage job={job} exhibit={exhibit} />
+        </div>
+      )}
     </>
   );
 }

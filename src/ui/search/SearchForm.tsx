@@ -1,5 +1,6 @@
 /** What to search: the protocol and its rules, the cluster, what may happen to it. */
 import { Radar } from 'lucide-react';
+import { useStore } from 'zustand';
 import { budgetsFit } from '#app/searching/fits.ts';
 import type { SearchRequest } from '#app/searching/job.ts';
 import { searching, setupOf, shapeOf, type SearchDraft } from '#app/searching/searching.ts';
@@ -25,10 +26,9 @@ interface Props {
   /** null: its code has not been loaded yet. */
   readonly exhibit: Exhibit | null;
   readonly known: readonly LoadedExhibit[];
-  readonly running: boolean;
 }
 
-export function SearchForm({ draft, exhibit, known, running }: Props) {
+export function SearchForm({ draft, exhibit, known }: Props) {
   const words = useWords(searchWords);
   const language = useLabState((state) => state.language);
   const explores = draft.kind === 'explore';
@@ -67,12 +67,20 @@ export function SearchForm({ draft, exhibit, known, running }: Props) {
             {words.tooLarge}
           </small>
         )}
-        <button type="submit" className={controls.primary} disabled={!possible}>
-          <Radar size={15} aria-hidden />
-          {running ? words.again : words.start}
-        </button>
+        <StartButton possible={possible} />
       </div>
     </form>
+  );
+}
+
+function StartButton({ possible }: { readonly possible: boolean }) {
+  const words = useWords(searchWords);
+  const running = useStore(searching.store, ({ job }) => job?.status === 'running' || job?.status === 'paused');
+  return (
+    <button type="submit" className={controls.primary} disabled={!possible}>
+      <Radar size={15} aria-hidden />
+      {running ? words.again : words.start}
+    </button>
   );
 }
 
