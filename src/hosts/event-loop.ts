@@ -16,6 +16,10 @@ export class Pausable {
   private paused = false;
   private wake: (() => void) | null = null;
 
+  get isPaused(): boolean {
+    return this.paused;
+  }
+
   pause(): void {
     this.paused = true;
   }

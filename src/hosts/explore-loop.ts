@@ -8,6 +8,7 @@ import { StateCodec, type EncodedStates } from '#checks/explore/state-codec.ts';
 import type { LivenessAnswer } from '#checks/explore/exhibit/liveness.ts';
 import { drawingOf } from '#checks/explore/graph.ts';
 import { pathThrough, stagesOf } from '#checks/explore/path.ts';
+import type { OriginSet } from '#checks/explore/ranks.ts';
 import { isForeseeable, type Path, type Space } from '#checks/explore/space.ts';
 import { Search } from '#checks/explore/search.ts';
 import { NO_PARENT } from '#checks/explore/table.ts';
@@ -21,7 +22,7 @@ import type {
   Subject,
   ToExplorer,
 } from './explore-wire.ts';
-import { atMostEvery, Pausable } from './event-loop.ts';
+import { atMostEvery, Pausable, yieldToEventLoop } from './event-loop.ts';
 import { HelperLine, lookingAhead, SHARED_MEMORY } from './explore-helper.ts';
 
 /** What a subject is once it is opened. */
@@ -35,6 +36,8 @@ export interface OpenedSubject {
 const SLICE = 12;
 /** States looked at between two looks at the clock. */
 const STRIDE = 256;
+/** The same between two looks at the messages while a worker waits: the others must not wait for it in turn. */
+const WAITING_STRIDE = 256;
 /** Real milliseconds between two reports of progress. */
 const REPORT_INTERVAL = 200;
 /** States sent together. */
@@ -50,7 +53,7 @@ interface Line {
   /** The level of which it has sent all. */
   through: number;
   /** Of its states of the next level; null: they have not come yet. */
-  origins: Int32Array | null;
+  origins: OriginSet | null;
 }
 
 /** Messages to a searching worker. */
@@ -132,6 +135,14 @@ class Explorer {
     for (const line of this.lines) if (line !== null) this.flush(line, true);
     this.working = false;
     this.rest();
+    if (this.lines.length > 0) this.precompute().catch(this.fail);
+  }
+
+  /** Uses the time until the next level begins. */
+  private async precompute(): Promise<void> {
+    const { level, slices, search } = this;
+    do await yieldToEventLoop();
+    while (this.level === level && !this.halted && !slices.isPaused && search.precompute(WAITING_STRIDE));
   }
 
   /** How far it is. */

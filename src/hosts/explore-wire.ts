@@ -3,6 +3,7 @@ import type { EncodedStates } from '#checks/explore/state-codec.ts';
 import type { LivenessAnswer } from '#checks/explore/exhibit/liveness.ts';
 import type { Drawing } from '#checks/explore/graph.ts';
 import type { ModelName, ModelSize } from '#checks/explore/models/models.ts';
+import type { OriginSet } from '#checks/explore/ranks.ts';
 import type { Stage } from '#checks/explore/path.ts';
 import type { Progress, SearchOptions } from '#checks/explore/search.ts';
 import type { Plain, Terms } from '#model/protocol.ts';
@@ -91,7 +92,7 @@ export interface Batch {
 /** Between workers, after the last batches of a level: see `Search.closeLevel`. */
 export interface LevelOrigins {
   readonly type: 'origins';
-  readonly origins: Int32Array;
+  readonly origins: OriginSet;
 }
 
 /** From the first worker to those who join, before any state: see `Space.adoptOrder`. */

@@ -62,7 +62,7 @@ export class Breadth implements Frontier {
     }
   }
 
-  /** Goes through a level that is shared, and no further: others may still be busy with it. See `queueOf`. */
+  /** Goes through a level that is shared, and no further: others may still be busy with it. See `Origins.queue`. */
   follow(queue: Int32Array): void {
     this.queue = queue;
     this.cursor = 0;

@@ -5,92 +5,117 @@
  */
 import { withCapacity } from './pool.ts';
 
-/** The origins of the states that a worker has found or received in this level, by their index in its table. */
+/** Stands for a state of another worker: in a queue, and in place of the number of a successor. */
+export const ELSEWHERE = -1;
+
+/** Origins as bits, in their order: for each rank from `least` on `stride` words, with a bit for each successor. */
+export interface OriginSet {
+  readonly least: number;
+  readonly stride: number;
+  readonly bits: Int32Array;
+}
+
+/**
+ * The origins of the states that a worker has found or received in this level, by their index in its table. Each long loop
+ * is a function: it runs once a level, and the engine compiles it without knowing what follows it.
+ */
 export class Origins {
   /** States before this one are of earlier levels. */
-  first = 0;
+  private start = 0;
   /** Rank of the parent and number of the successor, in pairs. */
   private pairs: Int32Array = new Int32Array(1024);
+  /** Bounds of what was set in this level. */
+  private least = 0;
+  private greatest = 0;
+  private lastSuccessor = 0;
 
   get bytes(): number {
     return this.pairs.byteLength;
   }
 
+  get first(): number {
+    return this.start;
+  }
+
+  /** Another level, of the states from this index on. */
+  begin(first: number): void {
+    this.start = first;
+    this.least = this.greatest = this.lastSuccessor = 0;
+  }
+
   set(index: number, rank: number, successor: number): void {
-    const at = 2 * (index - this.first);
+    const at = 2 * (index - this.start);
     this.pairs = withCapacity(this.pairs, at + 2);
     this.pairs[at] = rank;
     this.pairs[at + 1] = successor;
+    this.least = Math.min(this.least, rank);
+    this.greatest = Math.max(this.greatest, rank);
+    this.lastSuccessor = Math.max(this.lastSuccessor, successor);
   }
 
   /** Of a state that is known: whether this origin comes before its own. A parent has one worker, who goes in order. */
   isEarlier(index: number, rank: number): boolean {
-    return index >= this.first && rank < this.pairs[2 * (index - this.first)]!;
+    return index >= this.start && rank < this.pairs[2 * (index - this.start)]!;
   }
 
-  /** The pairs of these states. */
-  of(indices: Int32Array): Int32Array {
-    const { pairs, first } = this;
-    const chosen = new Int32Array(2 * indices.length);
-    for (let i = 0; i < indices.length; i++) {
-      const at = 2 * (indices[i]! - first);
-      chosen[2 * i] = pairs[at]!;
-      chosen[2 * i + 1] = pairs[at + 1]!;
-    }
-    return chosen;
+  /** Those of this worker's states before the index `end`. */
+  toSet(end: number): OriginSet {
+    const set = emptySet(this.least, this.greatest + 1, (this.lastSuccessor >> 5) + 1);
+    mark(this.pairs.subarray(0, 2 * (end - this.start)), set);
+    return set;
+  }
+
+  /** A whole level by rank: the index of each state of this worker before `end`, else ELSEWHERE. `sets`: of all workers. */
+  queue(end: number, sets: readonly OriginSet[]): Int32Array {
+    const all = emptySet(
+      Math.min(...sets.map(({ least }) => least)),
+      Math.max(...sets.map(({ least, stride, bits }) => least + bits.length / stride)),
+      Math.max(...sets.map(({ stride }) => stride)),
+    );
+    for (const set of sets) unite(all, set);
+    const before = bitsBefore(all.bits);
+    const queue = new Int32Array(before.at(-1)!).fill(ELSEWHERE);
+    enqueue(this.pairs.subarray(0, 2 * (end - this.start)), this.start, all, before, queue);
+    return queue;
   }
 }
 
-/** Stands in a queue for a state of another worker. */
-export const ELSEWHERE = -1;
-
-/**
- * A whole level by rank: the index of each state of this worker, else ELSEWHERE. `own`, `others`: pairs of `Origins`.
- * Each long loop is a function: it runs once a level, and the engine compiles it without knowing what follows it.
- */
-export function queueOf(indices: Int32Array, own: Int32Array, others: readonly Int32Array[]): Int32Array {
-  const all = [own, ...others];
-  const least = Math.min(...all.map(leastRank));
-  // By the rank of a parent, from the least on: how many states have an earlier one. The last is the number of all.
-  const starts = new Int32Array(Math.max(...all.map(greatestRank)) - least + 2);
-  for (const pairs of all) countByParent(pairs, least, starts);
-  accumulate(starts);
-  const successors = new Int32Array(starts.at(-1)!);
-  const free = starts.slice();
-  for (const pairs of all) sortByParent(pairs, least, free, successors);
-  const queue = new Int32Array(successors.length).fill(ELSEWHERE);
-  for (let i = 0; i < indices.length; i++)
-    queue[rankOf(own[2 * i]! - least, own[2 * i + 1]!, starts, successors)] = indices[i]!;
-  return queue;
+function emptySet(least: number, end: number, stride: number): OriginSet {
+  return { least, stride, bits: new Int32Array((end - least) * stride) };
 }
 
-function leastRank(pairs: Int32Array): number {
-  let least = 0;
-  for (let at = 0; at < pairs.length; at += 2) least = Math.min(least, pairs[at]!);
-  return least;
+function mark(pairs: Int32Array, { least, stride, bits }: OriginSet): void {
+  for (let at = 0; at < pairs.length; at += 2) {
+    const successor = pairs[at + 1]!;
+    if (successor !== ELSEWHERE) bits[(pairs[at]! - least) * stride + (successor >> 5)]! |= 1 << (successor & 31);
+  }
 }
 
-function greatestRank(pairs: Int32Array): number {
-  let greatest = 0;
-  for (let at = 0; at < pairs.length; at += 2) greatest = Math.max(greatest, pairs[at]!);
-  return greatest;
+function unite(all: OriginSet, { least, stride, bits }: OriginSet): void {
+  for (let from = 0, to = (least - all.least) * all.stride; from < bits.length; from += stride, to += all.stride)
+    for (let word = 0; word < stride; word++) all.bits[to + word]! |= bits[from + word]!;
 }
 
-function countByParent(pairs: Int32Array, least: number, starts: Int32Array): void {
-  for (let at = 0; at < pairs.length; at += 2) starts[pairs[at]! - least + 1]!++;
+/** By word: how many bits are set in earlier ones. The last is the number of all. */
+function bitsBefore(bits: Int32Array): Int32Array {
+  const before = new Int32Array(bits.length + 1);
+  for (let word = 0; word < bits.length; word++) before[word + 1] = before[word]! + popCount(bits[word]!);
+  return before;
 }
 
-function accumulate(counts: Int32Array): void {
-  for (let at = 1; at < counts.length; at++) counts[at]! += counts[at - 1]!;
+/** The rank of a state is the number of origins before its own. */
+function enqueue(pairs: Int32Array, first: number, all: OriginSet, before: Int32Array, queue: Int32Array): void {
+  const { least, stride, bits } = all;
+  for (let at = 0; at < pairs.length; at += 2) {
+    const successor = pairs[at + 1]!;
+    if (successor === ELSEWHERE) continue;
+    const word = (pairs[at]! - least) * stride + (successor >> 5);
+    queue[before[word]! + popCount(bits[word]! & ~(-1 << (successor & 31)))] = first + (at >> 1);
+  }
 }
 
-function sortByParent(pairs: Int32Array, least: number, free: Int32Array, successors: Int32Array): void {
-  for (let at = 0; at < pairs.length; at += 2) successors[free[pairs[at]! - least]!++] = pairs[at + 1]!;
-}
-
-/** Behind the states of earlier parents, and the earlier successors of its own. */
-function rankOf(parent: number, successor: number, starts: Int32Array, successors: Int32Array): number {
-  let rank = starts[parent]!;
-  for (let sibling = rank; sibling < starts[parent + 1]!; sibling++) if (successors[sibling]! < successor) rank++;
-  return rank;
+function popCount(word: number): number {
+  let count = 0;
+  for (let rest = word; rest !== 0; rest &= rest - 1) count++;
+  return count;
 }

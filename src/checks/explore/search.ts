@@ -6,7 +6,8 @@ import { seeded } from '#base/prng.ts';
 import type { Plain } from '#model/protocol.ts';
 import { Breadth, Depth, Walk, type Frontier } from './frontier.ts';
 import { Ahead, type ThreadMemory } from './ahead.ts';
-import { Origins, queueOf } from './ranks.ts';
+import { Precomputed } from './precomputed.ts';
+import { ELSEWHERE, Origins, type OriginSet } from './ranks.ts';
 import { Successors, type BrokenLaw, type Foreseeable, type Space } from './space.ts';
 import { REMOTE_PARENT, NO_PARENT, StateTable } from './table.ts';
 
@@ -105,8 +106,9 @@ export class Search {
   /** Meanwhile the first worker keeps back those from this index on. Else null. */
   private kept: number | null = null;
   private readonly origins = new Origins();
-  /** This worker's states of the next level and their origins, once all of them are here. */
-  private coming: { readonly indices: Int32Array; readonly origins: Int32Array } | null = null;
+  private readonly precomputed = new Precomputed();
+  /** The origins of this worker's states of the next level, once all of them are here. */
+  private coming: OriginSet | null = null;
 
   constructor(space: Space, options: SearchOptions, share: Share | null = null) {
     this.space = space;
@@ -120,7 +122,8 @@ export class Search {
   }
 
   get bytes(): number {
-    return this.table.bytes + this.space.bytes + this.origins.bytes + (this.ahead?.bytes ?? 0);
+    const { table, space, origins, precomputed, ahead } = this;
+    return table.bytes + space.bytes + origins.bytes + precomputed.bytes + (ahead?.bytes ?? 0);
   }
 
   progress(): Progress {
@@ -179,28 +182,36 @@ export class Search {
 
   // ---- for work that is shared ----
 
+  /** While others finish the level: computes the successors of up to so many states of the next. False: none are left. */
+  precompute(states: number): boolean {
+    const { table, space, out, precomputed, origins } = this;
+    const depth = this.frontier.depth + (this.sharing ? 0 : 1);
+    if (this.end !== null || depth >= this.options.bounds.depth) return false;
+    if (precomputed.first !== origins.first) precomputed.restart(origins.first);
+    for (let left = states; left > 0; left--) {
+      const index = precomputed.end;
+      if (index === this.nextLevelEnd || precomputed.isFull) return false;
+      out.clear();
+      if (table.parent(index) !== REMOTE_PARENT) space.expand(table.rows(index), table.place(index), out);
+      precomputed.push(out);
+    }
+    return true;
+  }
+
   /** The origins of this worker's states of the next level, for the others. All those states must be here. */
-  closeLevel(): Int32Array {
-    const { table, origins } = this;
-    const end = this.kept ?? table.count;
-    const all = new Int32Array(end - origins.first);
-    let count = 0;
-    for (let index = origins.first; index < end; index++)
-      if (table.parent(index) !== REMOTE_PARENT) all[count++] = index;
-    const indices = all.subarray(0, count);
-    this.coming = { indices, origins: origins.of(indices) };
-    return this.coming.origins;
+  closeLevel(): OriginSet {
+    return (this.coming = this.origins.toSet(this.nextLevelEnd));
   }
 
   /** Goes on when all workers rest: to the next level, if this one is over. `others`: what each had from `closeLevel`. */
-  descend(others: readonly Int32Array[]): void {
-    const { table, origins, kept } = this;
+  descend(others: readonly OriginSet[]): void {
+    const { table, origins, nextLevelEnd } = this;
     const frontier = this.frontier as Breadth;
     if (this.alone) return;
-    frontier.follow(queueOf(this.coming!.indices, this.coming!.origins, others));
+    frontier.follow(origins.queue(nextLevelEnd, [this.coming!, ...others]));
     if (!this.sharing) frontier.depth++;
     this.sharing = false;
-    origins.first = kept ?? table.count;
+    origins.begin(nextLevelEnd);
     this.coming = this.kept = null;
     for (let index = origins.first; index < table.count; index++)
       this.assign(this.ownerAt(index), index, table.parent(index), index - table.count, 0);
@@ -223,31 +234,37 @@ export class Search {
     this.alone = false;
     this.sharing = true;
     this.kept = me === 0 ? frontier.end : null; // The others have found nothing yet.
-    origins.first = frontier.cursor;
+    origins.begin(frontier.cursor);
     for (let index = 0; index < frontier.end; index++) {
       const owner = this.ownerAt(index);
       if (index >= origins.first) this.assign(owner, index, table.parent(index), index - origins.first, 0);
-      else if (owner !== me) send(owner, index, REMOTE_PARENT, 0, 0);
+      else if (owner !== me) send(owner, index, REMOTE_PARENT, 0, ELSEWHERE);
     }
   }
 
   /** States that another worker found, and for each what `Share.send` was given. */
   receive(words: Int32Array, sources: Int32Array): void {
     const { table, origins } = this;
+    table.fetchSlots(words);
     for (let at = 0, from = 0; from < sources.length; at += table.width, from += SOURCE) {
       const parent = sources[from]!;
       const rank = sources[from + 1]!;
       const successor = sources[from + 2]!;
       const found = table.add(words, at, parent);
       if (found < 0) this.preferEarlier(-1 - found, parent, rank, successor);
-      else if (parent === REMOTE_PARENT) this.foreign++;
       else origins.set(found, rank, successor);
+      if (found >= 0 && parent === REMOTE_PARENT) this.foreign++;
     }
   }
 
   /** A state of this worker's as one number that all workers understand. */
   ref(index: number): number {
     return this.share === null ? index : index * this.share.workers + this.share.me;
+  }
+
+  /** The states of the next level that are here so far stand before this index. */
+  private get nextLevelEnd(): number {
+    return this.kept ?? this.table.count;
   }
 
   private begin(): void {
@@ -268,7 +285,7 @@ export class Search {
     if (ahead !== null && ahead.has(index)) return this.take(ahead, index);
     const parent = this.ref(index);
     out.clear();
-    space.expand(table.rows(index), table.place(index), out);
+    if (!this.precomputed.copy(index, out)) space.expand(table.rows(index), table.place(index), out);
     const { count, width, words, verdicts } = out;
     if (count === 0) this.terminal++;
     this.generated += count;
@@ -304,8 +321,9 @@ export class Search {
 
   /** A new state stays here or goes to its owner. */
   private assign(owner: number, index: number, parent: number, rank: number, successor: number): void {
-    this.origins.set(index, rank, successor);
-    if (owner === this.share!.me) return;
+    const stays = owner === this.share!.me;
+    this.origins.set(index, rank, stays ? successor : ELSEWHERE);
+    if (stays) return;
     this.table.setParent(index, REMOTE_PARENT);
     this.foreign++;
     this.share!.send(owner, index, parent, rank, successor);

@@ -95,6 +95,17 @@ export class StateTable {
     return 0;
   }
 
+  /** Reads the places of all these states, that they be near when they are added. See `prepare`. */
+  fetchSlots(words: Int32Array): void {
+    const { width, slots } = this;
+    const count = words.length / width;
+    const hashes = (this.hashes = withCapacity(this.hashes, count));
+    for (let i = 0; i < count; i++) hashes[i] = hashOf(words, i * width, width);
+    let all = 0;
+    for (let i = 0; i < count; i++) all |= slots[hashes[i]! & (slots.length - 1)]!;
+    this.found[0] = all;
+  }
+
   /** Adds the state that was prepared as number `i`, whose words stand at `at`; see `add`. */
   addPrepared(i: number, words: Int32Array, at: number, parent: number, source: number): number {
     if (this.found[i]! < 0) return -1 - source;
