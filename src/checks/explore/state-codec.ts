@@ -95,7 +95,8 @@ export class StateCodec {
 
   /** Whether the other end knows it. */
   private knows(number: number, id: number): boolean {
-    return ((this.sent[number]![id >> 5]! >>> (id & 31)) & 1) !== 0;
+    const sent = this.sent[number]!;
+    return id >> 5 < sent.length && ((sent[id >> 5]! >> (id & 31)) & 1) !== 0;
   }
 
   private write(number: number, id: number, length: number): void {

@@ -227,5 +227,5 @@ export class StateTable {
 function hashOf(words: Int32Array, at: number, width: number): number {
   let hash = 0;
   for (let i = 0; i < width; i++) hash = Math.imul(hash ^ words[at + i]!, 0x9e3779b1) ^ (hash >>> 15);
-  return fmix32(hash);
+  return fmix32(hash) | 0;
 }
