@@ -18,6 +18,7 @@ const SHARED = 4_000_000;
 const SMALL = 600_000;
 /** Of one worker and two in turns: single times differ by a tenth or more. */
 const ROUNDS = 5;
+const SMALL_ROUNDS = 15;
 
 export async function exploreFigures(raft: Exhibit): Promise<readonly Figure[]> {
   const setup = fewFaults(raft);
@@ -31,7 +32,7 @@ export async function exploreFigures(raft: Exhibit): Promise<readonly Figure[]> 
   );
   const raftSubject = { type: 'exhibit', setup, symmetric: false } as const;
   const both = await twoWorkers(raftSubject, SHARED);
-  const small = await twoWorkers(raftSubject, SMALL);
+  const small = await twoWorkers(raftSubject, SMALL, SMALL_ROUNDS);
   const commitSubject = { type: 'model', name: '2pc', size: { ...MODEL_SIZES['2pc'], servers: 9 } } as const;
   const commitBoth = await twoWorkers(commitSubject, Infinity);
   return [
@@ -96,9 +97,13 @@ function searched(open: () => Space, published: number | null): { readonly speed
 }
 
 /** `gain`: their speed against that of one worker. */
-async function twoWorkers(subject: Subject, states: number): Promise<{ speed: number; gain: number; bytes: number }> {
+async function twoWorkers(
+  subject: Subject,
+  states: number,
+  count = ROUNDS,
+): Promise<{ speed: number; gain: number; bytes: number }> {
   const rounds = [];
-  for (let round = 0; round < ROUNDS; round++)
+  for (let round = 0; round < count; round++)
     rounds.push({ one: await shared(subject, states, 1), two: await shared(subject, states, 2) });
   return {
     speed: medianOf(rounds.map(({ two }) => two.speed)),

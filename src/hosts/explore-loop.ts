@@ -36,8 +36,6 @@ export interface OpenedSubject {
 const SLICE = 12;
 /** States looked at between two looks at the clock. */
 const STRIDE = 256;
-/** The same between two looks at the messages while a worker waits: the others must not wait for it in turn. */
-const WAITING_STRIDE = 256;
 /** Real milliseconds between two reports of progress. */
 const REPORT_INTERVAL = 200;
 /** States sent together. */
@@ -138,11 +136,11 @@ class Explorer {
     if (this.lines.length > 0) this.precompute().catch(this.fail);
   }
 
-  /** Uses the time until the next level begins. */
+  /** Uses the time until the next level begins; in slices shorter than those of `work`, so that nobody waits for it in turn. */
   private async precompute(): Promise<void> {
     const { level, slices, search } = this;
     do await yieldToEventLoop();
-    while (this.level === level && !this.halted && !slices.isPaused && search.precompute(WAITING_STRIDE));
+    while (this.level === level && !this.halted && !slices.isPaused && search.precompute(STRIDE));
   }
 
   /** How far it is. */
