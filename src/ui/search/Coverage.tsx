@@ -1,5 +1,4 @@
 /** Which notes nodes wrote while they were searched, and which never came; at the end the most frequent first. */
-import { Check } from 'lucide-react';
 import { memo, useDeferredValue } from 'react';
 import type { Job } from '#app/searching/job.ts';
 import type { Exhibit } from '#model/exhibit.ts';
@@ -54,11 +53,7 @@ const Note = memo(function Note({ note, source, times, counted, words }: NotePro
   return (
     <li title={source} data-silent={times === 0 || undefined}>
       <code>{spaced(note)}</code>
-      {times === 0 || counted ? (
-        <span>{times === 0 ? words.never : words.times(times)}</span>
-      ) : (
-        <Check size={13} className={styles.good} aria-label={words.seen} />
-      )}
+      <span>{times === 0 ? words.never : counted ? words.times(times) : words.seen}</span>
     </li>
   );
 });
