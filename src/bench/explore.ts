@@ -1,11 +1,9 @@
 /** How fast the explorer looks at states, and what a state takes: reference models and Raft itself, every law judged. */
+import { spawnSync } from 'node:child_process';
 import { ExhibitSpace } from '#checks/explore/exhibit/space.ts';
 import { modelSpace, MODEL_SIZES } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { Space } from '#checks/explore/space.ts';
-import { explorerThread } from '#cli/thread.ts';
-import { Exploration } from '#hosts/explore-pool.ts';
-import type { Subject } from '#hosts/explore-wire.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import type { Setup } from '#model/search.ts';
 import { figure, median, medianOf, type Figure } from './figures.ts';
@@ -17,10 +15,12 @@ const SHARED = 4_000_000;
 /** Too few for a second worker to pay. */
 const SMALL = 600_000;
 /** Of one worker and two in turns: single times differ by a tenth or more. */
-const ROUNDS = 5;
+const ROUNDS = 9;
 const SMALL_ROUNDS = 15;
+/** The search of `fewFaults`. */
+const RAFT = 'raft --no-symmetry --terms 2 --timeouts 3 --crashes 1';
 
-export async function exploreFigures(raft: Exhibit): Promise<readonly Figure[]> {
+export function exploreFigures(raft: Exhibit): readonly Figure[] {
   const setup = fewFaults(raft);
   const commit = searched(() => modelSpace('2pc', { ...MODEL_SIZES['2pc'], servers: 8 }), 1_745_408);
   const paxos = searched(
@@ -30,11 +30,9 @@ export async function exploreFigures(raft: Exhibit): Promise<readonly Figure[]> 
   const [each, oneForAll] = [false, true].map((symmetric) =>
     searched(() => new ExhibitSpace(raft, setup, symmetric), null),
   );
-  const raftSubject = { type: 'exhibit', setup, symmetric: false } as const;
-  const both = await twoWorkers(raftSubject, SHARED);
-  const small = await twoWorkers(raftSubject, SMALL, SMALL_ROUNDS);
-  const commitSubject = { type: 'model', name: '2pc', size: { ...MODEL_SIZES['2pc'], servers: 9 } } as const;
-  const commitBoth = await twoWorkers(commitSubject, Infinity);
+  const both = twoWorkers(`${RAFT} --states ${SHARED}`);
+  const small = twoWorkers(`${RAFT} --states ${SMALL}`, SMALL_ROUNDS);
+  const commitBoth = twoWorkers('2pc --servers 9');
   return [
     figure('explorer, two-phase commit with 8 resource managers', commit.speed, 'states/s', 700_000, 'at least'),
     figure('a state of it, all tables counted', commit.bytes, 'bytes', 64, 'at most'),
@@ -96,33 +94,20 @@ function searched(open: () => Space, published: number | null): { readonly speed
   return { speed, bytes };
 }
 
-/** `gain`: their speed against that of one worker. */
-async function twoWorkers(
-  subject: Subject,
-  states: number,
-  count = ROUNDS,
-): Promise<{ speed: number; gain: number; bytes: number }> {
-  const rounds = [];
-  for (let round = 0; round < count; round++)
-    rounds.push({ one: await shared(subject, states, 1), two: await shared(subject, states, 2) });
+/** `gain`: their speed against that of one worker. `search`: arguments of `lab explore`. */
+function twoWorkers(search: string, count = ROUNDS): { speed: number; gain: number; bytes: number } {
+  const rounds = Array.from({ length: count }, () => ({ one: explored(search, 1), two: explored(search, 2) }));
   return {
-    speed: medianOf(rounds.map(({ two }) => two.speed)),
-    gain: medianOf(rounds.map(({ one, two }) => two.speed / one.speed)),
-    bytes: rounds[0]!.two.bytes,
+    speed: medianOf(rounds.map(({ two }) => two.statesPerSecond)),
+    gain: medianOf(rounds.map(({ one, two }) => two.statesPerSecond / one.statesPerSecond)),
+    bytes: rounds[0]!.two.bytesPerState,
   };
 }
 
-/** Distinct states a second in so many threads that share one search, and the bytes of each. */
-async function shared(subject: Subject, states: number, workers: number): Promise<{ speed: number; bytes: number }> {
-  const options = {
-    subject,
-    order: 'breadth',
-    bounds: { ...NO_BOUNDS, states },
-    all: true,
-    seed: 1,
-    workers,
-  } as const;
-  const { statesPerSecond, bytes, distinct, error } = await new Exploration(options, () => {}, explorerThread).result;
-  if (error !== null) throw new Error(error);
-  return { speed: statesPerSecond, bytes: bytes / distinct };
+/** By the built command line: from its sources, a worker that joins would be timed while its TypeScript is compiled. */
+function explored(search: string, workers: number): { statesPerSecond: number; bytesPerState: number } {
+  const command = `lib/cli/bin.js explore ${search} --all --workers ${workers} --json`;
+  const { stdout, stderr } = spawnSync(process.execPath, command.split(' '), { encoding: 'utf8' });
+  if (stdout === '') throw new Error(stderr);
+  return JSON.parse(stdout) as ReturnType<typeof explored>;
 }

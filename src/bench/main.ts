@@ -39,10 +39,9 @@ if (only === undefined) {
   print(placementFigures());
   print(ketamaFigures());
   for (const text of [...placementTable(), ...publishedLines()]) write(text);
-  // The last in this process: `explorerThread` changes how its garbage is collected.
-  print(await exploreFigures(raft!));
+  print(exploreFigures(raft!));
   print(await browserFigures(raft!));
 }
-if (only === 'search') print(await exploreFigures(raft!));
+if (only === 'search') print(exploreFigures(raft!));
 if (only === undefined || only === 'compare') print(await compareFigures(raft!));
 if (only === undefined || only === 'attach') print(await attachFigures());
