@@ -204,7 +204,7 @@ test.each([
   ['run gossip --servers 0', 'lab run: 0 is no value for servers; a whole number from 1 to 9'],
   [
     'run gossip --servers a,b,leader',
-    "lab run: 'leader' is no name for a node; write n1 or c1 (a letter, then at most 11 letters, digits or _)",
+    "lab run: 'leader' is a reserved word and cannot name a node; choose another, such as n1 or c1",
   ],
   ['run gossip --clients 6', 'lab run: 6 is no value for clients; a whole number from 0 to 5'],
   ['run gossip --clients n1,c1', "lab run: two nodes are called 'n1'"],

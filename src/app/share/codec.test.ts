@@ -198,7 +198,7 @@ test.each([
   [
     at(2, ['constructor']),
     [5, 0],
-    "bad-name: 'constructor' is no name for a node; write n1 or c1 (a letter, then at most 11 letters, digits or _)",
+    "reserved-name: 'constructor' is a reserved word and cannot name a node; choose another, such as n1 or c1",
   ],
   [
     at(3, 1e12),

@@ -86,7 +86,8 @@ function nodes(
   if (typeof wanted === 'number') return numbered;
   const named: NodeId[] = [];
   for (const name of wanted.slice(0, max)) {
-    if (!isName(name)) flaws.push({ kind: 'bad-name', name });
+    if (!/^[A-Za-z]\w{0,11}$/.test(name)) flaws.push({ kind: 'bad-name', name });
+    else if (isReserved(name)) flaws.push({ kind: 'reserved-name', name });
     else if (named.includes(name) || taken.includes(name)) flaws.push({ kind: 'taken-name', name });
     else named.push(name);
   }
@@ -96,8 +97,8 @@ function nodes(
 /** `leader` is anybody in a plan, `network` is the network in an export, `end` ends a diagram. */
 const RESERVED = ['leader', 'network', 'end'];
 
-function isName(name: string): boolean {
-  return /^[A-Za-z]\w{0,11}$/.test(name) && !RESERVED.includes(name.toLowerCase()) && !(name in Object.prototype);
+function isReserved(name: string): boolean {
+  return RESERVED.includes(name.toLowerCase()) || name in Object.prototype;
 }
 
 /** Values of settings, perhaps as texts; what is none is left out, and its flaw added. */

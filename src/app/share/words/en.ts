@@ -18,6 +18,8 @@ export const en: ShareWords = {
       `${text(value)} is no value for ${field}; ${numbers(field, min, max)}`,
     'bad-name': ({ name }) =>
       `'${name}' is no name for a node; write n1 or c1 (a letter, then at most 11 letters, digits or _)`,
+    'reserved-name': ({ name }) =>
+      `'${name}' is a reserved word and cannot name a node; choose another, such as n1 or c1`,
     'taken-name': ({ name }) => `two nodes are called '${name}'`,
     'bad-latency': ({ detail }) => detail.en,
     'unfit-settings': ({ detail }) => `no cluster of the random tests works with these settings: ${detail.en}`,

@@ -26,7 +26,7 @@ export type Flaw =
       readonly min: number;
       readonly max: number;
     }
-  | Each<'bad-name' | 'taken-name', { readonly name: string }>
+  | Each<'bad-name' | 'reserved-name' | 'taken-name', { readonly name: string }>
   | { readonly kind: 'bad-latency'; readonly detail: Sentence }
   /** No cluster of the random tests can work with what is set. */
   | { readonly kind: 'unfit-settings'; readonly detail: Sentence }
