@@ -243,3 +243,18 @@ test('on a phone the search that was begun comes into sight', async ({ lab, page
   await expect(page.getByRole('dialog').getByRole('status')).toBeInViewport();
   await expect(page.getByLabel('Treat identical servers as one')).not.toBeInViewport();
 });
+
+test('what random tests find is told of the shortened run, and all its buttons fit a phone', async ({ lab, page }) => {
+  await openSearch(lab, ['vote-once']);
+  await page.getByRole('radio', { name: 'Random tests' }).check();
+  await start(lab);
+  await expect(page.getByText('Done', { exact: true })).toBeVisible({ timeout: 60_000 });
+  const told = (await page.getByRole('dialog').getByRole('alert').locator('p').textContent())!;
+  const size = page.viewportSize()!;
+  await page.setViewportSize({ width: 390, height: 844 });
+  const { x, width } = (await page.getByRole('button', { name: /^Copy/ }).boundingBox())!;
+  expect.soft(x + width).toBeLessThan(390);
+  await page.setViewportSize(size);
+  await page.getByRole('button', { name: 'Open at the violation' }).click();
+  await expect(lab.why).toContainText(told);
+});

@@ -63,13 +63,17 @@ function shrink(
     choices: choicesOf(run),
     shrinking: busy,
   });
+  let shortenedTerms = terms;
   update({ finding: finding(trace, true) });
   shrinkInWorker(
     { protocol, trace, law },
-    ({ events, choices }) => update({ finding: { ...finding(trace, true), events, choices } }),
+    ({ events, choices, terms: latest }) => {
+      shortenedTerms = latest ?? terms;
+      update({ finding: { ...finding(trace, true), events, choices } });
+    },
     signal,
   ).then(
-    (small) => update({ status: 'done', finding: finding(small, false) }),
+    (small) => update({ status: 'done', finding: { ...finding(small, false), terms: shortenedTerms } }),
     // A violation that could not be made smaller is one all the same.
     () => update({ status: 'done', finding: finding(trace, false) }),
   );

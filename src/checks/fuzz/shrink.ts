@@ -5,6 +5,7 @@
 import { canonical } from '#base/fingerprint.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { Exhibit } from '#model/exhibit.ts';
+import type { Terms } from '#model/protocol.ts';
 import { choicesOf, type Trace } from '#model/trace.ts';
 import { isDueToRules } from './fuzzer.ts';
 import { Run } from './run.ts';
@@ -22,6 +23,8 @@ export interface ShrinkProgress {
   readonly events: number;
   /** Lines of its plan and script. */
   readonly choices: number;
+  /** Of its violation, whose nodes and numbers may be others than at first; null: nothing smaller was found yet. */
+  readonly terms: Terms | null;
 }
 
 export class Shrink {
@@ -30,6 +33,7 @@ export class Shrink {
   private readonly budget: number;
   private readonly work: Generator<void, void>;
   private best: ShrinkCase;
+  private terms: Terms | null = null;
   private tried = 0;
   private played = 0;
   private readonly known = new Set<string>();
@@ -44,7 +48,7 @@ export class Shrink {
   }
 
   get progress(): ShrinkProgress {
-    return { tried: this.tried, events: this.best.length, choices: choicesOf(this.best) };
+    return { tried: this.tried, events: this.best.length, choices: choicesOf(this.best), terms: this.terms };
   }
 
   /** Replays to the violation, which is its last moment. */
@@ -82,12 +86,13 @@ export class Shrink {
     this.tried += 1;
     const found = this.violation(proposal, room);
     if (found === null) return false;
-    this.best = found;
+    this.best = found.cut;
+    this.terms = found.terms;
     return true;
   }
 
   /** The proposal cut to its violation; null: it breaks nothing within so many events, or is no run at all. */
-  private violation({ scenario, script }: ShrinkCase, most: number): ShrinkCase | null {
+  private violation({ scenario, script }: ShrinkCase, most: number): { cut: ShrinkCase; terms: Terms } | null {
     try {
       const run = new Run(
         this.exhibit,
@@ -108,7 +113,7 @@ export class Shrink {
         length: violation.seq,
       };
       this.played += violation.seq;
-      return isDueToRules(this.exhibit, { version: 1, ...cut }, this.law, now) ? cut : null;
+      return isDueToRules(this.exhibit, { version: 1, ...cut }, this.law, now) ? { cut, terms: violation.terms } : null;
     } catch {
       return null; // A setting that the protocol refuses, or a script that the world does not permit.
     }
