@@ -30,7 +30,7 @@ test('by keyboard: a rule’s switch offers the comparison, and the switched run
   await expect(rule).not.toBeChecked();
 });
 
-test('a file holds both runs, and an export the one that is chosen', async ({ lab, page }) => {
+test('a file holds both runs, and an export the one that is chosen', { tag: '@smoke' }, async ({ lab, page }) => {
   await openPair(lab);
   await page.getByRole('button', { name: 'Share' }).click();
   const saved = async (name: string) => {

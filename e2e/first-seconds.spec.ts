@@ -4,7 +4,7 @@ import { expect, test } from './lab.ts';
 /** The goal is three seconds; a busy machine gets more, and the figure stands in the report. */
 const TIMEOUT = { timeout: 10_000 };
 
-test('a leader and a committed command, running, with nothing in the way', async ({ lab, page }) => {
+test('a leader and a committed command, running, with nothing in the way', { tag: '@smoke' }, async ({ lab, page }) => {
   const start = performance.now();
   await lab.open();
   await expect(lab.leader).toBeVisible(TIMEOUT);

@@ -115,42 +115,43 @@ async function openStale(lab: Lab, page: Page): Promise<void> {
   ).toBeVisible();
 }
 
-test('a dropped history has its verdict, and the first wrong operation is found by mouse and keyboard', async ({
-  lab,
-  page,
-}) => {
-  await openStale(lab, page);
-  const view = page.getByRole('dialog', { name: 'A history' });
-  await expect(view).toContainText('stale.edn · Jepsen or Knossos EDN · 82 operations of 4 processes');
-  await expect(view).toContainText(
-    'read → 12 of process 3 (event 164) is the first operation that no order explains. Just before it the state can only have been 39.',
-  );
-  const chosen = view.getByRole('listbox').getByRole('option', { selected: true });
-  await expect(chosen).toHaveAccessibleName(/^process 3: read → 12, .*first wrong operation$/);
+test(
+  'a dropped history has its verdict, and the first wrong operation is found by mouse and keyboard',
+  { tag: '@smoke' },
+  async ({ lab, page }) => {
+    await openStale(lab, page);
+    const view = page.getByRole('dialog', { name: 'A history' });
+    await expect(view).toContainText('stale.edn · Jepsen or Knossos EDN · 82 operations of 4 processes');
+    await expect(view).toContainText(
+      'read → 12 of process 3 (event 164) is the first operation that no order explains. Just before it the state can only have been 39.',
+    );
+    const chosen = view.getByRole('listbox').getByRole('option', { selected: true });
+    await expect(chosen).toHaveAccessibleName(/^process 3: read → 12, .*first wrong operation$/);
 
-  await view.getByRole('option', { name: /^process 2: cas/ }).click();
-  await expect(chosen).toHaveAccessibleName(/^process 2: cas 7 → 8/);
-  await expect(view).toContainText('never returned: it may take effect at any later time, or never');
-  await lab.press('ArrowUp');
-  await expect(chosen).toHaveAccessibleName(/^process 1: read → 39/);
-  await lab.press('v');
-  await expect(chosen).toHaveAccessibleName(/first wrong operation$/);
-  await view.getByRole('option', { name: /^process 2: cas/ }).click();
-  await view.getByRole('button', { name: 'Go to the first wrong operation (V)' }).click();
-  await expect(chosen).toHaveAccessibleName(/first wrong operation$/);
+    await view.getByRole('option', { name: /^process 2: cas/ }).click();
+    await expect(chosen).toHaveAccessibleName(/^process 2: cas 7 → 8/);
+    await expect(view).toContainText('never returned: it may take effect at any later time, or never');
+    await lab.press('ArrowUp');
+    await expect(chosen).toHaveAccessibleName(/^process 1: read → 39/);
+    await lab.press('v');
+    await expect(chosen).toHaveAccessibleName(/first wrong operation$/);
+    await view.getByRole('option', { name: /^process 2: cas/ }).click();
+    await view.getByRole('button', { name: 'Go to the first wrong operation (V)' }).click();
+    await expect(chosen).toHaveAccessibleName(/first wrong operation$/);
 
-  await lab.press('/');
-  await page.keyboard.type('p0 write 3');
-  await expect(view.getByText('11 found')).toBeVisible();
-  await lab.press('Enter');
-  await expect(chosen).toHaveAccessibleName(/^process 0: write 3,/);
+    await lab.press('/');
+    await page.keyboard.type('p0 write 3');
+    await expect(view.getByText('11 found')).toBeVisible();
+    await lab.press('Enter');
+    await expect(chosen).toHaveAccessibleName(/^process 0: write 3,/);
 
-  await view.getByRole('combobox', { name: 'Promise' }).selectOption('Sequential');
-  await expect(view.getByRole('heading', { name: 'Sequentially consistent', exact: true })).toBeVisible();
-  await view.getByRole('button', { name: 'Close' }).click();
-  await expect(view).toHaveCount(0);
-  await lab.rests(40);
-});
+    await view.getByRole('combobox', { name: 'Promise' }).selectOption('Sequential');
+    await expect(view.getByRole('heading', { name: 'Sequentially consistent', exact: true })).toBeVisible();
+    await view.getByRole('button', { name: 'Close' }).click();
+    await expect(view).toHaveCount(0);
+    await lab.rests(40);
+  },
+);
 
 test('what is wrong with a history is said, and nothing is lost', async ({ lab, page }) => {
   await openStale(lab, page);

@@ -7,7 +7,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const BAR = 'section[data-step]';
 const NAMED = 'svg [data-named]';
 
-test('a lesson by keyboard alone, from the list to its explanation', async ({ lab, page }) => {
+test('a lesson by keyboard alone, from the list to its explanation', { tag: '@smoke' }, async ({ lab, page }) => {
   const bar = page.getByRole('region', { name: 'Lesson', exact: true });
   const enter = async (name: string, then: string): Promise<void> => {
     await expect(bar.getByRole('button', { name, exact: true })).toBeFocused();

@@ -76,7 +76,7 @@ test('delivered later', async ({ lab, page }) => {
   await expect(lab.why).toContainText('5000 ms later');
 });
 
-test('the menus of a node, a link and the cluster', async ({ lab, page }) => {
+test('the menus of a node, a link and the cluster', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openAt(150);
   const menu = page.getByRole('menu');
   await lab.rightClick(lab.node('n3'));

@@ -54,7 +54,7 @@ test('a first visit is one question; the second one, a link and a frame are the 
   await expect(question(page)).toBeVisible();
 });
 
-test('an answer is taken, and the run says whether it was right', async ({ page, visit }) => {
+test('an answer is taken, and the run says whether it was right', { tag: '@smoke' }, async ({ page, visit }) => {
   await visit();
   await server(page, 'n1').click();
   await expect(page.getByText('You say n1.')).toBeVisible();

@@ -25,19 +25,23 @@ test('a tab for each part, time always at hand, nothing wider than the screen', 
   await lab.rests(151);
 });
 
-test('what is tapped comes up as a sheet, with all that can be done to it', async ({ lab, page }) => {
-  await lab.openAt(150);
-  await lab.node('n2').locator('circle').first().tap();
-  const sheet = page.getByRole('complementary', { name: 'Selected' });
-  await expect(sheet).toContainText('Node n2');
-  await fits(lab);
-  await sheet.getByRole('button', { name: /^Crash/ }).tap();
-  await expect(lab.node('n2')).toHaveAccessibleName(/, down/);
-  await sheet.getByRole('button', { name: /^Restart/ }).tap();
-  await expect(lab.node('n2')).not.toHaveAccessibleName(/, down/);
-  await sheet.getByRole('button', { name: 'Clear the selection' }).tap();
-  await expect(sheet).toHaveCount(0);
-});
+test(
+  'what is tapped comes up as a sheet, with all that can be done to it',
+  { tag: '@smoke' },
+  async ({ lab, page }) => {
+    await lab.openAt(150);
+    await lab.node('n2').locator('circle').first().tap();
+    const sheet = page.getByRole('complementary', { name: 'Selected' });
+    await expect(sheet).toContainText('Node n2');
+    await fits(lab);
+    await sheet.getByRole('button', { name: /^Crash/ }).tap();
+    await expect(lab.node('n2')).toHaveAccessibleName(/, down/);
+    await sheet.getByRole('button', { name: /^Restart/ }).tap();
+    await expect(lab.node('n2')).not.toHaveAccessibleName(/, down/);
+    await sheet.getByRole('button', { name: 'Clear the selection' }).tap();
+    await expect(sheet).toHaveCount(0);
+  },
+);
 
 /** What can be pressed and has something else over it. */
 function covered({ page }: Lab): Promise<readonly string[]> {

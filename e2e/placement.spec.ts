@@ -15,24 +15,28 @@ const moved = async (where: Locator): Promise<number> =>
   Number.parseFloat((await where.getByRole('group', { name: 'Moved' }).getByRole('status').first().textContent())!);
 const add = (page: Page): Promise<void> => view(page).getByRole('button', { name: 'Add a node', exact: true }).click();
 
-test('a node is added by a click: on the ring its share moves, with mod N nearly all', async ({ lab, page }) => {
-  await lab.openAt(10);
-  await lab.press('p');
-  await expect(ring(page).getByRole('img').first()).toHaveAccessibleName(
-    'Consistent hashing: a ring of 100 points, 5 nodes, 10,000 different keys',
-  );
-  await add(page);
-  await expect(ring(page)).toContainText('None between nodes to which nothing happened.');
-  await expect(modulo(page)).toContainText('of them between nodes to which nothing happened.');
-  // The least possible is one key of six; twenty points a node scatter about it. Mod N keeps one of six.
-  expect(Math.abs((await moved(ring(page))) - 100 / 6)).toBeLessThan(8);
-  expect(Math.abs((await moved(modulo(page))) - (100 * 5) / 6)).toBeLessThan(2);
-  await expect(nodes(page)).toHaveCount(6);
-  await view(page).getByRole('button', { name: 'One change back' }).click();
-  await expect(ring(page)).toContainText('Change something, and what moves is counted here.');
-  await view(page).getByRole('button', { name: 'Back to the run' }).click();
-  await expect(view(page)).toBeHidden();
-});
+test(
+  'a node is added by a click: on the ring its share moves, with mod N nearly all',
+  { tag: '@smoke' },
+  async ({ lab, page }) => {
+    await lab.openAt(10);
+    await lab.press('p');
+    await expect(ring(page).getByRole('img').first()).toHaveAccessibleName(
+      'Consistent hashing: a ring of 100 points, 5 nodes, 10,000 different keys',
+    );
+    await add(page);
+    await expect(ring(page)).toContainText('None between nodes to which nothing happened.');
+    await expect(modulo(page)).toContainText('of them between nodes to which nothing happened.');
+    // The least possible is one key of six; twenty points a node scatter about it. Mod N keeps one of six.
+    expect(Math.abs((await moved(ring(page))) - 100 / 6)).toBeLessThan(8);
+    expect(Math.abs((await moved(modulo(page))) - (100 * 5) / 6)).toBeLessThan(2);
+    await expect(nodes(page)).toHaveCount(6);
+    await view(page).getByRole('button', { name: 'One change back' }).click();
+    await expect(ring(page)).toContainText('Change something, and what moves is counted here.');
+    await view(page).getByRole('button', { name: 'Back to the run' }).click();
+    await expect(view(page)).toBeHidden();
+  },
+);
 
 test('a bar is clicked: its node is weighed, fails, is back and is removed', async ({ lab, page }) => {
   await lab.open('#placement');

@@ -37,28 +37,32 @@ test('by keyboard: a lesson is large, and a vote shows nothing until N is presse
   await expect(page.getByRole('radio')).toHaveCount(0);
 });
 
-test('Z presents one run or two; faults work, and results come when they are asked for', async ({ lab, page }) => {
-  await lab.openAt(90);
-  expect(await smallTexts(page)).not.toEqual([]);
-  await lab.press('z');
-  await expect(page.getByRole('table', { name: 'Logs' })).toBeVisible();
-  await expect(page).toHaveURL(/\?present#s=/);
-  await lab.drag(lab.node('n1'), lab.node('n2'));
-  await expect(lab.link('n1', 'n2')).toHaveAccessibleName(/cut/);
-  await expect(page.getByText('laws hold')).toBeHidden();
-  await page.keyboard.press('y');
-  await expect(page.getByText('laws hold')).toBeVisible();
-  expect(await smallTexts(page)).toEqual([]);
+test(
+  'Z presents one run or two; faults work, and results come when they are asked for',
+  { tag: '@smoke' },
+  async ({ lab, page }) => {
+    await lab.openAt(90);
+    expect(await smallTexts(page)).not.toEqual([]);
+    await lab.press('z');
+    await expect(page.getByRole('table', { name: 'Logs' })).toBeVisible();
+    await expect(page).toHaveURL(/\?present#s=/);
+    await lab.drag(lab.node('n1'), lab.node('n2'));
+    await expect(lab.link('n1', 'n2')).toHaveAccessibleName(/cut/);
+    await expect(page.getByText('laws hold')).toBeHidden();
+    await page.keyboard.press('y');
+    await expect(page.getByText('laws hold')).toBeVisible();
+    expect(await smallTexts(page)).toEqual([]);
 
-  await page.evaluate('lab.openDialog({ type: "compare", rule: "majority-quorum" })');
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(lab.node('n1')).toHaveCount(2);
-  await expect(page.getByRole('button', { name: 'Next difference' })).toBeHidden();
-  await page.getByRole('button', { name: 'Results' }).click();
-  await expect(page.getByRole('button', { name: 'Next difference' })).toBeVisible();
-  expect(await smallTexts(page)).toEqual([]);
+    await page.evaluate('lab.openDialog({ type: "compare", rule: "majority-quorum" })');
+    await page.getByRole('button', { name: 'Compare', exact: true }).click();
+    await expect(lab.node('n1')).toHaveCount(2);
+    await expect(page.getByRole('button', { name: 'Next difference' })).toBeHidden();
+    await page.getByRole('button', { name: 'Results' }).click();
+    await expect(page.getByRole('button', { name: 'Next difference' })).toBeVisible();
+    expect(await smallTexts(page)).toEqual([]);
 
-  await page.keyboard.press('z');
-  await expect(page.getByRole('button', { name: 'More', exact: true })).toBeVisible();
-  await expect(page).not.toHaveURL(/\?present/);
-});
+    await page.keyboard.press('z');
+    await expect(page.getByRole('button', { name: 'More', exact: true })).toBeVisible();
+    await expect(page).not.toHaveURL(/\?present/);
+  },
+);

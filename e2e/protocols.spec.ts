@@ -227,7 +227,7 @@ test('by keyboard: the list opens, a scenario is chosen, and back and forward le
   await lab.rests(150);
 });
 
-test('the address #home opens the list over the first run', async ({ lab, page }) => {
+test('the address #home opens the list over the first run', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.open('#home');
   const list = page.getByRole('dialog', { name: 'Protocols' });
   await expect(list).toBeVisible();

@@ -19,29 +19,35 @@ const start = (lab: Lab) => lab.page.getByRole('button', { name: 'Search', exact
 const status = (lab: Lab, text: string) =>
   expect(lab.page.getByRole('dialog').getByRole('status')).toHaveText(text, { timeout: 60_000 });
 
-test('all schedules within small bounds are tried, and the answer says which', async ({ lab, page }) => {
-  await openSearch(lab);
-  await page.getByLabel('Timeouts').fill('1');
-  await page.getByLabel('Crashes').fill('0');
-  await start(lab);
-  await status(lab, 'Done');
-  await expect(
-    page.getByText(/^Every schedule with 3 servers, term up to \d, 1 timeout, .*states\. (All )?\d+ laws hold[^.]*\.$/),
-  ).toBeVisible();
-  await expect(
-    page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['ElectionSafety']!.title }),
-  ).toContainText('holds');
-  await expect(page.getByText(/13 laws hold, 3 had nothing to judge\.$/)).toBeVisible();
-  await expect(
-    page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['ReadSafety']!.title }),
-  ).toContainText('nothing to judge');
-  await expect(
-    page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['LeaderInTime']!.title }),
-  ).toContainText('not tried: time stands still in a search');
-  await expect(page.getByText('vote granted', { exact: true })).toBeVisible();
-  await page.getByText('What this does not cover').click();
-  await expect(page.getByText(/There were no crashes, /)).toBeVisible();
-});
+test(
+  'all schedules within small bounds are tried, and the answer says which',
+  { tag: '@smoke' },
+  async ({ lab, page }) => {
+    await openSearch(lab);
+    await page.getByLabel('Timeouts').fill('1');
+    await page.getByLabel('Crashes').fill('0');
+    await start(lab);
+    await status(lab, 'Done');
+    await expect(
+      page.getByText(
+        /^Every schedule with 3 servers, term up to \d, 1 timeout, .*states\. (All )?\d+ laws hold[^.]*\.$/,
+      ),
+    ).toBeVisible();
+    await expect(
+      page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['ElectionSafety']!.title }),
+    ).toContainText('holds');
+    await expect(page.getByText(/13 laws hold, 3 had nothing to judge\.$/)).toBeVisible();
+    await expect(
+      page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['ReadSafety']!.title }),
+    ).toContainText('nothing to judge');
+    await expect(
+      page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['LeaderInTime']!.title }),
+    ).toContainText('not tried: time stands still in a search');
+    await expect(page.getByText('vote granted', { exact: true })).toBeVisible();
+    await page.getByText('What this does not cover').click();
+    await expect(page.getByText(/There were no crashes, /)).toBeVisible();
+  },
+);
 
 test('two-phase commit is searched with two coordinators', async ({ lab, page }) => {
   await openSearch(lab);
@@ -189,33 +195,37 @@ test('a command that the protocol does not know is said, and nothing is searched
   await expect(page.getByRole('button', { name: 'Search', exact: true })).toBeDisabled();
 });
 
-test('the rule lab finds a rule by its words, shows its violation, and searches for another', async ({ lab, page }) => {
-  await lab.open();
-  await lab.settles();
-  await lab.press('u');
-  const rows = page.getByRole('dialog').getByRole('listitem');
-  const count = (await Promise.all(exhibits.map(({ load }) => load()))).flatMap((exhibit) =>
-    Object.keys(exhibit.words.en.rules),
-  ).length;
-  await expect(rows).toHaveCount(count, { timeout: 30_000 });
-  await expect(page.getByRole('dialog').getByRole('status')).toHaveText(
-    `${count} rules · a violation of each is known`,
-  );
-  await page.getByRole('button', { name: 'Raft', exact: true }).click();
-  await page.getByRole('searchbox').fill(rules['vote-once']!.title);
-  await expect(rows.first()).toContainText(rules['vote-once']!.text);
-  expect(await findingsLightAndDark(lab, '[role=dialog]')).toEqual([]);
-  await page.getByRole('button', { name: `Search for a violation without “${rules['vote-once']!.title}”` }).click();
-  await status(lab, 'Done');
-  await expect(page.getByRole('heading', { name: /breaks$/ })).toBeVisible();
-  await page.goBack();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+test(
+  'the rule lab finds a rule by its words, shows its violation, and searches for another',
+  { tag: '@smoke' },
+  async ({ lab, page }) => {
+    await lab.open();
+    await lab.settles();
+    await lab.press('u');
+    const rows = page.getByRole('dialog').getByRole('listitem');
+    const count = (await Promise.all(exhibits.map(({ load }) => load()))).flatMap((exhibit) =>
+      Object.keys(exhibit.words.en.rules),
+    ).length;
+    await expect(rows).toHaveCount(count, { timeout: 30_000 });
+    await expect(page.getByRole('dialog').getByRole('status')).toHaveText(
+      `${count} rules · a violation of each is known`,
+    );
+    await page.getByRole('button', { name: 'Raft', exact: true }).click();
+    await page.getByRole('searchbox').fill(rules['vote-once']!.title);
+    await expect(rows.first()).toContainText(rules['vote-once']!.text);
+    expect(await findingsLightAndDark(lab, '[role=dialog]')).toEqual([]);
+    await page.getByRole('button', { name: `Search for a violation without “${rules['vote-once']!.title}”` }).click();
+    await status(lab, 'Done');
+    await expect(page.getByRole('heading', { name: /breaks$/ })).toBeVisible();
+    await page.goBack();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
 
-  await lab.press('u');
-  await page.getByRole('button', { name: `Watch the violation without “${rules['vote-once']!.title}”` }).click();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(lab.root).toHaveAttribute('data-status', 'violated', { timeout: 30_000 });
-});
+    await lab.press('u');
+    await page.getByRole('button', { name: `Watch the violation without “${rules['vote-once']!.title}”` }).click();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(lab.root).toHaveAttribute('data-status', 'violated', { timeout: 30_000 });
+  },
+);
 
 test('the rules that applied keep their places during a search, and are sorted by frequency after it', async ({
   lab,

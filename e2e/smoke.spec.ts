@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 
-test('the page runs without a complaint', async ({ page, baseURL }) => {
+test('the page runs without a complaint', { tag: '@smoke' }, async ({ page, baseURL }) => {
   const complaints: string[] = [];
   page.on('console', (message) => {
     if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
@@ -26,7 +26,7 @@ const VISITS = [
 ] as const;
 
 for (const { visit, until, more, search } of VISITS)
-  test(`${visit} begins with at most 200 KB of JavaScript`, async ({ page }) => {
+  test(`${visit} begins with at most 200 KB of JavaScript`, { tag: '@smoke' }, async ({ page }) => {
     const scripts = new Set<string>();
     page.on('response', (response) => {
       if (response.url().endsWith('.js')) scripts.add(response.url());

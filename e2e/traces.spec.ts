@@ -70,7 +70,7 @@ test('a log is drawn, searched, folded and walked by key; then the run goes on',
   await lab.rests(150);
 });
 
-test('a click chooses an event, and what it says is shown', async ({ lab, page }) => {
+test('a click chooses an event, and what it says is shown', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openAt(10);
   await lab.drop('talk.log', LOG);
   const box = (await view(page).getByRole('img').boundingBox())!;

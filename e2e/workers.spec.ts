@@ -2,7 +2,7 @@
 import type { Worker } from '@playwright/test';
 import { expect, test } from './lab.ts';
 
-test('a crash terminates the worker, a restart begins another', async ({ lab, page }) => {
+test('a crash terminates the worker, a restart begins another', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openAt(150);
   await lab.press('.');
   await expect(lab.root).toHaveAttribute('data-workers', '6');
