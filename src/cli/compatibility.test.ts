@@ -1,74 +1,95 @@
-/** Whatever the command line, plans and commands offered when they were released, they still offer: see `compatibility.txt`. */
-import { readFileSync } from 'node:fs';
-import { Readable } from 'node:stream';
-import { afterEach, expect, test, vi } from 'vitest';
+/** The command line, plan lines and client commands still offer everything that `compatibility.txt` lists. */
+import fs, { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parsePlan, printPlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { attachedSource, exhibits } from '#protocols/index.ts';
+import { blocksOfKind, fieldMismatches, parseBlocks } from '#testing/saved-runs/fields.ts';
+import { savedFiles } from '#testing/saved-runs/saved.ts';
+import { documentsIn, runInShell, type Output } from '#testing/saved-runs/shell.ts';
+import * as site from './site.ts';
 
-const [, links = '', ...blocks] = readFileSync(new URL('compatibility.txt', import.meta.url), 'utf8')
-  .trimEnd()
-  .split('\n\n');
-const LINKS = Object.fromEntries(links.split('\n').map((line) => line.split(/=(.*)/)));
-const titled = blocks.map((block): readonly [title: string, lines: readonly string[]] => {
-  const [title = '', ...lines] = block.split('\n');
-  return [title, lines];
-});
-const FILES = Object.fromEntries(
-  titled.flatMap(([title, lines]) => (title.startsWith('file ') ? [[title.slice(5), `${lines.join('\n')}\n`]] : [])),
-);
+const BLOCKS = parseBlocks(readFileSync(new URL('compatibility.txt', import.meta.url), 'utf8'));
+const LINKS = Object.fromEntries(BLOCKS[0]!.flat().map((line) => line.split(/=(.*)/)));
+const FILES = {
+  ...savedFiles(),
+  ...Object.fromEntries(blocksOfKind(BLOCKS, 'file').map(([name, lines]) => [name, expand(`${lines.join('\n')}\n`)])),
+};
 
-/** Runs a line as a shell would; what is saved goes to `files`. */
-function call(line: string, files: { [path: string]: string }) {
-  const whole = line.replace(/\$(\w+)/g, (_, name: string) => LINKS[name]!);
-  const [, words = '', input, output] = /^lab ?(.*?)(?: <(\S+))?( >\/dev\/full)?$/.exec(whole)!;
-  const stdin = Readable.from([input === undefined ? '' : files[input]!]);
-  vi.spyOn(process, 'stdin', 'get').mockReturnValue(stdin as typeof process.stdin);
-  return commandLine(words, { exhibits, files, full: output !== undefined });
+function expand(text: string): string {
+  return text.replace(/\$([A-Z_]+)/g, (_, name: string) => LINKS[name]!);
 }
 
-afterEach(() => vi.restoreAllMocks());
-
-const isObject = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value);
-
-/** All values that one step of a path leads to. */
-function inside(values: readonly unknown[], step: string): readonly unknown[] {
-  if (step === '[]') return values.flatMap((value) => (Array.isArray(value) ? value : []));
-  const objects = values.filter(isObject) as { readonly [name: string]: unknown }[];
-  return objects.flatMap((object) =>
-    step === '*' ? Object.values(object) : Object.hasOwn(object, step) ? [object[step]] : [],
-  );
-}
-
-/** What is no longer as a line such as `nodes.*.log[].term: number` says. */
-function changed(documents: readonly unknown[], line: string): readonly string[] {
-  const [, path = '', optional, sign, text = ''] = /^(.+?)(\?)?(: | = )(.*)$/.exec(line)!;
-  const steps = path.match(/\[\]|[^.[\]]+/g)!;
-  const last = steps.pop()!;
-  const parents = steps.reduce(inside, documents);
-  const values = inside(parents, last);
-  if (sign === ' = ') return values.includes(text) ? [] : [`${line}: there is none`];
-  const needed = optional === undefined && last !== '[]' && last !== '*';
-  if (values.length === 0 || (needed && values.length < parents.filter(isObject).length)) return [`${line}: missing`];
-  const types = values.map((value) => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value));
-  return [...new Set(types)].filter((type) => !text.split(' | ').includes(type)).map((type) => `${line}: is ${type}`);
-}
-
-test.each(titled.filter(([title]) => title.startsWith('lab')))('%s', async (first, rest) => {
+// Each call is a test of its own, so that no single test is long enough to time out on a busy machine.
+describe.each(BLOCKS.filter(([title]) => title.startsWith('lab')))('%s', (first, rest) => {
   const end = rest.findIndex((line) => line.startsWith('exit '));
+  const calls = [first, ...rest.slice(0, end)];
   const fields = rest.slice(end + 1);
   const files = { ...FILES };
-  const documents: unknown[] = [];
-  for (const line of [first, ...rest.slice(0, end)]) {
-    const { code, out, err } = await call(line, files);
-    expect(`exit ${code}`, `${line}\n${err}`).toBe(rest[end]);
-    if (fields.length > 0) documents.push(JSON.parse(out));
+  const outputs: Output[] = [];
+
+  /** A call may read a file that an earlier one saved, so the earlier calls run first. Each call runs only once. */
+  async function outputOf(index: number): Promise<Output> {
+    while (outputs.length <= index) outputs.push(await runInShell(expand(calls[outputs.length]!), files));
+    return outputs[index]!;
   }
-  expect(fields.flatMap((line) => changed(documents, line))).toEqual([]);
+
+  test.each(calls.map((call, index) => [call, index] as const))(`${rest[end]}: %s`, async (_, index) => {
+    const { code, err } = await outputOf(index);
+    expect(`exit ${code}`, err).toBe(rest[end]);
+  });
+
+  if (fields.length > 0)
+    test('prints the same JSON fields', async () => {
+      await outputOf(calls.length - 1);
+      const documents = outputs.flatMap(({ out }) => documentsIn(out));
+      expect(fieldMismatches(documents, fields)).toEqual([]);
+    });
 });
 
-test('lines of a plan are read, printed and understood', () => {
-  for (const line of titled.find(([title]) => title === 'plan')![1]) {
+test.each(blocksOfKind(BLOCKS, 'flags'))('%s accepts its flags and lists them in its help', async (command, flags) => {
+  const help = await runInShell(`lab help ${command}`, {});
+  for (const flag of flags) {
+    expect(help.out.split(/[\s,[\]]+/)).toContain(flag.split(' ')[0]);
+    // The parser stops at the first flag that it rejects, so the command itself never runs.
+    const { code, err } = await runInShell(`lab ${command} ${flag} --no-such-flag`, {});
+    expect([code, err], flag).toEqual([2, expect.stringContaining('--no-such-flag')]);
+  }
+});
+
+test('serve prints its address and exits with 0 when the server closes', async () => {
+  // The test must not depend on a build, so it pretends that the folder of the page exists.
+  vi.spyOn(fs, 'existsSync').mockReturnValue(true);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    vi.restoreAllMocks();
+    syncBuiltinESMExports();
+  });
+  vi.spyOn(site, 'siteIn').mockReturnValue((_, response) => response.end());
+  const { listen } = site;
+  vi.spyOn(site, 'listen').mockImplementation(async (handler, port) => {
+    const server = await listen(handler, port);
+    setImmediate(() => server.close());
+    return server;
+  });
+  const { code, out } = await runInShell('lab serve --port 0', {});
+  expect([code, out]).toEqual([0, expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+\/\n$/)]);
+});
+
+test.each(blocksOfKind(BLOCKS, 'disk'))('node %s recovers its data from a saved disk', async (protocol, lines) => {
+  const [disk = '', ...fields] = lines;
+  const folder = mkdtempSync(join(tmpdir(), 'lab-disk-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'n1.json'), disk);
+  const { out } = await runInShell(`lab node ${protocol} --data "${folder}" <read.json`, FILES);
+  expect(fieldMismatches(documentsIn(out), fields)).toEqual([]);
+  expect(readdirSync(folder)).toEqual(['n1.json']);
+});
+
+test('plan lines are parsed and printed as before', () => {
+  for (const line of BLOCKS.find(([title]) => title === 'plan')![1]) {
     const [text, printed, means] = line.split(' => ') as [string, string, string];
     const plan = parsePlan(text);
     expect([printPlan(plan), ...plan]).toEqual([printed, JSON.parse(means)]);
@@ -76,13 +97,9 @@ test('lines of a plan are read, printed and understood', () => {
   }
 });
 
-const withCommands = titled.flatMap(([title]) =>
-  title.startsWith('commands ') ? [title.slice('commands '.length)] : [],
-);
-
-test.each(withCommands)('commands of %s likewise', async (name) => {
-  const { commands } = await exhibits.find((one) => one.name === name)!.load();
-  for (const line of titled.find(([title]) => title === `commands ${name}`)![1]) {
+test.each(blocksOfKind(BLOCKS, 'commands'))('commands of %s are parsed and printed as before', async (name, lines) => {
+  const { commands } = await [...exhibits, attachedSource].find((one) => one.name === name)!.load();
+  for (const line of lines) {
     const [text, printed, means] = line.split(' => ') as [string, string, string];
     const command = commands.parse(text);
     expect([commands.print(command), command]).toEqual([printed, JSON.parse(means)]);

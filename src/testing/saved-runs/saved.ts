@@ -1,5 +1,5 @@
 /** The files of saved runs: a run a line, `name digest source`. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 export interface Saved {
   /** `raft/first-election` */
@@ -12,6 +12,12 @@ export interface Saved {
 
 export function textOf(file: string): string {
   return readFileSync(new URL(`testdata/${file}`, import.meta.url), 'utf8');
+}
+
+/** The contents of the files in `testdata/files`, by name. */
+export function savedFiles(): { readonly [name: string]: string } {
+  const names = readdirSync(new URL('testdata/files', import.meta.url));
+  return Object.fromEntries(names.map((name) => [name, textOf(`files/${name}`)]));
 }
 
 export function savedIn(file: string): readonly Saved[] {
