@@ -1,0 +1,69 @@
+/** Collects the names that appear in links, files, plans, flags and JSON. */
+import { CLAIM_IDS, runsOf } from '#app/claims/claims.ts';
+import { COURSE } from '#app/course/course.ts';
+import { CHALLENGES } from '#app/exercises/challenges.ts';
+import { EXAMPLE_IDS } from '#app/placement/examples.ts';
+import { MODEL_NAMES as REFERENCE_MODELS } from '#checks/explore/models/models.ts';
+import { FAULT_KINDS } from '#checks/fuzz/shape.ts';
+import { PROMISES } from '#checks/histories/judge-for.ts';
+import { MODEL_NAMES as HISTORY_MODELS } from '#checks/histories/model-for.ts';
+import { HISTORY_FORMATS } from '#checks/histories/read.ts';
+import { NEMESES } from '#cli/attach/faults/random.ts';
+import { exhibitFor, type Exhibit } from '#model/exhibit.ts';
+import type { Setting } from '#model/protocol.ts';
+import { HASHES } from '#placement/hashes/hashes.ts';
+import { SCHEMES } from '#placement/schemes.ts';
+import { WORKLOADS } from '#protocols/attached/node/state.ts';
+import { attachedSource, exhibits } from '#protocols/index.ts';
+import { assemble } from '#app/share/scenario.ts';
+import { namesOf } from '#testing/lesson-run.ts';
+
+type NameList = readonly [title: string, names: readonly string[]];
+
+/** Every list of names, by its title in `testdata/names.txt`. */
+export async function currentNames(): Promise<ReadonlyMap<string, readonly string[]>> {
+  const sources = [...exhibits, attachedSource];
+  const loaded = await Promise.all(sources.map(({ load }) => load()));
+  const attached = loaded.at(-1)!;
+  return new Map([
+    ['protocols', sources.map(({ name }) => name)],
+    ...loaded.flatMap(protocolNames),
+    ...WORKLOADS.map((workload): NameList => {
+      const { scenario } = assemble(attached, { settings: { workload } });
+      return [`attached ${workload} properties`, exhibitFor(attached, scenario).laws.map(({ name }) => name)];
+    }),
+    // `grade` accepts a lesson or a challenge by its number too.
+    ['course', COURSE.map(({ number, id }) => `${number}=${id}`)],
+    ['challenges', CHALLENGES.map(({ number, id }) => `${number}=${id}`)],
+    ['claims', CLAIM_IDS.flatMap((id) => [id, ...runsOf(id).map(([run]) => `${id}/${run}`)])],
+    ['placement schemes', SCHEMES.map(({ id }) => id)],
+    ...SCHEMES.map(({ id, settings }): NameList => [`placement ${id} settings`, settingNames(settings)]),
+    ['placement hashes', [...HASHES.keys()]],
+    ['placement examples', EXAMPLE_IDS],
+    ['reference models', REFERENCE_MODELS],
+    ['history models', HISTORY_MODELS],
+    ['history formats', HISTORY_FORMATS],
+    ['consistency models', PROMISES],
+    ['fuzz faults', FAULT_KINDS],
+    ['attach faults', NEMESES],
+  ]);
+}
+
+function protocolNames(one: Exhibit): readonly NameList[] {
+  const { name, settings } = one.protocol;
+  return [
+    [`${name} settings`, settingNames(settings)],
+    [`${name} rules`, one.rules.map(({ id }) => id)],
+    [`${name} properties`, one.laws.map((each) => each.name)],
+    [`${name} scenarios`, namesOf(one)],
+    [`${name} notes`, Object.keys(one.notes)],
+    [`${name} timers`, one.timers],
+  ];
+}
+
+function settingNames(settings: readonly Setting[]): readonly string[] {
+  return settings.flatMap((setting) => [
+    setting.key,
+    ...(setting.kind === 'choice' ? setting.options.map((option) => `${setting.key}=${option}`) : []),
+  ]);
+}

@@ -1,0 +1,53 @@
+/** `window.lab`, the embedding messages and the addresses of views are still as `testdata/page.txt` lists them. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as address from '#app/address.ts';
+import { connectPage } from '#app/embedding.ts';
+import { syncAddress } from '#app/sync-address.ts';
+import { settled } from '#testing/idle-lab.ts';
+import { claimInAddress } from '#ui/claims/address.ts';
+import { blocksOfKind, fieldMismatches, parseBlocks } from './fields.ts';
+import { labInFakePage, SOURCES } from './page.ts';
+import { textOf } from './saved.ts';
+
+const BLOCKS = parseBlocks(textOf('page.txt'));
+const linesOf = (title: string) => BLOCKS.find((block) => block[0] === title)![1];
+const [LINK = ''] = linesOf('link');
+const ORIGIN = 'https://course.example';
+
+test('members of window.lab', async () => {
+  expect(fieldMismatches([await labInFakePage()], linesOf('members'))).toEqual([]);
+});
+
+test.each(blocksOfKind(BLOCKS, 'state after'))('the state of window.lab after %s', async (calls, fields) => {
+  const lab = await labInFakePage();
+  await address.openFragment(lab, SOURCES, LINK);
+  for (const [name, ...values] of JSON.parse(calls) as [string, ...unknown[]][]) {
+    await Reflect.apply(Reflect.get(lab, name), lab, values);
+    await settled(lab);
+  }
+  expect(fieldMismatches([lab.store.getState()], fields)).toEqual([]);
+});
+
+test.each(blocksOfKind(BLOCKS, 'message'))('an embedded lab responds to %s', async (message, fields) => {
+  const lab = await labInFakePage();
+  const received: unknown[] = [];
+  const parent = { postMessage: (data: unknown) => void received.push(data) };
+  const disconnect = connectPage(lab, SOURCES, parent, ORIGIN);
+  const opening = vi.spyOn(address, 'openFragment');
+  onTestFinished(() => opening.mockRestore());
+  for (const data of JSON.parse(message.replace('$LINK', LINK)) as unknown[]) {
+    // Node's MessageEvent accepts only a MessagePort as its source.
+    window.dispatchEvent(Object.assign(new Event('message'), { source: parent, origin: ORIGIN, data }));
+    // The lab does not acknowledge messages, so wait for the work that they started.
+    await opening.mock.results.at(-1)?.value;
+    await settled(lab);
+  }
+  disconnect();
+  expect(fieldMismatches(received.slice(-1), fields)).toEqual([]);
+});
+
+test.each(linesOf('addresses').map((line) => line.split(' ')))('%s opens the view %s', async (hash, view, claim) => {
+  const lab = await labInFakePage(hash);
+  onTestFinished(syncAddress(lab, SOURCES));
+  expect([lab.store.getState().dialog?.type, claimInAddress()]).toEqual([view, claim ?? null]);
+});

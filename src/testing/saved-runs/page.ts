@@ -1,0 +1,90 @@
+/** A lab with just enough of a browser around it to open links and files in Node. */
+import { onTestFinished, vi } from 'vitest';
+import { sharedRun } from '#app/address.ts';
+import { fileOfPair } from '#app/compare/address.ts';
+import { comparisonOf } from '#app/compare/comparison-status.ts';
+import { isLessonPlayer } from '#app/course/lesson-status.ts';
+import { placementLesson, placementLessonLink } from '#app/course/placement-status.ts';
+import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
+import { guideOf } from '#app/guide/guide-status.ts';
+import type { Lab } from '#app/lab.ts';
+import { writeFile } from '#app/share/file.ts';
+import { signature } from '#app/share/signature.ts';
+import { attachedSource, exhibits } from '#protocols/index.ts';
+import { idleLab, settled } from '#testing/idle-lab.ts';
+
+export const SOURCES = [...exhibits, attachedSource];
+
+// Loading code takes seconds on a busy machine. Here it does not count toward the time limit of the first test that needs it.
+await Promise.all(SOURCES.map(({ load }) => load()));
+
+/** Replaces the browser's globals until the test ends. `storage` backs `localStorage`. */
+export async function labInFakePage(hash = '', storage = new Map<string, string>()): Promise<Lab> {
+  const localStorage = {
+    getItem: (key: string) => storage.get(key) ?? null,
+    setItem: (key: string, value: string) => storage.set(key, value),
+  };
+  vi.stubGlobal('localStorage', localStorage);
+  vi.stubGlobal('window', Object.assign(new EventTarget(), { localStorage }));
+  vi.stubGlobal('location', { hash });
+  // No frame is ever drawn, so a run that plays stays at its event.
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  const first = await exhibits[0]!.load();
+  const lab = await idleLab(first, first.lessons[0]!.scenario);
+  onTestFinished(async () => {
+    lab.pause();
+    await settled(lab);
+    lab.dispose();
+    placementLesson.setState(null, true);
+    vi.unstubAllGlobals();
+  });
+  return lab;
+}
+
+/** What a reader sees after opening a link or a file, in the form of `testdata/opened.json`. */
+export function describeScreen(lab: Lab): object {
+  const { problem, dialog } = lab.store.getState();
+  const comparison = comparisonOf(lab).getState();
+  return {
+    problem,
+    view: dialog?.type ?? null,
+    runs: (comparison?.labs ?? [lab]).map(describeRun),
+    locked: comparison?.store.getState().locked ?? null,
+    guide: describeGuide(lab),
+  };
+}
+
+/** The file that the page would save now. */
+export function savedFile(lab: Lab): string {
+  const comparison = comparisonOf(lab).getState();
+  return comparison === null ? writeFile(lab.store.getState().exhibit, sharedRun(lab)) : fileOfPair(comparison);
+}
+
+function describeRun(lab: Lab): object {
+  const { branch, cursor, length, time, about, lesson } = lab.store.getState();
+  return {
+    protocol: branch.scenario.protocol,
+    scenario: lesson,
+    about,
+    event: cursor,
+    events: length - 1,
+    time,
+    checksum: signature(branch.moments.at(-1)!.world),
+    violated: branch.judgements[cursor]!.broken.map(({ law }) => law),
+  };
+}
+
+function describeGuide(lab: Lab): object | null {
+  const placement = placementLesson.getState();
+  if (placement !== null) return { address: placementLessonLink(placement), step: placement.step };
+  const guide = guideOf(lab).getState();
+  if (typeof guide !== 'object' || guide === null) return null;
+  const { answer, phase } = guide.store.getState();
+  if (isLessonPlayer(guide)) return { answer, phase, address: guide.address, rightOption: guide.lesson.key.right };
+  if (!isExercisePlayer(guide)) return { answer, phase };
+  const { title, question, options, task, goal, hint, best, key, challenge } = guide.exercise;
+  const { part, reached, actions, changed } = guide.state.getState();
+  // The text of a challenge belongs to the lab and may be reworded. The text of an exercise is stored in its link.
+  const content = challenge === null ? { title, question, options, task, hint } : { challenge: challenge.id };
+  return { answer, ...content, goal, best, rightOption: key?.option ?? null, part, reached, actions, changed };
+}

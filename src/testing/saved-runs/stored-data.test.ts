@@ -1,0 +1,86 @@
+/** Links, files, exported progress and browser storage that a release wrote still open with their whole content. */
+import { expect, onTestFinished, test } from 'vitest';
+import { linkTo, openFileText, openFragment } from '#app/address.ts';
+import { progressOf } from '#app/course/progress.ts';
+import { isFirstVisit, rememberVisit } from '#app/opening.ts';
+import { keepPreferences, storedPreferences } from '#app/preferences.ts';
+import { reviewsOf } from '#app/review/schedule.ts';
+import { describeScreen, labInFakePage, savedFile, SOURCES } from './page.ts';
+import { textOf } from './saved.ts';
+
+interface OpenedCase {
+  readonly name: string;
+  /** The fragment of a link, or the name of a file in `testdata/files`. */
+  readonly source: string;
+  readonly screen: object;
+}
+
+interface BrowserData {
+  /** The contents of `localStorage` after one feature has been used. */
+  readonly storage: {
+    readonly [feature in 'opening' | 'preferences' | 'progress']: { readonly [key: string]: string };
+  };
+  /** The names of finished lessons, each with the time at which its review is due. */
+  readonly reviewsDue: readonly (readonly [name: string, due: number])[];
+  /** Whether an address with this query shows the opening to a visitor who has seen it before. */
+  readonly showsOpening: readonly (readonly [query: string, shows: boolean])[];
+}
+
+const CASES = JSON.parse(textOf('opened.json')) as readonly OpenedCase[];
+const BROWSER = JSON.parse(textOf('browser.json')) as BrowserData;
+
+const storageOf = (feature: keyof BrowserData['storage']) => new Map(Object.entries(BROWSER.storage[feature]));
+const parsedValues = (storage: ReadonlyMap<string, string>) =>
+  Object.fromEntries([...storage].map(([key, text]) => [key, JSON.parse(text) as object]));
+
+test.each(CASES.filter(({ source }) => source.startsWith('#')))('link: $name', async ({ source, screen }) => {
+  const lab = await labInFakePage();
+  expect(await openFragment(lab, SOURCES, source)).toBe(true);
+  expect(describeScreen(lab)).toMatchObject(screen);
+  if (!source.startsWith('#s=')) return;
+  // Sharing it again writes the same parameters. The bytes of compressed runs depend on the version of zlib.
+  const uncompressed = (fragment: string) => fragment.replace(/\b([sb]=\d+\.)[\w-]+/g, '$1');
+  expect(uncompressed(`#${(await linkTo(lab)).fragment}`)).toBe(uncompressed(source));
+});
+
+test.each(CASES.filter(({ source }) => !source.startsWith('#')))('file: $name', async ({ source, screen }) => {
+  const lab = await labInFakePage();
+  const text = textOf(`files/${source}`);
+  await openFileText(lab, SOURCES, text, source);
+  expect(describeScreen(lab)).toMatchObject(screen);
+  expect(JSON.parse(savedFile(lab))).toMatchObject(JSON.parse(text));
+});
+
+test('the first visit is remembered under the same key', async () => {
+  const storage = new Map<string, string>();
+  await labInFakePage('', storage);
+  expect(isFirstVisit({ hash: '', search: '' }, false)).toBe(true);
+  rememberVisit();
+  expect(storage).toEqual(storageOf('opening'));
+  for (const [search, shows] of BROWSER.showsOpening) expect(isFirstVisit({ hash: '', search }, false)).toBe(shows);
+});
+
+test('stored preferences are read, and written back unchanged', async () => {
+  const storage = storageOf('preferences');
+  const stored = parsedValues(storage);
+  const lab = await labInFakePage('', storage);
+  const preferences = storedPreferences();
+  expect([preferences]).toMatchObject(Object.values(stored));
+  expect(isFirstVisit({ hash: '', search: '' }, false)).toBe(false);
+  storage.clear();
+  onTestFinished(keepPreferences(lab));
+  lab.setPreferences(preferences);
+  expect(parsedValues(storage)).toMatchObject(stored);
+});
+
+test('stored progress is read, schedules the same reviews and is exported unchanged', async () => {
+  const progress = progressOf(await labInFakePage('', storageOf('progress')));
+  expect(reviewsOf(progress.store.getState()).map(({ lesson, due }) => [lesson.id, due])).toEqual(BROWSER.reviewsDue);
+  expect(JSON.parse(progress.export())).toMatchObject(JSON.parse(textOf('files/consensus-lab-progress.json')));
+});
+
+test('exported progress is imported and stored under the same key', async () => {
+  const storage = new Map<string, string>();
+  progressOf(await labInFakePage('', storage)).import(textOf('files/consensus-lab-progress.json'));
+  expect(parsedValues(storage)).toMatchObject(parsedValues(storageOf('progress')));
+});
