@@ -9,16 +9,15 @@ import type { Lab } from '#app/lab.ts';
 import { isRecording, momentOf, type LabState } from '#app/state.ts';
 import { goToFirstWrong, hasWrong } from '#ui/panels/clients/first-wrong.ts';
 import { togglePresentation } from '#ui/presentation/toggle.ts';
-import type { TimelineCommand } from '#ui/timeline/commands.ts';
+import { timelineCommands, type TimelineCommand } from '#ui/timeline/commands.ts';
 import { timeCommands, type Command, type CommandId } from './time-commands.ts';
 
-/** The diagram is there after the first events, and its commands come with it. */
 const onTimeline =
   (command: TimelineCommand) =>
   (lab: Lab): void =>
-    void import('#ui/timeline/commands.ts').then(({ timelineCommands }) => timelineCommands[command](activeLab(lab)));
+    timelineCommands[command](activeLab(lab));
 
-/** Nobody opens or saves anything before the first events either. */
+/** The code that opens and saves files is loaded on first use. */
 const onFiles =
   (what: 'openFile' | 'saveFile' | 'restartScenario') =>
   (lab: Lab): void =>
