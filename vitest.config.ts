@@ -1,10 +1,19 @@
 // Two kinds of unit tests: `unit` in Node, and `browser` (*.browser.test.ts) where real workers in a real Chromium are the point.
+import { setFlagsFromString } from 'node:v8';
 import { playwright } from '@vitest/browser-playwright';
 import { type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { browserArguments, findBrowser } from './src/setup/browser.mjs';
+import { filesOutsideTier } from './src/setup/tiers.mjs';
 
 const executablePath = findBrowser();
+
+// Simulations allocate many short-lived objects, so the test threads get a larger young generation.
+setFlagsFromString('--max-semi-space-size=64');
+
+/** The test runner sets LAB_TIER. Without it, Vitest runs the tests of both tiers. */
+const tier = process.env['LAB_TIER'];
+const skippedFiles = tier === 'quick' || tier === 'slow' ? filesOutsideTier(tier) : [];
 
 /** Vitest takes `define` away from the server and gives it to the tests alone; workers would not know the name. */
 const buildId: Plugin = {
@@ -21,7 +30,10 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['src/**/*.test.{ts,tsx}'],
-          exclude: ['src/**/*.browser.test.ts'],
+          exclude: ['src/**/*.browser.test.ts', ...skippedFiles],
+          tags: [{ name: 'slow', description: 'Runs in `npm run test:slow` instead of `npm test`.' }],
+          // The slow tier and later runs reuse the modules that the quick tier has transformed.
+          experimental: { fsModuleCache: true, fsModuleCachePath: 'node_modules/.cache/vitest-modules' },
           environment: 'node',
           // Nothing here keeps state between files, so they may share a thread: a third less work than processes apart.
           pool: 'threads',

@@ -1,6 +1,7 @@
 /**
  * Adds an imaginary kind of choice to a copy of the sources and demands that whatever has to know about it stops
  * compiling: a place that is silently wrong for a new kind of fault is found here and not by a reader.
+ * @module-tag slow
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';

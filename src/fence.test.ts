@@ -2,6 +2,7 @@
  * Proves that the fence between the layers bites: writes a tree that breaks every rule, runs the real oxlint and the real
  * tsc with the real settings over it, and demands each report by file and rule. A fence that is silently down is worse
  * than none. The table below is written by hand, apart from the settings, so that a slip in either shows.
+ * @module-tag slow
  */
 import { execFileSync } from 'node:child_process';
 import {

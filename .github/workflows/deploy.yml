@@ -21,7 +21,8 @@ jobs:
           cache: npm
       - run: npm ci --ignore-scripts
       - run: npm test
-      - run: npm run build
+      - run: npm run test:slow
+        if: ${{ !cancelled() }}
       - uses: actions/upload-pages-artifact@v3
         with:
           path: dist

@@ -7,6 +7,7 @@ import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { lessonBranch } from '#testing/lesson-branch.ts';
+import { sweep } from '#testing/sweep.ts';
 import type { Branch } from './branch.ts';
 import { landmarks } from './landmarks.ts';
 
@@ -86,7 +87,7 @@ test('a duel that never ends is news only once', () => {
   expect(stops(paxos, 'duel', 350).length).toBeLessThan(12);
 });
 
-test.each(exhibits)(
+sweep(exhibits)(
   '$name: the way back has the same stops, and none is a message that nobody received',
   async ({ load }) => {
     const exhibit = await load();

@@ -53,7 +53,7 @@ const CASES: readonly (readonly [scenario: string, exhibit: Exhibit, led: boolea
   ['bug-of-2015', raft, true], // No guide was written for it.
 ];
 
-test.each(CASES)('%s, guided: $2', { timeout: 120_000 }, async (id, exhibit, led) => {
+test.each(CASES)('%s, guided: $2', { tags: 'slow', timeout: 120_000 }, async (id, exhibit, led) => {
   const { scenario } = exhibit.lessons.find((lesson) => lesson.id === id)!;
   const dead: string[] = [];
   for (const way of WAYS) {

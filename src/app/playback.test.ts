@@ -43,37 +43,42 @@ async function finish(outcome: Outcome): Promise<void> {
   await new Promise((resolve) => queueMicrotask(() => queueMicrotask(() => queueMicrotask(() => resolve(null)))));
 }
 
-test('every sequence of four inputs during a slow frame leads where the last wish points', async () => {
-  for (const inputs of sequences(4)) {
-    Object.assign(session, { frames: 0, answer: null });
-    const actor = createActor(chart).start();
-    actor.send({ type: 'play' });
-    actor.send({ type: 'frame', elapsed: 16 });
-    let [playing, frame, outdated] = [true, true, false];
-    for (const input of inputs) {
-      if (input === 'advanced' || input === 'stopped') {
-        await finish(input);
-        // A law that broke ends playing, unless the user has gone elsewhere since.
-        if (frame && input === 'stopped' && !outdated) playing = false;
-        frame = false;
-      } else {
-        actor.send(input === 'frame' ? { type: 'frame', elapsed: 16 } : { type: input });
-        if (input === 'frame' && playing && !frame) [frame, outdated] = [true, false];
-        if (input === 'act') outdated = true;
-        if (input === 'play') playing = true;
-        if (input === 'pause' || input === 'act') playing = false;
-        if (input === 'toggle') playing = !playing;
+test(
+  'every sequence of four inputs during a slow frame leads where the last wish points',
+  { tags: 'slow' },
+  async () => {
+    for (const inputs of sequences(4)) {
+      Object.assign(session, { frames: 0, answer: null });
+      const actor = createActor(chart).start();
+      actor.send({ type: 'play' });
+      actor.send({ type: 'frame', elapsed: 16 });
+      let [playing, frame, outdated] = [true, true, false];
+      for (const input of inputs) {
+        if (input === 'advanced' || input === 'stopped') {
+          await finish(input);
+          // A law that broke ends playing, unless the user has gone elsewhere since.
+          if (frame && input === 'stopped' && !outdated) playing = false;
+          frame = false;
+        } else {
+          actor.send(input === 'frame' ? { type: 'frame', elapsed: 16 } : { type: input });
+          if (input === 'frame' && playing && !frame) [frame, outdated] = [true, false];
+          if (input === 'act') outdated = true;
+          if (input === 'play') playing = true;
+          if (input === 'pause' || input === 'act') playing = false;
+          if (input === 'toggle') playing = !playing;
+        }
+        if ((session.mode === 'playing') !== playing)
+          expect.fail(`${inputs.join(', ')}: ${session.mode} after ${input}`);
       }
-      if ((session.mode === 'playing') !== playing) expect.fail(`${inputs.join(', ')}: ${session.mode} after ${input}`);
+      // Once the session has answered, the next frame is asked for exactly when the lab plays.
+      await finish('advanced');
+      const before = session.frames;
+      actor.send({ type: 'frame', elapsed: 16 });
+      if (session.frames - before !== (playing ? 1 : 0)) expect.fail(`${inputs.join(', ')}: the next frame is wrong`);
+      actor.stop();
     }
-    // Once the session has answered, the next frame is asked for exactly when the lab plays.
-    await finish('advanced');
-    const before = session.frames;
-    actor.send({ type: 'frame', elapsed: 16 });
-    if (session.frames - before !== (playing ? 1 : 0)) expect.fail(`${inputs.join(', ')}: the next frame is wrong`);
-    actor.stop();
-  }
-});
+  },
+);
 
 /** A lab whose nodes answer on demand, and a clock that is advanced by hand. */
 async function slowLab() {

@@ -31,7 +31,7 @@ test('what names who is no more is left out, the rest stays', () => {
   ]);
 });
 
-test('every lesson of every protocol runs on any number of servers', async () => {
+test('every lesson of every protocol runs on any number of servers', { tags: 'slow' }, async () => {
   for (const { load } of exhibits) {
     const exhibit = await load();
     for (const lesson of exhibit.lessons) {

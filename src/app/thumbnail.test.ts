@@ -10,7 +10,7 @@ const lesson: Lesson = raft.lessons.find(({ id }) => id === 'leader-crash')!;
 /** A frame of a slow screen, real ms. */
 const FRAME = 33;
 
-test('what it shows is what the kernel lived, moment after moment, and time never goes back', () => {
+test('what it shows is what the kernel lived, moment after moment, and time never goes back', { tags: 'slow' }, () => {
   const lived = replay(raft.protocol, { version: 1, scenario: lesson.scenario, script: [], length: 400 });
   const thumbnail = new Thumbnail(raft, lesson);
   let [seq, time] = [-1, -1];

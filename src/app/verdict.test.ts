@@ -77,15 +77,19 @@ test('runs that begin with disks are judged where the disks tell what they hold'
   });
 });
 
-test('a store that promises convergence is judged by that, and shows the first answer that one copy would not give', () => {
-  const skewed = lessonBranch(ring, 'clock-skew', 2_000);
-  const end = skewed.moments.length - 1;
-  expect(verdictAt(skewed, end)).toMatchObject({ state: 'wrong', promise: 'convergent', broken: null });
-  expect(convergenceAt(skewed, end)).toEqual({ law: 'TreesEqual', broken: null });
-  const apart = lessonBranch(ring, 'no-anti-entropy', 5_000);
-  const { broken } = convergenceAt(apart, apart.moments.length - 1);
-  expect([violatedAt(apart, broken! - 1), violatedAt(apart, broken!)]).toEqual([false, true]);
-});
+test(
+  'a store that promises convergence is judged by that, and shows the first answer that one copy would not give',
+  { tags: 'slow' },
+  () => {
+    const skewed = lessonBranch(ring, 'clock-skew', 2_000);
+    const end = skewed.moments.length - 1;
+    expect(verdictAt(skewed, end)).toMatchObject({ state: 'wrong', promise: 'convergent', broken: null });
+    expect(convergenceAt(skewed, end)).toEqual({ law: 'TreesEqual', broken: null });
+    const apart = lessonBranch(ring, 'no-anti-entropy', 5_000);
+    const { broken } = convergenceAt(apart, apart.moments.length - 1);
+    expect([violatedAt(apart, broken! - 1), violatedAt(apart, broken!)]).toEqual([false, true]);
+  },
+);
 
 test('only what has to do with the first wrong operation belongs to it: who wrote what it returned, and what it should have', () => {
   const branch = lessonBranch(raft, 'stale-read', 300);

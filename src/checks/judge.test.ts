@@ -6,7 +6,7 @@ import { exhibits } from '#protocols/index.ts';
 import type { World } from '#model/world.ts';
 import { expect, test } from 'vitest';
 
-test('laws are silent of moments of which they are not asked', async () => {
+test('laws are silent of moments of which they are not asked', { tags: 'slow' }, async () => {
   const spared: { [news in ChangeKind]: number } = { facts: 0, disks: 0, states: 0, moments: 0 };
   let idle = 0;
   for (const { load } of exhibits) {

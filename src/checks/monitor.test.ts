@@ -233,7 +233,7 @@ const history = fc
     });
   });
 
-test('at every event it says what trying all orders says', () => {
+test('at every event it says what trying all orders says', { tags: 'slow' }, () => {
   const verdicts = [0, 0];
   fc.assert(
     fc.property(history, (events) => {
@@ -297,7 +297,7 @@ function misled(events: readonly ClientEffect[], seed: number): readonly ClientE
   );
 }
 
-test('the live verdict and the judge of whole histories find the same first wrong operation', () => {
+test('the live verdict and the judge of whole histories find the same first wrong operation', { tags: 'slow' }, () => {
   const model = specModel(spec);
   const verdicts = [0, 0];
   fc.assert(

@@ -41,7 +41,7 @@ test.each([
   else expect(err).toMatch(answer);
 });
 
-test('letter case does not matter, nor do blanks in a list', async () => {
+test('letter case does not matter, nor do blanks in a list', { tags: 'slow' }, async () => {
   const { link } = JSON.parse((await call('RUN Raft --Until 50ms --off "Pre-Vote, check-quorum" --json')).out);
   expect(JSON.parse((await call('run raft --until 50ms --off pre-vote --off check-quorum --json')).out).link).toBe(
     link,

@@ -14,7 +14,7 @@ async function documentOf(line: string): Promise<ExploreDocument & { readonly co
   return { ...(JSON.parse(out) as ExploreDocument), code };
 }
 
-test('all schedules of a small cluster are looked at, and the answer says within what', async () => {
+test('all schedules of a small cluster are looked at, and the answer says within what', { tags: 'slow' }, async () => {
   const document = await documentOf('raft --terms 1 --timeouts 1 --crashes 0 --requests "put x 1"');
   expect(document).toMatchObject({
     code: 0,
@@ -36,40 +36,56 @@ test('all schedules of a small cluster are looked at, and the answer says within
   );
 });
 
-test('it is said what was not done: no law of time is tried, and of nine servers not all orders', async () => {
-  const { code, out } = await call('raft --servers 9 --depth 3');
-  expect([
-    code,
-    ...out.split('\n').filter((line) => line.startsWith('not checked') || line.startsWith('9 servers')),
-  ]).toEqual([
-    0,
-    '9 servers are too many to treat as equal: states that differ only in names were counted separately',
-    'not checked, because a search has no time: NoNeedlessElection, TimeoutSinceLeader, LeaderInReach, LeaderInTime, TransferInTime, OwnTermCommits',
-  ]);
-});
+test(
+  'it is said what was not done: no law of time is tried, and of nine servers not all orders',
+  { tags: 'slow' },
+  async () => {
+    const { code, out } = await call('raft --servers 9 --depth 3');
+    expect([
+      code,
+      ...out.split('\n').filter((line) => line.startsWith('not checked') || line.startsWith('9 servers')),
+    ]).toEqual([
+      0,
+      '9 servers are too many to treat as equal: states that differ only in names were counted separately',
+      'not checked, because a search has no time: NoNeedlessElection, TimeoutSinceLeader, LeaderInReach, LeaderInTime, TransferInTime, OwnTermCommits',
+    ]);
+  },
+);
 
-test('servers that differ in names alone are one, unless it is said otherwise; the verdicts are the same', async () => {
-  const small = 'raft --terms 1 --timeouts 1 --requests "put x 1" --depth 9';
-  const [one, all] = [await documentOf(small), await documentOf(`${small} --no-symmetry`)];
-  expect(all.distinct).toBeGreaterThan(one.distinct * 2);
-  expect([all.end, all.laws, all.sometimes, all.depth]).toEqual([one.end, one.laws, one.sometimes, one.depth]);
-});
+test(
+  'servers that differ in names alone are one, unless it is said otherwise; the verdicts are the same',
+  { tags: 'slow' },
+  async () => {
+    const small = 'raft --terms 1 --timeouts 1 --requests "put x 1" --depth 9';
+    const [one, all] = [await documentOf(small), await documentOf(`${small} --no-symmetry`)];
+    expect(all.distinct).toBeGreaterThan(one.distinct * 2);
+    expect([all.end, all.laws, all.sometimes, all.depth]).toEqual([one.end, one.laws, one.sometimes, one.depth]);
+  },
+);
 
-test('a rule that is off is missed: the exit code is 1, and the link opens a run that breaks the law', async () => {
-  const document = await documentOf('raft --off vote-once');
-  expect(document).toMatchObject({
-    code: 1,
-    complete: false,
-    end: 'violation',
-    steps: ['fire n1 election', 'fire n2 election', expect.stringMatching(/^deliver n\d>n\d#1 \{"type":"RequestVote"/)],
-  });
-  expect(document.laws['VoteOnce']).toMatchObject({ term: 1 });
-  const opened = await decodeLink(exhibits, document.violation!);
-  expect(opened.flaw).toBe(null);
-  expect(lawsBrokenBy(opened.exhibit!, opened.shared!.trace).map(({ law }) => law)).toContain('VoteOnce');
-});
+test(
+  'a rule that is off is missed: the exit code is 1, and the link opens a run that breaks the law',
+  { tags: 'slow' },
+  async () => {
+    const document = await documentOf('raft --off vote-once');
+    expect(document).toMatchObject({
+      code: 1,
+      complete: false,
+      end: 'violation',
+      steps: [
+        'fire n1 election',
+        'fire n2 election',
+        expect.stringMatching(/^deliver n\d>n\d#1 \{"type":"RequestVote"/),
+      ],
+    });
+    expect(document.laws['VoteOnce']).toMatchObject({ term: 1 });
+    const opened = await decodeLink(exhibits, document.violation!);
+    expect(opened.flaw).toBe(null);
+    expect(lawsBrokenBy(opened.exhibit!, opened.shared!.trace).map(({ law }) => law)).toContain('VoteOnce');
+  },
+);
 
-test('a reference model has the number of states that is published', async () => {
+test('a reference model has the number of states that is published', { tags: 'slow' }, async () => {
   expect(await documentOf('2pc --servers 3')).toMatchObject({
     code: 0,
     distinct: 288,
@@ -80,36 +96,40 @@ test('a reference model has the number of states that is published', async () =>
   });
 });
 
-test('a duel goes on for ever: the exit code is 1, and its link opens a run that has two rounds of it', async () => {
-  const ask = async (more = '') => {
-    const { code, out } = await call(
-      `paxos --servers 2 --liveness --goal Chosen --requests "propose x; propose y" --json ${more}`,
+test(
+  'a duel goes on for ever: the exit code is 1, and its link opens a run that has two rounds of it',
+  { tags: 'slow' },
+  async () => {
+    const ask = async (more = '') => {
+      const { code, out } = await call(
+        `paxos --servers 2 --liveness --goal Chosen --requests "propose x; propose y" --json ${more}`,
+      );
+      return { code, ...(JSON.parse(out) as LivenessDocument) };
+    };
+    const {
+      code,
+      answer,
+      liveness: { link, ...duel },
+    } = await ask('--off back-off --states 700');
+    expect([code, duel.verdict, duel.goal, duel.timers, duel.loop.length]).toEqual([
+      1,
+      'lasso',
+      ['Chosen'],
+      'patient',
+      4,
+    ]);
+    expect(answer).toBe(
+      'Paxos: a fair run repeats for ever without Chosen; timers fire only when nothing else can happen.',
     );
-    return { code, ...(JSON.parse(out) as LivenessDocument) };
-  };
-  const {
-    code,
-    answer,
-    liveness: { link, ...duel },
-  } = await ask('--off back-off --states 700');
-  expect([code, duel.verdict, duel.goal, duel.timers, duel.loop.length]).toEqual([
-    1,
-    'lasso',
-    ['Chosen'],
-    'patient',
-    4,
-  ]);
-  expect(answer).toBe(
-    'Paxos: a fair run repeats for ever without Chosen; timers fire only when nothing else can happen.',
-  );
-  const opened = await decodeLink(exhibits, link!);
-  expect([opened.flaw, opened.shared!.trace.script.length]).toEqual([null, duel.stem.length + 2 * 4]);
-  expect(await ask()).toMatchObject({ code: 0, liveness: { verdict: 'reached', link: null } });
-  expect(await ask('--states 50')).toMatchObject({ code: 4, liveness: { verdict: 'unknown' } });
-  expect(
-    await call('paxos --servers 2 --liveness --off back-off --requests "propose x; propose y" --states 700'),
-  ).toMatchObject({ code: 1, out: expect.stringMatching(/repeats for ever:\n +1 {2}deliver n1>n2#1/) as string });
-});
+    const opened = await decodeLink(exhibits, link!);
+    expect([opened.flaw, opened.shared!.trace.script.length]).toEqual([null, duel.stem.length + 2 * 4]);
+    expect(await ask()).toMatchObject({ code: 0, liveness: { verdict: 'reached', link: null } });
+    expect(await ask('--states 50')).toMatchObject({ code: 4, liveness: { verdict: 'unknown' } });
+    expect(
+      await call('paxos --servers 2 --liveness --off back-off --requests "propose x; propose y" --states 700'),
+    ).toMatchObject({ code: 1, out: expect.stringMatching(/repeats for ever:\n +1 {2}deliver n1>n2#1/) as string });
+  },
+);
 
 test('bad input is a line', async () => {
   const lines = [

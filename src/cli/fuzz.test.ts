@@ -9,7 +9,7 @@ const call = (line: string) => commandLine(line, { exhibits });
 
 const BROKEN = 'fuzz paxos --off record-promise --workers 1 --seeds 5';
 
-test('fuzz: a rule that is off is missed, and the link replays to the law that breaks', async () => {
+test('fuzz: a rule that is off is missed, and the link replays to the law that breaks', { tags: 'slow' }, async () => {
   const { code, out, err } = await call(`${BROKEN} --json`);
   const { violation, runs, events, off, coverage, ...rest } = JSON.parse(out) as FuzzDocument;
   expect([code, err, off, rest.failures]).toEqual([1, '', ['record-promise'], []]);
@@ -23,7 +23,7 @@ test('fuzz: a rule that is off is missed, and the link replays to the law that b
   expect([replayed.events, replayed.laws['MsgInv']]).toEqual([violation!.events, expect.not.stringMatching(/^holds$/)]);
 });
 
-test('fuzz: with all rules on so many runs hold, and it is said which rules fired', async () => {
+test('fuzz: with all rules on so many runs hold, and it is said which rules fired', { tags: 'slow' }, async () => {
   const { code, out } = await call('fuzz paxos --seeds 4 --from 11 --workers 1 --json');
   const { violation, runs, coverage } = JSON.parse(out) as FuzzDocument;
   expect([code, violation, runs]).toEqual([0, null, 4]);
@@ -55,7 +55,7 @@ const merge = async (files: { [path: string]: string }, paths = Object.keys(file
   return { code, err, document: JSON.parse(out) as MergedDocument };
 };
 
-test('shards share the seeds, and together come to what one machine comes to', async () => {
+test('shards share the seeds, and together come to what one machine comes to', { tags: 'slow' }, async () => {
   const files = await shardsOf('fuzz paxos --seeds 7 --from 11', 3);
   const documents = Object.values(files).map((text) => JSON.parse(text) as FuzzDocument);
   expect(documents.map(({ seeds }) => [seeds.from, seeds.last])).toEqual([
@@ -87,36 +87,41 @@ test('of merged shards the violation with the lowest seed counts, whatever the o
   expect([code, document.violation?.seed]).toEqual([1, Math.min(...seeds)]);
 });
 
-test('a merge names shards that are missing or doubled and files that do not belong to it, and then not all is well', async () => {
-  const files = await shardsOf('fuzz paxos --seeds 8', 4);
-  const changed = (change: object) => JSON.stringify({ ...(JSON.parse(files['4.json']!) as FuzzDocument), ...change });
-  const { code, err, document } = await merge({
-    '1.json': files['1.json']!,
-    '2.json': files['2.json']!,
-    'again.json': files['2.json']!,
-    'raft.json': changed({ protocol: 'raft' }),
-    'rules.json': changed({ off: ['back-off'] }),
-    'version.json': changed({ version: 'old' }),
-    'split.json': changed({ shard: { index: 4, count: 5, all: { from: 1, last: 8 } } }),
-    'whole.json': changed({ shard: null }),
-    'cut.json': files['4.json']!.slice(0, 99),
-  });
-  expect([code, document.runs]).toEqual([2, 4]);
-  expect(document.shards).toMatchObject({ count: 4, missing: [3, 4], doubled: [2] });
-  expect(err.split('\n').toSorted()).toEqual([
-    'lab fuzz: 2 of 4 shards are missing: 3, 4',
-    'lab fuzz: cut.json: this is not a JSON document of lab fuzz',
-    'lab fuzz: named more than once, and counted once: 2',
-    'lab fuzz: raft.json: this document is about raft, the others are about paxos',
-    'lab fuzz: rules.json: in this document back-off is off, in the others all rules are on',
-    'lab fuzz: split.json: the seeds are divided differently: this is shard 4/5, the others are of 4',
-    expect.stringMatching(
-      /^lab fuzz: version.json: another version of the lab wrote this document \(old; the others: \w+\)$/,
-    ),
-    'lab fuzz: whole.json: this document is not of a shard; lab fuzz writes one with --shard',
-  ]);
-  expect((await merge(files, ['1.json', '2.json', '3.json', '4.json', '4.json'])).code).toBe(0);
-});
+test(
+  'a merge names shards that are missing or doubled and files that do not belong to it, and then not all is well',
+  { tags: 'slow' },
+  async () => {
+    const files = await shardsOf('fuzz paxos --seeds 8', 4);
+    const changed = (change: object) =>
+      JSON.stringify({ ...(JSON.parse(files['4.json']!) as FuzzDocument), ...change });
+    const { code, err, document } = await merge({
+      '1.json': files['1.json']!,
+      '2.json': files['2.json']!,
+      'again.json': files['2.json']!,
+      'raft.json': changed({ protocol: 'raft' }),
+      'rules.json': changed({ off: ['back-off'] }),
+      'version.json': changed({ version: 'old' }),
+      'split.json': changed({ shard: { index: 4, count: 5, all: { from: 1, last: 8 } } }),
+      'whole.json': changed({ shard: null }),
+      'cut.json': files['4.json']!.slice(0, 99),
+    });
+    expect([code, document.runs]).toEqual([2, 4]);
+    expect(document.shards).toMatchObject({ count: 4, missing: [3, 4], doubled: [2] });
+    expect(err.split('\n').toSorted()).toEqual([
+      'lab fuzz: 2 of 4 shards are missing: 3, 4',
+      'lab fuzz: cut.json: this is not a JSON document of lab fuzz',
+      'lab fuzz: named more than once, and counted once: 2',
+      'lab fuzz: raft.json: this document is about raft, the others are about paxos',
+      'lab fuzz: rules.json: in this document back-off is off, in the others all rules are on',
+      'lab fuzz: split.json: the seeds are divided differently: this is shard 4/5, the others are of 4',
+      expect.stringMatching(
+        /^lab fuzz: version.json: another version of the lab wrote this document \(old; the others: \w+\)$/,
+      ),
+      'lab fuzz: whole.json: this document is not of a shard; lab fuzz writes one with --shard',
+    ]);
+    expect((await merge(files, ['1.json', '2.json', '3.json', '4.json', '4.json'])).code).toBe(0);
+  },
+);
 
 test.each([
   ['fuzz', /a protocol is missing/],
@@ -149,7 +154,7 @@ test('shrink: a run that breaks nothing, or not this law, is refused', async () 
   });
 });
 
-test('fuzz: random tests are shaped by flags, and the document says how', async () => {
+test('fuzz: random tests are shaped by flags, and the document says how', { tags: 'slow' }, async () => {
   const files = { 'begin.txt': '50ms crash n2\n200ms restart n2\n' };
   const shape = '--faults partition,Crash --every 200ms --set reads=lease --plan begin.txt';
   const line = `fuzz raft --seeds 2 --workers 1 --json`;

@@ -46,6 +46,7 @@ const README_PLAN = `1200ms partition n1,n2 | n3,n4,n5
 
 test(
   'run and replay: the plan of the README ends well, and its link ends likewise',
+  { tags: 'slow', timeout: BUSY },
   () => {
     const ran = spawned('run', 'raft', '--plan', file('plan.txt', README_PLAN), '--json');
     expect([ran.status, ran.stderr]).toEqual([0, '']);
@@ -58,55 +59,44 @@ test(
     const replayed = spawned('replay', document.link, '--json');
     expect([replayed.status, replayed.stderr, JSON.parse(replayed.stdout)]).toEqual([0, '', document]);
   },
-  BUSY,
 );
 
-test(
-  'a broken law is code 1, bad input code 2 and one line',
-  () => {
-    const broken = spawned(...'run raft --off vote-once --until 5s --loss 5% --clients 2 --json'.split(' '));
-    expect(broken.status).toBe(1);
-    expect(
-      Object.values((JSON.parse(broken.stdout) as RunDocument).laws).filter((said) =>
-        /^event \d+, \d+ms: ./.test(said),
-      ),
-    ).not.toEqual([]);
-    const path = file('bad.txt', '1s heal\n2s crash n9\n');
-    expect(spawned('run', 'raft', '--plan', path)).toEqual({
-      status: 2,
-      stdout: '',
-      stderr: `lab run: ${path}:2: there is no node n9; one of: n1, n2, n3, n4, n5, c1\n`,
-    });
-  },
-  BUSY,
-);
+test('a broken law is code 1, bad input code 2 and one line', { tags: 'slow', timeout: BUSY }, () => {
+  const broken = spawned(...'run raft --off vote-once --until 5s --loss 5% --clients 2 --json'.split(' '));
+  expect(broken.status).toBe(1);
+  expect(
+    Object.values((JSON.parse(broken.stdout) as RunDocument).laws).filter((said) => /^event \d+, \d+ms: ./.test(said)),
+  ).not.toEqual([]);
+  const path = file('bad.txt', '1s heal\n2s crash n9\n');
+  expect(spawned('run', 'raft', '--plan', path)).toEqual({
+    status: 2,
+    stdout: '',
+    stderr: `lab run: ${path}:2: there is no node n9; one of: n1, n2, n3, n4, n5, c1\n`,
+  });
+});
 
-test(
-  'files are meant from where the user stands, and are UTF-8',
-  () => {
-    const here = join(folder, 'here');
-    mkdirSync(here);
-    const history = (name: string) => `{"process":0,"type":"invoke","f":"write","value":"${name}"}\n`;
-    writeFileSync(join(here, 'package.json'), history('a'));
-    writeFileSync(join(here, 'latin.jsonl'), Buffer.from(history('Zoë'), 'latin1'));
-    writeFileSync(join(here, 'wide.jsonl'), Buffer.from(`\ufeff${history('Zoë')}`, 'utf16le'));
-    const standing = { ...process.env, INIT_CWD: here };
-    // A file of this name is in the project's folder, too.
-    const read = spawnedIn(standing, 'check', 'package.json', 'wide.jsonl', '--json');
-    expect([read.status, read.stderr]).toEqual([0, '']);
-    expect(spawnedIn(standing, 'check', 'latin.jsonl')).toEqual({
-      status: 2,
-      stdout: '',
-      stderr: 'lab check: latin.jsonl: line 1: this is not UTF-8 text; save the file as UTF-8\n',
-    });
-    expect(spawnedIn(standing, 'run', 'raft', '--until', '1ms', '--save', 'nowhere/run.json')).toEqual({
-      status: 2,
-      stdout: '',
-      stderr: 'lab run: --save: nowhere/run.json: there is no such directory\n',
-    });
-  },
-  BUSY,
-);
+test('files are meant from where the user stands, and are UTF-8', { tags: 'slow', timeout: BUSY }, () => {
+  const here = join(folder, 'here');
+  mkdirSync(here);
+  const history = (name: string) => `{"process":0,"type":"invoke","f":"write","value":"${name}"}\n`;
+  writeFileSync(join(here, 'package.json'), history('a'));
+  writeFileSync(join(here, 'latin.jsonl'), Buffer.from(history('Zoë'), 'latin1'));
+  writeFileSync(join(here, 'wide.jsonl'), Buffer.from(`\ufeff${history('Zoë')}`, 'utf16le'));
+  const standing = { ...process.env, INIT_CWD: here };
+  // A file of this name is in the project's folder, too.
+  const read = spawnedIn(standing, 'check', 'package.json', 'wide.jsonl', '--json');
+  expect([read.status, read.stderr]).toEqual([0, '']);
+  expect(spawnedIn(standing, 'check', 'latin.jsonl')).toEqual({
+    status: 2,
+    stdout: '',
+    stderr: 'lab check: latin.jsonl: line 1: this is not UTF-8 text; save the file as UTF-8\n',
+  });
+  expect(spawnedIn(standing, 'run', 'raft', '--until', '1ms', '--save', 'nowhere/run.json')).toEqual({
+    status: 2,
+    stdout: '',
+    stderr: 'lab run: --save: nowhere/run.json: there is no such directory\n',
+  });
+});
 
 test('what help says of plans and files is true', async () => {
   const plan = PLAN.map(([line]) => line);
@@ -126,7 +116,7 @@ test('what help says of plans and files is true', async () => {
   });
 });
 
-test('every scenario of the lab survives a link and a file', async () => {
+test('every scenario of the lab survives a link and a file', { tags: 'slow' }, async () => {
   for (const { load } of exhibits) {
     const exhibit = await load();
     for (const { id, scenario } of exhibit.lessons) {

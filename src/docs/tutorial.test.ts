@@ -1,4 +1,7 @@
-/** The tutorial is followed step by step, in each language that is installed, with real processes. */
+/**
+ * The tutorial is followed step by step, in each language that is installed, with real processes.
+ * @module-tag slow
+ */
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -84,7 +84,7 @@ describe('several workers find what one finds', () => {
     }
   });
 
-  test('in threads of their own', async () => {
+  test('in threads of their own', { tags: 'slow' }, async () => {
     const result = await explore('2pc', {
       workers: 2,
       size: { servers: 5 },
@@ -131,7 +131,7 @@ describe('an exhibit in several workers', () => {
   }
   const spawn = () => explorerInPlace((subject) => openSubject(subject, async () => raft));
 
-  test('is searched as in one, of states that differ in names alone one for all', async () => {
+  test('is searched as in one, of states that differ in names alone one for all', { tags: 'slow' }, async () => {
     const [one, two] = await Promise.all(
       [1, 2].map(
         (workers) =>
@@ -185,7 +185,7 @@ describe('a search that takes long', () => {
     };
   }
 
-  test('tells how far it is', async () => {
+  test('tells how far it is', { tags: 'slow' }, async () => {
     const progress = await until(({ distinct }) => distinct > 1000).heard;
     expect(progress).toMatchObject({ phase: 'running', violations: [] });
     expect(progress.generated).toBeGreaterThan(progress.distinct);
@@ -207,7 +207,7 @@ describe('a search that takes long', () => {
     expect(await exploration.result).toMatchObject({ distinct: 8832, end: 'all', phase: 'ended' });
   });
 
-  test('can be stopped, paused or not, and says what was covered', async () => {
+  test('can be stopped, paused or not, and says what was covered', { tags: 'slow' }, async () => {
     for (const pause of [false, true]) {
       const { exploration, heard } = until(({ distinct }) => distinct > 1000);
       await heard;
@@ -219,7 +219,7 @@ describe('a search that takes long', () => {
     }
   });
 
-  test('can be ended at once', async () => {
+  test('can be ended at once', { tags: 'slow' }, async () => {
     const { exploration, heard } = until(({ distinct }) => distinct > 1000);
     await heard;
     exploration.dispose();
@@ -275,24 +275,28 @@ describe('states are shared out only if the search will last', () => {
     return { workers, ...result };
   }
 
-  test('not in one that is small, or has a near bound', async () => {
+  test('not in one that is small, or has a near bound', { tags: 'slow' }, async () => {
     expect(await started(7)).toMatchObject({ workers: 1, end: 'all' });
     expect(await started(11, { states: 500_000 })).toMatchObject({ workers: 1, end: 'states' });
   });
 
-  test('but in a large one', async () => {
+  test('but in a large one', { tags: 'slow' }, async () => {
     expect(await started(11)).toMatchObject({ workers: 2, end: 'stopped' });
   });
 
-  test('the first worker has all the memory while it is alone; later the bound is for all together', async () => {
-    const terms = { size: { servers: 8 }, bounds: { ...NO_BOUNDS, bytes: 4e6 } };
-    const one = await explore('2pc', terms).result;
-    const alone = await explore('2pc', { ...terms, workers: 2, alone: Infinity }).result;
-    expect(alone).toMatchObject({ end: 'bytes', distinct: one.distinct });
-    const shared = await explore('2pc', { ...terms, workers: 3 }).result;
-    expect(shared.end).toBe('bytes');
-    expect(shared.bytes).toBeLessThan(2 * terms.bounds.bytes);
-  });
+  test(
+    'the first worker has all the memory while it is alone; later the bound is for all together',
+    { tags: 'slow' },
+    async () => {
+      const terms = { size: { servers: 8 }, bounds: { ...NO_BOUNDS, bytes: 4e6 } };
+      const one = await explore('2pc', terms).result;
+      const alone = await explore('2pc', { ...terms, workers: 2, alone: Infinity }).result;
+      expect(alone).toMatchObject({ end: 'bytes', distinct: one.distinct });
+      const shared = await explore('2pc', { ...terms, workers: 3 }).result;
+      expect(shared.end).toBe('bytes');
+      expect(shared.bytes).toBeLessThan(2 * terms.bounds.bytes);
+    },
+  );
 });
 
 describe('a worker that fails', () => {

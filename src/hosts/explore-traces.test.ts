@@ -52,7 +52,7 @@ describe('workers that share out the states report the traces of one worker', ()
     ['three-phase', 'unanimous', 'AC2'],
     ['ring', 'read-quorum', 'Fresh'],
     ['sharded', 'install-before-serve', 'ServedByOne'],
-  ])('%s without %s', async (protocol, rule, law) => {
+  ])('%s without %s', { tags: 'slow' }, async (protocol, rule, law) => {
     expect(await brokenAlike(without(protocol, rule))).toEqual([law]);
   });
 

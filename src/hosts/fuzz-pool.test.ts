@@ -35,7 +35,7 @@ function fuzzed(
   });
 }
 
-test('threads find what is found here, and count what was played', async () => {
+test('threads find what is found here, and count what was played', { tags: 'slow' }, async () => {
   const terms: FuzzTerms = {
     protocol: 'raft',
     off: ['majority-quorum'],
@@ -75,7 +75,7 @@ test('without a violation every seed is played once, and the end is said', async
   expect(tally.millis).toBeGreaterThan(12 * 1_000);
 });
 
-test('a pause is heard, and nothing is played until it ends', async () => {
+test('a pause is heard, and nothing is played until it ends', { tags: 'slow' }, async () => {
   const heard: string[] = [];
   let end = () => {};
   const ended = new Promise<void>((resolve) => {

@@ -106,7 +106,7 @@ describe('a patch', () => {
     );
   });
 
-  test('leads to what was changed in place, and shares all that was left alone', () => {
+  test('leads to what was changed in place, and shares all that was left alone', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(value, edits, (previous, changes) => {
         const next = altered(previous, changes);

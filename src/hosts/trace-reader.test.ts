@@ -15,13 +15,13 @@ const none = () => {
   throw new Error('no workers in this frame');
 };
 
-test('a worker reads what is read in place', async () => {
+test('a worker reads what is read in place', { tags: 'slow' }, async () => {
   expect(await readInWorker(LOG, null, live(), reader)).toEqual({ reading: readTrace(LOG, null), aside: true });
   const bad = { lines: DEFAULT_EXPRESSION, executions: '(' };
   expect(await readInWorker(LOG, bad, live(), reader)).toEqual({ reading: readTrace(LOG, bad), aside: true });
 });
 
-test('an expression that takes too long is given up, and may be mended', async () => {
+test('an expression that takes too long is given up, and may be mended', { tags: 'slow' }, async () => {
   const expressions = { lines: ENDLESS, executions: '' };
   const reading = { wrong: { kind: 'too-slow', seconds: 0.2, known: false }, expressions };
   expect(await readInWorker('a'.repeat(60), expressions, live(), reader, { start: 8_000, read: 200 })).toEqual({

@@ -66,7 +66,7 @@ test('explore: everything within bounds, or the shortest violation', async () =>
   expect(Object.values(some.laws)).toContain('unjudged');
 });
 
-test('fuzz: as many runs as were asked for, or a short violation', async () => {
+test('fuzz: as many runs as were asked for, or a short violation', { tags: 'slow' }, async () => {
   expect(await fuzz('paxos', { runs: 5 })).toMatchObject({ ok: true, reason: 'passed', examined: 5, complete: true });
   const found: Result = await fuzz('raft', { off: ['vote-once'], runs: 100 });
   expect(found).toMatchObject({ ok: false, reason: 'violation' });

@@ -1,6 +1,6 @@
 // `npm run build`: the page in `dist`, and what runs in Node in `lib`. With --if-changed, as npm runs it before it packs or
 // installs from a repository, only if the sources are others than those of the last build.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildId } from './build-id.mjs';
@@ -17,19 +17,24 @@ const DECLARATIONS = [
   ...['--target', 'es2023', '--module', 'esnext', '--moduleResolution', 'bundler', '--outDir', 'lib/library'],
 ];
 
-/** Resolves to whether all could be built. */
-export async function build(run = tool) {
-  const quietly = ['--logLevel', 'warn'];
-  const site = run('vite', ['build', ...quietly]);
-  // One after the other, for each build empties its folder first.
-  const programs = run('vite', ['build', '--ssr', ...quietly]).then((code) => code || run('tsc', DECLARATIONS));
-  const codes = await Promise.all([site, programs]);
-  const done = codes.every((code) => code === 0);
-  if (done) writeFileSync(builtFrom, buildId());
-  return done;
+/** Builds the page and the programs side by side. @returns {Promise<import('./children.mjs').Result>} */
+export async function build() {
+  const id = buildId();
+  rmSync(builtFrom, { force: true });
+  const [quietly, options] = [['--logLevel', 'warn'], { capture: true }];
+  const site = tool('vite', ['build', ...quietly], options);
+  const programs = tool('vite', ['build', '--ssr', ...quietly], options);
+  // The declarations come second, because the build of the programs empties their folder.
+  const declarations = programs.then(({ ok }) => (ok ? [tool('tsc', DECLARATIONS, options)] : []));
+  const results = await Promise.all([site, programs, ...(await declarations)]);
+  const ok = results.every((result) => result.ok);
+  if (ok) writeFileSync(builtFrom, id);
+  // At this log level, all output is a warning or an error.
+  return { ok, stdout: '', stderr: results.map(({ stdout, stderr }) => stdout + stderr).join('') };
 }
 
-function isBuilt() {
+/** Whether `dist` and `lib` were built from the current sources. */
+export function isBuilt() {
   return (
     existsSync(join(root, 'dist/index.html')) && existsSync(builtFrom) && readFileSync(builtFrom, 'utf8') === buildId()
   );
@@ -37,6 +42,10 @@ function isBuilt() {
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   if (process.argv.includes('--if-changed') && isBuilt()) console.log('already built');
-  else if (await build()) console.log(firstLoad(join(root, 'dist')).text);
-  else process.exitCode = 1;
+  else {
+    const { ok, stderr } = await build();
+    process.stderr.write(stderr);
+    if (ok) console.log(firstLoad(join(root, 'dist')).text);
+    else process.exitCode = 1;
+  }
 }

@@ -1,15 +1,10 @@
-// `npm run check`: layout, lint, types, unused code and unit tests; what to run before every commit.
-import { ensureDependencies } from './dependencies.mjs';
-import { gates } from './gates.mjs';
-import { tool } from './tool.mjs';
+// `npm run check`: the static checks and the quick unit tests. It needs neither a build nor a browser.
+import { setUp, staticChecks, unitTests } from './stages.mjs';
+import { Summary } from './summary.mjs';
 
-try {
-  ensureDependencies();
-  const failed = await gates();
-  const tests = await tool('vitest', ['run', '--project', 'unit']);
-  if (failed.length > 0) console.error(`\nFAILED: ${failed.join('; ')}`);
-  process.exitCode = failed.length === 0 && tests === 0 ? 0 : 1;
-} catch (error) {
-  console.error(error instanceof Error ? error.message : error);
-  process.exitCode = 1;
+const summary = new Summary();
+if (await summary.stage('set-up', () => setUp({ browser: false }))) {
+  await staticChecks(summary);
+  await summary.stage('quick unit tests', () => unitTests('quick'));
 }
+summary.finish();

@@ -21,11 +21,14 @@ try {
   const built = await tool('vite', ['build', '--logLevel', 'warn']);
   const update = `--update-snapshots=${keep ? 'all' : 'none'}`;
   const compared =
-    built === 0 &&
-    (await tool('playwright', ['test', '--config', 'pictures.config.ts', update, ...words], { LAB_PICTURES: kept }));
-  process.exitCode = compared === 0 ? 0 : 1;
-  if (!keep && compared !== 0)
-    console.log('\nSide by side: npx playwright show-report node_modules/.cache/pictures/report');
+    built.ok &&
+    (
+      await tool('playwright', ['test', '--config', 'pictures.config.ts', update, ...words], {
+        env: { LAB_PICTURES: kept },
+      })
+    ).ok;
+  process.exitCode = compared ? 0 : 1;
+  if (!keep && !compared) console.log('\nSide by side: npx playwright show-report node_modules/.cache/pictures/report');
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;

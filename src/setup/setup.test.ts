@@ -46,7 +46,7 @@ function found(scripts: Record<string, number>, environment: NodeJS.ProcessEnv):
     .replace(folder, '');
 }
 
-test.skipIf(process.platform === 'win32')('a browser that does not answer is passed over', () => {
+test.skipIf(process.platform === 'win32')('a browser that does not answer is passed over (skipped on Windows)', () => {
   expect(found({ chromium: 1, 'google-chrome': 0 }, {})).toBe('/google-chrome');
 });
 

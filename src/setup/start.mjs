@@ -7,7 +7,8 @@ try {
   ensureDependencies();
   console.log('Building Consensus Lab …');
   const built = await tool('vite', ['build', '--logLevel', 'warn']);
-  process.exitCode = built === 0 ? ((await tool('vite', ['preview', ...process.argv.slice(2)])) ?? 0) : 1;
+  const served = built.ok && (await tool('vite', ['preview', ...process.argv.slice(2)])).ok;
+  process.exitCode = served ? 0 : 1;
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;

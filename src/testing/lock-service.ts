@@ -8,6 +8,7 @@ import type { Moment } from '#model/world.ts';
 import type { LockObserved } from '#protocols/locks/judge/observed.ts';
 import { expect, test } from 'vitest';
 import { answersTo, expectVerdict, replayLesson, type LessonRun } from './lesson-run.ts';
+import { sweep } from './sweep.ts';
 
 export type LockRun<O = unknown> = LessonRun<LockObserved<O>>;
 
@@ -17,7 +18,7 @@ export function testLockService(exhibit: Exhibit): void {
   const { lessons, rules } = exhibit;
   const run = (id: string, changes = {}): LockRun => replayLesson(exhibit, id, changes);
 
-  test.each(lessons.map(({ id }) => id))('%s ends as it says, and with all rules on breaks nothing', (id) => {
+  sweep(lessons.map(({ id }) => id))('%s ends as it says, and with all rules on breaks nothing', (id) => {
     const { off } = lessons.find((lesson) => lesson.id === id)!.scenario;
     const played = run(id);
     expectVerdict(exhibit, id, played);
@@ -53,14 +54,14 @@ export function testLockService(exhibit: Exhibit): void {
     expect(unguarded.map(({ id }) => id)).toEqual([]);
   });
 
-  test('no law breaks in the first random tests, and locks change hands', async () => {
+  test('no law breaks in the first random tests, and locks change hands', { tags: 'slow' }, async () => {
     const fuzzer = new Fuzzer(exhibit, await exhibit.randomTests(), { off: [], from: 1, step: 1 });
     fuzzer.last = 5;
     expect(fuzzer.advance(Infinity)?.verdict).toBeUndefined();
     expect([...fuzzer.fired]).toEqual(expect.arrayContaining(['HandedOver', 'NoLostUpdate', 'BeliefInside']));
   });
 
-  test('all that a random test brings has words and a picture', async () => {
+  test('all that a random test brings has words and a picture', { tags: 'slow' }, async () => {
     const randomTests = await exhibit.randomTests();
     for (const seed of [1, 2, 5]) {
       const randomTest = randomTests(seed, []);

@@ -246,6 +246,7 @@ const RUNS = CLAIM_IDS.flatMap((id) =>
 
 test.each(RUNS)(
   '$id, $name: the run shows what the card says, and its Why card names the claim',
+  { tags: 'slow' },
   async ({ id, name, evidence }) => {
     const exhibit = await exhibits.find((source) => source.name === evidence.protocol)!.load();
     const branch = runToEnd(playEvidence(exhibit, evidence));
@@ -268,7 +269,7 @@ const percent = (share: number) => `${Math.round(share * 100)} %`;
 const surveys = (evidence: PlacementEvidence) =>
   new Surveyor(() => 0).survey({ plan: planOf(evidence), at: 1, follow: null }) as readonly [Survey, Survey];
 
-test('nearest-node: the placement lab shows what the card says', () => {
+test('nearest-node: the placement lab shows what the card says', { tags: 'slow' }, () => {
   const [nearest, { owners, before, members }] = surveys(CLAIMS['nearest-node'].runs.rings);
   const differing = owners.filter((owner, key) => owner !== nearest.owners[key]).length / owners.length;
   const receivers = [...new Set(owners.filter((owner, key) => owner !== before![key]))].map((i) => members[i]!.id);
@@ -277,7 +278,7 @@ test('nearest-node: the placement lab shows what the card says', () => {
   );
 });
 
-test('modulo-grows: the placement lab shows what the card says', () => {
+test('modulo-grows: the placement lab shows what the card says', { tags: 'slow' }, () => {
   const [{ balance, members, moves }, jump] = surveys(CLAIMS['modulo-grows'].runs.grown);
   expect(claimWords.en['modulo-grows'].runs['grown']!.shows).toBe(
     text`The fullest node is only ${percent(balance.maxOverMean - 1)} above the mean, but going from ${members.length - 1} to ${members.length} nodes moves ${percent(moves!.share)} of the keys. Jump hash moves ${percent(jump.moves!.share)}.`,

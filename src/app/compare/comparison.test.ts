@@ -14,6 +14,7 @@ import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { goTo, idleLab, settled } from '#testing/idle-lab.ts';
+import { sweep } from '#testing/sweep.ts';
 import { fileOfPair } from './address.ts';
 import { comparisonOf } from './comparison-status.ts';
 import { nodeDifferences } from './node-differences.ts';
@@ -186,7 +187,7 @@ test('a change of either run keeps the comparison; B goes on alone; another scen
   expect([comparisonOf(a).getState(), a.paired, at(a).problem]).toEqual([null, null, null]);
 });
 
-test.each([
+sweep([
   {
     kind: 'link',
     save: async (lab: Lab) => `#${(await linkTo(lab)).fragment}`,

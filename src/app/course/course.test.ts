@@ -56,32 +56,36 @@ describe.each(lessons)('$id', (lesson) => {
   const played = (trace: Trace, end = Infinity) =>
     runToEnd(playGuidedRun({ exhibit, trace, until: end, breaks: null }));
 
-  test('exactly one option comes true, and no verdict gives it away', () => {
+  test('exactly one option comes true, and no verdict gives it away', { tags: 'slow' }, () => {
     const { right, asked, answered } = answerKey(lesson);
     expect(trueOptions(lesson, scenario, guide, question)).toEqual([right]);
     expect(asked.length).toBeLessThan(answered.length);
     expect(played(asked).judgements.at(-1)!.broken).toEqual([]);
   });
 
-  test('its solution reaches the end, also from a link; doing nothing does not where there is a task', async () => {
-    const trace = solvedRun(exhibit, lesson, guide);
-    const { fragment } = await encodeLink(exhibit, { trace, position: 0, checksum: null });
-    const opened = await decodeLink(exhibits, `#${fragment}`);
-    if (!opened?.exhibit) throw new Error('the link does not open');
-    const solved = played(opened.shared.trace);
-    expect(reachesEnd(lesson, solved)).toBe(true);
-    expect(reachesEnd(lesson, cutAfter(solved, trace.length - 1))).toBe(false);
-    expect(isRunOf(lesson, solved.scenario)).toBe(true);
-    expect(isRunOf(lesson, { ...scenario, seed: 99 })).toBe(false);
-    expect(
-      reachesEnd(
-        lesson,
-        played({ version: 1, scenario, script: [], length: 0 }, Math.max(until, solved.moments.at(-1)!.world.now)),
-      ),
-    ).toBe(tasks.length === 0);
-  });
+  test(
+    'its solution reaches the end, also from a link; doing nothing does not where there is a task',
+    { tags: 'slow' },
+    async () => {
+      const trace = solvedRun(exhibit, lesson, guide);
+      const { fragment } = await encodeLink(exhibit, { trace, position: 0, checksum: null });
+      const opened = await decodeLink(exhibits, `#${fragment}`);
+      if (!opened?.exhibit) throw new Error('the link does not open');
+      const solved = played(opened.shared.trace);
+      expect(reachesEnd(lesson, solved)).toBe(true);
+      expect(reachesEnd(lesson, cutAfter(solved, trace.length - 1))).toBe(false);
+      expect(isRunOf(lesson, solved.scenario)).toBe(true);
+      expect(isRunOf(lesson, { ...scenario, seed: 99 })).toBe(false);
+      expect(
+        reachesEnd(
+          lesson,
+          played({ version: 1, scenario, script: [], length: 0 }, Math.max(until, solved.moments.at(-1)!.world.now)),
+        ),
+      ).toBe(tasks.length === 0);
+    },
+  );
 
-  test('an option comes true in the run that is offered for it', () => {
+  test('an option comes true in the run that is offered for it', { tags: 'slow' }, () => {
     for (const option of question.options.keys()) {
       const other = alternativeOf(lesson, option);
       if (other !== null)
@@ -102,7 +106,7 @@ describe.each(lessons)('$id', (lesson) => {
   });
 });
 
-test('every stop comes, and no task solves itself', async () => {
+test('every stop comes, and no task solves itself', { tags: 'slow' }, async () => {
   const runs = lessons.flatMap((lesson) => {
     const { id, exhibit, guide, until } = lesson;
     const others = guide.question.options.flatMap((_, option) => {

@@ -9,6 +9,7 @@ import type { GuideState } from '#app/guide/guide-state.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
 import type { ScreenState } from '#app/state.ts';
+import { sweep } from '#testing/sweep.ts';
 import type { LessonPlayer } from './lesson-player.ts';
 import { reachesEnd } from './lesson-run.ts';
 import { openAlternative } from './open.ts';
@@ -63,7 +64,7 @@ async function comesTo(player: LessonPlayer, phase: GuideState['phase']): Promis
 // Without a task, with one that begins anew, and all whose tasks act on the run: a button acts sooner than a stored solution.
 const PLAYED = ['election', 'figure-8', 'majority', 'paused-leader', 'chosen', 'zookeeper-read', 'partitioned-writes'];
 
-test.each(PLAYED)('%s is played to its end by its buttons', async (id) => {
+sweep(PLAYED)('%s is played to its end by its buttons', async (id) => {
   const { lab, player } = await opened(`#lesson=${id}`);
   expect(lab.store.getState().status).toBe('paused');
   await goTo(player, 'ended');

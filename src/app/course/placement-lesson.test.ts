@@ -6,7 +6,7 @@ import { idleLab } from '#testing/idle-lab.ts';
 import { placementLesson, placementLessonLink } from './placement-status.ts';
 import { LESSON_PLAN, movedBy, optionsTrueOf, PLACEMENT_OPTIONS, placementKey } from './placement-lesson.ts';
 
-test('exactly one option comes true when the fifth node joins', () => {
+test('exactly one option comes true when the fifth node joins', { tags: 'slow' }, () => {
   const { options, right } = placementKey('en');
   expect(optionsTrueOf(movedBy(LESSON_PLAN))).toEqual([right]);
   expect(options[right]).toBe('Ring 20%, mod N 80%');

@@ -6,6 +6,7 @@ import { replay } from '#kernel/replay.ts';
 import { parsePlan } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';
 import { randomTest } from '#testing/random-run.ts';
+import { sweep } from '#testing/sweep.ts';
 import { watchAttempt } from './attempt.ts';
 import { CHALLENGES } from './challenges.ts';
 import { lastSeq } from './exercise.ts';
@@ -26,7 +27,7 @@ test('there are 20, and only the last has no solution', () => {
   expect(CHALLENGES.map(({ solution }) => solution === null)).toEqual([...Array<boolean>(19).fill(false), true]);
 });
 
-test.each(CHALLENGES)('$id is won by its solution, and not by doing nothing', async ({ id, solution }) => {
+sweep(CHALLENGES)('$id is won by its solution, and not by doing nothing', async ({ id, solution }) => {
   expect((await attempt(id, [])).reached).toBeNull();
   if (solution !== null)
     expect(await attempt(id, solution)).toEqual({
@@ -55,7 +56,7 @@ test.each([
   expect(await attempt(id, lines, 800)).toMatchObject({ reached: null, obstacle });
 });
 
-test('random faults do not win the last one', async () => {
+test('random faults do not win the last one', { tags: 'slow' }, async () => {
   const {
     start: { exhibit, scenario },
     goal,

@@ -53,49 +53,53 @@ test('ndjson: a line is an event, the last one is the last of the run', () => {
 });
 
 describe('shiviz', () => {
-  test('any run obeys its rules and is read back: an event a moment, and an arrow wherever a packet told something new', () => {
-    fc.assert(
-      fc.property(fc.nat(1_000), fc.subarray(SMALL.trim().split('\n'), { minLength: 0 }), (seed, plan) => {
-        const scenario = { ...gossipScenario, seed, plan: parsePlan(plan.join('\n')) };
-        const [, ...moments] = [...play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 120)];
-        const reading = readTrace(
-          [
-            ...formats.shiviz(
-              runOf(
-                gossipExhibit,
-                scenario,
-                play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 120),
-                'en',
+  test(
+    'any run obeys its rules and is read back: an event a moment, and an arrow wherever a packet told something new',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(fc.nat(1_000), fc.subarray(SMALL.trim().split('\n'), { minLength: 0 }), (seed, plan) => {
+          const scenario = { ...gossipScenario, seed, plan: parsePlan(plan.join('\n')) };
+          const [, ...moments] = [...play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 120)];
+          const reading = readTrace(
+            [
+              ...formats.shiviz(
+                runOf(
+                  gossipExhibit,
+                  scenario,
+                  play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 120),
+                  'en',
+                ),
               ),
+            ].join('\n'),
+            null,
+          );
+          if (!('trace' in reading)) throw new Error(reading.wrong.kind);
+          const [execution] = reading.trace.executions;
+          const { lanes, events, arrows } = execution!;
+          // The log has one event a moment, in their order; the diagram may show them in another.
+          const seqOf = events.map(({ line }) => (line - 3) / 2 + 1);
+          expect(seqOf.toSorted((a, b) => a - b)).toEqual(moments.map(({ world }) => world.seq));
+          const received = new Map(
+            moments.flatMap(({ packet, node, world }) =>
+              packet === null || node === null ? [] : [[world.seq, packet] as const],
             ),
-          ].join('\n'),
-          null,
-        );
-        if (!('trace' in reading)) throw new Error(reading.wrong.kind);
-        const [execution] = reading.trace.executions;
-        const { lanes, events, arrows } = execution!;
-        // The log has one event a moment, in their order; the diagram may show them in another.
-        const seqOf = events.map(({ line }) => (line - 3) / 2 + 1);
-        expect(seqOf.toSorted((a, b) => a - b)).toEqual(moments.map(({ world }) => world.seq));
-        const received = new Map(
-          moments.flatMap(({ packet, node, world }) =>
-            packet === null || node === null ? [] : [[world.seq, packet] as const],
-          ),
-        );
-        for (const { from, to } of arrows) {
-          expect(received.get(seqOf[to]!)?.seq).toBe(seqOf[from]);
-          expect([lanes[events[from]!.lane], lanes[events[to]!.lane]]).toEqual([
-            received.get(seqOf[to]!)!.from,
-            received.get(seqOf[to]!)!.to,
-          ]);
-        }
-        const drawn = new Set(arrows.map(({ to }) => seqOf[to]!));
-        for (const [seq, packet] of received)
-          expect(drawn.has(seq)).toBe(isNews(events, arrows, seqOf.indexOf(seq), seqOf.indexOf(packet.seq)));
-      }),
-      { numRuns: 30 },
-    );
-  });
+          );
+          for (const { from, to } of arrows) {
+            expect(received.get(seqOf[to]!)?.seq).toBe(seqOf[from]);
+            expect([lanes[events[from]!.lane], lanes[events[to]!.lane]]).toEqual([
+              received.get(seqOf[to]!)!.from,
+              received.get(seqOf[to]!)!.to,
+            ]);
+          }
+          const drawn = new Set(arrows.map(({ to }) => seqOf[to]!));
+          for (const [seq, packet] of received)
+            expect(drawn.has(seq)).toBe(isNews(events, arrows, seqOf.indexOf(seq), seqOf.indexOf(packet.seq)));
+        }),
+        { numRuns: 30 },
+      );
+    },
+  );
 
   /** Whether nothing but that arrow leads from one event to the other. */
   function isNews(events: readonly TraceEvent[], arrows: readonly Arrow[], to: number, from: number): boolean {
@@ -114,7 +118,7 @@ describe('shiviz', () => {
   }
 });
 
-test('itf: what a run says is read back, a state a moment; the longest run is cut', () => {
+test('itf: what a run says is read back, a state a moment; the longest run is cut', { tags: 'slow' }, () => {
   const run = small();
   const text = [...formats.itf(run)].join('\n');
   const file = JSON.parse(text) as {
@@ -179,25 +183,29 @@ test('mermaid: every line is one that its grammar knows', () => {
   for (const line of formats.mermaid(small())) expect(line.replace(/#\d+;/g, '')).toMatch(grammar);
 });
 
-test('mermaid: a run that is too long for it goes without heartbeats, ends early, and says both', async () => {
-  const exhibit = await exhibits[0]!.load();
-  const scenario = { ...gossipScenario, protocol: 'raft', config: {}, off: [], plan: [] };
-  const textOf = (events: number): string =>
-    [
-      ...formats.mermaid(
-        runOf(exhibit, scenario, play(exhibit.protocol, scenario, clockScheduler(scenario), events), 'en'),
-      ),
-    ].join('\n');
-  expect(textOf(100)).not.toContain('left out');
-  const long = textOf(4_000);
-  expect(long).toContain('Heartbeats are left out');
-  expect(long.length).toBeLessThan(50_000);
-  const busy = runOf(exhibit, scenario, play(exhibit.protocol, scenario, clockScheduler(scenario), 100), 'en');
-  const [last] = busy.events.filter(({ moment }) => moment.losses.length > 0 || moment.packet === null).slice(-1);
-  const cut = [...formats.mermaid({ ...busy, events: Array.from({ length: 3_000 }, () => last!) })].join('\n');
-  expect(cut).toMatch(/\d+ events follow\.$/);
-  expect(cut.length).toBeLessThan(50_000);
-});
+test(
+  'mermaid: a run that is too long for it goes without heartbeats, ends early, and says both',
+  { tags: 'slow' },
+  async () => {
+    const exhibit = await exhibits[0]!.load();
+    const scenario = { ...gossipScenario, protocol: 'raft', config: {}, off: [], plan: [] };
+    const textOf = (events: number): string =>
+      [
+        ...formats.mermaid(
+          runOf(exhibit, scenario, play(exhibit.protocol, scenario, clockScheduler(scenario), events), 'en'),
+        ),
+      ].join('\n');
+    expect(textOf(100)).not.toContain('left out');
+    const long = textOf(4_000);
+    expect(long).toContain('Heartbeats are left out');
+    expect(long.length).toBeLessThan(50_000);
+    const busy = runOf(exhibit, scenario, play(exhibit.protocol, scenario, clockScheduler(scenario), 100), 'en');
+    const [last] = busy.events.filter(({ moment }) => moment.losses.length > 0 || moment.packet === null).slice(-1);
+    const cut = [...formats.mermaid({ ...busy, events: Array.from({ length: 3_000 }, () => last!) })].join('\n');
+    expect(cut).toMatch(/\d+ events follow\.$/);
+    expect(cut.length).toBeLessThan(50_000);
+  },
+);
 
 test('mermaid: its own words, markup, settings and formulas are names and values like others', () => {
   const scenario = {

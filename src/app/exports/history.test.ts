@@ -100,7 +100,7 @@ function flaws(events: readonly HistoryEvent[]): readonly string[] {
   });
 }
 
-test('the rules of histories hold under random faults, and EDN and JSON say the same', () => {
+test('the rules of histories hold under random faults, and EDN and JSON say the same', { tags: 'slow' }, () => {
   let unknown = 0;
   for (let seed = 1; seed <= 4; seed++) {
     const run = runUntil('raft', BUSY, 8_000, { seed, config: { sessions: false } });

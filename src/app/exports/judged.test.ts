@@ -17,6 +17,7 @@ import type { Exhibit } from '#model/exhibit.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { exhibits } from '#protocols/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import { runOf, type Run } from './events.ts';
 import { formats, lacksOf } from './formats.ts';
 
@@ -45,7 +46,7 @@ function verdictOn(run: Run, format: 'edn' | 'json'): HistoryVerdict {
     : runToEnd(checkingTransactions(events, judge.workload, judge.consistency)).verdict;
 }
 
-test.each(exhibits)('$name', async ({ load }) => {
+sweep(exhibits)('$name', async ({ load }) => {
   const exhibit = await load();
   const randomTest = (await exhibit.randomTests())(1, []);
   const told = exhibit.lessons.filter(

@@ -88,7 +88,7 @@ test('an answer in the first seconds brings the first stop, which says whether i
   expect(player.store.getState()).toMatchObject({ answer: 0, right: 2, question: null });
 });
 
-test('"Show me" leads to the end', async () => {
+test('"Show me" leads to the end', { tags: 'slow' }, async () => {
   const { player } = await guided('first-election', true);
   while (player.store.getState().phase !== 'ended') {
     await pass(1);
@@ -188,7 +188,7 @@ const INPUTS = {
   undo: (lab: Lab) => lab.undo(),
 };
 
-test('whatever the reader does, the end can be reached', { timeout: 60_000 }, async () => {
+test('whatever the reader does, the end can be reached', { tags: 'slow', timeout: 60_000 }, async () => {
   const input = fc.record({
     name: fc.constantFrom(...(Object.keys(INPUTS) as (keyof typeof INPUTS)[])),
     frames: fc.nat(30),

@@ -13,6 +13,7 @@ const guides = await Promise.all(all.map(async (exhibit) => [exhibit, (await exh
 
 test.each(guides.map(([exhibit, written]) => [exhibit.protocol.name, exhibit, written] as const))(
   'the guides of %s: each stop comes, one answer is right, each task is solved by its solution and not by waiting',
+  { tags: 'slow' },
   async (name, exhibit, written) => {
     const transcripts = Object.entries(written).map(([id, guide]) => {
       const { lines, faults } = transcribe(exhibit, lessonOf(exhibit, id), guide);

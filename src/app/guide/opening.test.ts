@@ -79,7 +79,7 @@ test('n3 stands at 473 ms, nobody else before a second, and no heartbeat disturb
 const WAITS = Array.from({ length: 50 }, (_, i) => i * 30 + (i % 10) * 3);
 const SPLIT = 'note vote-refused-already-voted';
 
-test('whenever the reader crashes the leader and cuts off the next one, it comes out as told', () => {
+test('whenever the reader crashes the leader and cuts off the next one, it comes out as told', { tags: 'slow' }, () => {
   const splits: string[] = [];
   for (const wait of WAITS) {
     const run = new Played();

@@ -19,7 +19,7 @@ const SAMPLE = 8;
 
 test.each(exhibits.map((source) => [source.name, source] as const))(
   'scenarios of %s come to their point while the reader still looks',
-  { timeout: ALL ? 600_000 : 60_000 },
+  { tags: 'slow', timeout: ALL ? 600_000 : 60_000 },
   async (_, { load }) => {
     const exhibit = await load();
     const late: string[] = [];

@@ -86,7 +86,7 @@ const HARD = [':invoke', ':ok']
   .flatMap((type) => Array.from({ length: 30 }, (_, process) => `${process}\t${type}\t:write\t${process}`))
   .join('\n');
 
-test('a long one tells how far it is, and ends where nobody waits for it', async () => {
+test('a long one tells how far it is, and ends where nobody waits for it', { tags: 'slow' }, async () => {
   const given = new AbortController();
   const reported: HistoryProgress[] = [];
   const text = `${GOOD.repeat(8_000)}${HARD}\n99\t:invoke\t:read\tnil\n99\t:ok\t:read\t99\n`;

@@ -3,6 +3,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { exhibits } from '#protocols/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { DEBATE } from './debate.ts';
 import { EXPERIMENT_IDS, EXPERIMENTS, LOCK_SERVICES, type ExperimentId } from './experiments.ts';
@@ -78,7 +79,7 @@ function valueOf(found: Finding): unknown {
   }
 }
 
-test.each(EXPERIMENT_IDS)('%s', (id) => {
+sweep(EXPERIMENT_IDS)('%s', (id) => {
   const values = services.map((exhibit) => valueOf(runToEnd(measure(exhibit, EXPERIMENTS[id])).finding));
   const wanted = EXPECTED[id].map((one) =>
     Array.isArray(one) ? expect.toSatisfy((value: number) => value >= one[0] && value <= one[1], String(one)) : one,
@@ -88,6 +89,7 @@ test.each(EXPERIMENT_IDS)('%s', (id) => {
 
 test.each(services.map((exhibit) => [exhibit.protocol.name, exhibit] as const))(
   'with its rules on, %s breaks no law in any experiment',
+  { tags: 'slow' },
   (_name, exhibit) => {
     const broken = EXPERIMENT_IDS.flatMap((id) => {
       const { scenario } = runToEnd(measure(exhibit, EXPERIMENTS[id]));

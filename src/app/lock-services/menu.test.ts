@@ -1,7 +1,8 @@
 /** The classic faults of locks each have a scenario, whose plan can be played with the rule in question and without it. */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { exhibits } from '#protocols/index.ts';
 import { notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const MENU = `
   row-lock paused-holder fence-writes
@@ -30,13 +31,13 @@ const ROWS = MENU.trim()
   .split(/\n\s*/)
   .map((line) => line.split(' ') as [string, string, string]);
 
-test.each(ROWS)('%s/%s breaks no law with %s, and one without it', async (protocol, id, rule) => {
+sweep(ROWS)('%s/%s breaks no law with %s, and one without it', async (protocol, id, rule) => {
   const exhibit = await exhibits.find(({ name }) => name === protocol)!.load();
   expect(replayLesson(exhibit, id, { off: [] }).broken).toEqual([]);
   expect(replayLesson(exhibit, id, { off: [rule] }).broken).not.toEqual([]);
 });
 
-test.each([
+sweep([
   ['zookeeper-lock', 'readers-together', 'watch-predecessor', 'woken', 'more'],
   ['chubby', 'jeopardy-and-back', 'jeopardy', 'doubts-lock', 'fewer'],
   ['chubby', 'jeopardy-and-expired', 'jeopardy', 'doubts-lock', 'fewer'],

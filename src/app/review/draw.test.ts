@@ -8,6 +8,7 @@ import { lookAhead } from '#app/guide/look-ahead.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { lessonNamed } from '#model/exhibit.ts';
 import { exhibits } from '#protocols/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import { drawQuestion, type DrawnQuestion, type QuestionSource } from './draw.ts';
 import { lessonQuestion } from './lesson-question.ts';
 import { rightGoal, type QuestionKind } from './question.ts';
@@ -33,7 +34,7 @@ function played({ exhibit, scenario, until, guide: { stops, question, end } }: D
   return come[0]!.comes;
 }
 
-test.each(COURSE)('$id: with another seed exactly one option comes true', async (lesson) => {
+sweep(COURSE)('$id: with another seed exactly one option comes true', async (lesson) => {
   expect(played((await lessonQuestion(exhibits, lesson, 1_000 + lesson.number, 'en'))!)).not.toBe('');
 });
 

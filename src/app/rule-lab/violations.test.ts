@@ -4,37 +4,35 @@ import { isDueToRules } from '#checks/fuzz/fuzzer.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import { exhibits } from '#protocols/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { VIOLATIONS } from './violations.ts';
 
-test.each(VIOLATIONS)(
-  '$protocol without $rule breaks $law',
-  async ({ protocol, rule, law, fragment, events, choices }) => {
-    const opened = await decodeLink(exhibits, fragment);
-    expect(opened.flaw).toBeNull();
-    const {
-      exhibit,
-      shared: { trace },
-    } = opened as Extract<typeof opened, { readonly exhibit: object }>;
-    const { scenario, script, length } = trace;
-    expect([scenario.protocol, scenario.off, length, scenario.plan.length + script.length]).toEqual([
-      protocol,
-      [rule],
-      events,
-      choices,
-    ]);
-    expect(exhibit.rules.find(({ id }) => id === rule)!.guards).toContain(law);
-    const { now, violation } = new Run(
-      exhibit,
-      { scenario, until: Infinity },
-      scriptScheduler(script, clockScheduler(scenario)),
-      new Set(),
-      { laws: [law], most: length },
-    ).advance(Infinity)!;
-    expect(violation?.seq).toBe(length);
-    expect(isDueToRules(exhibit, trace, law, now)).toBe(true);
-  },
-);
+sweep(VIOLATIONS)('$protocol without $rule breaks $law', async ({ protocol, rule, law, fragment, events, choices }) => {
+  const opened = await decodeLink(exhibits, fragment);
+  expect(opened.flaw).toBeNull();
+  const {
+    exhibit,
+    shared: { trace },
+  } = opened as Extract<typeof opened, { readonly exhibit: object }>;
+  const { scenario, script, length } = trace;
+  expect([scenario.protocol, scenario.off, length, scenario.plan.length + script.length]).toEqual([
+    protocol,
+    [rule],
+    events,
+    choices,
+  ]);
+  expect(exhibit.rules.find(({ id }) => id === rule)!.guards).toContain(law);
+  const { now, violation } = new Run(
+    exhibit,
+    { scenario, until: Infinity },
+    scriptScheduler(script, clockScheduler(scenario)),
+    new Set(),
+    { laws: [law], most: length },
+  ).advance(Infinity)!;
+  expect(violation?.seq).toBe(length);
+  expect(isDueToRules(exhibit, trace, law, now)).toBe(true);
+});
 
 test('a rule has one row at most, in the order of the exhibits and their rules', async () => {
   const loaded = await Promise.all(exhibits.map(({ load }) => load()));

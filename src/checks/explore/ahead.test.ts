@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { SHARED_MEMORY } from '#hosts/explore-helper.ts';
 import { expect, test } from 'vitest';
 import { Helper, type SharedMemory } from './ahead.ts';

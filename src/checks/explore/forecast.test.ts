@@ -9,19 +9,23 @@ test.each([
   ['two-phase commit', () => modelSpace('2pc', { ...MODEL_SIZES['2pc'], servers: 7 })],
   ['a register on Paxos', () => modelSpace('paxos-register', MODEL_SIZES['paxos-register'])],
   ['Raft', () => new ExhibitSpace(raft, raft.search!.setup(3, 1, []))],
-])('%s: after the first tenth of the search the forecast is between a third and twice its size', (_, open) => {
-  const search = new Search(open(), { order: 'breadth', bounds: NO_BOUNDS, all: true, seed: 1 });
-  const seen = [];
-  while (search.advance(1_000)) seen.push(search.progress());
-  const total = search.progress().distinct;
-  const shares = seen
-    .slice(Math.floor(seen.length / 10))
-    .map((progress) => (progress.distinct + statesAhead(progress, NO_BOUNDS)) / total);
-  expect(shares.length).toBeGreaterThan(10);
-  expect(Math.min(...shares)).toBeGreaterThan(1 / 3);
-  expect(Math.max(...shares)).toBeLessThan(2);
-  expect(statesAhead(search.progress(), NO_BOUNDS)).toBe(0);
-});
+])(
+  '%s: after the first tenth of the search the forecast is between a third and twice its size',
+  { tags: 'slow' },
+  (_, open) => {
+    const search = new Search(open(), { order: 'breadth', bounds: NO_BOUNDS, all: true, seed: 1 });
+    const seen = [];
+    while (search.advance(1_000)) seen.push(search.progress());
+    const total = search.progress().distinct;
+    const shares = seen
+      .slice(Math.floor(seen.length / 10))
+      .map((progress) => (progress.distinct + statesAhead(progress, NO_BOUNDS)) / total);
+    expect(shares.length).toBeGreaterThan(10);
+    expect(Math.min(...shares)).toBeGreaterThan(1 / 3);
+    expect(Math.max(...shares)).toBeLessThan(2);
+    expect(statesAhead(search.progress(), NO_BOUNDS)).toBe(0);
+  },
+);
 
 test('each bound limits the forecast', () => {
   const progress = { distinct: 1_000, frontier: 500, depth: 5, bytes: 100_000 };

@@ -129,28 +129,32 @@ function hasFairLoop({ edges, unfair = [] }: Toy, first: string): boolean {
   });
 }
 
-test('there is a lasso exactly if there is a fair loop by the definition; a part of the states never says what the whole does not', () => {
-  const seen = { lasso: 0, none: 0, part: 0 };
-  fc.assert(
-    fc.property(drawnByDice, ({ edges, unfair, most }) => {
-      const drawn: Toy = {
-        first: ['0'],
-        unfair,
-        edges: edges.map(({ goal, ...edge }) => (goal ? { ...edge, breaks: 'Goal' } : edge)),
-      };
-      const graph = (states: number) => new StateGraph(new ToySpace(drawn), states, (verdict) => verdict > 0);
-      const [whole, part] = [lasso(graph(5)), lasso(graph(most))];
-      expect(whole !== null).toBe(hasFairLoop(drawn, '0'));
-      expect(whole).not.toBe('unknown');
-      if (part !== 'unknown') expect(part === null).toBe(whole === null);
-      const [run, partRun] = [runWithoutGoal(graph(5), 40), runWithoutGoal(graph(most), 40)];
-      if (partRun !== 'unknown') expect(partRun === null).toBe(run === null);
-      // In so few states a run of 40 steps has gone round.
-      if (run !== null) expect(whole).not.toBeNull();
-      seen[whole === null ? 'none' : 'lasso']++;
-      if (most < 5 && part !== 'unknown') seen.part++;
-    }),
-    { seed: 4, numRuns: 1_000 },
-  );
-  expect(Math.min(seen.lasso, seen.none, seen.part)).toBeGreaterThan(50);
-});
+test(
+  'there is a lasso exactly if there is a fair loop by the definition; a part of the states never says what the whole does not',
+  { tags: 'slow' },
+  () => {
+    const seen = { lasso: 0, none: 0, part: 0 };
+    fc.assert(
+      fc.property(drawnByDice, ({ edges, unfair, most }) => {
+        const drawn: Toy = {
+          first: ['0'],
+          unfair,
+          edges: edges.map(({ goal, ...edge }) => (goal ? { ...edge, breaks: 'Goal' } : edge)),
+        };
+        const graph = (states: number) => new StateGraph(new ToySpace(drawn), states, (verdict) => verdict > 0);
+        const [whole, part] = [lasso(graph(5)), lasso(graph(most))];
+        expect(whole !== null).toBe(hasFairLoop(drawn, '0'));
+        expect(whole).not.toBe('unknown');
+        if (part !== 'unknown') expect(part === null).toBe(whole === null);
+        const [run, partRun] = [runWithoutGoal(graph(5), 40), runWithoutGoal(graph(most), 40)];
+        if (partRun !== 'unknown') expect(partRun === null).toBe(run === null);
+        // In so few states a run of 40 steps has gone round.
+        if (run !== null) expect(whole).not.toBeNull();
+        seen[whole === null ? 'none' : 'lasso']++;
+        if (most < 5 && part !== 'unknown') seen.part++;
+      }),
+      { seed: 4, numRuns: 1_000 },
+    );
+    expect(Math.min(seen.lasso, seen.none, seen.part)).toBeGreaterThan(50);
+  },
+);

@@ -126,15 +126,19 @@ test('what is found with torn steps is written down with them', () => {
   expect(brokenAtEnd(raft, trace)).toContain('MessageOnDisk');
 });
 
-test('the promise to clients is judged: a read without a round is not linearizable, and the run is cut at its return', async () => {
-  const { verdict, trace } = await hunted(raft, ['read-round'], 400, ['linearizability']);
-  expect(verdict.law).toBe('linearizability');
-  expect(verdict.terms).toMatchObject({ client: expect.stringMatching(/^c/) });
-  const returned = replay(raft.protocol, trace)
-    .at(-1)!
-    .effects.filter(({ type }) => type === 'reply');
-  expect(returned).toHaveLength(1);
-});
+test(
+  'the promise to clients is judged: a read without a round is not linearizable, and the run is cut at its return',
+  { tags: 'slow' },
+  async () => {
+    const { verdict, trace } = await hunted(raft, ['read-round'], 400, ['linearizability']);
+    expect(verdict.law).toBe('linearizability');
+    expect(verdict.terms).toMatchObject({ client: expect.stringMatching(/^c/) });
+    const returned = replay(raft.protocol, trace)
+      .at(-1)!
+      .effects.filter(({ type }) => type === 'reply');
+    expect(returned).toHaveLength(1);
+  },
+);
 
 const SCRAMBLED = 3_029;
 
@@ -158,12 +162,16 @@ test('a rule is not to blame for what happens with it as well', () => {
   expect(isDueToRules(raft, { version: 1, scenario: broken, script: [], length: 0 }, 'VoteOnce', until)).toBe(true);
 });
 
-test('with all rules on random tests alone are played, and none breaks a law or the promise to clients', async () => {
-  for (const { load } of exhibits) {
-    const exhibit = await load();
-    const randomTests = await exhibit.randomTests();
-    expect(runOf(exhibit, randomTests, 7, []).scenario).toEqual(randomTests(7, []).scenario);
-    for (let seed = 2_001; seed <= 2_004; seed += 1)
-      expect((await whole(exhibit, seed)).violation, `${exhibit.protocol.name} ${seed}`).toBeNull();
-  }
-});
+test(
+  'with all rules on random tests alone are played, and none breaks a law or the promise to clients',
+  { tags: 'slow' },
+  async () => {
+    for (const { load } of exhibits) {
+      const exhibit = await load();
+      const randomTests = await exhibit.randomTests();
+      expect(runOf(exhibit, randomTests, 7, []).scenario).toEqual(randomTests(7, []).scenario);
+      for (let seed = 2_001; seed <= 2_004; seed += 1)
+        expect((await whole(exhibit, seed)).violation, `${exhibit.protocol.name} ${seed}`).toBeNull();
+    }
+  },
+);

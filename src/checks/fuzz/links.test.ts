@@ -38,52 +38,39 @@ async function expectSameFromLink(exhibit: Exhibit, trace: Trace, name: string):
 }
 
 describe.each(exhibits)('$name', ({ load }) => {
-  test.each(Object.keys(GENERATORS))(
-    '%s, with torn steps',
-    async (generator) => {
-      const exhibit = await load();
-      const generate = await GENERATORS[generator]!(exhibit);
-      for (let seed = 1; seed <= SEEDS; seed += 1) {
-        const off = seed % 2 === 0 ? [exhibit.rules[(seed / 2) % exhibit.rules.length]!.id] : [];
-        const randomTest = generate(seed, off);
-        const script: Scripted[] = [];
-        const moments = [
-          ...play(
-            exhibit.protocol,
-            randomTest.scenario,
-            withTornSteps({ ...randomTest, tears: TEARS }, script),
-            EVENTS,
-          ),
-        ];
-        const trace: Trace = { version: 1, scenario: randomTest.scenario, script, length: moments.at(-1)!.world.seq };
-        await expectSameFromLink(exhibit, trace, `seed ${seed}, off: ${off.join()}`);
-      }
-    },
-    TIMEOUT,
-  );
+  test.each(Object.keys(GENERATORS))('%s, with torn steps', { tags: 'slow', timeout: TIMEOUT }, async (generator) => {
+    const exhibit = await load();
+    const generate = await GENERATORS[generator]!(exhibit);
+    for (let seed = 1; seed <= SEEDS; seed += 1) {
+      const off = seed % 2 === 0 ? [exhibit.rules[(seed / 2) % exhibit.rules.length]!.id] : [];
+      const randomTest = generate(seed, off);
+      const script: Scripted[] = [];
+      const moments = [
+        ...play(exhibit.protocol, randomTest.scenario, withTornSteps({ ...randomTest, tears: TEARS }, script), EVENTS),
+      ];
+      const trace: Trace = { version: 1, scenario: randomTest.scenario, script, length: moments.at(-1)!.world.seq };
+      await expectSameFromLink(exhibit, trace, `seed ${seed}, off: ${off.join()}`);
+    }
+  });
 
-  test(
-    'violations, as they are found and while they are made small',
-    async () => {
-      const exhibit = await load();
-      const randomTests = await exhibit.randomTests();
-      let wanted = Math.ceil(SEEDS / 12);
-      for (const { id } of exhibit.rules) {
-        const found = new Fuzzer(exhibit, randomTests, { off: [id], from: 1, step: 1 }).advance(2_000);
-        if (found === null) continue;
-        await expectSameFromLink(exhibit, found.trace, `found without ${id}`);
-        const shrink = new Shrink(exhibit, found.trace, found.verdict.law, 2_000);
-        for (let { trace } = found, done = false; !done;) {
-          done = shrink.advance(1);
-          if (shrink.trace.script === trace.script) continue;
-          ({ trace } = shrink);
-          await expectSameFromLink(exhibit, trace, `made smaller without ${id}`);
-        }
-        wanted -= 1;
-        if (wanted === 0) return;
+  test('violations, as they are found and while they are made small', { tags: 'slow', timeout: TIMEOUT }, async () => {
+    const exhibit = await load();
+    const randomTests = await exhibit.randomTests();
+    let wanted = Math.ceil(SEEDS / 12);
+    for (const { id } of exhibit.rules) {
+      const found = new Fuzzer(exhibit, randomTests, { off: [id], from: 1, step: 1 }).advance(2_000);
+      if (found === null) continue;
+      await expectSameFromLink(exhibit, found.trace, `found without ${id}`);
+      const shrink = new Shrink(exhibit, found.trace, found.verdict.law, 2_000);
+      for (let { trace } = found, done = false; !done;) {
+        done = shrink.advance(1);
+        if (shrink.trace.script === trace.script) continue;
+        ({ trace } = shrink);
+        await expectSameFromLink(exhibit, trace, `made smaller without ${id}`);
       }
-      expect(wanted, 'violations not found').toBeLessThan(Math.ceil(SEEDS / 12));
-    },
-    TIMEOUT,
-  );
+      wanted -= 1;
+      if (wanted === 0) return;
+    }
+    expect(wanted, 'violations not found').toBeLessThan(Math.ceil(SEEDS / 12));
+  });
 });

@@ -4,6 +4,7 @@ import { CATEGORY } from '#model/choice.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import { parsePlan } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import { Fuzzer } from './fuzzer.ts';
 import { FAULT_KINDS, shaped, settingsError, type Shape } from './shape.ts';
 
@@ -24,7 +25,7 @@ const faultsIn = (tests: Awaited<ReturnType<typeof testsOf>>) =>
     ),
   );
 
-test.each(loaded.map(({ protocol }) => protocol.name))('%s: only the faults that are wanted', async (name) => {
+sweep(loaded.map(({ protocol }) => protocol.name))('%s: only the faults that are wanted', async (name) => {
   const tests = await testsOf(name, { faults: ['cut', 'loss'] });
   expect([...faultsIn(tests)].toSorted()).toEqual(['cut', 'loss']);
   expect(tests.filter(({ tears }) => tears > 0)).toEqual([]);
@@ -70,19 +71,23 @@ test('the seed makes the rest: the same twice, and another cluster with the next
   expect(new Set(tests.map(({ scenario }) => scenario.servers.length)).size).toBeGreaterThan(2);
 });
 
-test('a hunt of that shape finds what only that fault shows, and with another it does not', async () => {
-  const raft = named('raft');
-  const randomTests = await raft.randomTests();
-  const hunt = (shape: Shape) =>
-    new Fuzzer(raft, randomTests, {
-      off: ['fsync-before-ack'],
-      laws: ['LeaderCompleteness'],
-      from: 1,
-      step: 1,
-      shape,
-    }).advance(30_000);
-  const found = hunt({ faults: ['crash'], every: 100 });
-  expect(found).not.toBe(null);
-  expect(found!.trace.scenario.plan.some(([, { type }]) => type === 'crash')).toBe(true);
-  expect(hunt({ faults: ['duplication'], every: 100 })).toBe(null);
-});
+test(
+  'a hunt of that shape finds what only that fault shows, and with another it does not',
+  { tags: 'slow' },
+  async () => {
+    const raft = named('raft');
+    const randomTests = await raft.randomTests();
+    const hunt = (shape: Shape) =>
+      new Fuzzer(raft, randomTests, {
+        off: ['fsync-before-ack'],
+        laws: ['LeaderCompleteness'],
+        from: 1,
+        step: 1,
+        shape,
+      }).advance(30_000);
+    const found = hunt({ faults: ['crash'], every: 100 });
+    expect(found).not.toBe(null);
+    expect(found!.trace.scenario.plan.some(([, { type }]) => type === 'crash')).toBe(true);
+    expect(hunt({ faults: ['duplication'], every: 100 })).toBe(null);
+  },
+);

@@ -7,6 +7,7 @@ import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { gossipExhibit } from '#testing/gossip-exhibit.ts';
 import { gossipScenario } from '#testing/gossip.ts';
+import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { Fuzzer, isDueToRules, type FoundViolation } from './fuzzer.ts';
 import { Run } from './run.ts';
@@ -43,7 +44,7 @@ const CASES: readonly (readonly [name: string, exhibit: Exhibit, off: readonly s
 ];
 
 describe('a small run breaks the law at its end, and holds with all rules on', () => {
-  test.each(CASES)('%s', async (_name, exhibit, off, law) => {
+  sweep(CASES)('%s', async (_name, exhibit, off, law) => {
     const large = await found(exhibit, off, [law]);
     const small = shrunk(exhibit, large);
     expect(breaksAt(exhibit, small, law)).toBe(small.length);

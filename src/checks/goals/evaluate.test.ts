@@ -6,6 +6,7 @@ import { exhibits } from '#protocols/index.ts';
 import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
 import raft from '#protocols/raft/index.ts';
 import { lessonOf } from '#testing/lesson-run.ts';
+import { sweep } from '#testing/sweep.ts';
 import { reachedAt, watchGoal } from './evaluate.ts';
 import { goalTest } from './goals.ts';
 import { holdsOfMoved } from './placement.ts';
@@ -74,7 +75,7 @@ test('a run that grows is judged like the whole of it', () => {
   expect(reached(5)).toBeNull();
 });
 
-test.each(exhibits.slice(0, 2))('the goals of the guides of $name mean the same over a whole run', async ({ load }) => {
+sweep(exhibits.slice(0, 2))('the goals of the guides of $name mean the same over a whole run', async ({ load }) => {
   const exhibit = await load();
   for (const [id, { stops }] of Object.entries((await exhibit.guides?.())?.en ?? {})) {
     const { scenario, until } = exhibit.lessons.find((lesson) => lesson.id === id)!;

@@ -18,7 +18,7 @@ describe.skipIf(!existsSync(SHARED))('published histories (skipped without ../sh
     json: 'json',
   };
 
-  test('each is recognised, and read to the last of its invocations', () => {
+  test('each is recognised, and read to the last of its invocations', { tags: 'slow' }, () => {
     const [, ...rows] = text('verdicts.tsv')
       .trimEnd()
       .split('\n')

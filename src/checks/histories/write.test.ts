@@ -42,7 +42,7 @@ const events: fc.Arbitrary<readonly HistoryEvent[]> = fc
 test.each([
   ['EDN', historyToEdn],
   ['JSON', historyToJson],
-])('%s is read as it was written', (_, write) => {
+])('%s is read as it was written', { tags: 'slow' }, (_, write) => {
   fc.assert(
     fc.property(events, (history) => {
       const lines = [...write(history)];

@@ -108,15 +108,19 @@ test('slices lead to the same answer as the whole, and none takes longer than it
   }
 });
 
-test('fifty clients of a store with ten keys, each key for itself: judged with few configurations', () => {
-  for (const seed of [1, 2, 3]) {
-    expect(check(store(seed, 50, 1_700, 10, 0), keyValue, { configurations: 60_000 }).verdict).toBe(true);
-    expect(check(store(seed, 50, 1_700, 10, 150), keyValue, { configurations: 60_000 })).toMatchObject({
-      verdict: false,
-      firstBad: {},
-    });
-  }
-});
+test(
+  'fifty clients of a store with ten keys, each key for itself: judged with few configurations',
+  { tags: 'slow' },
+  () => {
+    for (const seed of [1, 2, 3]) {
+      expect(check(store(seed, 50, 1_700, 10, 0), keyValue, { configurations: 60_000 }).verdict).toBe(true);
+      expect(check(store(seed, 50, 1_700, 10, 150), keyValue, { configurations: 60_000 })).toMatchObject({
+        verdict: false,
+        firstBad: {},
+      });
+    }
+  },
+);
 
 /** So many writes of unknown outcome, then reads of some of them, then `last`. */
 function pending(count: number, last: number): readonly HistoryEvent[] {

@@ -3,6 +3,7 @@ import { Dice } from '#base/dice.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 import { SAMPLES } from '#testing/model-samples.ts';
+import { sweep } from '#testing/sweep.ts';
 import fc from 'fast-check';
 import { check } from './check.ts';
 import type { Model } from './model.ts';
@@ -97,21 +98,18 @@ test('every model has a sample', () => {
   expect(Object.keys(SAMPLES)).toEqual(MODELS.map(({ name }) => name));
 });
 
-test.each(Object.keys(SAMPLES))(
-  '%s: what an object does that keeps to it has an order, and the order works',
-  (name) => {
-    const model = modelNamed(name)!;
-    fc.assert(
-      fc.property(fc.integer(), (seed) => {
-        const { verdict, order, operations, firstBad } = check(history(name, seed), model);
-        expect([verdict, firstBad]).toEqual([true, null]);
-        expectToWork(model, kept(model, history(name, seed)), order!);
-        expect(operations).toHaveLength(kept(model, history(name, seed)).length);
-      }),
-      { numRuns: 30 },
-    );
-  },
-);
+sweep(Object.keys(SAMPLES))('%s: what an object does that keeps to it has an order, and the order works', (name) => {
+  const model = modelNamed(name)!;
+  fc.assert(
+    fc.property(fc.integer(), (seed) => {
+      const { verdict, order, operations, firstBad } = check(history(name, seed), model);
+      expect([verdict, firstBad]).toEqual([true, null]);
+      expectToWork(model, kept(model, history(name, seed)), order!);
+      expect(operations).toHaveLength(kept(model, history(name, seed)).length);
+    }),
+    { numRuns: 30 },
+  );
+});
 
 /** Each after what returned before it was called, all that returned in it, and the object does what was said. */
 function expectToWork(model: Model, operations: readonly Operation[], order: readonly number[]): void {
@@ -131,7 +129,7 @@ function expectToWork(model: Model, operations: readonly Operation[], order: rea
   expect(operations.filter((one, place) => one.return !== null && !placed.has(place))).toEqual([]);
 }
 
-test.each(Object.keys(SAMPLES))('%s: an object that does not keep to it is found out', (name) => {
+sweep(Object.keys(SAMPLES))('%s: an object that does not keep to it is found out', (name) => {
   const model = modelNamed(name)!;
   const wrong = Array.from({ length: 20 }, (_, seed) => check(history(name, seed, { lost: 0 }, true), model)).filter(
     ({ verdict }) => verdict === false,
@@ -139,7 +137,7 @@ test.each(Object.keys(SAMPLES))('%s: an object that does not keep to it is found
   expect(wrong.length).toBeGreaterThan(10);
 });
 
-test.each(Object.keys(SAMPLES))(
+sweep(Object.keys(SAMPLES))(
   '%s: verdict, first wrong operation and states before it are those of the definition',
   (name) => {
     const model = modelNamed(name)!;

@@ -44,7 +44,7 @@ function judged(file: string, model: string): string {
 }
 
 describe.skipIf(ABSENT)('published histories (skipped without ../shared)', () => {
-  test('every verdict, and the first wrong operation where it is known', () => {
+  test('every verdict, and the first wrong operation where it is known', { tags: 'slow' }, () => {
     const all = published();
     expect(all.length).toBeGreaterThan(180);
     const wrong = all.flatMap(({ file, model, verdict, firstBad }) => {

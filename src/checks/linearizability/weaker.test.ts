@@ -94,36 +94,40 @@ function lagging(seed: number): readonly HistoryEvent[] {
   });
 }
 
-test('sequential, whole and key by key, is what the definition says; the stronger implies the weaker', () => {
-  const seen = new Set<string>();
-  fc.assert(
-    fc.property(fc.nat(), (seed) => {
-      const events = lagging(seed);
-      const operations = operationsOf(events);
-      const found = Object.fromEntries(CONSISTENCIES.map((name) => [name, checkConsistency(events, zero, name)]));
-      expect(found['sequential']).toBe(sequential(zero, operations));
-      expect(found['per-key-sequential']).toBe(
-        ['x', 'y'].every((key) =>
-          sequential(
-            zero,
-            operations.filter((one) => one.key === key),
+test(
+  'sequential, whole and key by key, is what the definition says; the stronger implies the weaker',
+  { tags: 'slow' },
+  () => {
+    const seen = new Set<string>();
+    fc.assert(
+      fc.property(fc.nat(), (seed) => {
+        const events = lagging(seed);
+        const operations = operationsOf(events);
+        const found = Object.fromEntries(CONSISTENCIES.map((name) => [name, checkConsistency(events, zero, name)]));
+        expect(found['sequential']).toBe(sequential(zero, operations));
+        expect(found['per-key-sequential']).toBe(
+          ['x', 'y'].every((key) =>
+            sequential(
+              zero,
+              operations.filter((one) => one.key === key),
+            ),
           ),
-        ),
-      );
-      for (const [strong, weak] of [
-        ['linearizable', 'sequential'],
-        ['sequential', 'causal'],
-        ['causal', 'pram'],
-        ['sequential', 'per-key-sequential'],
-      ] as const) {
-        expect(found[strong] === true && found[weak] === false, `${strong} but not ${weak}`).toBe(false);
-      }
-      seen.add(Object.values(found).join());
-    }),
-    { numRuns: 200, seed: 3 },
-  );
-  expect(seen.size).toBeGreaterThan(3);
-});
+        );
+        for (const [strong, weak] of [
+          ['linearizable', 'sequential'],
+          ['sequential', 'causal'],
+          ['causal', 'pram'],
+          ['sequential', 'per-key-sequential'],
+        ] as const) {
+          expect(found[strong] === true && found[weak] === false, `${strong} but not ${weak}`).toBe(false);
+        }
+        seen.add(Object.values(found).join());
+      }),
+      { numRuns: 200, seed: 3 },
+    );
+    expect(seen.size).toBeGreaterThan(3);
+  },
+);
 
 test('without enough configurations, and where there is more than reads and writes, nothing is said', () => {
   const events = eventsOf('P1 w x 1 0 1; P2 w x 2 0 1; P3 r x 1 2 3; P3 r x 2 4 5; P4 r x 2 2 3; P4 r x 1 4 5');

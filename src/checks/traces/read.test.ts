@@ -285,7 +285,7 @@ test('itf: a trace that repeats itself says so, and an option without a payload 
   expect(traceIn('{"vars":["x"],"loop":9,"states":[{"x":1}]}').executions[0]!.loop).toBeUndefined();
 });
 
-test('what is too large is refused', () => {
+test('what is too large is refused', { tags: 'slow' }, () => {
   expect(readTrace(' '.repeat(TRACE_LIMITS.text + 1), null)).toMatchObject({ wrong: { kind: 'too-long' } });
   const steps = Array.from({ length: TRACE_LIMITS.events + 1 }, () => '{"x":1}').join();
   expect(readTrace(`{"vars":["x"],"states":[${steps}]}`, null)).toMatchObject({ wrong: { kind: 'too-many' } });

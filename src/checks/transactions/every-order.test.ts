@@ -136,16 +136,20 @@ test.each<readonly [Workload, ConsistencyModel]>([
   ['rw-register', 'strict-serializable'],
   ['rw-register', 'serializable'],
   ['rw-register', 'snapshot-isolation'],
-])('%s, %s: wrong where no order explains what was read, and nowhere else', (workload, consistency) => {
-  // What registers hide is searched for only where there must be one order of all.
-  const isWhole = workload === 'list-append' || consistency !== 'snapshot-isolation';
-  fc.assert(
-    fc.property(drawn, (plan) => {
-      const transactions = made(workload, plan);
-      const { verdict } = runToEnd(checkingTransactions(eventsOf(transactions), workload, consistency));
-      const isExplicable = EXPLICABLE[consistency]!(transactions);
-      if (isExplicable || isWhole) expect(verdict === false).toBe(!isExplicable);
-    }),
-    { numRuns: 250, seed: 1 },
-  );
-});
+])(
+  '%s, %s: wrong where no order explains what was read, and nowhere else',
+  { tags: 'slow' },
+  (workload, consistency) => {
+    // What registers hide is searched for only where there must be one order of all.
+    const isWhole = workload === 'list-append' || consistency !== 'snapshot-isolation';
+    fc.assert(
+      fc.property(drawn, (plan) => {
+        const transactions = made(workload, plan);
+        const { verdict } = runToEnd(checkingTransactions(eventsOf(transactions), workload, consistency));
+        const isExplicable = EXPLICABLE[consistency]!(transactions);
+        if (isExplicable || isWhole) expect(verdict === false).toBe(!isExplicable);
+      }),
+      { numRuns: 250, seed: 1 },
+    );
+  },
+);

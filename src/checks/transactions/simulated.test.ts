@@ -20,7 +20,7 @@ const simulation = fc.record<TransactionSimulation>({
 const judged = (events: readonly HistoryEvent[], workload: Workload) =>
   runToEnd(checkingTransactions(events, workload, 'strict-serializable'));
 
-test('a serial store is clean', () => {
+test('a serial store is clean', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(simulation, (made) => {
       const { verdict, counts } = judged(simulatedTransactions(made), made.workload);

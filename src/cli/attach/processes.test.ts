@@ -1,4 +1,7 @@
-/** The built command with real processes. Nothing here depends on how fast they are: each test waits for what it expects. */
+/**
+ * The built command with real processes. Nothing here depends on how fast they are: each test waits for what it expects.
+ * @module-tag slow
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -85,7 +88,7 @@ function stateOf(pid: string): 'running' | 'stopped' | 'gone' {
 const become = (pids: readonly string[], state: ReturnType<typeof stateOf>) =>
   vi.waitFor(() => expect(pids.map(stateOf)).toEqual(pids.map(() => state)), BUSY);
 
-describe.runIf(process.platform === 'linux')('processes, seen in /proc', () => {
+describe.runIf(process.platform === 'linux')('processes, seen in /proc (skipped except on Linux)', () => {
   test('pause, resume, stop, crash and restart act on the process and its children; its files outlast a crash', async () => {
     const { type, says, life, child, ended } = await attached('--save', 'run.lab.json');
     const { pids, data } = await life(1);

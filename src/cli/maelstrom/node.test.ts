@@ -293,6 +293,7 @@ const INIT_OK = '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":
 
 test(
   'the real program: a line that is none is a word on stderr, the end of stdin is the end, and so is SIGTERM',
+  { tags: 'slow', timeout: BUSY },
   async () => {
     const [ended, stopped, wrong] = [spawned(LAB, 'raft'), spawned(LAB, 'multi-paxos'), spawned(LAB, 'paxos')];
     ended.process.write('nonsense');
@@ -308,11 +309,11 @@ test(
       ['lab node: paxos has no key-value store that Maelstrom could use'],
     ]);
   },
-  BUSY,
 );
 
 test.skipIf(process.platform === 'win32')(
-  'the executable for Maelstrom serves from any folder',
+  'the executable for Maelstrom serves from any folder (skipped on Windows)',
+  { tags: 'slow', timeout: BUSY },
   () => {
     const executable = fileURLToPath(new URL('../../setup/node.mjs', import.meta.url));
     const { status, stdout, stderr } = spawnSync(executable, ['zab'], {
@@ -322,5 +323,4 @@ test.skipIf(process.platform === 'win32')(
     });
     expect([status, stdout.trimEnd(), stderr]).toEqual([0, INIT_OK, '']);
   },
-  BUSY,
 );

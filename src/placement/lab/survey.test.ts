@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { member } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes.ts';
+import { sweep } from '#testing/sweep.ts';
 import { keysOf, type KeyPlan } from './keys.ts';
 import { changed, newMembers, membersAfter, rosterOf, type Change, type Plan } from './plan.ts';
 import { Surveyor, type Survey } from './survey.ts';
@@ -100,7 +101,7 @@ const keyPlans: readonly KeyPlan[] = [
 /** Read as written it fails; that has a test of its own. */
 const working = SCHEMES.filter(({ id }) => id !== 'seed-ring');
 
-test.each(working)(
+sweep(working)(
   '$id: a survey of any plan counts every request once, at the members that its placement names',
   ({ id: scheme }) => {
     fc.assert(
@@ -167,18 +168,22 @@ test('hash mod N stands beside every change: 4 to 5 nodes moves four fifths of a
   expect(survey.moves!.needless).toBe(0);
 });
 
-test('what moved is never less than the fewest possible; a ring moves just that, even if the new node gets little', () => {
-  const keys: KeyPlan = { kind: 'uniform', count: 5_000, seed: 1 };
-  const joins = plan({ keys, changes: [{ type: 'add', member: member('n5') }] });
-  for (const { id: scheme } of working) {
-    const { moves } = surveyed({ ...joins, panes: [{ scheme, settings: {} }] });
-    expect(moves!.least, scheme).toBeLessThanOrEqual(moves!.share);
-  }
-  for (let points = 1; points <= 10; points += 1) {
-    const { moves } = surveyed({ ...joins, panes: [{ scheme: 'ring', settings: { points } }] });
-    expect(moves!.least).toBe(moves!.share);
-  }
-});
+test(
+  'what moved is never less than the fewest possible; a ring moves just that, even if the new node gets little',
+  { tags: 'slow' },
+  () => {
+    const keys: KeyPlan = { kind: 'uniform', count: 5_000, seed: 1 };
+    const joins = plan({ keys, changes: [{ type: 'add', member: member('n5') }] });
+    for (const { id: scheme } of working) {
+      const { moves } = surveyed({ ...joins, panes: [{ scheme, settings: {} }] });
+      expect(moves!.least, scheme).toBeLessThanOrEqual(moves!.share);
+    }
+    for (let points = 1; points <= 10; points += 1) {
+      const { moves } = surveyed({ ...joins, panes: [{ scheme: 'ring', settings: { points } }] });
+      expect(moves!.least).toBe(moves!.share);
+    }
+  },
+);
 
 test('the histogram counts every node that is up, and theory as many', () => {
   const { histogram, members } = surveyed(

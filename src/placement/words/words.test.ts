@@ -47,7 +47,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
       expect(errorText(new PlacementError(id, { member: 'a\nb' }), language)).toMatch(/^[^\n]+[^.\n]$/);
   });
 
-  test('every step that a lookup takes is a sentence; and no others are kept', () => {
+  test('every step that a lookup takes is a sentence; and no others are kept', { tags: 'slow' }, () => {
     const seen = new Set<string>();
     const say = (
       scheme: Scheme,

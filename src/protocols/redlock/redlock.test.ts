@@ -164,14 +164,18 @@ test('a client whose clock is set back during a pause misses the pause', () => {
   expect(broken).toEqual([]);
 });
 
-test('a search finds two holders without a majority, and takes an expiry, for which no time passes, as a fast clock', () => {
-  expect(searchViolation(redlock, 'majority', 1_000)!.verdict.law).toBe('OneHolder');
-  const setup = redlock.search.setup(2, 2, ['owner-check']);
-  expect(searchViolation(redlock, 'owner-check', 5_000, setup)!.verdict.law).toBe('NoLostUpdate');
-  expect(
-    searchViolation(redlock, 'majority', 5_000, { ...setup, scenario: { ...setup.scenario, off: [] } }),
-  ).toBeNull();
-});
+test(
+  'a search finds two holders without a majority, and takes an expiry, for which no time passes, as a fast clock',
+  { tags: 'slow' },
+  () => {
+    expect(searchViolation(redlock, 'majority', 1_000)!.verdict.law).toBe('OneHolder');
+    const setup = redlock.search.setup(2, 2, ['owner-check']);
+    expect(searchViolation(redlock, 'owner-check', 5_000, setup)!.verdict.law).toBe('NoLostUpdate');
+    expect(
+      searchViolation(redlock, 'majority', 5_000, { ...setup, scenario: { ...setup.scenario, off: [] } }),
+    ).toBeNull();
+  },
+);
 
 test('the bar of a key ends where its clock jumps past the expiry, and its holder is shown with two of five', () => {
   const plan = parsePlan('400 cut c1-n4,c1-n5\n500 request c1 lock x\n600 clock n3 jump 10s');

@@ -1,6 +1,7 @@
 /**
  * Real processes, real time, a bad network: the answers to clients are judged. And clusters that are known to be wrong
  * are caught.
+ * @module-tag slow
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

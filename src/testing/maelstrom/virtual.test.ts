@@ -107,7 +107,7 @@ test.each<[string, Exhibit]>([
   ['raft', raft],
   ['multi-paxos', multiPaxos],
   ['zab', zab],
-])('%s: clients are told the truth under random faults', async (_name, exhibit) => {
+])('%s: clients are told the truth under random faults', { tags: 'slow' }, async (_name, exhibit) => {
   const { verdict, firstBad, done, complaints } = await run(exhibit, 1);
   expect([verdict, firstBad, complaints]).toEqual([true, null, []]);
   expect(done).toBeGreaterThan(30);
@@ -116,7 +116,7 @@ test.each<[string, Exhibit]>([
 test.each<[string, Exhibit, { readonly [key: string]: string | boolean }, readonly string[]]>([
   ['reads that no quorum confirms', raft, { checkQuorum: false }, ['read-round']],
   ['reads of whatever a server has', zab, { reads: 'local' }, []],
-])('%s are caught', async (_name, exhibit, config, off) => {
+])('%s are caught', { tags: 'slow' }, async (_name, exhibit, config, off) => {
   const verdicts = [];
   for (const seed of [1, 2]) verdicts.push((await run(exhibit, seed, config, off)).verdict);
   expect(verdicts).toContain(false);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { exhibits } from '#protocols/index.ts';
 import { lessonBranch } from '#testing/lesson-branch.ts';
+import { sweep } from '#testing/sweep.ts';
 import { explained, glossaryOf, type Glossary } from './glossary.ts';
 import { meaningsIn, piecesOf } from './sentence.ts';
 
@@ -43,7 +44,7 @@ test('without a glossary a text stays whole', () => {
 const FIELD_WORDS =
   /(?<![\w-])(?:term|quorum|majority|committed|ballot|zxid|epoch|slot|acceptor|proposer|learner|leader|follower|candidate|coordinator|participant|heartbeat|snapshot|lease|fencing token|shard|sibling|tombstone|pre-vote|pre-commit|no-op|in doubt)s?(?![\w-])/gi;
 
-test.each(exhibits)('$name explains the field’s words in its laws, rules and notes', async ({ load }) => {
+sweep(exhibits)('$name explains the field’s words in its laws, rules and notes', async ({ load }) => {
   const exhibit = await load();
   const glossary = await glossaryOf(exhibit, 'en');
   const { laws, rules, notes } = exhibit.words.en;

@@ -6,6 +6,7 @@ import type { Moment } from '#model/world.ts';
 import { exhibits } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { replayLesson } from '#testing/lesson-run.ts';
+import { sweep } from '#testing/sweep.ts';
 import { longestTimeout } from './longest.ts';
 
 /** Of the nodes that draw a timer, how full each ring is, moment by moment. */
@@ -26,7 +27,7 @@ function* rings({ protocol, views }: Exhibit, { scenario, until }: Lesson) {
   }
 }
 
-test.each(exhibits)('$name: no timer outlasts a full ring', async ({ load }) => {
+sweep(exhibits)('$name: no timer outlasts a full ring', async ({ load }) => {
   const exhibit = await load();
   const drawn = exhibit.lessons.slice(0, 2).flatMap((lesson) => [...rings(exhibit, lesson)]);
   expect(drawn.length).toBeGreaterThan(0);

@@ -71,7 +71,7 @@ const plans = fc
   .map((lines) => lines.map(([at, text]) => `${at}ms ${text}`).join('\n'));
 
 describe('tracks', () => {
-  test('grown step by step they are the same as drawn up at once', () => {
+  test('grown step by step they are the same as drawn up at once', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(plans, fc.array(fc.integer({ min: 1, max: 40 }), { maxLength: 20 }), (plan, steps) => {
         const branch = lived(plan, 220);
@@ -100,7 +100,7 @@ describe('tracks', () => {
     expect(drawnUp(unpromised).violations.filter(({ law }) => law === null)).toEqual([]);
   });
 
-  test('every packet is an arrow that ends as its moment says', () => {
+  test('every packet is an arrow that ends as its moment says', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const branch = lived(plan, 220);

@@ -17,22 +17,26 @@ function markdown(...sheets: readonly Sheet[]): Promise<string> {
   return markdownOf(pagesOf(sheets.map(withoutPictures), 'both', en), en, async () => '');
 }
 
-test('every lesson has a page with its question, and behind all of those one with its answer', async () => {
-  const sheets = await Promise.all(COURSE.map((lesson) => lessonSheet(exhibits, lesson, 'en')));
-  const pages = (await markdown(...sheets)).split('break-after');
-  expect(pages).toHaveLength(2 * COURSE.length);
-  for (const [index, { ask, why, options, right, asked, answered, fragment }] of sheets.entries()) {
-    expect(pages[index]).toContain(escaped(ask));
-    expect(pages[index]).toContain(`#${fragment}>`);
-    expect(pages[index]).not.toContain(escaped(why));
-    expect(pages[COURSE.length + index]).toContain(
-      `${escaped(en.option(right!, options[right!]!))}**\n\n${escaped(why)}`,
-    );
-    if (asked !== null) expect(asked.moments.length, fragment).toBeLessThan(answered!.moments.length);
-  }
-});
+test(
+  'every lesson has a page with its question, and behind all of those one with its answer',
+  { tags: 'slow' },
+  async () => {
+    const sheets = await Promise.all(COURSE.map((lesson) => lessonSheet(exhibits, lesson, 'en')));
+    const pages = (await markdown(...sheets)).split('break-after');
+    expect(pages).toHaveLength(2 * COURSE.length);
+    for (const [index, { ask, why, options, right, asked, answered, fragment }] of sheets.entries()) {
+      expect(pages[index]).toContain(escaped(ask));
+      expect(pages[index]).toContain(`#${fragment}>`);
+      expect(pages[index]).not.toContain(escaped(why));
+      expect(pages[COURSE.length + index]).toContain(
+        `${escaped(en.option(right!, options[right!]!))}**\n\n${escaped(why)}`,
+      );
+      if (asked !== null) expect(asked.moments.length, fragment).toBeLessThan(answered!.moments.length);
+    }
+  },
+);
 
-test('the logs of a question do not say which entry will be overwritten', async () => {
+test('the logs of a question do not say which entry will be overwritten', { tags: 'slow' }, async () => {
   const { exhibit, moments, judgements } = (await lessonSheet(exhibits, courseLesson('minority-entry')!, 'en')).asked!;
   const panels = viewOf(exhibit, 'en').panels(moments.at(-1)!, judgements.at(-1)!.observed);
   const [n1] = logsAmong(panels, exhibit.words.en)!.rows;

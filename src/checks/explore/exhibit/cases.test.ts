@@ -17,7 +17,7 @@ function casesWith(commands: readonly string[]): ReadonlyMap<string, number> {
   return space.cases();
 }
 
-test('reads are judged where somebody reads, and nowhere else', () => {
+test('reads are judged where somebody reads, and nowhere else', { tags: 'slow' }, () => {
   const [written, read] = [casesWith(['put x 1']), casesWith(['get x'])];
   expect(written.get('ReadSafety')).toBeUndefined();
   expect(read.get('ReadSafety')).toBeGreaterThan(0);

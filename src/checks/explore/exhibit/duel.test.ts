@@ -19,24 +19,28 @@ function ask(exhibit: Exhibit, setup: Setup, early: boolean, states = 2_000, goa
   return judgeLiveness(exhibit, { setup, goals, early, states });
 }
 
-test('without back-off the duel has no end, though every message arrives; its run shows two rounds of it', () => {
-  const { verdict, loop, trace } = ask(paxos, paxos.search.setup(2, 2, ['back-off']), false, 700);
-  expect(verdict).toBe('lasso');
-  expect(loop).toEqual([
-    'deliver n1>n2#1 {"type":"Prepare","ballot":10}',
-    'deliver n2>n1#2 {"type":"Nack","ballot":10,"promised":11}',
-    'deliver n2>n1#1 {"type":"Prepare","ballot":11}',
-    'deliver n1>n2#2 {"type":"Nack","ballot":11,"promised":20}',
-  ]);
-  const ballots = replay(paxos.protocol, trace!).flatMap(({ packet }) =>
-    packet === null || !('ballot' in (packet.message as object))
-      ? []
-      : [(packet.message as { readonly ballot: number }).ballot],
-  );
-  expect(ballots).toEqual([10, 10, 11, 11, 20, 20, 21, 21]);
-});
+test(
+  'without back-off the duel has no end, though every message arrives; its run shows two rounds of it',
+  { tags: 'slow' },
+  () => {
+    const { verdict, loop, trace } = ask(paxos, paxos.search.setup(2, 2, ['back-off']), false, 700);
+    expect(verdict).toBe('lasso');
+    expect(loop).toEqual([
+      'deliver n1>n2#1 {"type":"Prepare","ballot":10}',
+      'deliver n2>n1#2 {"type":"Nack","ballot":10,"promised":11}',
+      'deliver n2>n1#1 {"type":"Prepare","ballot":11}',
+      'deliver n1>n2#2 {"type":"Nack","ballot":11,"promised":20}',
+    ]);
+    const ballots = replay(paxos.protocol, trace!).flatMap(({ packet }) =>
+      packet === null || !('ballot' in (packet.message as object))
+        ? []
+        : [(packet.message as { readonly ballot: number }).ballot],
+    );
+    expect(ballots).toEqual([10, 10, 11, 11, 20, 20, 21, 21]);
+  },
+);
 
-test('with back-off, or one proposer, a value is chosen, as long as timers are patient', () => {
+test('with back-off, or one proposer, a value is chosen, as long as timers are patient', { tags: 'slow' }, () => {
   const { scenario, ...setup } = paxos.search.setup(3, 1, []);
   const both = paxos.search.setup(2, 2, []);
   expect(ask(paxos, { ...both, bounds: { ...both.bounds, requests: 2 } }, false)).toMatchObject({
@@ -53,7 +57,7 @@ test('with back-off, or one proposer, a value is chosen, as long as timers are p
   ).toMatchObject({ verdict: 'reached' });
 });
 
-test('where timers fire at any moment two candidates outrun each other’s votes for ever', () => {
+test('where timers fire at any moment two candidates outrun each other’s votes for ever', { tags: 'slow' }, () => {
   const setup = raft.search.setup(2, 0, []);
   const { verdict, loop } = ask(
     raft,
@@ -95,17 +99,21 @@ function blocked(exhibit: Exhibit, setup: Setup, states: number): readonly strin
     : found.stem.actions.map((action, i) => space.describe(found.stem.states, i * space.width, action));
 }
 
-test('two-phase commit blocks if its coordinator crashes for good; three-phase commit does not', () => {
-  const two = twoPhase.search.setup(2, 1, []);
-  const run = blocked(twoPhase, { ...two, commands: ['add x 5'], timers: [] }, 2_000);
-  expect(run?.at(-1)).toBe('crash n1');
-  expect(run?.at(-2)).toMatch(/^deliver n1>n2#1 {"type":"PREPARE"/);
-  const { scenario, ...three } = threePhase.search.setup(2, 1, []);
-  const terminates: Setup = { ...three, scenario: { ...scenario, config: { variant: 'termination' } } };
-  expect(blocked(threePhase, terminates, 2_000)).toBeNull();
-  // Unless nobody ever suspects anybody.
-  expect(blocked(threePhase, { ...terminates, timers: [] }, 2_000)).toContain('crash n2');
-});
+test(
+  'two-phase commit blocks if its coordinator crashes for good; three-phase commit does not',
+  { tags: 'slow' },
+  () => {
+    const two = twoPhase.search.setup(2, 1, []);
+    const run = blocked(twoPhase, { ...two, commands: ['add x 5'], timers: [] }, 2_000);
+    expect(run?.at(-1)).toBe('crash n1');
+    expect(run?.at(-2)).toMatch(/^deliver n1>n2#1 {"type":"PREPARE"/);
+    const { scenario, ...three } = threePhase.search.setup(2, 1, []);
+    const terminates: Setup = { ...three, scenario: { ...scenario, config: { variant: 'termination' } } };
+    expect(blocked(threePhase, terminates, 2_000)).toBeNull();
+    // Unless nobody ever suspects anybody.
+    expect(blocked(threePhase, { ...terminates, timers: [] }, 2_000)).toContain('crash n2');
+  },
+);
 
 test('a fair scheduler comes to a decision from every state within so many steps; not if the coordinator is gone', () => {
   const graphOf = (exhibit: Exhibit, setup: Setup) => {

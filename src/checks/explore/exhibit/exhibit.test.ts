@@ -39,32 +39,36 @@ function wild(exhibit: Exhibit, servers = 3): Setup {
 }
 
 describe.each(EXHIBITS.map((exhibit) => [exhibit.protocol.name, exhibit] as const))('%s', (_, exhibit) => {
-  test('a step that is looked up leads where the kernel leads, and laws say of it what they say of the run', () => {
-    const space = new ExhibitSpace(exhibit, wild(exhibit), false);
-    const out = new Successors(space.width);
-    for (let seed = 1; seed <= 4; seed++) {
-      const dice = new Dice(seed);
-      const replay = new Replay(space);
-      let verdict = { ...initialJudgement(exhibit, space.cluster.scenario), observed: replay.observed };
-      for (let steps = 0; steps < 60; steps++) {
-        replay.successors(out);
-        if (out.count === 0) break;
-        const i = dice.below(out.count);
-        const [expected, broken] = [[...out.words.slice(i * space.width, (i + 1) * space.width)], out.verdicts[i]!];
-        const was = replay.world;
-        const choice = replay.take(out.actions[i]!);
-        expect([...replay.state], `seed ${seed}, ${JSON.stringify(choice)}`).toEqual(expected);
-        const moment = apply(exhibit.protocol, space.cluster.scenario, was, choice, 0);
-        const before = verdict.broken.length;
-        verdict = judgeMoment(exhibit, verdict, moment, was);
-        const news = verdict.broken.slice(before).map(({ law }) => law);
-        expect(news[0] ?? null, `seed ${seed}, ${JSON.stringify(choice)}`).toBe(
-          broken === 0 ? null : space.breach(broken).law,
-        );
-        if (broken !== 0) break;
+  test(
+    'a step that is looked up leads where the kernel leads, and laws say of it what they say of the run',
+    { tags: 'slow' },
+    () => {
+      const space = new ExhibitSpace(exhibit, wild(exhibit), false);
+      const out = new Successors(space.width);
+      for (let seed = 1; seed <= 4; seed++) {
+        const dice = new Dice(seed);
+        const replay = new Replay(space);
+        let verdict = { ...initialJudgement(exhibit, space.cluster.scenario), observed: replay.observed };
+        for (let steps = 0; steps < 60; steps++) {
+          replay.successors(out);
+          if (out.count === 0) break;
+          const i = dice.below(out.count);
+          const [expected, broken] = [[...out.words.slice(i * space.width, (i + 1) * space.width)], out.verdicts[i]!];
+          const was = replay.world;
+          const choice = replay.take(out.actions[i]!);
+          expect([...replay.state], `seed ${seed}, ${JSON.stringify(choice)}`).toEqual(expected);
+          const moment = apply(exhibit.protocol, space.cluster.scenario, was, choice, 0);
+          const before = verdict.broken.length;
+          verdict = judgeMoment(exhibit, verdict, moment, was);
+          const news = verdict.broken.slice(before).map(({ law }) => law);
+          expect(news[0] ?? null, `seed ${seed}, ${JSON.stringify(choice)}`).toBe(
+            broken === 0 ? null : space.breach(broken).law,
+          );
+          if (broken !== 0) break;
+        }
       }
-    }
-  });
+    },
+  );
 
   test('a state is a world: composed and taken apart it is the same', () => {
     const space = new ExhibitSpace(exhibit, wild(exhibit), false);

@@ -7,6 +7,7 @@ import raft from '#protocols/raft/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { proofOf, searchViolation, setupFor } from './find.ts';
 import { ExhibitSpace } from './space.ts';
@@ -27,7 +28,7 @@ const MISSED: readonly (readonly [Exhibit, rule: string, choices: number])[] = [
   [zab, 'persist-accepted-epoch', 6],
 ];
 
-test.each(MISSED.map(([exhibit, rule, choices]) => ({ name: exhibit.protocol.name, exhibit, rule, choices })))(
+sweep(MISSED.map(([exhibit, rule, choices]) => ({ name: exhibit.protocol.name, exhibit, rule, choices })))(
   '$name without $rule: $choices choices break a law that guards it',
   ({ exhibit, rule, choices }) => {
     const proof = searchViolation(exhibit, rule, 20_000)!;

@@ -49,6 +49,7 @@ const LONG = 700;
 
 test.each(exhibits.map((source) => [source.name, source] as const))(
   '%s: the laws of time, and no others, look at a clock',
+  { tags: 'slow' },
   async (_, { load }) => {
     const exhibit = await load();
     const marked = exhibit.laws.filter((law) => law.timed === true).map(({ name }) => name);

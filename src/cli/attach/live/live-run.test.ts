@@ -95,7 +95,7 @@ describe('the bus', () => {
     },
   );
 
-  test('the trace replays to the same worlds without programs, also through its text', async () => {
+  test('the trace replays to the same worlds without programs, also through its text', { tags: 'slow' }, async () => {
     const session = await startedSession(broadcast, '--rate', '20');
     await commands(session, 'clients on');
     for (const line of ['pause n1', 'stop', 'step', 'step', 'go', 'crash n2', 'resume n1', 'restart n2', 'loss 20%']) {
@@ -114,7 +114,7 @@ describe('the bus', () => {
     );
   });
 
-  test('the run ends when too many messages are in flight, and says so', async () => {
+  test('the run ends when too many messages are in flight, and says so', { tags: 'slow' }, async () => {
     const session = await startedSession(
       greeting((system) => () => {
         for (let n = 0; n < 2_100; n++) system.write(`{"dest":"n1","body":{"type":"more","n":${n}}}`);

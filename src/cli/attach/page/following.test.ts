@@ -51,7 +51,7 @@ function expectPresent(page: Follower, { live }: Session): void {
 }
 
 describe('following', () => {
-  test('the page plays with the run, less than 0.1 s behind it', async () => {
+  test('the page plays with the run, less than 0.1 s behind it', { tags: 'slow' }, async () => {
     const { session, page } = await begun(numberedBroadcast({ hasMistake: false }), '--rate', '100');
     await commands(session, 'clients on');
     for (let round = 0; round < 20; round++) {
@@ -98,53 +98,57 @@ describe('following', () => {
     }
   });
 
-  test('however late commands reach the lab, the run goes exactly when it is played and no dialog is open', async () => {
-    const { session, pages, page } = await begun();
-    const { lab } = page;
-    const gesture = fc.tuple(
-      fc.constantFrom('play', 'pause', 'open', 'close', 'act'),
-      fc.nat(150),
-      fc.constantFrom(0, 40, 200),
-    );
-    const property = fc.asyncProperty(fc.array(gesture, { maxLength: 7, size: 'max' }), async (gestures) => {
-      lab.openDialog(null);
-      lab.play();
-      await pass(500);
-      let [isPlayed, isOpen] = [true, false];
-      for (const [what, wait, delay] of gestures) {
-        pages.delay = delay;
-        if (what === 'play' || what === 'pause') {
-          lab[what]();
-          isPlayed = what === 'play';
-        } else if (what === 'act') void lab.choose(parse('hold n0-n2'));
-        else {
-          isOpen = what === 'open';
-          lab.openDialog(isOpen ? { type: 'network' } : null);
+  test(
+    'however late commands reach the lab, the run goes exactly when it is played and no dialog is open',
+    { tags: 'slow' },
+    async () => {
+      const { session, pages, page } = await begun();
+      const { lab } = page;
+      const gesture = fc.tuple(
+        fc.constantFrom('play', 'pause', 'open', 'close', 'act'),
+        fc.nat(150),
+        fc.constantFrom(0, 40, 200),
+      );
+      const property = fc.asyncProperty(fc.array(gesture, { maxLength: 7, size: 'max' }), async (gestures) => {
+        lab.openDialog(null);
+        lab.play();
+        await pass(500);
+        let [isPlayed, isOpen] = [true, false];
+        for (const [what, wait, delay] of gestures) {
+          pages.delay = delay;
+          if (what === 'play' || what === 'pause') {
+            lab[what]();
+            isPlayed = what === 'play';
+          } else if (what === 'act') void lab.choose(parse('hold n0-n2'));
+          else {
+            isOpen = what === 'open';
+            lab.openDialog(isOpen ? { type: 'network' } : null);
+          }
+          await pass(wait);
         }
-        await pass(wait);
-      }
-      await pass(2_500);
-      expect([!session.live.isStopped, shown(page).status === 'playing']).toEqual([isPlayed && !isOpen, isPlayed]);
-    });
-    // A dialog that closes before its `stop` is answered; one that opens while a frame waits for an act.
-    const examples = [
-      [
+        await pass(2_500);
+        expect([!session.live.isStopped, shown(page).status === 'playing']).toEqual([isPlayed && !isOpen, isPlayed]);
+      });
+      // A dialog that closes before its `stop` is answered; one that opens while a frame waits for an act.
+      const examples = [
         [
-          ['open', 0, 200],
-          ['close', 0, 0],
+          [
+            ['open', 0, 200],
+            ['close', 0, 0],
+          ],
         ],
-      ],
-      [
         [
-          ['open', 0, 200],
-          ['act', 0, 0],
-          ['close', 5, 0],
-          ['open', 0, 200],
+          [
+            ['open', 0, 200],
+            ['act', 0, 0],
+            ['close', 5, 0],
+            ['open', 0, 200],
+          ],
         ],
-      ],
-    ] as never;
-    await fc.assert(property, { seed: 1, numRuns: 100, examples });
-  });
+      ] as never;
+      await fc.assert(property, { seed: 1, numRuns: 100, examples });
+    },
+  );
 
   test('a slow picture falls behind while the programs go on, and there is a way back', async () => {
     const { session, page } = await begun();

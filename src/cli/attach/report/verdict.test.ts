@@ -95,31 +95,35 @@ test('ids that differ in their 64th bit are different', async () => {
   expect((await testRun(wide(0n), `-w unique-ids ${CALM}`)).verdict.lines[1]).toContain('the id 9223372036854775808 ');
 });
 
-test('verdicts on lin-kv are those of `check` with the strict register', { timeout: 60_000 }, async () => {
-  /** Refuses every fifth request; with the mistake, after it has passed it on. */
-  const refusing = (hasMistake: boolean) =>
-    serverOf((server) => {
-      let count = 0;
-      const pass = async (body: never) => {
-        const isRefused = (count += 1) % 5 === 0;
-        if (isRefused && !hasMistake) return failure(11);
-        const { in_reply_to: _, ...reply } = await server.call('lin-kv', body);
-        return isRefused ? failure(11) : reply;
-      };
-      return { read: pass, write: pass, cas: pass };
-    });
-  const states: string[] = [];
-  for (const code of [refusing(false), refusing(true), programs.proxy('seq-kv'), programs.proxy('lww-kv')])
-    for (const seed of [1, 2, 3]) {
-      const { verdict, branch } = await testRun(code, `-w lin-kv --time-limit 2 --timeout 200ms --seed ${seed}`);
-      const { code: exit, err } = await labOn(branch, 'check history.edn --model cas-register-strict');
-      expect([['pass', 'fail'][exit], err]).toEqual([verdict.state, '']);
-      states.push(verdict.state);
-    }
-  expect(states.join(' ')).toMatchInlineSnapshot(`"pass pass pass fail pass pass fail pass fail fail fail fail"`);
-});
+test(
+  'verdicts on lin-kv are those of `check` with the strict register',
+  { tags: 'slow', timeout: 60_000 },
+  async () => {
+    /** Refuses every fifth request; with the mistake, after it has passed it on. */
+    const refusing = (hasMistake: boolean) =>
+      serverOf((server) => {
+        let count = 0;
+        const pass = async (body: never) => {
+          const isRefused = (count += 1) % 5 === 0;
+          if (isRefused && !hasMistake) return failure(11);
+          const { in_reply_to: _, ...reply } = await server.call('lin-kv', body);
+          return isRefused ? failure(11) : reply;
+        };
+        return { read: pass, write: pass, cas: pass };
+      });
+    const states: string[] = [];
+    for (const code of [refusing(false), refusing(true), programs.proxy('seq-kv'), programs.proxy('lww-kv')])
+      for (const seed of [1, 2, 3]) {
+        const { verdict, branch } = await testRun(code, `-w lin-kv --time-limit 2 --timeout 200ms --seed ${seed}`);
+        const { code: exit, err } = await labOn(branch, 'check history.edn --model cas-register-strict');
+        expect([['pass', 'fail'][exit], err]).toEqual([verdict.state, '']);
+        states.push(verdict.state);
+      }
+    expect(states.join(' ')).toMatchInlineSnapshot(`"pass pass pass fail pass pass fail pass fail fail fail fail"`);
+  },
+);
 
-test('where the monitor gives up, the whole run is judged', { timeout: 60_000 }, async () => {
+test('where the monitor gives up, the whole run is judged', { tags: 'slow', timeout: 60_000 }, async () => {
   const wrongAt = (key: number | null) =>
     serverOf((server) => {
       const pass = (body: never) => server.call('lin-kv', body).then(({ in_reply_to: _, ...reply }) => reply);
@@ -135,6 +139,7 @@ test('where the monitor gives up, the whole run is judged', { timeout: 60_000 },
 
 test.for(['txn-list-append', 'txn-rw-register'])(
   'an anomaly of %s is the same for `replay` and `check`',
+  { tags: 'slow' },
   async (workload) => {
     const flags = `-w ${workload} --nemesis none --time-limit 1 --rate 100 --consistency-model serializable`;
     const { verdict, branch } = await testRun(programs.transactions('lin-kv', 'blind-write'), flags);

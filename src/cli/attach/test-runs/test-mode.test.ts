@@ -33,25 +33,29 @@ async function tested(code: ProgramCode, ...more: readonly string[]) {
 const SMALL = ['--rate', '12', '--settle', '400ms'];
 const wrong = numberedBroadcast({ hasMistake: true });
 
-test('random faults find the mistake, and are shortened to a script that fails as often as it says', async () => {
-  const { exit, text, files } = await tested(wrong, ...SMALL, '--nemesis', 'delay', '--runs', '4');
-  expect(exit).toBe(1);
-  await expect(text).toMatchFileSnapshot('testdata/test-mode.txt');
-  const [, seed, script] = /--seed (\d+) --faults '(.*)' --/.exec(text)!;
-  const again = await tested(wrong, ...SMALL, '--seed', seed!, '--faults', script!, '--runs', '2', '--json');
-  expect(JSON.parse(again.text)).toMatchObject({ failed: 2, failure: { faults: [script], failsIn: null } });
-  vi.useRealTimers();
-  const environment = {
-    exhibits: [],
-    write: () => undefined,
-    log: () => undefined,
-    read: (path: string) => files.get(path)!,
-    save: () => undefined,
-  };
-  expect(await lab(['replay', `failed-seed-${seed}.lab.json`], environment)).toBe(1);
-});
+test(
+  'random faults find the mistake, and are shortened to a script that fails as often as it says',
+  { tags: 'slow' },
+  async () => {
+    const { exit, text, files } = await tested(wrong, ...SMALL, '--nemesis', 'delay', '--runs', '4');
+    expect(exit).toBe(1);
+    await expect(text).toMatchFileSnapshot('testdata/test-mode.txt');
+    const [, seed, script] = /--seed (\d+) --faults '(.*)' --/.exec(text)!;
+    const again = await tested(wrong, ...SMALL, '--seed', seed!, '--faults', script!, '--runs', '2', '--json');
+    expect(JSON.parse(again.text)).toMatchObject({ failed: 2, failure: { faults: [script], failsIn: null } });
+    vi.useRealTimers();
+    const environment = {
+      exhibits: [],
+      write: () => undefined,
+      log: () => undefined,
+      read: (path: string) => files.get(path)!,
+      save: () => undefined,
+    };
+    expect(await lab(['replay', `failed-seed-${seed}.lab.json`], environment)).toBe(1);
+  },
+);
 
-test('the corrected program passes', async () => {
+test('the corrected program passes', { tags: 'slow' }, async () => {
   const { exit, text, files } = await tested(
     numberedBroadcast({ hasMistake: false }),
     '--runs',

@@ -32,7 +32,7 @@ test('every workload has a correct program', () => {
 
 test.for(CORRECT)(
   'a correct program passes under random faults: %s',
-  { timeout: 5_000 * SEEDS + 20_000 },
+  { tags: 'slow', timeout: 5_000 * SEEDS + 20_000 },
   async ([flags, code]) => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { verdict } = await testRun(code, `${flags} --seed ${seed}`);
@@ -112,7 +112,7 @@ const MISTAKES: readonly (readonly [law: string, name: string, code: ProgramCode
   ['CommittedOffsets', 'lists the end of the log', programs.kafka('lists-the-end'), `-w kafka ${CALM} --time-limit 3`],
 ];
 
-test('each planted mistake breaks its law, and the verdict says how', { timeout: 60_000 }, async () => {
+test('each planted mistake breaks its law, and the verdict says how', { tags: 'slow', timeout: 60_000 }, async () => {
   let text = '';
   for (const [law, name, code, flags, faults] of MISTAKES) {
     const { verdict } = await testRun(code, flags, faults);

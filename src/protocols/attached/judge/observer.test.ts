@@ -144,7 +144,7 @@ test('the panel of a counter and of logs says what each server lacks', () => {
   expect(panelsOf(observe('echo'))).toEqual([['Figures']]);
 });
 
-test('a run of 20,000 operations keeps all its values', () => {
+test('a run of 20,000 operations keeps all its values', { tags: 'slow' }, () => {
   const values = Array.from({ length: 20_000 }, (_, value) => value);
   const lines = [...values.map((value) => `n0 add ${value} = null`), `n1 final read = [${values.slice(2).join()}]`];
   expect(observe('g-set', ...lines).violations).toEqual({

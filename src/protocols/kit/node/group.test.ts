@@ -32,6 +32,7 @@ import {
 } from '#testing/bank.ts';
 import { errorsIn } from '#testing/judge.ts';
 import { randomTest } from '#testing/random-run.ts';
+import { sweep } from '#testing/sweep.ts';
 import { opOf } from './command.ts';
 import type { Applied, Group } from './group.ts';
 
@@ -114,21 +115,25 @@ const PLAYED = LOGS.map((log) => ({
 }));
 
 describe.each(PLAYED)('a bank on $name', ({ group, runs, installs }) => {
-  test('the runs have leader changes, restarts, snapshots that are sent, events and refused commands', () => {
-    const moments = runs.flatMap((run) => run());
-    const applied = moments.flatMap(appliedIn);
-    const noted = (name: string) =>
-      moments.filter(({ effects }) => effects.some((one) => one.type === 'note' && one.note === name)).length;
-    expect(moments.flatMap(({ world }) => errorsIn(world))).toEqual([]);
-    expect(new Set(applied.map(({ epoch }) => epoch)).size).toBeGreaterThan(2);
-    expect(Math.min(noted('restarted'), noted('snapshot-taken'), noted(installs))).toBeGreaterThan(2);
-    expect(applied.filter(({ events }) => events.length > 0).length).toBeGreaterThan(10);
-    expect(applied.filter(({ result }) => result === false).length).toBeGreaterThan(10);
-    const sent = moments.flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one] : [])));
-    expect(sent.filter(({ message }) => canonical(message).includes('ClientReply'))).toEqual([]);
-  });
+  test(
+    'the runs have leader changes, restarts, snapshots that are sent, events and refused commands',
+    { tags: 'slow' },
+    () => {
+      const moments = runs.flatMap((run) => run());
+      const applied = moments.flatMap(appliedIn);
+      const noted = (name: string) =>
+        moments.filter(({ effects }) => effects.some((one) => one.type === 'note' && one.note === name)).length;
+      expect(moments.flatMap(({ world }) => errorsIn(world))).toEqual([]);
+      expect(new Set(applied.map(({ epoch }) => epoch)).size).toBeGreaterThan(2);
+      expect(Math.min(noted('restarted'), noted('snapshot-taken'), noted(installs))).toBeGreaterThan(2);
+      expect(applied.filter(({ events }) => events.length > 0).length).toBeGreaterThan(10);
+      expect(applied.filter(({ result }) => result === false).length).toBeGreaterThan(10);
+      const sent = moments.flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one] : [])));
+      expect(sent.filter(({ message }) => canonical(message).includes('ClientReply'))).toEqual([]);
+    },
+  );
 
-  test.each(runs)('all servers apply what one bank alone would, and hold its state (run %#)', (run) => {
+  sweep(runs)('all servers apply what one bank alone would, and hold its state (run %#)', (run) => {
     const history = new Map<number, Applied<BankEvent>>();
     for (const one of run().flatMap(appliedIn)) {
       expect(canonical(history.get(one.index) ?? one)).toBe(canonical(one));

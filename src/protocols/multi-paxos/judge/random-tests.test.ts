@@ -11,7 +11,7 @@ import { randomPaxos } from './random-tests.ts';
 
 const RUNS = 45;
 
-test('no law breaks, nothing throws, and most runs get something done', () => {
+test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
@@ -43,7 +43,7 @@ test.each(VARIANTS)('the same scenario leads to the same world: %s', (variant) =
   }
 });
 
-test('every note of a random test has words that say something', () => {
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
   const notes = multiPaxos.words.en.notes;
   for (let seed = 1; seed <= 10; seed++) {
@@ -63,7 +63,7 @@ test('every note of a random test has words that say something', () => {
 /** The first seed whose random test shows that the rule is gone. */
 const OWN_TESTS = [['resend-proposals', 'DecidedInTime', 3]] as const;
 
-test.each(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, law, seed) => {
+test.each(OWN_TESTS)('without %s its own test breaks %s, and with it none', { tags: 'slow' }, (rule, law, seed) => {
   const randomTest = randomPaxos(seed, [rule]);
   const broken = judge(
     multiPaxos,

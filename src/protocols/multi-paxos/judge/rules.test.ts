@@ -14,6 +14,7 @@ import type { PaxosLaw } from './laws.ts';
 import type { LessonId } from '#protocols/multi-paxos/lessons/lessons.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/lessons/lesson-spec.ts';
 import { MANUAL_ELECTIONS } from '#protocols/multi-paxos/lessons/lessons.ts';
+import { sweep } from '#testing/sweep.ts';
 import type { MultiPaxosRule } from './rules.ts';
 import { randomPaxos } from './random-tests.ts';
 
@@ -163,7 +164,7 @@ function foundWithin(rule: MultiPaxosRule, { law, seeds }: Extract<Proof, { seed
 }
 
 describe('without the rule a law is broken', () => {
-  test.each(MULTI_PAXOS_RULES)('%s', (rule) => {
+  sweep(MULTI_PAXOS_RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
     expect(multiPaxos.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
     if ('seeds' in proof) return expect(foundWithin(rule, proof)).toBe(true);

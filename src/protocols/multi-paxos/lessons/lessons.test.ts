@@ -19,6 +19,7 @@ import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { LessonId } from './lessons.ts';
 import type { NoteTerms } from '#protocols/multi-paxos/node/notes.ts';
 import type { ServerState } from '#protocols/multi-paxos/node/state.ts';
+import { sweep } from '#testing/sweep.ts';
 
 type Run = LessonRun<PaxosObserved>;
 
@@ -349,7 +350,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 };
 
 describe('a lesson ends as its words say', () => {
-  test.each(namesOf(multiPaxos))('%s', (id) => {
+  sweep(namesOf(multiPaxos))('%s', (id) => {
     const run = replayed(id);
     expectVerdict(multiPaxos, id, run);
     CLAIMS[id]!(run);

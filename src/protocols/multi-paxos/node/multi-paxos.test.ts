@@ -113,7 +113,7 @@ class Witness {
   }
 }
 
-test('values never part, and once the faults end everybody executes the same', () => {
+test('values never part, and once the faults end everybody executes the same', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.integer(), config, faults, (seed, settings, randomTest) => {
       const scenario = scenarioOf(seed, settings, randomTest);

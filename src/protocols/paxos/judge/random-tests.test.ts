@@ -10,7 +10,7 @@ import { randomPaxos } from './random-tests.ts';
 
 const RUNS = 200;
 
-test('no law breaks, nothing throws, and most runs get something done', () => {
+test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
@@ -39,7 +39,7 @@ test('the same scenario leads to the same world', () => {
   );
 });
 
-test('every note of a random test has words that say something', () => {
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
   const notes = paxos.words.en.notes;
   for (let seed = 1; seed <= 60; seed++) {

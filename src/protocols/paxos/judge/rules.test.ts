@@ -27,6 +27,7 @@ import { judge } from '#testing/judge.ts';
 import { describe, expect, test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';
 import type { LessonId } from '#protocols/paxos/lessons/lessons.ts';
+import { sweep } from '#testing/sweep.ts';
 import type { PaxosLaw } from './laws.ts';
 import type { PaxosRule } from './rules.ts';
 import { randomPaxos } from './random-tests.ts';
@@ -90,7 +91,7 @@ describe('without the rule a law is broken', () => {
     expect(breaks({ scenario: { ...scenario, off: [rule] }, until }, law)).toBe(true);
   });
 
-  test.each(PAXOS_RULES.filter((rule) => PROOFS[rule].randomTest !== null))('%s, in a random test', (rule) => {
+  sweep(PAXOS_RULES.filter((rule) => PROOFS[rule].randomTest !== null))('%s, in a random test', (rule) => {
     const { law, seeds } = PROOFS[rule].randomTest!;
     expect(paxos.rules.find(({ id }) => id === rule)!.guards).toContain(law);
     const randomTests = Array.from({ length: seeds }, (_, i) => randomPaxos(i + 1, [rule]));

@@ -15,6 +15,7 @@ import type { PaxosObserved } from '#protocols/paxos/judge/observer.ts';
 import paxos from '#protocols/paxos/index.ts';
 import type { LessonId } from './lessons.ts';
 import type { NoteTerms } from '#protocols/paxos/node/notes.ts';
+import { sweep } from '#testing/sweep.ts';
 
 type Run = LessonRun<PaxosObserved>;
 
@@ -283,7 +284,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 };
 
 describe('a lesson ends as its words say', () => {
-  test.each(namesOf(paxos))('%s', (id) => {
+  sweep(namesOf(paxos))('%s', (id) => {
     const run = replayLesson<PaxosObserved>(paxos, id);
     expectVerdict(paxos, id, run);
     CLAIMS[id]!(run);

@@ -119,7 +119,7 @@ function live(scenario: Scenario): PaxosWorld {
   return world;
 }
 
-test('stays safe under faults and decides when they end', () => {
+test('stays safe under faults and decides when they end', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.nat(), config, faults, (seed, settings, randomTest) => {
       const world = live(scenarioOf(seed, settings, randomTest));

@@ -14,6 +14,7 @@ import type { EtcdEvent } from './lines.ts';
 import { etcdTrace } from './trace.ts';
 import { IMPOSSIBLE } from './translation.ts';
 import raft from '#protocols/raft/index.ts';
+import { sweep } from '#testing/sweep.ts';
 
 interface Line {
   readonly tag: string;
@@ -73,11 +74,14 @@ const names = (lines: readonly string[]): readonly string[] =>
 
 const SAMPLE = '../shared/histories/traces/etcd-raft/p400.ndjson';
 
-test.skipIf(!existsSync(SAMPLE))('the specification of these tests accepts what etcd itself has written', () => {
-  const lines = readFileSync(SAMPLE, 'utf8').trim().split('\n');
-  expect(lines).toHaveLength(400);
-  expect(firstRejectedLine(lines)).toBeNull();
-});
+test.skipIf(!existsSync(SAMPLE))(
+  'the specification of these tests accepts what etcd itself has written (skipped without ../shared)',
+  () => {
+    const lines = readFileSync(SAMPLE, 'utf8').trim().split('\n');
+    expect(lines).toHaveLength(400);
+    expect(firstRejectedLine(lines)).toBeNull();
+  },
+);
 
 const WORK = `
   30ms request c1 workload 20ms
@@ -88,39 +92,40 @@ const WORK = `
   1200ms partition n1 | n2, n3
   1700ms heal`;
 
-test.each([1, 3, 5])(
-  'a cluster of %i: elections, commits, crashes, restarts and lost messages are accepted',
-  (servers) => {
-    const plan = servers === 1 ? '30ms request c1 workload 20ms\n700ms crash n1\n800ms restart n1' : WORK;
-    const lines = traceOf(
-      cluster(servers, plan, {}, { network: { ...DEFAULT_NETWORK, loss: 0.05, duplicate: 0.05 } }),
-      1_800,
-    );
-    expect(firstRejectedLine(lines)).toBeNull();
-    expect(ending(lines)).toBeNull();
-    const printed = names(lines);
-    for (const name of ['BecomeCandidate', 'BecomeLeader', 'Replicate', 'Commit', 'Ready', 'InitState'])
+sweep([1, 3, 5])('a cluster of %i: elections, commits, crashes, restarts and lost messages are accepted', (servers) => {
+  const plan = servers === 1 ? '30ms request c1 workload 20ms\n700ms crash n1\n800ms restart n1' : WORK;
+  const lines = traceOf(
+    cluster(servers, plan, {}, { network: { ...DEFAULT_NETWORK, loss: 0.05, duplicate: 0.05 } }),
+    1_800,
+  );
+  expect(firstRejectedLine(lines)).toBeNull();
+  expect(ending(lines)).toBeNull();
+  const printed = names(lines);
+  for (const name of ['BecomeCandidate', 'BecomeLeader', 'Replicate', 'Commit', 'Ready', 'InitState'])
+    expect(printed, name).toContain(name);
+  if (servers > 1)
+    for (const name of ['ReceiveAppendEntriesRequest', 'ReceiveRequestVoteResponse', 'BecomeFollower'])
       expect(printed, name).toContain(name);
-    if (servers > 1)
-      for (const name of ['ReceiveAppendEntriesRequest', 'ReceiveRequestVoteResponse', 'BecomeFollower'])
-        expect(printed, name).toContain(name);
-    expect(printed.filter((name) => name === 'Commit').length).toBeGreaterThan(10);
+  expect(printed.filter((name) => name === 'Commit').length).toBeGreaterThan(10);
+});
+
+test(
+  'every run under random faults is accepted to its end, or up to where it says why it ends',
+  { tags: 'slow' },
+  () => {
+    const ends = new Map<string | null, number>();
+    for (let seed = 1; seed <= 24; seed++) {
+      const randomTest = randomRaft(seed);
+      const lines = traceOf(randomTest.scenario, 700, withTornSteps(randomTest));
+      expect(firstRejectedLine(lines), `seed ${seed}`).toBeNull();
+      const end = ending(lines);
+      ends.set(end, (ends.get(end) ?? 0) + 1);
+    }
+    expect(ends.get(null)).toBeGreaterThan(6);
+    for (const end of [IMPOSSIBLE.members, IMPOSSIBLE.writes, IMPOSSIBLE.term])
+      expect(ends.get(end), end).toBeGreaterThan(0);
   },
 );
-
-test('every run under random faults is accepted to its end, or up to where it says why it ends', () => {
-  const ends = new Map<string | null, number>();
-  for (let seed = 1; seed <= 24; seed++) {
-    const randomTest = randomRaft(seed);
-    const lines = traceOf(randomTest.scenario, 700, withTornSteps(randomTest));
-    expect(firstRejectedLine(lines), `seed ${seed}`).toBeNull();
-    const end = ending(lines);
-    ends.set(end, (ends.get(end) ?? 0) + 1);
-  }
-  expect(ends.get(null)).toBeGreaterThan(6);
-  for (const end of [IMPOSSIBLE.members, IMPOSSIBLE.writes, IMPOSSIBLE.term])
-    expect(ends.get(end), end).toBeGreaterThan(0);
-});
 
 /** Every planted error is found where it stands or soon after. */
 const PLANTED: readonly (readonly [what: string, plant: (line: string) => string])[] = [
@@ -170,7 +175,7 @@ const PLANTED: readonly (readonly [what: string, plant: (line: string) => string
   ],
 ];
 
-test.each(PLANTED)('the specification objects to %s', (_, plant) => {
+sweep(PLANTED)('the specification objects to %s', (_, plant) => {
   const lines = traceOf(
     cluster(
       3,
@@ -194,7 +199,7 @@ const BROKEN: readonly (readonly [rule: string, plan: string])[] = [
   ['majority-quorum', '20ms partition n1,n2 | n3\n30ms fire n1 election'],
 ];
 
-test.each(BROKEN)('a server without the rule %s is found out, for some seed', (rule, plan) => {
+sweep(BROKEN)('a server without the rule %s is found out, for some seed', (rule, plan) => {
   const runs = Array.from({ length: 8 }, (_, seed) =>
     cluster(
       3,
@@ -211,7 +216,7 @@ test.each(BROKEN)('a server without the rule %s is found out, for some seed', (r
   expect(runs.every((scenario) => firstRejectedLine(traceOf({ ...scenario, off: [] }, 300)) === null)).toBe(true);
 });
 
-test('of the lessons, those in which a server does what etcd must not are found out', () => {
+test('of the lessons, those in which a server does what etcd must not are found out', { tags: 'slow' }, () => {
   const seen = raft.lessons.map(({ id, scenario, until }) => {
     const [beginning, ...moments] = [...play(raft.protocol, scenario, clockScheduler(scenario), 600)].filter(
       ({ world }) => world.now <= until,

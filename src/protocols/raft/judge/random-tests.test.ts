@@ -10,11 +10,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { sweep } from '#testing/sweep.ts';
 import { raftTests, randomRaft } from './random-tests.ts';
 
 const RUNS = 120;
 
-test('no law breaks, nothing throws, and most runs get something done', () => {
+test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
@@ -30,7 +31,7 @@ test('no law breaks, nothing throws, and most runs get something done', () => {
   expect(seen.get('Answered')).toBeGreaterThan(RUNS * 0.7);
 });
 
-test('servers that an operator stops, leaders above all, and starts again break no law', () => {
+test('servers that an operator stops, leaders above all, and starts again break no law', { tags: 'slow' }, () => {
   let handedOver = 0;
   for (let seed = 1; seed <= 24; seed++) {
     const { scenario, until, ...randomTest } = raftTests(seed, []);
@@ -143,7 +144,7 @@ test('the same scenario leads to the same world', () => {
   );
 });
 
-test('every note of a random test has words that say something', () => {
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
   const notes = raft.words.en.notes;
   for (let seed = 1; seed <= 12; seed++) {
@@ -169,7 +170,7 @@ const OWN_TESTS = [
   ['timer-for-new-voters', 'LeaderInTime', 22],
 ] as const;
 
-test.each(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, law, seed) => {
+sweep(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, law, seed) => {
   const randomTest = raftTests(seed, [rule]);
   const broken = judge(
     raft,

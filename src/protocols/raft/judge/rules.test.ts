@@ -14,6 +14,7 @@ import type { RaftLaw } from './laws.ts';
 import { CORRECTIONS } from '#protocols/raft/node/corrections.ts';
 import { MANUAL_ELECTIONS, type LessonId } from '#protocols/raft/lessons/lessons.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { sweep } from '#testing/sweep.ts';
 import { RAFT_RULES, type RaftRule } from './rules.ts';
 import { randomRaft } from './random-tests.ts';
 
@@ -208,7 +209,7 @@ function foundWithin(rule: RaftRule, { law, seeds, from = 1 }: Extract<Proof, { 
 }
 
 describe('without the rule a law is broken', () => {
-  test.each(IDS)('%s', (rule) => {
+  sweep(IDS)('%s', (rule) => {
     const proof = PROOFS[rule];
     expect(raft.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
     if ('seeds' in proof) return expect(foundWithin(rule, proof)).toBe(true);

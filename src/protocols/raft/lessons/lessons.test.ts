@@ -14,6 +14,7 @@ import type { RaftObserved } from '#protocols/raft/judge/observer.ts';
 import raft from '#protocols/raft/index.ts';
 import type { LessonId } from './lessons.ts';
 import type { NoteTerms } from '#protocols/raft/node/notes.ts';
+import { sweep } from '#testing/sweep.ts';
 
 type Run = LessonRun<RaftObserved>;
 
@@ -279,7 +280,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 };
 
 describe('a lesson ends as its words say', () => {
-  test.each(namesOf(raft))('%s', (id) => {
+  sweep(namesOf(raft))('%s', (id) => {
     const run = replayLesson<RaftObserved>(raft, id);
     expectVerdict(raft, id, run);
     CLAIMS[id]!(run);

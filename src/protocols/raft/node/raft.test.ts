@@ -128,7 +128,7 @@ function live(scenario: Scenario): RaftWorld {
   return world;
 }
 
-test('stays safe under faults and heals when they end', () => {
+test('stays safe under faults and heals when they end', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.nat(), config, faults, (seed, settings, randomTest) => {
       const world = live(scenarioOf(seed, settings, randomTest));

@@ -29,29 +29,33 @@ function restless({ nodes }: World): readonly string[] {
   });
 }
 
-test('no law breaks, nothing throws, and in the end nobody waits, no hint is left, and every key lies where one ring has it', () => {
-  const seen = new Map<string, number>();
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
-      const randomTest = randomRing(seed);
-      const { broken, sighted, world, observed } = judge(
-        ring,
-        randomTest.scenario,
-        randomTest.until,
-        withTornSteps(randomTest),
-      );
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
-      expect([restless(world), (observed as RingObserved).era === null], `seed ${seed}`).toEqual([[], false]);
-      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
-    }),
-    { numRuns: RUNS, seed: 1 },
-  );
-  expect(seen.get('Written')).toBe(RUNS);
-  expect(seen.get('HintDelivered')).toBeGreaterThan(RUNS * 0.6);
-  expect(seen.get('Siblings')).toBeGreaterThan(RUNS * 0.3);
-});
+test(
+  'no law breaks, nothing throws, and in the end nobody waits, no hint is left, and every key lies where one ring has it',
+  { tags: 'slow' },
+  () => {
+    const seen = new Map<string, number>();
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
+        const randomTest = randomRing(seed);
+        const { broken, sighted, world, observed } = judge(
+          ring,
+          randomTest.scenario,
+          randomTest.until,
+          withTornSteps(randomTest),
+        );
+        expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+        expect([restless(world), (observed as RingObserved).era === null], `seed ${seed}`).toEqual([[], false]);
+        for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+      }),
+      { numRuns: RUNS, seed: 1 },
+    );
+    expect(seen.get('Written')).toBe(RUNS);
+    expect(seen.get('HintDelivered')).toBeGreaterThan(RUNS * 0.6);
+    expect(seen.get('Siblings')).toBeGreaterThan(RUNS * 0.3);
+  },
+);
 
-test('the same where a server is removed, which may come back and join again', () => {
+test('the same where a server is removed, which may come back and join again', { tags: 'slow' }, () => {
   const removed: unknown[] = [];
   for (let seed = 1; seed <= 36; seed += 5) {
     const randomTest = ringTests(seed);
@@ -88,7 +92,7 @@ test('the same scenario leads to the same world', () => {
   expect(canonical(first)).toBe(canonical(second));
 });
 
-test('every note of a random test has words that say something', () => {
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
   const notes = ring.words.en.notes;
   for (let seed = 1; seed <= 8; seed++) {

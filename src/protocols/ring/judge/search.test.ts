@@ -4,6 +4,7 @@ import { searchViolation, setupFor } from '#checks/explore/exhibit/find.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import { expect, test } from 'vitest';
 import ring from '#protocols/ring/index.ts';
+import { sweep } from '#testing/sweep.ts';
 import type { RingRule } from './rules.ts';
 
 test('a write and a read of three servers, in every order in which messages may arrive', () => {
@@ -21,7 +22,7 @@ test('a write and a read of three servers, in every order in which messages may 
 
 const FOUND: readonly RingRule[] = ['read-quorum', 'hints-do-not-count', 'dots', 'greatest-timestamp'];
 
-test.each(FOUND)('without %s', (rule) => {
+sweep(FOUND)('without %s', (rule) => {
   const { verdict, trace } = searchViolation(ring, rule, 100_000)!;
   expect(ring.rules.find(({ id }) => id === rule)!.guards).toContain(verdict.law);
   expect(trace.scenario.off).toEqual([rule]);

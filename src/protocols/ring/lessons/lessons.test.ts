@@ -1,12 +1,13 @@
 /** Every lesson is replayed to its end, and what its words claim is looked for there. */
 import { items } from '#base/sequence.ts';
 import { expectVerdict, replayLesson, type LessonRun } from '#testing/lesson-run.ts';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import type { RingObserved } from '#protocols/ring/judge/observer.ts';
 import ring from '#protocols/ring/index.ts';
 import { LESSON_IDS, type LessonId } from './lessons.ts';
 import type { NoteTerms } from '#protocols/ring/node/notes.ts';
 import { withinVersions } from '#protocols/ring/view/pbs.ts';
+import { sweep } from '#testing/sweep.ts';
 
 type Run = LessonRun<RingObserved>;
 
@@ -180,7 +181,7 @@ const CLAIMS: { readonly [L in LessonId]?: (run: Run) => void } = {
 };
 
 describe('at the end of each lesson stands what its words claim', () => {
-  test.each(LESSON_IDS)('%s', (id) => {
+  sweep(LESSON_IDS)('%s', (id) => {
     const run = replayLesson<RingObserved>(ring, id);
     expectVerdict(ring, id, run);
     expect(CLAIMS[id] !== undefined || BROKEN.includes(id)).toBe(true);

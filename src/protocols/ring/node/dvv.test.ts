@@ -45,7 +45,7 @@ const OPERATIONS: { readonly [operation: string]: () => string } = {
 
 const TABLE = '../shared/vectors/dotted_version_vectors.tsv';
 
-describe.skipIf(!existsSync(TABLE))('the published cases', () => {
+describe.skipIf(!existsSync(TABLE))('the published cases (skipped without ../shared)', () => {
   const rows = existsSync(TABLE)
     ? readFileSync(TABLE, 'utf8')
         .split('\n')

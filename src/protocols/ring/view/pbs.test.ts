@@ -10,10 +10,11 @@ import { describe, expect, test } from 'vitest';
 import { withinVersions } from './pbs.ts';
 import { ring } from '#protocols/ring/ring.ts';
 import type { Message } from '#protocols/ring/node/state.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const TABLE = '../shared/vectors/pbs_quorum.tsv';
 
-describe.skipIf(!existsSync(TABLE))('the published table', () => {
+describe.skipIf(!existsSync(TABLE))('the published table (skipped without ../shared)', () => {
   const rows = existsSync(TABLE)
     ? readFileSync(TABLE, 'utf8')
         .split('\n')
@@ -102,7 +103,7 @@ function measured(r: number, w: number, reads: number): readonly number[] {
 }
 
 describe('the running protocol, where quorums are drawn by chance and never grow', () => {
-  test.each([
+  sweep([
     [1, 1, 500],
     [1, 2, 300],
     [2, 1, 300],

@@ -46,27 +46,31 @@ function differing({ nodes }: World): readonly string[] {
   return [...machines].filter(([, different]) => different.size > 1).map(([place]) => place);
 }
 
-test('no law breaks, nothing throws, replicas agree, most runs get something done, and in the end all is over', () => {
-  const seen = new Map<string, number>();
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
-      const randomTest = randomSharded(seed);
-      const { broken, sighted, world, observed } = judge(
-        sharded,
-        randomTest.scenario,
-        randomTest.until,
-        withTornSteps(randomTest),
-      );
-      expect([...broken, ...errorsIn(world), ...differing(world)], `seed ${seed}`).toEqual([]);
-      expect(restless(world, observed as ShardedObserved), `seed ${seed}`).toEqual([]);
-      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
-    }),
-    { numRuns: RUNS, seed: 1 },
-  );
-  expect(seen.get('Answered')).toBe(RUNS);
-  expect(seen.get('Moved')).toBeGreaterThan(RUNS * 0.4);
-  expect(seen.get('Committed')).toBeGreaterThan(RUNS * 0.3);
-});
+test(
+  'no law breaks, nothing throws, replicas agree, most runs get something done, and in the end all is over',
+  { tags: 'slow' },
+  () => {
+    const seen = new Map<string, number>();
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
+        const randomTest = randomSharded(seed);
+        const { broken, sighted, world, observed } = judge(
+          sharded,
+          randomTest.scenario,
+          randomTest.until,
+          withTornSteps(randomTest),
+        );
+        expect([...broken, ...errorsIn(world), ...differing(world)], `seed ${seed}`).toEqual([]);
+        expect(restless(world, observed as ShardedObserved), `seed ${seed}`).toEqual([]);
+        for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+      }),
+      { numRuns: RUNS, seed: 1 },
+    );
+    expect(seen.get('Answered')).toBe(RUNS);
+    expect(seen.get('Moved')).toBeGreaterThan(RUNS * 0.4);
+    expect(seen.get('Committed')).toBeGreaterThan(RUNS * 0.3);
+  },
+);
 
 test.each([17, 76])('clients see one store that does one thing at a time, seed %i', (seed) => {
   const randomTest = randomSharded(seed);
@@ -81,7 +85,7 @@ test('the same scenario leads to the same world', () => {
   expect(canonical(again)).toBe(canonical(world));
 });
 
-test('every note of a random test has words that say something', () => {
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
   const notes = sharded.words.en.notes;
   for (let seed = 1; seed <= 8; seed++) {

@@ -5,6 +5,7 @@ import { groupMachines, type ShardedObserved } from '#protocols/sharded/judge/ob
 import sharded from '#protocols/sharded/index.ts';
 import type { LessonId } from './lessons.ts';
 import type { NoteTerms } from '#protocols/sharded/node/notes.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const LESSON_IDS = sharded.lessons.map(({ id }) => id as LessonId);
 
@@ -204,7 +205,7 @@ test('a transaction that is decided after its client went on leaves the later an
 });
 
 describe('a lesson comes to the end that its words claim', () => {
-  test.each(LESSON_IDS)('%s', (id) => {
+  sweep(LESSON_IDS)('%s', (id) => {
     const run = replayLesson<ShardedObserved>(sharded, id);
     CLAIMS[id](run);
     expectVerdict(sharded, id, run);
@@ -212,7 +213,7 @@ describe('a lesson comes to the end that its words claim', () => {
     expect(run.monitor!.wrong !== null).toBe(WRONG.includes(id));
   });
 
-  test.each(LESSON_IDS.filter((id) => sharded.lessons.find((lesson) => lesson.id === id)!.breaks !== null))(
+  sweep(LESSON_IDS.filter((id) => sharded.lessons.find((lesson) => lesson.id === id)!.breaks !== null))(
     'with its rule on nothing breaks in %s',
     (id) => expect(replayLesson(sharded, id, { off: [] }).broken).toEqual([]),
   );

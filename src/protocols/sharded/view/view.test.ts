@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import type { LessonId } from '#protocols/sharded/lessons/lessons.ts';
 import type { Message } from '#protocols/sharded/node/state.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const view = sharded.views.en;
 
@@ -212,7 +213,7 @@ test('a server is reported under the names of the literature, also when it is do
   expect(report('c1')).toMatchObject({ role: 'client', config: 0, waitsFor: 'transfer a b 4' });
 });
 
-test.each(sharded.lessons.slice(0, 12).map(({ id }) => id as LessonId))(
+sweep(sharded.lessons.slice(0, 12).map(({ id }) => id as LessonId))(
   'every word of the panels of %s says something',
   (id) => {
     const { until } = sharded.lessons.find((lesson) => lesson.id === id)!;

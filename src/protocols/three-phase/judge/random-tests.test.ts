@@ -10,11 +10,12 @@ import { expect, test } from 'vitest';
 import type { ThreePhaseObserved } from './observer.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import { VARIANTS } from '#protocols/three-phase/node/settings.ts';
+import { sweep } from '#testing/sweep.ts';
 import { randomThreePhase } from './random-tests.ts';
 
 const RUNS = 16;
 
-test.each(VARIANTS)('%s: no law breaks, nothing throws, and most runs get something done', (variant) => {
+sweep(VARIANTS)('%s: no law breaks, nothing throws, and most runs get something done', (variant) => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
@@ -76,7 +77,7 @@ function* manyRuns(): Generator<readonly [Scenario, Scheduler, number]> {
   for (const { scenario, until } of threePhase.lessons) yield [scenario, clockScheduler(scenario), until];
 }
 
-test('every note has words that say something', () => {
+test('every note has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
   const { notes } = threePhase.words.en;
   for (const [scenario, scheduler, until] of manyRuns()) {

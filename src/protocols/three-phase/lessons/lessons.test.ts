@@ -8,11 +8,12 @@ import {
   type LessonExpectations,
   type LessonRun,
 } from '#testing/lesson-run.ts';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import type { ThreePhaseObserved } from '#protocols/three-phase/judge/observer.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import type { LessonId } from '#protocols/three-phase/lessons/lessons.ts';
 import type { NoteTerms } from '#protocols/three-phase/node/notes.ts';
+import { sweep } from '#testing/sweep.ts';
 
 type Run = LessonRun<ThreePhaseObserved>;
 
@@ -227,7 +228,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 const STUCK: readonly string[] = ['participant-crash-waits'];
 
 describe('lessons', () => {
-  test.each(namesOf(threePhase))('%s', (id) => {
+  sweep(namesOf(threePhase))('%s', (id) => {
     const run = replayLesson<ThreePhaseObserved>(threePhase, id);
     expectVerdict(threePhase, id, run);
     expect(

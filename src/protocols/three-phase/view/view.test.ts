@@ -15,6 +15,7 @@ import { describe, expect, test } from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';
 import { colourOf, nameOf } from '#protocols/transactions/node/placement.ts';
 import type { Message } from '#protocols/three-phase/node/state.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const view = threePhase.views.en;
 
@@ -252,7 +253,7 @@ test('a site that is down is reported from its disk', () => {
 });
 
 describe('at every moment of every lesson all that is shown has words', () => {
-  test.each(threePhase.lessons.map((lesson) => lesson.id))('%s', (id) => {
+  sweep(threePhase.lessons.map((lesson) => lesson.id))('%s', (id) => {
     const { until } = lessonOf(threePhase, id);
     let looked = 0;
     for (const { moment, panels } of shownThroughout(id, Math.min(until, 1_500))) {

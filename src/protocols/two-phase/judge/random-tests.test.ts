@@ -36,28 +36,32 @@ function storesIn({ nodes }: World): Store {
   ) as Store;
 }
 
-test('no law breaks, nothing throws, most runs get something done, and in the end everybody has what was committed', () => {
-  const seen = new Map<string, number>();
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
-      const randomTest = randomTwoPhase(seed);
-      const { broken, sighted, world, observed } = judge(
-        twoPhase,
-        randomTest.scenario,
-        randomTest.until,
-        withTornSteps(randomTest),
-      );
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
-      expect(restless(world), `seed ${seed}`).toEqual([]);
-      expect(storesIn(world), `seed ${seed}`).toEqual((observed as TwoPhaseObserved).model);
-      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
-    }),
-    { numRuns: RUNS, seed: 1 },
-  );
-  expect(seen.get('Committed')).toBeGreaterThan(RUNS * 0.95);
-  expect(seen.get('Aborted')).toBeGreaterThan(RUNS * 0.9);
-  expect(seen.get('Blocked')).toBeGreaterThan(RUNS * 0.3);
-});
+test(
+  'no law breaks, nothing throws, most runs get something done, and in the end everybody has what was committed',
+  { tags: 'slow' },
+  () => {
+    const seen = new Map<string, number>();
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
+        const randomTest = randomTwoPhase(seed);
+        const { broken, sighted, world, observed } = judge(
+          twoPhase,
+          randomTest.scenario,
+          randomTest.until,
+          withTornSteps(randomTest),
+        );
+        expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+        expect(restless(world), `seed ${seed}`).toEqual([]);
+        expect(storesIn(world), `seed ${seed}`).toEqual((observed as TwoPhaseObserved).model);
+        for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+      }),
+      { numRuns: RUNS, seed: 1 },
+    );
+    expect(seen.get('Committed')).toBeGreaterThan(RUNS * 0.95);
+    expect(seen.get('Aborted')).toBeGreaterThan(RUNS * 0.9);
+    expect(seen.get('Blocked')).toBeGreaterThan(RUNS * 0.3);
+  },
+);
 
 test('an operation that is decided late does not take the place of a newer one in what the coordinator remembers', () => {
   const randomTest = randomTwoPhase(1_931_761);
@@ -78,7 +82,7 @@ test('a participant that confirms a commit late may have no trace of it any more
   expect(judge(twoPhase, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).broken).toEqual([]);
 });
 
-test('operators may do damage, and nothing else is broken by it', () => {
+test('operators may do damage, and nothing else is broken by it', { tags: 'slow' }, () => {
   const broken = new Set<string>();
   for (let seed = 1; seed <= 12; seed++) {
     const randomTest = randomTwoPhase(seed, [], {}, true);
@@ -108,7 +112,7 @@ test('the same scenario leads to the same world', () => {
   );
 });
 
-test('every note of a random test has words that say something', () => {
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
   const notes = twoPhase.words.en.notes;
   for (let seed = 1; seed <= 12; seed++) {

@@ -11,6 +11,7 @@ import { describe, expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { TwoPhaseLaw } from './laws.ts';
 import type { LessonId } from '#protocols/two-phase/lessons/lessons.ts';
+import { sweep } from '#testing/sweep.ts';
 import { TWO_PHASE_RULES, type TwoPhaseRule } from './rules.ts';
 import { randomTwoPhase, type ClusterNeeds } from './random-tests.ts';
 
@@ -68,7 +69,7 @@ function brokenIn(id: LessonId): readonly string[] {
 }
 
 describe('without the rule a law is broken', () => {
-  test.each(RULES)('%s', (rule) => {
+  sweep(RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
     expect(twoPhase.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
     if ('lesson' in proof) {

@@ -7,6 +7,7 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import type { LessonId } from '#protocols/two-phase/lessons/lessons.ts';
 import type { NoteTerms } from '#protocols/two-phase/node/notes.ts';
 import type { Message } from '#protocols/two-phase/node/state.ts';
+import { sweep } from '#testing/sweep.ts';
 
 type Run = LessonRun<TwoPhaseObserved>;
 
@@ -314,7 +315,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 };
 
 describe('a lesson ends as its words claim', () => {
-  test.each(namesOf(twoPhase))('%s', (id) => {
+  sweep(namesOf(twoPhase))('%s', (id) => {
     const run = replayLesson<TwoPhaseObserved>(twoPhase, id);
     expectVerdict(twoPhase, id, run);
     CLAIMS[id]!(run);

@@ -8,6 +8,7 @@ import { lessonOf } from '#testing/lesson-run.ts';
 import { expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { Message } from '#protocols/two-phase/node/state.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const view = twoPhase.views.en;
 
@@ -135,7 +136,7 @@ test('acceptors have a table while there are any', () => {
   expect(shown('presumed-abort', 400).tables.map(({ id }) => id)).toEqual(['costs', 'locks', 'logs', 'stores']);
 });
 
-test.each(twoPhase.lessons.map((lesson) => lesson.id))('every word of the panels of %s says something', (id) => {
+sweep(twoPhase.lessons.map((lesson) => lesson.id))('every word of the panels of %s says something', (id) => {
   const { until } = lessonOf(twoPhase, id);
   for (const part of [0.2, 0.6, 1])
     expect(JSON.stringify(shown(id, until * part)).replaceAll(/"(?:moment)":.*?"lanes":/g, '')).not.toMatch(

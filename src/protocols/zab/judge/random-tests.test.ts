@@ -10,12 +10,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import zab from '#protocols/zab/index.ts';
 import { ZAB_LAWS } from '#protocols/zab/judge/laws.ts';
+import { sweep } from '#testing/sweep.ts';
 import { memoryOf, type ZabRecord } from './records.ts';
 import { randomZab, frequentElections, zabTests } from './random-tests.ts';
 
 const RUNS = 16;
 
-test('no law breaks, nothing throws, and most runs get something done', () => {
+test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
@@ -31,7 +32,7 @@ test('no law breaks, nothing throws, and most runs get something done', () => {
   expect(seen.get('Answered')).toBeGreaterThan(RUNS * 0.6);
 });
 
-test('no law breaks where elections never rest', () => {
+test('no law breaks where elections never rest', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
       const randomTest = frequentElections(seed);
@@ -42,44 +43,48 @@ test('no law breaks where elections never rest', () => {
   );
 });
 
-test('when the faults end the ensemble heals: one leader, all in service, one state, and clients that wait for nothing', () => {
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
-      const { scenario: randomTest } = randomZab(seed);
-      const { servers, clients } = randomTest;
-      const calm = [
-        'heal',
-        'loss 0%',
-        'duplication 0%',
-        'latency 5-10ms',
-        ...servers.flatMap((id) => [`resume ${id}`, `restart ${id}`, `clock ${id} rate 1`]),
-        ...clients.map((id) => `request ${id} workload off`),
-      ];
-      const plan = [
-        ...randomTest.plan.filter(([at]) => at < CALM),
-        ...calm.map((line): Planned => [CALM, parse(line)]),
-      ];
-      const scenario = { ...randomTest, plan, config: { ...randomTest.config, ...PROMPT } };
-      const { broken, world } = judge(zab, scenario, CALM + 4_000);
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
-      const states = servers.map((id) => memoryOf(world.nodes[id] as ZabRecord)!);
-      const leader = states.find(({ role, phase }) => role === 'LEADING' && phase === 'BROADCAST')!;
-      expect(leader, `seed ${seed}`).toBeDefined();
-      // Who has promised a later epoch to nobody in particular waits for the next one.
-      const members = states.filter(({ acceptedEpoch }) => acceptedEpoch <= leader.currentEpoch);
-      for (const { phase, lastCommitted, machine } of members) {
-        expect([phase, lastCommitted, machine], `seed ${seed}`).toEqual([
-          'BROADCAST',
-          leader.lastCommitted,
-          leader.machine,
-        ]);
-      }
-      for (const id of clients)
-        expect(world.nodes[id]!.state, `seed ${seed}`).toMatchObject({ current: null, queue: [] });
-    }),
-    { numRuns: 12, seed: 3 },
-  );
-});
+test(
+  'when the faults end the ensemble heals: one leader, all in service, one state, and clients that wait for nothing',
+  { tags: 'slow' },
+  () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
+        const { scenario: randomTest } = randomZab(seed);
+        const { servers, clients } = randomTest;
+        const calm = [
+          'heal',
+          'loss 0%',
+          'duplication 0%',
+          'latency 5-10ms',
+          ...servers.flatMap((id) => [`resume ${id}`, `restart ${id}`, `clock ${id} rate 1`]),
+          ...clients.map((id) => `request ${id} workload off`),
+        ];
+        const plan = [
+          ...randomTest.plan.filter(([at]) => at < CALM),
+          ...calm.map((line): Planned => [CALM, parse(line)]),
+        ];
+        const scenario = { ...randomTest, plan, config: { ...randomTest.config, ...PROMPT } };
+        const { broken, world } = judge(zab, scenario, CALM + 4_000);
+        expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+        const states = servers.map((id) => memoryOf(world.nodes[id] as ZabRecord)!);
+        const leader = states.find(({ role, phase }) => role === 'LEADING' && phase === 'BROADCAST')!;
+        expect(leader, `seed ${seed}`).toBeDefined();
+        // Who has promised a later epoch to nobody in particular waits for the next one.
+        const members = states.filter(({ acceptedEpoch }) => acceptedEpoch <= leader.currentEpoch);
+        for (const { phase, lastCommitted, machine } of members) {
+          expect([phase, lastCommitted, machine], `seed ${seed}`).toEqual([
+            'BROADCAST',
+            leader.lastCommitted,
+            leader.machine,
+          ]);
+        }
+        for (const id of clients)
+          expect(world.nodes[id]!.state, `seed ${seed}`).toMatchObject({ current: null, queue: [] });
+      }),
+      { numRuns: 12, seed: 3 },
+    );
+  },
+);
 
 const CALM = 2_500;
 /** Everything is noticed within a second, and there are sessions enough for everybody. */
@@ -107,7 +112,7 @@ test('the same scenario leads to the same world', () => {
   );
 });
 
-test('every note of a random test has words that say something', () => {
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
   const kinds = new Set<string>();
   // In the last one a learner has to cut its log, which is rare.
@@ -150,7 +155,7 @@ const OWN_TESTS = [
   ['acks-end-with-connection', 'CommittedLogDurability', 7],
 ] as const;
 
-test.each(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, law, seed) => {
+sweep(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, law, seed) => {
   const randomTest = zabTests(seed, [rule]);
   const broken = judge(
     zab,

@@ -8,6 +8,7 @@ import { describe, expect, test } from 'vitest';
 import zab from '#protocols/zab/index.ts';
 import type { ZabLaw } from '#protocols/zab/judge/laws.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { sweep } from '#testing/sweep.ts';
 import { ZAB_RULES, type ZabRule } from './rules.ts';
 import { randomZab, frequentElections } from './random-tests.ts';
 
@@ -204,7 +205,7 @@ function judgedUntil([scenario, until, scheduler]: Run, law: ZabLaw): Judgement 
 const RULES = ZAB_RULES.map(({ id }) => id);
 
 describe('without the rule a law is broken', () => {
-  test.each(RULES)('%s', (rule) => {
+  sweep(RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
     expect(zab.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
     for (const run of runs(proof, [rule])) {

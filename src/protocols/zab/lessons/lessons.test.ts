@@ -6,6 +6,7 @@ import type { ZabObserved } from '#protocols/zab/judge/observer.ts';
 import zab from '#protocols/zab/index.ts';
 import type { LessonId } from './lessons.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
+import { sweep } from '#testing/sweep.ts';
 
 const CLAIMS: LessonExpectations<LessonId, Run> = {
   'one-write': (run) => {
@@ -350,7 +351,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 };
 
 describe('a lesson ends as its words say', () => {
-  test.each(namesOf(zab))('%s', (id) => {
+  sweep(namesOf(zab))('%s', (id) => {
     const run = replayLesson<ZabObserved>(zab, id);
     expectVerdict(zab, id, run);
     CLAIMS[id]!(run);

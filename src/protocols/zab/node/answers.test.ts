@@ -80,30 +80,34 @@ function replayed({ asked, zxids }: Witness): {
   return { stores, results };
 }
 
-test('every answer is that of one store, writes take effect between call and answer, reads are a prefix', () => {
-  let writes = 0;
-  let reads = 0;
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
-      const randomTest = randomZab(seed);
-      const witness = new Witness();
-      const config = { ...randomTest.scenario.config, sessions: true, sessionLimit: 16 };
-      witness.see({ ...randomTest, scenario: { ...randomTest.scenario, config } });
-      const { stores, results } = replayed(witness);
-      for (const [op, { command, after, result }] of witness.asked) {
-        if (result === undefined) continue;
-        if (mutates(command)) {
-          expect(result, `seed ${seed} ${op}`).toEqual(results.get(op));
-          expect(witness.zxids.get(op), `seed ${seed} ${op}`).toBeGreaterThan(after);
-          writes += 1;
-        } else if (isKeyValue(command) && !Number.isNaN(witness.reads.get(op)!)) {
-          const store = stores.findLast(([zxid]) => zxid <= witness.reads.get(op)!)?.[1] ?? {};
-          expect(result, `seed ${seed} ${op}`).toEqual(store[command.key] ?? null);
-          reads += 1;
+test(
+  'every answer is that of one store, writes take effect between call and answer, reads are a prefix',
+  { tags: 'slow' },
+  () => {
+    let writes = 0;
+    let reads = 0;
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
+        const randomTest = randomZab(seed);
+        const witness = new Witness();
+        const config = { ...randomTest.scenario.config, sessions: true, sessionLimit: 16 };
+        witness.see({ ...randomTest, scenario: { ...randomTest.scenario, config } });
+        const { stores, results } = replayed(witness);
+        for (const [op, { command, after, result }] of witness.asked) {
+          if (result === undefined) continue;
+          if (mutates(command)) {
+            expect(result, `seed ${seed} ${op}`).toEqual(results.get(op));
+            expect(witness.zxids.get(op), `seed ${seed} ${op}`).toBeGreaterThan(after);
+            writes += 1;
+          } else if (isKeyValue(command) && !Number.isNaN(witness.reads.get(op)!)) {
+            const store = stores.findLast(([zxid]) => zxid <= witness.reads.get(op)!)?.[1] ?? {};
+            expect(result, `seed ${seed} ${op}`).toEqual(store[command.key] ?? null);
+            reads += 1;
+          }
         }
-      }
-    }),
-    { numRuns: 12, seed: 1 },
-  );
-  expect(Math.min(writes, reads)).toBeGreaterThan(100);
-});
+      }),
+      { numRuns: 12, seed: 1 },
+    );
+    expect(Math.min(writes, reads)).toBeGreaterThan(100);
+  },
+);

@@ -39,23 +39,27 @@ describe('what a moment did, in words', () => {
       expect(event.notes.filter(({ note, title, source }) => title === note || source === null)).toEqual([]);
     }
   });
-  test('a message or timer without effect: who got what, and that nothing came of it, in every protocol', async () => {
-    for (const source of exhibits) {
-      const other = await source.load();
-      const run = firstBranch(other, other.lessons[0]!.scenario);
-      for (let seq = 1; seq <= 250; seq++) {
-        const { world } = run.moments.at(-1)!;
-        const next = clockScheduler(run.scenario)(world);
-        if (next === null) break;
-        extend(run, apply(other.protocol, run.scenario, world, next[1], next[0]));
-        const { said, notes, sent, lost, changes } = describeMoment(nowOf(run, seq), 'en');
-        const texts = [...notes.map(({ title }) => title), ...sent, ...lost, ...(changes ?? [])];
-        if (/^(deliver|fire)$/.test(next[1].type))
-          expect(texts.join(''), `${source.name}, event ${seq}: ${said.title}`).toMatch(/[a-z]/);
-        expect(texts.join(' ')).not.toMatch(/undefined|\[object/);
+  test(
+    'a message or timer without effect: who got what, and that nothing came of it, in every protocol',
+    { tags: 'slow' },
+    async () => {
+      for (const source of exhibits) {
+        const other = await source.load();
+        const run = firstBranch(other, other.lessons[0]!.scenario);
+        for (let seq = 1; seq <= 250; seq++) {
+          const { world } = run.moments.at(-1)!;
+          const next = clockScheduler(run.scenario)(world);
+          if (next === null) break;
+          extend(run, apply(other.protocol, run.scenario, world, next[1], next[0]));
+          const { said, notes, sent, lost, changes } = describeMoment(nowOf(run, seq), 'en');
+          const texts = [...notes.map(({ title }) => title), ...sent, ...lost, ...(changes ?? [])];
+          if (/^(deliver|fire)$/.test(next[1].type))
+            expect(texts.join(''), `${source.name}, event ${seq}: ${said.title}`).toMatch(/[a-z]/);
+          expect(texts.join(' ')).not.toMatch(/undefined|\[object/);
+        }
       }
-    }
-  });
+    },
+  );
   test('a heartbeat that says nothing new is heard all the same', () => {
     const answers = branch.moments
       .map((_, seq) => describeMoment(nowOf(branch, seq), 'en'))

@@ -1,0 +1,83 @@
+// Starts the child processes of the scripts in this folder. SIGINT, SIGTERM or SIGHUP ends the script together with
+// everything that it started, and so does the end of the npm process that runs the script.
+import { spawn } from 'node:child_process';
+import { constants } from 'node:os';
+import { root } from './dependencies.mjs';
+import { endProcessTrees, findProcess } from './process-tree.mjs';
+
+/** @type {NodeJS.Signals[]} */
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+const NPM_POLL_MS = 200;
+
+/**
+ * @typedef {object} Options
+ * @property {NodeJS.ProcessEnv} [env] Added to the environment of this process.
+ * @property {boolean} [capture] Collects the output instead of printing it.
+ */
+/** @typedef {{ ok: boolean, stdout: string, stderr: string }} Result */
+
+/** @type {Set<number>} */
+const running = new Set();
+let watching = false;
+let stopping = false;
+
+/**
+ * Runs a script with this Node. After a signal the promise never settles, so the caller cannot start its next step.
+ * @param {string[]} args
+ * @param {Options} [options]
+ * @returns {Promise<Result>}
+ */
+export function runNode(args, { env = {}, capture = false } = {}) {
+  watchForStop();
+  return new Promise((resolve, reject) => {
+    if (stopping) return;
+    const output = capture ? 'pipe' : 'inherit';
+    const child = spawn(process.execPath, args, {
+      cwd: root,
+      stdio: ['ignore', output, output],
+      env: { ...process.env, ...env },
+      // Keeps Ctrl-C from ending the child before `stop` has found the child's own children.
+      detached: capture && process.platform !== 'win32',
+    });
+    child.on('error', reject);
+    const { pid } = child;
+    if (pid === undefined) return;
+    running.add(pid);
+    let [stdout, stderr] = ['', ''];
+    child.stdout?.setEncoding('utf8').on('data', (text) => (stdout += text));
+    child.stderr?.setEncoding('utf8').on('data', (text) => (stderr += text));
+    child.on('exit', () => running.delete(pid));
+    child.on('close', (code) => {
+      if (!stopping) resolve({ ok: code === 0, stdout, stderr });
+    });
+  });
+}
+
+function watchForStop() {
+  if (watching) return;
+  watching = true;
+  for (const signal of SIGNALS) process.on(signal, () => void stop(signal));
+  // The reader of the output has gone, as in `npm test | head`.
+  process.stdout.on('error', () => void stop('SIGPIPE'));
+  watchNpm();
+}
+
+/** npm does not forward SIGHUP, and the shell between npm and this script may not forward any signal. */
+function watchNpm() {
+  const parent = findProcess(process.ppid);
+  if (parent === undefined) return;
+  const throughShell = findProcess(parent.parent)?.name.startsWith('npm') === true;
+  if (!throughShell && !parent.name.startsWith('npm')) return;
+  setInterval(() => {
+    const now = findProcess(parent.pid);
+    if (now === undefined || (throughShell && now.parent !== parent.parent)) void stop('SIGHUP');
+  }, NPM_POLL_MS).unref();
+}
+
+/** @param {NodeJS.Signals} signal */
+async function stop(signal) {
+  if (stopping) return;
+  stopping = true;
+  await endProcessTrees([...running]);
+  process.exit(128 + constants.signals[signal]);
+}
