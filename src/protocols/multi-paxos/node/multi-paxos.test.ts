@@ -5,17 +5,25 @@ import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import { parse } from '#model/text.ts';
-import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import fc from 'fast-check';
 import { createHash } from 'node:crypto';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { multiPaxos } from '#protocols/multi-paxos/multi-paxos.ts';
 import { hasLeader, VARIANTS } from './settings.ts';
 import { inSlot } from './slots.ts';
 import type { Durable, Message, ServerState, State } from './state.ts';
 import { randomPaxos } from '#protocols/multi-paxos/judge/random-tests.ts';
+import {
+  commonFaults,
+  faultSchedule,
+  line,
+  networkFaults,
+  repairAll,
+  toPlan,
+  type TimedLine,
+} from '#testing/fault-arbitraries.ts';
 import { valueKey } from './value-text.ts';
 
 type PaxosWorld = World<State, Message, Durable>;
@@ -25,29 +33,14 @@ const CALM = 2_500;
 const END = 7_000;
 
 const server = fc.constantFrom(...servers);
-const line = (...parts: (string | fc.Arbitrary<unknown>)[]) =>
-  fc
-    .tuple(...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : part)))
-    .map((words) => words.join(''));
-const halves = fc
-  .subarray(servers, { minLength: 1, maxLength: 4 })
-  .map((group) => `partition ${group.join()} | ${servers.filter((id) => !group.includes(id)).join()}`);
 const fault = fc.oneof(
   { weight: 4, arbitrary: line('crash ', server) },
-  { weight: 6, arbitrary: line('restart ', server) },
-  { weight: 2, arbitrary: line('pause ', server) },
-  { weight: 3, arbitrary: line('resume ', server) },
-  { weight: 2, arbitrary: line('cut ', server, '>', server) },
-  { weight: 2, arbitrary: halves },
-  { weight: 3, arbitrary: fc.constant('heal') },
-  {
-    weight: 1,
-    arbitrary: fc.constantFrom('loss 20%', 'loss 0%', 'duplication 20%', 'latency 5-150ms', 'latency 5-20ms'),
-  },
+  ...commonFaults(servers),
+  { weight: 1, arbitrary: networkFaults(20) },
   { weight: 2, arbitrary: line('fire ', server, ' election') },
   { weight: 1, arbitrary: fc.subarray(servers, { minLength: 2 }).map((group) => `request c1 members ${group.join()}`) },
 );
-const faults = fc.array(fc.tuple(fc.integer({ min: 200, max: CALM - 1 }), fault), { minLength: 5, maxLength: 30 });
+const faults = faultSchedule(fault, 200, CALM);
 const config = fc.record({
   variant: fc.constantFrom(...VARIANTS),
   window: fc.constantFrom(1, 4),
@@ -57,25 +50,16 @@ const config = fc.record({
   reads: fc.constantFrom('log', 'read-index', 'lease'),
 });
 
-function scenarioOf(
-  seed: number,
-  settings: Scenario['config'],
-  randomTest: readonly (readonly [number, string])[],
-): Scenario {
-  const calm = [
-    'heal',
-    'loss 0%',
-    'duplication 0%',
-    'latency 5-20ms',
-    ...servers.flatMap((id) => [`resume ${id}`, `restart ${id}`]),
-  ];
-  const plan = [
-    ...randomTest.map(([at, text]): Planned => [at, parse(text)]),
-    [300, parse('request c1 workload 60ms')],
-    [300, parse('request c2 workload 90ms')],
-    ...[...calm, 'request c1 workload off', 'request c2 workload off'].map((text): Planned => [CALM, parse(text)]),
-    [END - 2_500, parse('request c2 put q last')],
-  ] as Planned[];
+function scenarioOf(seed: number, settings: Scenario['config'], randomTest: readonly TimedLine[]): Scenario {
+  const plan = toPlan([
+    ...randomTest,
+    [300, 'request c1 workload 60ms'],
+    [300, 'request c2 workload 90ms'],
+    ...repairAll(servers, CALM),
+    [CALM, 'request c1 workload off'],
+    [CALM, 'request c2 workload off'],
+    [END - 2_500, 'request c2 put q last'],
+  ]);
   return {
     protocol: 'multi-paxos',
     servers,
@@ -84,7 +68,7 @@ function scenarioOf(
     off: [],
     seed,
     network: DEFAULT_NETWORK,
-    plan: plan.sort(([a], [b]) => a - b),
+    plan,
     disks: {},
   };
 }
@@ -106,10 +90,10 @@ class Witness {
       const value = inSlot(state.decided, slot);
       if (value === null) continue;
       const first = this.decided.get(slot) ?? valueKey(value);
-      expect(valueKey(value), `${state.env.self}, slot ${slot}`).toBe(first);
+      if (valueKey(value) !== first) expect.fail(`${state.env.self}, slot ${slot}: ${valueKey(value)} after ${first}`);
       this.decided.set(slot, first);
     }
-    expect(state.applied).toBeLessThanOrEqual(state.commitUpTo);
+    assert.isAtMost(state.applied, state.commitUpTo);
   }
 }
 

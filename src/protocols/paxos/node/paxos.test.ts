@@ -5,10 +5,19 @@ import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parse } from '#model/text.ts';
-import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { isQuorum } from './roles.ts';
 import { paxos } from '#protocols/paxos/paxos.ts';
+import {
+  commonFaults,
+  faultSchedule,
+  line,
+  networkFaults,
+  repairAll,
+  toPlan,
+  type TimedLine,
+} from '#testing/fault-arbitraries.ts';
 import type { Durable, Message, ServerDurable, ServerState, State } from './state.ts';
 
 type PaxosWorld = World<State, Message, Durable>;
@@ -18,30 +27,15 @@ const CALM = 1_500;
 const END = 4_500;
 
 const server = fc.constantFrom(...servers);
-const line = (...parts: (string | fc.Arbitrary<unknown>)[]) =>
-  fc
-    .tuple(...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : part)))
-    .map((words) => words.join(''));
-const halves = fc
-  .subarray(servers, { minLength: 1, maxLength: 5 })
-  .map((group) => `partition ${group.join()} | ${servers.filter((id) => !group.includes(id)).join()}`);
 const fault = fc.oneof(
   { weight: 3, arbitrary: line('crash ', server, ' lose ', fc.nat({ max: 3 })) },
-  { weight: 6, arbitrary: line('restart ', server) },
-  { weight: 2, arbitrary: line('pause ', server) },
-  { weight: 3, arbitrary: line('resume ', server) },
-  { weight: 3, arbitrary: line('cut ', server, '>', server) },
-  { weight: 2, arbitrary: halves },
-  { weight: 3, arbitrary: fc.constant('heal') },
-  {
-    weight: 2,
-    arbitrary: fc.constantFrom('loss 30%', 'loss 0%', 'duplication 30%', 'latency 5-150ms', 'latency 5-20ms'),
-  },
+  ...commonFaults(servers, 3),
+  { weight: 2, arbitrary: networkFaults(30) },
   { weight: 2, arbitrary: line('request c1 propose a') },
   { weight: 2, arbitrary: line('request c2>', server, ' propose b') },
   { weight: 2, arbitrary: line('request c1>', server, ' read') },
 );
-const faults = fc.array(fc.tuple(fc.integer({ min: 1, max: CALM - 1 }), fault), { minLength: 5, maxLength: 30 });
+const faults = faultSchedule(fault, 1, CALM);
 const config = fc.record({
   quorums: fc.constantFrom('majority', 'grid', 'custom'),
   phase1: fc.integer({ min: 1, max: 6 }),
@@ -55,24 +49,13 @@ const config = fc.record({
   proposers: fc.constantFrom('', 'n1,n2'),
 });
 
-function scenarioOf(
-  seed: number,
-  settings: Scenario['config'],
-  randomTest: readonly (readonly [number, string])[],
-): Scenario {
-  const calm = [
-    'heal',
-    'loss 0%',
-    'duplication 0%',
-    'latency 5-20ms',
-    ...servers.flatMap((id) => [`resume ${id}`, `restart ${id}`]),
-  ];
-  const plan: Planned[] = [
-    ...randomTest.map(([at, text]): Planned => [at, parse(text)]),
-    ...calm.map((text): Planned => [CALM, parse(text)]),
-    [CALM + 10, parse('request c1 propose last')],
-    [CALM + 20, parse('request c2 read')],
-  ];
+function scenarioOf(seed: number, settings: Scenario['config'], randomTest: readonly TimedLine[]): Scenario {
+  const plan = toPlan([
+    ...randomTest,
+    ...repairAll(servers, CALM),
+    [CALM + 10, 'request c1 propose last'],
+    [CALM + 20, 'request c2 read'],
+  ]);
   return {
     protocol: 'paxos',
     servers,
@@ -81,7 +64,7 @@ function scenarioOf(
     off: [],
     seed,
     network: DEFAULT_NETWORK,
-    plan: plan.sort(([a], [b]) => a - b),
+    plan,
     disks: {},
   };
 }
@@ -112,7 +95,7 @@ function live(scenario: Scenario): PaxosWorld {
     world = moment.world;
     if (moment.node === null) continue;
     const { state, error } = world.nodes[moment.node]!;
-    expect(error).toBe(null);
+    if (error !== null) expect.fail(error);
     const { durable } = was.nodes[moment.node]!;
     if (state?.kind === 'server') witness.see(moment.node, state, durable?.kind === 'server' ? durable : null);
   }

@@ -6,10 +6,19 @@ import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parse } from '#model/text.ts';
-import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { lastIndex, termAt } from './log.ts';
 import { raft } from '#protocols/raft/raft.ts';
+import {
+  commonFaults,
+  faultSchedule,
+  line,
+  networkFaults,
+  repairAll,
+  toPlan,
+  type TimedLine,
+} from '#testing/fault-arbitraries.ts';
 import type { Durable, Message, ServerState, State } from './state.ts';
 
 type RaftWorld = World<State, Message, Durable>;
@@ -19,32 +28,17 @@ const CALM = 3_000;
 const END = 6_000;
 
 const server = fc.constantFrom(...servers);
-const line = (...parts: (string | fc.Arbitrary<unknown>)[]) =>
-  fc
-    .tuple(...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : part)))
-    .map((words) => words.join(''));
-const halves = fc
-  .subarray(servers, { minLength: 1, maxLength: 4 })
-  .map((group) => `partition ${group.join()} | ${servers.filter((id) => !group.includes(id)).join()}`);
 const fault = fc.oneof(
   { weight: 3, arbitrary: line('crash ', server, ' lose ', fc.nat({ max: 3 })) },
-  { weight: 6, arbitrary: line('restart ', server) },
-  { weight: 2, arbitrary: line('pause ', server) },
-  { weight: 3, arbitrary: line('resume ', server) },
-  { weight: 2, arbitrary: line('cut ', server, '>', server) },
-  { weight: 2, arbitrary: halves },
-  { weight: 3, arbitrary: fc.constant('heal') },
-  {
-    weight: 1,
-    arbitrary: fc.constantFrom('loss 20%', 'loss 0%', 'duplication 20%', 'latency 5-150ms', 'latency 5-20ms'),
-  },
+  ...commonFaults(servers),
+  { weight: 1, arbitrary: networkFaults(20) },
   { weight: 2, arbitrary: line('clock ', server, ' rate ', fc.constantFrom('0.95', '1', '1.05')) },
   { weight: 2, arbitrary: line('request c1 transfer ', server) },
   { weight: 1, arbitrary: line('request c1 remove ', server) },
   { weight: 2, arbitrary: line('request c1 add ', server) },
   { weight: 1, arbitrary: fc.subarray(servers, { minLength: 2 }).map((group) => `request c1 members ${group.join()}`) },
 );
-const faults = fc.array(fc.tuple(fc.integer({ min: 200, max: CALM - 1 }), fault), { minLength: 5, maxLength: 30 });
+const faults = faultSchedule(fault, 200, CALM);
 const config = fc.record({
   preVote: fc.boolean(),
   snapshotEvery: fc.constantFrom(3, 64),
@@ -54,24 +48,15 @@ const config = fc.record({
   batch: fc.constantFrom(1, 16),
 });
 
-function scenarioOf(
-  seed: number,
-  settings: Scenario['config'],
-  randomTest: readonly (readonly [number, string])[],
-): Scenario {
-  const calm = [
-    'heal',
-    'loss 0%',
-    'duplication 0%',
-    'latency 5-20ms',
-    ...servers.flatMap((id) => [`resume ${id}`, `restart ${id}`]),
-  ];
-  const plan = [
-    ...randomTest.map(([at, text]): Planned => [at, parse(text)]),
-    [300, parse('request c1 workload 60ms')],
-    [300, parse('request c2 workload 90ms')],
-    ...[...calm, 'request c1 workload off', 'request c2 workload off'].map((text): Planned => [CALM, parse(text)]),
-  ] as Planned[];
+function scenarioOf(seed: number, settings: Scenario['config'], randomTest: readonly TimedLine[]): Scenario {
+  const plan = toPlan([
+    ...randomTest,
+    [300, 'request c1 workload 60ms'],
+    [300, 'request c2 workload 90ms'],
+    ...repairAll(servers, CALM),
+    [CALM, 'request c1 workload off'],
+    [CALM, 'request c2 workload off'],
+  ]);
   // Patience for a tour of all servers: of those that were removed each says that it knows no leader.
   return {
     protocol: 'raft',
@@ -81,7 +66,7 @@ function scenarioOf(
     off: [],
     seed,
     network: DEFAULT_NETWORK,
-    plan: plan.sort(([a], [b]) => a - b),
+    plan,
     disks: {},
   };
 }
@@ -122,7 +107,7 @@ function live(scenario: Scenario): RaftWorld {
     world = moment.world;
     if (moment.node === null) continue;
     const { state, error } = world.nodes[moment.node]!;
-    expect(error).toBe(null);
+    if (error !== null) expect.fail(error);
     if (state?.kind === 'server' && state !== was.nodes[moment.node]!.state) witness.see(moment.node, state);
   }
   return world;
