@@ -1,21 +1,28 @@
 /** `lab explore`: exit codes, the document, links that still violate, and a line for every kind of bad input. */
+import { spawnSync } from 'node:child_process';
 import { decodeLink } from '#app/share/codec.ts';
 import { lawsBrokenBy } from '#checks/explore/exhibit/trace.ts';
 import { exhibits } from '#protocols/index.ts';
-import { commandLine } from '#testing/command-line.ts';
+import { commandLine, splitArguments } from '#testing/command-line.ts';
+import { LAB } from '#testing/lab-program.ts';
 import { expect, test } from 'vitest';
 import type { ExploreDocument, LivenessDocument } from './documents.ts';
 
-const call = (line: string) => commandLine(`explore ${line}`, { exhibits });
+/** Runs a search in a child process: the built program starts its worker threads without compiling TypeScript. */
+function call(line: string) {
+  const args = [...LAB, 'explore', ...splitArguments(line)];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 30_000 });
+  return { code: status!, out: stdout, err: stderr };
+}
 
-async function documentOf(line: string): Promise<ExploreDocument & { readonly code: number }> {
-  const { code, out, err } = await call(`${line} --json`);
+function documentOf(line: string): ExploreDocument & { readonly code: number } {
+  const { code, out, err } = call(`${line} --json`);
   expect(err).toBe('');
   return { ...(JSON.parse(out) as ExploreDocument), code };
 }
 
-test('all schedules of a small cluster are looked at, and the answer says within what', { tags: 'slow' }, async () => {
-  const document = await documentOf('raft --terms 1 --timeouts 1 --crashes 0 --requests "put x 1"');
+test('all schedules of a small cluster are looked at, and the answer says within what', { tags: 'slow' }, () => {
+  const document = documentOf('raft --terms 1 --timeouts 1 --crashes 0 --requests "put x 1"');
   expect(document).toMatchObject({
     code: 0,
     complete: true,
@@ -39,8 +46,8 @@ test('all schedules of a small cluster are looked at, and the answer says within
 test(
   'it is said what was not done: no law of time is tried, and of nine servers not all orders',
   { tags: 'slow' },
-  async () => {
-    const { code, out } = await call('raft --servers 9 --depth 3');
+  () => {
+    const { code, out } = call('raft --servers 9 --depth 3');
     expect([
       code,
       ...out.split('\n').filter((line) => line.startsWith('not checked') || line.startsWith('9 servers')),
@@ -55,9 +62,9 @@ test(
 test(
   'servers that differ in names alone are one, unless it is said otherwise; the verdicts are the same',
   { tags: 'slow' },
-  async () => {
+  () => {
     const small = 'raft --terms 1 --timeouts 1 --requests "put x 1" --depth 9';
-    const [one, all] = [await documentOf(small), await documentOf(`${small} --no-symmetry`)];
+    const [one, all] = [documentOf(small), documentOf(`${small} --no-symmetry`)];
     expect(all.distinct).toBeGreaterThan(one.distinct * 2);
     expect([all.end, all.laws, all.sometimes, all.depth]).toEqual([one.end, one.laws, one.sometimes, one.depth]);
   },
@@ -67,7 +74,7 @@ test(
   'a rule that is off is missed: the exit code is 1, and the link opens a run that breaks the law',
   { tags: 'slow' },
   async () => {
-    const document = await documentOf('raft --off vote-once');
+    const document = documentOf('raft --off vote-once');
     expect(document).toMatchObject({
       code: 1,
       complete: false,
@@ -85,8 +92,8 @@ test(
   },
 );
 
-test('a reference model has the number of states that is published', { tags: 'slow' }, async () => {
-  expect(await documentOf('2pc --servers 3')).toMatchObject({
+test('a reference model has the number of states that is published', { tags: 'slow' }, () => {
+  expect(documentOf('2pc --servers 3')).toMatchObject({
     code: 0,
     distinct: 288,
     generated: 1146,
@@ -100,8 +107,8 @@ test(
   'a duel goes on for ever: the exit code is 1, and its link opens a run that has two rounds of it',
   { tags: 'slow' },
   async () => {
-    const ask = async (more = '') => {
-      const { code, out } = await call(
+    const ask = (more = '') => {
+      const { code, out } = call(
         `paxos --servers 2 --liveness --goal Chosen --requests "propose x; propose y" --json ${more}`,
       );
       return { code, ...(JSON.parse(out) as LivenessDocument) };
@@ -110,7 +117,7 @@ test(
       code,
       answer,
       liveness: { link, ...duel },
-    } = await ask('--off back-off --states 700');
+    } = ask('--off back-off --states 700');
     expect([code, duel.verdict, duel.goal, duel.timers, duel.loop.length]).toEqual([
       1,
       'lasso',
@@ -123,10 +130,10 @@ test(
     );
     const opened = await decodeLink(exhibits, link!);
     expect([opened.flaw, opened.shared!.trace.script.length]).toEqual([null, duel.stem.length + 2 * 4]);
-    expect(await ask()).toMatchObject({ code: 0, liveness: { verdict: 'reached', link: null } });
-    expect(await ask('--states 50')).toMatchObject({ code: 4, liveness: { verdict: 'unknown' } });
+    expect(ask()).toMatchObject({ code: 0, liveness: { verdict: 'reached', link: null } });
+    expect(ask('--states 50')).toMatchObject({ code: 4, liveness: { verdict: 'unknown' } });
     expect(
-      await call('paxos --servers 2 --liveness --off back-off --requests "propose x; propose y" --states 700'),
+      call('paxos --servers 2 --liveness --off back-off --requests "propose x; propose y" --states 700'),
     ).toMatchObject({ code: 1, out: expect.stringMatching(/repeats for ever:\n +1 {2}deliver n1>n2#1/) as string });
   },
 );
@@ -146,7 +153,7 @@ test('bad input is a line', async () => {
   ];
   const said: string[] = [];
   for (const line of lines) {
-    const { code, err } = await call(line);
+    const { code, err } = await commandLine(`explore ${line}`, { exhibits });
     expect(code).toBe(2);
     said.push(err.replace(/one of: .*/, 'one of: …'));
   }

@@ -12,6 +12,7 @@ import { assemble } from '#app/share/scenario.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { CATEGORY } from '#model/choice.ts';
 import { parsePlan } from '#model/text.ts';
+import { LAB, LAB_FROM_SOURCES } from '#testing/lab-program.ts';
 import type { RunDocument } from './documents.ts';
 import { FILE, PLAN } from './topics.ts';
 
@@ -26,13 +27,15 @@ function file(name: string, text: string): string {
   return path;
 }
 
-function spawnedIn(env: NodeJS.ProcessEnv, ...words: string[]) {
-  const program = ['src/setup/run.mjs', 'src/cli/main.ts'];
-  const { status, stdout, stderr } = spawnSync(process.execPath, [...program, ...words], { encoding: 'utf8', env });
+function runProgram(program: readonly string[], args: readonly string[], env = process.env) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...program, ...args], { encoding: 'utf8', env });
   return { status, stdout, stderr };
 }
 
-const spawned = (...words: string[]) => spawnedIn(process.env, ...words);
+const spawned = (...args: string[]) => runProgram(LAB, args);
+
+/** Only the program that runs from its sources reads INIT_CWD. */
+const spawnedIn = (env: NodeJS.ProcessEnv, ...args: string[]) => runProgram(LAB_FROM_SOURCES, args, env);
 
 /** Longest wait on a busy machine, ms. */
 const BUSY = 60_000;
@@ -86,12 +89,12 @@ test('files are meant from where the user stands, and are UTF-8', { tags: 'slow'
   // A file of this name is in the project's folder, too.
   const read = spawnedIn(standing, 'check', 'package.json', 'wide.jsonl', '--json');
   expect([read.status, read.stderr]).toEqual([0, '']);
-  expect(spawnedIn(standing, 'check', 'latin.jsonl')).toEqual({
+  expect(spawned('check', join(here, 'latin.jsonl'))).toEqual({
     status: 2,
     stdout: '',
-    stderr: 'lab check: latin.jsonl: line 1: this is not UTF-8 text; save the file as UTF-8\n',
+    stderr: `lab check: ${join(here, 'latin.jsonl')}: line 1: this is not UTF-8 text; save the file as UTF-8\n`,
   });
-  expect(spawnedIn(standing, 'run', 'raft', '--until', '1ms', '--save', 'nowhere/run.json')).toEqual({
+  expect(spawned('run', 'raft', '--until', '1ms', '--save', 'nowhere/run.json')).toEqual({
     status: 2,
     stdout: '',
     stderr: 'lab run: --save: nowhere/run.json: there is no such directory\n',

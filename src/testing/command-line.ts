@@ -16,8 +16,7 @@ export async function commandLine(
   { exhibits = [], files = {}, full = false }: Surroundings = {},
 ): Promise<{ readonly code: number; readonly out: string; readonly err: string }> {
   const [out, err]: [string[], string[]] = [[], []];
-  const words = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
-  const code = await lab(words, {
+  const code = await lab(splitArguments(line), {
     exhibits,
     write(text) {
       if (full) throw new Error('no space left on device');
@@ -33,4 +32,9 @@ export async function commandLine(
     },
   });
   return { code, out: out.join(''), err: err.join('\n') };
+}
+
+/** Splits at spaces, except inside double quotes. */
+export function splitArguments(line: string): string[] {
+  return [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
 }

@@ -1,9 +1,11 @@
 /** The lab's command line as one file, so that a dozen processes of a test start in a fraction of the time. */
 import { join } from 'node:path';
 import { build } from 'vite';
+import { BUILT_LAB } from '#testing/lab-program.ts';
 
-/** Builds it into a folder; what to hand to Node. */
+/** Returns the script for Node to run: the one in `lib` if that is up to date, or else a new build in the folder. */
 export async function builtLab(folder: string): Promise<string> {
+  if (BUILT_LAB !== null) return BUILT_LAB;
   await build({
     configFile: false,
     publicDir: false,

@@ -9,8 +9,9 @@ import { join } from 'node:path';
 import { Dice } from '#base/dice.ts';
 import { check } from '#checks/linearizability/check.ts';
 import { keyValue } from '#checks/linearizability/models/key-value.ts';
+import { LAB } from '#testing/lab-program.ts';
 import { Cluster } from './cluster.ts';
-import { LAB, nodesAsProcesses } from './node-process.ts';
+import { nodesAsProcesses } from './node-process.ts';
 import { Recorder, runClients } from './workload.ts';
 
 const [protocol = 'raft', seconds = '60', seed = '1', ...words] = process.argv.slice(2);

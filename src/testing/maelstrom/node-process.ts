@@ -3,9 +3,6 @@ import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { ClusterOptions } from './cluster.ts';
 
-/** The lab as it stands: what Node is to run. */
-export const LAB = ['src/setup/run.mjs', 'src/cli/main.ts'];
-
 export class NodeProcess {
   /** Settles when it has ended: its exit code, or null if a signal ended it. */
   readonly ended: Promise<number | null>;
