@@ -3,36 +3,41 @@ import { InPlaceHost } from '#hosts/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import { namesOf } from '#testing/lesson-run.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { sweep } from '#testing/sweep.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Lab } from './lab.ts';
 import { openLesson } from './open-lesson.ts';
 
 beforeEach(() => vi.stubGlobal('requestAnimationFrame', () => 0));
+afterEach(() => vi.unstubAllGlobals());
 
-test.each(exhibits.map(({ name, load }) => [name, load] as const))(
-  'names of %s',
-  { tags: 'slow' },
-  async (protocol, load) => {
-    const exhibit = await load();
-    const names = namesOf(exhibit);
-    expect(new Set(names).size, 'each is one scenario’s').toBe(names.length);
-    const lab = new Lab(
-      async (of) => ({ host: new InPlaceHost(of), fallback: null }),
-      exhibit,
-      exhibit.lessons[0]!.scenario,
-      {},
-    );
-    const released = savedIn('scenarios.txt').flatMap(({ name }) =>
-      name.startsWith(`${protocol}/`) ? [name.slice(protocol.length + 1)] : [],
-    );
-    for (const name of new Set([...released, ...names])) {
-      await openLesson(lab, exhibits, protocol, name);
-      const { lesson, branch } = lab.store.getState();
-      const { id, also = [], scenario } = exhibit.lessons.find((one) => one.id === lesson)!;
-      expect([id, ...also]).toContain(name);
-      expect(branch.scenario).toBe(scenario);
-    }
-    lab.dispose();
-    vi.unstubAllGlobals();
-  },
-);
+const loaded = await Promise.all(exhibits.map(({ load }) => load()));
+const released = savedIn('scenarios.txt').map(({ name }) => name);
+
+test.each(loaded)('each scenario name of $protocol.name is unique', (exhibit) => {
+  const names = namesOf(exhibit);
+  expect(new Set(names).size).toBe(names.length);
+});
+
+const cases = loaded.flatMap((exhibit) => {
+  const protocol = exhibit.protocol.name;
+  const old = released.flatMap((name) => (name.startsWith(`${protocol}/`) ? [name.slice(protocol.length + 1)] : []));
+  return [...new Set([...old, ...namesOf(exhibit)])].map((name) => [protocol, name, exhibit] as const);
+});
+
+sweep(cases)('%s/%s opens its scenario', async (protocol, name, exhibit) => {
+  const lab = new Lab(
+    async (of) => ({ host: new InPlaceHost(of), fallback: null }),
+    exhibit,
+    exhibit.lessons[0]!.scenario,
+    {},
+  );
+  // Generating a guide plays the scenario, so that is done only under its current name.
+  lab.setPreferences({ guides: exhibit.lessons.some(({ id }) => id === name) });
+  await openLesson(lab, exhibits, protocol, name);
+  const { lesson, branch } = lab.store.getState();
+  lab.dispose();
+  const { id, also = [], scenario } = exhibit.lessons.find((one) => one.id === lesson)!;
+  expect([id, ...also]).toContain(name);
+  expect(branch.scenario).toBe(scenario);
+});

@@ -6,6 +6,7 @@ import { traceUntil } from '#model/trace.ts';
 import { Surveyor, type Survey } from '#placement/lab/survey.ts';
 import { exhibits } from '#protocols/index.ts';
 import { RunFacts } from '#testing/run-facts.ts';
+import { sweep } from '#testing/sweep.ts';
 import type { PlacementEvidence } from './claim.ts';
 import { CLAIM_IDS, CLAIMS, runsOf } from './claims.ts';
 import { claimsContradictedAt } from './contradictions.ts';
@@ -244,9 +245,8 @@ const RUNS = CLAIM_IDS.flatMap((id) =>
   runsOf(id).flatMap(([name, evidence]) => ('protocol' in evidence ? [{ id, name, evidence }] : [])),
 );
 
-test.each(RUNS)(
+sweep(RUNS)(
   '$id, $name: the run shows what the card says, and its Why card names the claim',
-  { tags: 'slow' },
   async ({ id, name, evidence }) => {
     const exhibit = await exhibits.find((source) => source.name === evidence.protocol)!.load();
     const branch = runToEnd(playEvidence(exhibit, evidence));

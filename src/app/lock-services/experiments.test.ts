@@ -2,12 +2,14 @@
 import { runToEnd } from '#base/run-to-end.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
+import type { Exhibit } from '#model/exhibit.ts';
 import { exhibits } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { DEBATE } from './debate.ts';
-import { EXPERIMENT_IDS, EXPERIMENTS, LOCK_SERVICES, type ExperimentId } from './experiments.ts';
+import { EXPERIMENT_IDS, EXPERIMENTS, LOCK_SERVICES, type Experiment, type ExperimentId } from './experiments.ts';
 import { measure, type Finding } from './measure.ts';
+import { scenarioOf } from './scenario.ts';
 
 const services = await Promise.all(LOCK_SERVICES.map((name) => exhibits.find((one) => one.name === name)!.load()));
 
@@ -87,19 +89,19 @@ sweep(EXPERIMENT_IDS)('%s', (id) => {
   expect(values).toEqual(wanted);
 });
 
-test.each(services.map((exhibit) => [exhibit.protocol.name, exhibit] as const))(
-  'with its rules on, %s breaks no law in any experiment',
-  { tags: 'slow' },
-  (_name, exhibit) => {
-    const broken = EXPERIMENT_IDS.flatMap((id) => {
-      const { scenario } = runToEnd(measure(exhibit, EXPERIMENTS[id]));
-      if (scenario.off.length > 0) return [];
-      const run = new Run(exhibit, { scenario, until: EXPERIMENTS[id].until }, clockScheduler(scenario));
-      return run.advance(Infinity)!.violation ?? [];
-    });
-    expect(broken).toEqual([]);
-  },
+const keepsAllRules = ({ rules }: Exhibit, { off = [] }: Experiment) => !rules.some(({ id }) => off.includes(id));
+
+const guarded = services.flatMap((exhibit) =>
+  EXPERIMENT_IDS.filter((id) => keepsAllRules(exhibit, EXPERIMENTS[id])).map(
+    (id) => [exhibit.protocol.name, id, exhibit] as const,
+  ),
 );
+
+sweep(guarded)('with its rules on, %s violates no property in the experiment %s', (_name, id, exhibit) => {
+  const scenario = scenarioOf(exhibit, EXPERIMENTS[id]);
+  const run = new Run(exhibit, { scenario, until: EXPERIMENTS[id].until }, clockScheduler(scenario));
+  expect(run.advance(Infinity)!.violation).toBeNull();
+});
 
 test('each run of the debate is a scenario with a written guide', async () => {
   for (const [name, scenario] of Object.values(DEBATE).flat()) {

@@ -1,4 +1,5 @@
 /** @module-tag slow */
+import { isDeepStrictEqual } from 'node:util';
 import { SHARED_MEMORY } from '#hosts/explore-helper.ts';
 import { expect, test } from 'vitest';
 import { Helper, type SharedMemory } from './ahead.ts';
@@ -49,6 +50,15 @@ function searched(system: System, helpers: number, from = 3) {
   return { blocks, found: { progress, words: search.words(rows), parents } };
 }
 
+type Found = ReturnType<typeof searched>['found'];
+
+/** `toEqual` needs seconds for the large arrays, so Node compares those. */
+function expectSameSearch(actual: Found, expected: Found): void {
+  expect(actual.progress).toEqual(expected.progress);
+  expect(isDeepStrictEqual(actual.words, expected.words), 'the same states in the same order').toBe(true);
+  expect(isDeepStrictEqual(actual.parents, expected.parents), 'the same parents').toBe(true);
+}
+
 test.each<[string, System, number]>([
   ['two-phase commit', twoPhaseCommit(6), 50_816],
   ['Paxos', tlaPaxos(), 0],
@@ -58,7 +68,7 @@ test.each<[string, System, number]>([
   for (const helpers of [1, 3]) {
     const helped = searched(system, helpers);
     expect(helped.blocks).toBeGreaterThan(5);
-    expect(helped.found).toEqual(alone.found);
+    expectSameSearch(helped.found, alone.found);
   }
 });
 
@@ -67,5 +77,5 @@ test('a violation is the one that is found without them, with the same trace', (
   expect(alone.found.progress).toMatchObject({ end: 'violation', violations: [{ law: 'consistent' }] });
   const helped = searched(tooEarly(8), 2);
   expect(helped.blocks).toBeGreaterThan(5);
-  expect(helped.found).toEqual(alone.found);
+  expectSameSearch(helped.found, alone.found);
 });

@@ -8,6 +8,7 @@ import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { raftTests } from '#protocols/raft/judge/random-tests.ts';
 import { gossipExhibit, gossipTests } from '#testing/gossip-exhibit.ts';
+import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { Fuzzer, isDueToRules, runOf, type FoundViolation } from './fuzzer.ts';
 import { Run, NODE_THREW, type Outcome, type RunOptions } from './run.ts';
@@ -162,16 +163,15 @@ test('a rule is not to blame for what happens with it as well', () => {
   expect(isDueToRules(raft, { version: 1, scenario: broken, script: [], length: 0 }, 'VoteOnce', until)).toBe(true);
 });
 
-test(
-  'with all rules on random tests alone are played, and none breaks a law or the promise to clients',
-  { tags: 'slow' },
-  async () => {
-    for (const { load } of exhibits) {
-      const exhibit = await load();
-      const randomTests = await exhibit.randomTests();
-      expect(runOf(exhibit, randomTests, 7, []).scenario).toEqual(randomTests(7, []).scenario);
-      for (let seed = 2_001; seed <= 2_004; seed += 1)
-        expect((await whole(exhibit, seed)).violation, `${exhibit.protocol.name} ${seed}`).toBeNull();
-    }
+test.each(exhibits)('with all rules on, the fuzzer plays the random tests of $name unchanged', async ({ load }) => {
+  const exhibit = await load();
+  const randomTests = await exhibit.randomTests();
+  expect(runOf(exhibit, randomTests, 7, []).scenario).toEqual(randomTests(7, []).scenario);
+});
+
+sweep(exhibits.flatMap((source) => [2_001, 2_002, 2_003, 2_004].map((seed) => [source.name, seed, source] as const)))(
+  'with all rules on, %s violates no property or guarantee with seed %i',
+  async (_name, seed, { load }) => {
+    expect((await whole(await load(), seed)).violation).toBeNull();
   },
 );

@@ -31,11 +31,13 @@ function timely(exhibit: Exhibit, scenario: Scenario, events: number, found: Set
   let was: World | null = null;
   for (const moment of play(protocol, scenario, scriptScheduler([], clockScheduler(scenario)), events)) {
     const world = watched(moment.world);
+    const watchedMoment = { ...moment, world };
     if (was !== null) {
-      observed = exhibit.observer.observe(observed, { ...moment, world }, was);
+      observed = exhibit.observer.observe(observed, watchedMoment, was);
       for (const law of laws) {
+        if (found.has(law.name)) continue;
         Watched.looked = false;
-        law.check({ ...moment, world }, was, observed);
+        law.check(watchedMoment, was, observed);
         if (Watched.looked) found.add(law.name);
       }
     }

@@ -98,10 +98,10 @@ describe('following', () => {
     }
   });
 
-  test(
-    'however late commands reach the lab, the run goes exactly when it is played and no dialog is open',
+  test.each([1, 2, 3, 4, 5])(
+    'however late commands reach the lab, the run goes exactly when it is played and no dialog is open (seed %i)',
     { tags: 'slow' },
-    async () => {
+    async (seed) => {
       const { session, pages, page } = await begun();
       const { lab } = page;
       const gesture = fc.tuple(
@@ -146,7 +146,7 @@ describe('following', () => {
           ],
         ],
       ] as never;
-      await fc.assert(property, { seed: 1, numRuns: 100, examples });
+      await fc.assert(property, { seed, numRuns: 20, examples: seed === 1 ? examples : [] });
     },
   );
 

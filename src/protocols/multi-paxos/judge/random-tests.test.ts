@@ -7,26 +7,40 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import { VARIANTS } from '#protocols/multi-paxos/node/settings.ts';
+import { sweep } from '#testing/sweep.ts';
 import { randomPaxos } from './random-tests.ts';
 
 const RUNS = 45;
 
-test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
+const SEEDS = fc.sample(fc.integer({ min: 1, max: 1_000_000 }), { numRuns: RUNS, seed: 1 });
+const sightingsBySeed = new Map<number, readonly string[]>();
+
+/** Checks the random test of a seed, once, and returns the `sometimes` properties that it reached. */
+function checkSeed(seed: number): readonly string[] {
+  if (!sightingsBySeed.has(seed)) {
+    const randomTest = randomPaxos(seed);
+    const { broken, sighted, world } = judge(
+      multiPaxos,
+      randomTest.scenario,
+      randomTest.until,
+      withTornSteps(randomTest),
+    );
+    expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+    sightingsBySeed.set(
+      seed,
+      sighted.map(({ law }) => law),
+    );
+  }
+  return sightingsBySeed.get(seed)!;
+}
+
+sweep(SEEDS)('seed %i violates no property and no node throws', (seed) => {
+  checkSeed(seed);
+});
+
+test('most random tests make progress', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
-      const randomTest = randomPaxos(seed);
-      const { broken, sighted, world } = judge(
-        multiPaxos,
-        randomTest.scenario,
-        randomTest.until,
-        withTornSteps(randomTest),
-      );
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
-      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
-    }),
-    { numRuns: RUNS, seed: 1 },
-  );
+  for (const law of SEEDS.flatMap(checkSeed)) seen.set(law, (seen.get(law) ?? 0) + 1);
   // Where nobody leads nobody is elected.
   expect(seen.get('Elected')).toBeGreaterThan(RUNS * 0.7);
   expect(seen.get('Decided')).toBeGreaterThan(RUNS * 0.8);
