@@ -89,7 +89,7 @@ async function failure(promise: Promise<unknown>): Promise<HostError> {
   return error as HostError;
 }
 
-describe('a random test', () => {
+describe('a random test', { tags: 'slow' }, () => {
   const trace = randomTest(protocol, scenario, 3_000, 6);
 
   test('holds every kind of fault', () => {
@@ -106,7 +106,7 @@ describe('a random test', () => {
     expect(lostWrites.length).toBeGreaterThan(3);
   });
 
-  test('leads to the same moments with a worker a node as in place', { tags: 'slow' }, async () => {
+  test('leads to the same moments with a worker a node as in place', async () => {
     const host = hostOf();
     const moments = await playInHost(host, protocol, trace, ({ world }) => {
       if (world.seq % 10 !== 0) return;
@@ -125,27 +125,23 @@ describe('a random test', () => {
     expect(difference(moments, replay(protocol, trace))).toBeNull();
   });
 
-  test(
-    'leads to the same moments with Raft in the workers, and they share as much as in place',
-    { tags: 'slow' },
-    async () => {
-      const trace = randomTest(raft as Protocol, busyRaft(7), 3_000, 25);
-      const expected = replay(raft as Protocol, trace);
-      const answered = expected
-        .flatMap(({ effects }) => effects)
-        .filter((effect) => effect.type === 'reply' && effect.outcome === 'ok');
-      expect(answered.length).toBeGreaterThan(30);
-      const moments = await playInHost(hostOf({ load: async () => raft as Protocol }), raft as Protocol, trace);
-      expect(difference(moments, expected)).toBeNull();
-      expect(objectsIn(moments).length).toBeLessThan(objectsIn(expected).length * 1.15);
-      const states = moments
-        .flatMap(({ world }) => Object.values(world.nodes))
-        .flatMap(({ state }) => (state === null ? [] : [state as State]));
-      expect(new Set(states.map(({ env }) => env)).size).toBe(7);
-    },
-  );
+  test('leads to the same moments with Raft in the workers, and they share as much as in place', async () => {
+    const trace = randomTest(raft as Protocol, busyRaft(7), 3_000, 25);
+    const expected = replay(raft as Protocol, trace);
+    const answered = expected
+      .flatMap(({ effects }) => effects)
+      .filter((effect) => effect.type === 'reply' && effect.outcome === 'ok');
+    expect(answered.length).toBeGreaterThan(30);
+    const moments = await playInHost(hostOf({ load: async () => raft as Protocol }), raft as Protocol, trace);
+    expect(difference(moments, expected)).toBeNull();
+    expect(objectsIn(moments).length).toBeLessThan(objectsIn(expected).length * 1.15);
+    const states = moments
+      .flatMap(({ world }) => Object.values(world.nodes))
+      .flatMap(({ state }) => (state === null ? [] : [state as State]));
+    expect(new Set(states.map(({ env }) => env)).size).toBe(7);
+  });
 
-  test('sends small messages, however long the log', { tags: 'slow' }, async () => {
+  test('sends small messages, however long the log', async () => {
     await playInHost(hostOf(), protocol, randomTest(protocol, scenario, 2_000, 1_000_000));
     const sizes = workers.flatMap(({ sent }) => sent).map((message) => serialize(message).length);
     expect(sizes.reduce((sum, size) => sum + size) / sizes.length).toBeLessThan(1_500);

@@ -46,7 +46,7 @@ test('every rule of its own has a scenario in which only that rule is off', () =
   expect(ZOOKEEPER_RULES.map(({ id }) => id).filter((id) => !shown.includes(id))).toEqual([]);
 });
 
-describe('scenarios', () => {
+describe('scenarios', { tags: 'slow' }, () => {
   test('in line a release wakes one client; in a herd all, and three of four in vain', () => {
     const [line, herd] = [run('waiting-in-line'), run('herd')];
     expect(woken(line)).toEqual([['c2'], ['c3']]);

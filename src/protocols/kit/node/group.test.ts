@@ -32,7 +32,6 @@ import {
 } from '#testing/bank.ts';
 import { errorsIn } from '#testing/judge.ts';
 import { randomTest } from '#testing/random-run.ts';
-import { sweep } from '#testing/sweep.ts';
 import { opOf } from './command.ts';
 import type { Applied, Group } from './group.ts';
 
@@ -114,7 +113,7 @@ const PLAYED = LOGS.map((log) => ({
   }),
 }));
 
-describe.each(PLAYED)('a bank on $name', ({ group, runs, installs }) => {
+describe.each(PLAYED)('a bank on $name', { tags: 'slow' }, ({ group, runs, installs }) => {
   test(
     'the runs have leader changes, restarts, snapshots that are sent, events and refused commands',
     { tags: 'slow' },
@@ -133,7 +132,7 @@ describe.each(PLAYED)('a bank on $name', ({ group, runs, installs }) => {
     },
   );
 
-  sweep(runs)('all servers apply what one bank alone would, and hold its state (run %#)', (run) => {
+  test.each(runs)('all servers apply what one bank alone would, and hold its state (run %#)', (run) => {
     const history = new Map<number, Applied<BankEvent>>();
     for (const one of run().flatMap(appliedIn)) {
       expect(canonical(history.get(one.index) ?? one)).toBe(canonical(one));
