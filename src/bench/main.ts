@@ -7,7 +7,7 @@ import { browserFigures } from './browser.ts';
 import { compareFigures } from './compare.ts';
 import { COST_CASES } from './cost-cases.ts';
 import { costLine, costOf } from './costs.ts';
-import { exploreFigures } from './explore.ts';
+import { exploreFigures } from './search.ts';
 import { fuzzFigures } from './fuzz.ts';
 import { historyFigures } from './histories.ts';
 import { line, type Figure } from './figures.ts';
