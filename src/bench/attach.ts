@@ -1,4 +1,4 @@
-/** How far the page is behind attached programs. The lab and the browser are on one machine, and read one clock. */
+/** How far the page lags behind attached programs. The lab and the browser run on one machine and share its clock. */
 import type { Page } from 'playwright';
 import { attachProcess } from '#testing/attach/attach-process.ts';
 import { figure, type Figure } from './figures.ts';
@@ -6,7 +6,7 @@ import { withSite } from './site.ts';
 
 const SECONDS = 8;
 
-export async function attachFigures(): Promise<readonly Figure[]> {
+export async function full(): Promise<readonly Figure[]> {
   const lab = await attachProcess(['--rate', '100', '--latency', '0-10'], 'corrected');
   try {
     return await withSite((inPage) => inPage((page) => following(page, lab.address)));
@@ -15,13 +15,19 @@ export async function attachFigures(): Promise<readonly Figure[]> {
   }
 }
 
+/** The full measurement is short enough for the summary. */
+export function summary(): Promise<readonly Figure[]> {
+  return full();
+}
+
 async function following(page: Page, address: string): Promise<readonly Figure[]> {
   await page.goto(address);
   const shown = await page.waitForFunction(
     () => document.querySelector('[aria-label^="message "]') !== null && performance.now(),
   );
   const first = (await shown.jsonValue()) as number;
-  // Read here, where no drawing delays it: the smallest difference is that between the two clocks.
+  // Read the stream in Node, where rendering cannot delay it. The smallest difference between the wall clock and the
+  // session's time is the offset between the two clocks.
   const stream = (await fetch(new URL('stream', address))).body!.pipeThrough(new TextDecoderStream()).getReader();
   let start = Infinity;
   const reading = (async () => {

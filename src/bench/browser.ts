@@ -1,29 +1,20 @@
-/** What the built page reaches in a real Chromium: the figures of the screen. */
+/** The size, start-up time and responsiveness of the built page in Chromium. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import { firstLoad } from '#setup/first-load.mjs';
+import { busyCluster, loadProtocol } from './cluster.ts';
 import { figure, type Figure } from './figures.ts';
-import { busyCluster } from './kernel.ts';
-import { SITE, withSite } from './site.ts';
+import { SITE, withSite, type InPage } from './site.ts';
 
-/** Published with ShiViz; not part of the lab, so that its figure is left out where it is not. */
+/** A log published with ShiViz. It is not in this repository, and its figure is omitted when the file is absent. */
 const FOREIGN = '../shared/histories/traces/shiviz/tsviz_shared_var_4_threads.log';
 
-export async function browserFigures(exhibit: Exhibit): Promise<readonly Figure[]> {
+export async function full(): Promise<readonly Figure[]> {
+  const exhibit = await loadProtocol('raft');
   return withSite(async (inPage) => [
-    figure('JavaScript of the first load, gzip', firstLoad('dist').bytes / 1000, 'KB', 200, 'at most'),
-    figure(
-      'first committed command on screen, default speed',
-      await inPage(firstCommit),
-      'ms after load',
-      3_000,
-      'at most',
-    ),
-    ...(await inPage(flatOut)),
-    ...(await inPage((page) => seeks(page, exhibit))),
-    figure('a link of 10,000 events, opened', await inPage((page) => opening(page, exhibit)), 'ms', 1_000, 'at most'),
+    ...(await headlineFigures(inPage, exhibit)),
     figure(
       'panning 10,000 events, 95th percentile of frames',
       await inPage((page) => panning(page, exhibit)),
@@ -50,7 +41,28 @@ export async function browserFigures(exhibit: Exhibit): Promise<readonly Figure[
   ]);
 }
 
-/** From the start of the navigation until a client's operation has its answer in the page. */
+export async function summary(): Promise<readonly Figure[]> {
+  const exhibit = await loadProtocol('raft');
+  return withSite((inPage) => headlineFigures(inPage, exhibit));
+}
+
+async function headlineFigures(inPage: InPage, exhibit: Exhibit): Promise<readonly Figure[]> {
+  return [
+    figure('JavaScript of the first load, gzip', firstLoad('dist').bytes / 1000, 'KB', 200, 'at most'),
+    figure(
+      'first committed command on screen, default speed',
+      await inPage(firstCommit),
+      'ms after load',
+      3_000,
+      'at most',
+    ),
+    ...(await inPage(flatOut)),
+    ...(await inPage((page) => seeks(page, exhibit))),
+    figure('a link of 10,000 events, opened', await inPage((page) => opening(page, exhibit)), 'ms', 1_000, 'at most'),
+  ];
+}
+
+/** Returns the time from the start of the navigation until the first client operation completes. */
 async function firstCommit(page: Page): Promise<number> {
   await page.goto(SITE);
   await page.waitForFunction(
@@ -66,7 +78,7 @@ async function firstCommit(page: Page): Promise<number> {
   return page.evaluate(() => performance.now());
 }
 
-/** Events a second with a worker for each node, and the longest stretch in which the page could not answer. */
+/** Measures events per second with one worker per node, and the longest task that blocks the page. */
 async function flatOut(page: Page): Promise<readonly Figure[]> {
   await page.goto(SITE);
   await page.waitForFunction(() => Number(document.documentElement.dataset['seq']) > 10);
@@ -136,7 +148,7 @@ async function opening(page: Page, exhibit: Exhibit): Promise<number> {
 
 async function seeks(page: Page, exhibit: Exhibit): Promise<readonly Figure[]> {
   await openRun(page, exhibit, 50_000);
-  await page.waitForTimeout(3_000); // The time line takes long runs in over some frames.
+  await page.waitForTimeout(3_000); // The timeline loads a long run over several frames.
   const times = await page.evaluate(async () => {
     const painted = () =>
       new Promise<void>((resolve) => {
@@ -167,7 +179,7 @@ async function seeks(page: Page, exhibit: Exhibit): Promise<readonly Figure[]> {
   ];
 }
 
-/** Drags the time line for two seconds, with 10,000 events on it. */
+/** Drags a timeline of 10,000 events for two seconds. */
 async function panning(page: Page, exhibit: Exhibit): Promise<number> {
   await openRun(page, exhibit, 10_000);
   const box = (await page.getByRole('region', { name: 'Time line' }).boundingBox())!;
@@ -192,12 +204,12 @@ async function panning(page: Page, exhibit: Exhibit): Promise<number> {
   return page.evaluate(() => {
     const { frames } = window as unknown as { frames: number[] };
     frames.splice(0, 3);
-    // The browser's clock has steps of 0.1 ms.
+    // The browser's clock has a resolution of 0.1 ms.
     return Math.round(frames.sort((a, b) => a - b)[Math.floor(frames.length * 0.95)]! * 10) / 10;
   });
 }
 
-/** The longest stretch in which the page could not answer during eight seconds of a search that is larger than that. */
+/** Returns the longest task that blocks the page during the first eight seconds of a long search. */
 async function searching(page: Page, kind: 'Every schedule' | 'Random tests'): Promise<number> {
   await page.goto(`${SITE}#search`);
   await page.getByRole('radio', { name: kind }).check();
@@ -216,7 +228,7 @@ async function searching(page: Page, kind: 'Every schedule' | 'Random tests'): P
   return page.evaluate(() => Math.max(...(window as unknown as { readonly tasks: readonly number[] }).tasks));
 }
 
-/** A log of another program with 5,000 events: how long one picture of it takes while its window is dragged. */
+/** Measures the time to draw one frame while panning another program's log of 5,000 events. */
 async function foreignTrace(page: Page): Promise<readonly Figure[]> {
   if (!existsSync(FOREIGN)) return [];
   await page.goto(`${SITE}#trace`);
@@ -258,7 +270,7 @@ async function foreignTrace(page: Page): Promise<readonly Figure[]> {
   ];
 }
 
-/** A ring of 1,000 nodes with 100,000 keys beside rendezvous hashing, which asks every node for every key: a node joins. */
+/** Adds a node to a ring of 1,000 nodes and 100,000 keys, shown beside rendezvous hashing, which scores every node per key. */
 async function placing(page: Page): Promise<readonly Figure[]> {
   await page.goto(`${SITE}#placement`);
   await page.getByRole('combobox', { name: 'Beside it' }).selectOption('Rendezvous');

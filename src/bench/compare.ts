@@ -1,28 +1,35 @@
 /**
- * What a second run costs in the built page: how soon both pictures move, and processor time beside that of one run.
- * Where one run already takes all of the processor, a second one costs frames instead: so time is counted for each frame.
+ * What a second run costs in the built page: how soon both runs are animated, and the processor time compared with one run.
+ * If one run already saturates the processor, a second one lowers the frame rate instead, so time is measured per frame.
  */
 import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { busyCluster, loadProtocol } from './cluster.ts';
 import { figure, median, type Figure } from './figures.ts';
-import { busyCluster } from './kernel.ts';
 import { SITE, withSite } from './site.ts';
 
-const VISITS = 3;
-/** The run is compared from this event on: it has a leader and a workload. */
+/** The comparison starts at this event, when the cluster has a leader and a workload. */
 const START = 150;
-/** Processor time is measured over so much real time, ms. */
-const PLAYED = 6_000;
+/** Processor time is measured over this much real time. */
+const PLAYED_MS = 6_000;
 
-/** In a second of playing. */
+/** The load per second of playback. */
 interface Load {
-  /** Processor time of all the browser's processes, workers and painting included, ms. */
+  /** Processor time in milliseconds of all browser processes, including workers and painting. */
   readonly time: number;
   readonly frames: number;
 }
 
-export async function compareFigures(exhibit: Exhibit): Promise<readonly Figure[]> {
+export function full(): Promise<readonly Figure[]> {
+  return measureComparison(3);
+}
+
+export function summary(): Promise<readonly Figure[]> {
+  return measureComparison(1);
+}
+
+async function measureComparison(rounds: number): Promise<readonly Figure[]> {
+  const exhibit = await loadProtocol('raft');
   const trace = { version: 1 as const, scenario: busyCluster(exhibit.protocol.name, 7), script: [], length: START };
   const { fragment } = await encodeLink(exhibit, { trace, position: START, checksum: null });
   const visits: { readonly one: Load; readonly two: Load; readonly wait: number }[] = [];
@@ -32,17 +39,17 @@ export async function compareFigures(exhibit: Exhibit): Promise<readonly Figure[
         await page.goto(`${SITE}#${fragment}`);
         await page.getByRole('slider').waitFor({ state: 'attached' });
         await page.locator(`html[data-seq="${START}"]:not([data-loading])`).waitFor();
-        await page.evaluate(() => window.lab.setPreferences({ stopAtViolation: false })); // B runs without a rule.
+        await page.evaluate(() => window.lab.setPreferences({ stopAtViolation: false })); // Run B has a rule disabled.
         return measure(page);
       });
-    while (visits.length < VISITS) {
+    while (visits.length < rounds) {
       const one = await visit(loadOf);
       visits.push(await visit(async (page) => ({ one, wait: await untilBothRun(page), two: await loadOf(page) })));
     }
   });
   const typical = (pick: (measured: (typeof visits)[number]) => number): number => {
     const values = visits.map(pick);
-    return median(VISITS, () => values.pop()!);
+    return median(rounds, () => values.pop()!);
   };
   const both = (pick: (load: Load) => number) =>
     [typical(({ two }) => pick(two)), typical(({ one }) => pick(one))] as const;
@@ -74,7 +81,7 @@ export async function compareFigures(exhibit: Exhibit): Promise<readonly Figure[
   ];
 }
 
-/** From the press of the dialog's button until both stages are drawn and time has passed on them. */
+/** Returns the time from submitting the dialog until both stages are drawn and their clock has advanced. */
 async function untilBothRun(page: Page): Promise<number> {
   await page.evaluate(() => window.lab.openDialog({ type: 'compare' }));
   return page.locator('[role=dialog] [type=submit]:enabled').evaluate(async (button: HTMLElement) => {
@@ -101,15 +108,15 @@ async function loadOf(page: Page): Promise<Load> {
   const seconds = async (): Promise<number> =>
     (await session.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
   await page.evaluate(() => window.lab.play());
-  await page.waitForTimeout(1_000); // Workers start.
+  await page.waitForTimeout(1_000); // Let the workers start.
   const [before, start] = [await seconds(), performance.now()];
-  const frames = await page.evaluate(countFrames, PLAYED);
+  const frames = await page.evaluate(countFrames, PLAYED_MS);
   const used = (await seconds()) - before;
   const elapsed = (performance.now() - start) / 1_000;
   return { time: (used * 1_000) / elapsed, frames: frames / elapsed };
 }
 
-/** In the page. A frame counts if it shows a later time than the one before: one that waits for the nodes shows nothing new. */
+/** Runs in the page. Counts only frames that advance the time, because a frame that waits for the nodes shows nothing new. */
 async function countFrames(duration: number): Promise<number> {
   const end = performance.now() + duration;
   let [frames, shown] = [0, window.lab.store.getState().time];

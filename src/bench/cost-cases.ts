@@ -1,9 +1,34 @@
-/** The protocols and variants whose costs are printed, each with what the papers say that it must cost. */
-import type { Case, Cost } from './costs.ts';
+/** The protocols and variants whose costs are measured, each with the cost that the literature predicts. */
+import type { NodeId } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+
+/** The cost of one command. */
+export interface Cost {
+  readonly messages: number;
+  /** Sequential messages between the client's request and its response, not counting those two. */
+  readonly delays: number;
+  readonly forced: number;
+}
+
+/** One row of the table. */
+export interface Case {
+  readonly name: string;
+  /** Overrides the default scenario of five servers and one client. */
+  readonly scenario: Partial<Scenario>;
+  /** Returns the client's nth command. */
+  readonly command: (n: number) => string;
+  /** The server that the client contacts first. By default, the client chooses. */
+  readonly to?: NodeId;
+  /** The number of commands per run. It is 1 for a protocol that decides only once. */
+  readonly commands: number;
+  readonly theory: Cost;
+  /** How the theoretical cost is derived, or why the measured cost differs from it. */
+  readonly because: string;
+}
 
 const put = (n: number): string => `put x ${n}`;
 const tea = (): string => 'propose tea';
-/** All three participants of n2 to n4 write. */
+/** A transaction that writes on all three participants, n2 to n4. */
 const everywhere = (n: number): string => `put x ${n}; put y ${n}; put z ${n}`;
 
 /** What the theory of commit protocols leaves out. */

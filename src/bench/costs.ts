@@ -1,7 +1,6 @@
 /**
- * What one command costs: messages between servers, message delays until its client knows, forced writes. Counted from
- * the moments of runs without faults in which one client sends one command after another, and printed beside the
- * expected figures.
+ * What one command costs: messages between servers, message delays until the client has its response, and synced writes.
+ * The costs are counted in fault-free runs where one client sends commands sequentially, and printed beside the theory.
  */
 import { items } from '#base/sequence.ts';
 import { NO_HISTORY, recordMoment } from '#checks/history.ts';
@@ -9,42 +8,39 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Millis, NodeId } from '#model/protocol.ts';
+import type { Millis } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
+import { loadAllProtocols, loadProtocol } from './cluster.ts';
+import { COST_CASES, type Case, type Cost } from './cost-cases.ts';
 
-/** Of one command. `delays`: messages one after the other between request and reply, the client's own two not counted. */
-export interface Cost {
-  readonly messages: number;
-  readonly delays: number;
-  readonly forced: number;
-}
-
-/** One row of the table. */
-export interface Case {
-  readonly name: string;
-  /** What differs from five servers and one client. */
-  readonly scenario: Partial<Scenario>;
-  /** The nth command of the client. */
-  readonly command: (n: number) => string;
-  /** The server that the client asks first; without one whichever it knows. */
-  readonly to?: NodeId;
-  /** How many of them in one run; a protocol that decides once has one. */
-  readonly commands: number;
-  readonly theory: Cost;
-  /** Why what is measured differs from the theory, or where the theory comes from. */
-  readonly because: string;
-}
-
-/** Long enough for an election, and for one command to be over before the next. */
+/** `WARM` is long enough for an election, and `EVERY` for one command to finish before the next starts. */
 const WARM: Millis = 3_000;
 const EVERY: Millis = 1_000;
 const RUNS = 10;
-/** Every message takes as long, so that time counts delays. */
+/** Every message has the same latency, so elapsed time can be converted to message delays. */
 const LATENCY: Millis = 10;
 
-/** The averages of ten runs of a case; the delays are their median. Throws if a command is not answered. */
-export function costOf(exhibit: Exhibit, chosen: Case): Cost {
+/** The summary shows the first case of each of these protocols. */
+const HEADLINE_PROTOCOLS = ['raft', 'paxos', 'zab'];
+
+export async function full(): Promise<readonly string[]> {
+  return (await loadAllProtocols()).flatMap((exhibit) =>
+    (COST_CASES[exhibit.protocol.name] ?? []).map((chosen) => measureCase(exhibit, chosen)),
+  );
+}
+
+export async function summary(): Promise<readonly string[]> {
+  const headline = await Promise.all(HEADLINE_PROTOCOLS.map(loadProtocol));
+  return headline.map((exhibit) => measureCase(exhibit, COST_CASES[exhibit.protocol.name]![0]!));
+}
+
+function measureCase(exhibit: Exhibit, chosen: Case): string {
+  return costLine(exhibit.words[FIXED_LANGUAGE].name, chosen, costOf(exhibit, chosen));
+}
+
+/** Returns the mean messages and writes and the median delays of ten runs. Throws if a command gets no response. */
+function costOf(exhibit: Exhibit, chosen: Case): Cost {
   const runs = Array.from({ length: RUNS }, (_, seed) => costOfRun(exhibit, chosen, seed + 1));
   const total = (value: (run: Cost) => number): number => runs.reduce((sum, run) => sum + value(run), 0);
   const delays = runs.map((run) => run.delays).toSorted((a, b) => a - b)[RUNS / 2]!;
@@ -92,7 +88,7 @@ function costOfRun(exhibit: Exhibit, { scenario, command, commands, to }: Case, 
   };
 }
 
-/** Heartbeats cost the same with and without requests; messages of clients do not belong to the protocol. */
+/** Leaves out heartbeats, which are sent with or without requests, and client messages, which are not part of the protocol. */
 function messagesIn({ views }: Exhibit, { effects }: Moment): number {
   const counted = ['request', 'reply', 'snapshot'];
   return effects.filter(
@@ -100,8 +96,8 @@ function messagesIn({ views }: Exhibit, { effects }: Moment): number {
   ).length;
 }
 
-/** `ok` if the figures are those of the theory, `differs` otherwise, and why. */
-export function costLine(name: string, chosen: Case, cost: Cost): string {
+/** Formats a cost with `ok` if it matches the theory and `differs` otherwise, followed by the explanation. */
+function costLine(name: string, chosen: Case, cost: Cost): string {
   const { theory, because } = chosen;
   const differs = (['messages', 'delays', 'forced'] as const).some((key) => Math.abs(cost[key] - theory[key]) > 0.01);
   const figures = (what: Cost): string =>

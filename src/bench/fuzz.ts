@@ -1,23 +1,23 @@
-/** How much simulated time fuzzing gets through, all laws and the promise to clients judged, and how many broken rules it has caught. */
+/** How much simulated time random tests cover with every check on, and how many disabled rules the lab detects. */
 import { VIOLATIONS } from '#app/rule-lab/violations.ts';
 import { workerThread } from '#cli/thread.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { loadAllProtocols } from './cluster.ts';
 import { figure, type Figure } from './figures.ts';
+import type { FuzzRequest } from './random-tests.worker.ts';
 
-/** Simulated hours of a cluster in a minute of one core. */
-const HOURS = 10;
-/** Real seconds in which a rule that is off must be missed. */
-const SOON = 60;
+/** The target, in simulated hours of one cluster per minute on one core. */
+const HOURS_PER_MINUTE = 10;
+/** Disabling a rule must lead to a violation within this much real time. */
+const DETECTION_SECONDS = 60;
 
-/** `exhibits`: all of them, Raft first. */
-export async function fuzzFigures(exhibits: readonly Exhibit[]): Promise<readonly Figure[]> {
-  const hours = await hoursOf(exhibits[0]!);
-  const rules = exhibits.reduce((count, exhibit) => count + exhibit.rules.length, 0);
+export async function full(): Promise<readonly Figure[]> {
+  const speed = await measureSpeed(3);
+  const rules = (await loadAllProtocols()).reduce((count, exhibit) => count + exhibit.rules.length, 0);
   return [
-    figure('fuzz, Raft with 5 servers, all laws on, one core', hours, 'cluster-hours/min', HOURS, 'at least'),
+    speed,
     figure(
-      `rules that search, fuzz or a lesson catches within ${SOON} s`,
-      VIOLATIONS.filter(({ found, seconds }) => found !== 'plan' && seconds <= SOON).length,
+      `rules that search, fuzz or a lesson catches within ${DETECTION_SECONDS} s`,
+      VIOLATIONS.filter(({ found, seconds }) => found !== 'plan' && seconds <= DETECTION_SECONDS).length,
       'rules',
       rules,
       'at least',
@@ -25,12 +25,18 @@ export async function fuzzFigures(exhibits: readonly Exhibit[]): Promise<readonl
   ];
 }
 
-/** Simulated hours a minute, measured where fuzzing happens: in a thread that has seen no other protocol. */
-function hoursOf({ protocol }: Exhibit): Promise<number> {
+export async function summary(): Promise<readonly Figure[]> {
+  return [await measureSpeed(1)];
+}
+
+/** Measures in a new thread that has run no other protocol, which is how random tests normally run. */
+async function measureSpeed(rounds: number): Promise<Figure> {
   const worker = workerThread('bench/random-tests.worker.ts');
-  return new Promise<number>((resolve, reject) => {
+  const hours = await new Promise<number>((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<number>) => resolve(data);
     worker.onerror = ({ message }) => reject(new Error(message));
-    worker.postMessage(protocol.name);
+    worker.postMessage({ protocol: 'raft', rounds } satisfies FuzzRequest);
   }).finally(() => worker.terminate());
+  const name = 'fuzz, Raft with 5 servers, all laws on, one core';
+  return figure(name, hours, 'cluster-hours/min', HOURS_PER_MINUTE, 'at least');
 }

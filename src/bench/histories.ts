@@ -1,4 +1,4 @@
-/** How fast histories are judged: those that are published (beside the project, in `../shared/histories`), and one of fifty clients. */
+/** How fast histories are checked: published ones from `../shared/histories`, and simulated ones. */
 import { existsSync, readFileSync } from 'node:fs';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
@@ -9,87 +9,91 @@ import { modelNamed } from '#checks/linearizability/models/models.ts';
 import { simulateHistory } from '#checks/linearizability/simulated.ts';
 import { checkingTransactions } from '#checks/transactions/check.ts';
 import { simulatedTransactions } from '#checks/transactions/simulated.ts';
-import { WORKLOADS } from '#checks/transactions/workload.ts';
+import { WORKLOADS, type Workload } from '#checks/transactions/workload.ts';
 import { figure, median, type Figure } from './figures.ts';
 
 const DATA = '../shared/histories';
 
-/** A file, and what is published of it. */
+/** A published history and its known verdict. */
 interface Published {
   readonly events: readonly HistoryEvent[];
   readonly model: Model;
   readonly verdict: string;
 }
 
-/** None where the published histories are absent, but for the last. */
-export function historyFigures(): readonly Figure[] {
-  const etcd = published('porcupine/etcd-jepsen/', 'cas-register-strict');
+/** The figures for published histories are omitted when their files are absent. */
+export function full(): readonly Figure[] {
+  const etcd = publishedEtcd();
   const knossos = published('knossos/', null);
   return [
-    ...(etcd.length === 0
-      ? []
-      : [
-          figure(
-            `verdicts of ${etcd.length} logs of etcd that are right`,
-            right(etcd),
-            'logs',
-            etcd.length,
-            'at least',
-          ),
-          figure(
-            `judging ${etcd.length} logs of etcd`,
-            median(5, () => seconds(() => right(etcd))),
-            's',
-            0.5,
-            'at most',
-          ),
-        ]),
-    ...(knossos.length === 0
-      ? []
-      : [
-          figure(
-            `verdicts of ${knossos.length} histories of Knossos that are right`,
-            right(knossos),
-            'histories',
-            knossos.length,
-            'at least',
-          ),
-          figure(
-            `judging ${knossos.length} histories of Knossos`,
-            median(5, () => seconds(() => right(knossos))),
-            's',
-            1,
-            'at most',
-          ),
-        ]),
-    ...[false, true].map((stale) => {
-      const [events, model] = [busyStore(stale), modelNamed('key-value')!];
-      return figure(
-        `judging 1,700 operations of 50 clients of a key-value store, ${stale ? 'wrong' : 'right'}`,
-        median(5, () => seconds(() => check(events, model))),
-        's',
-        0.5,
-        'at most',
-      );
-    }),
-    ...WORKLOADS.map((workload) => {
-      const events = simulatedTransactions({
-        workload,
-        seed: 1,
-        processes: 20,
-        transactions: 100_000,
-        lost: 50,
-        stale: 50,
-      });
-      return figure(
-        `judging 100,000 transactions, ${workload}`,
-        median(3, () => seconds(() => runToEnd(checkingTransactions(events, workload, 'strict-serializable')))),
-        's',
-        5,
-        'at most',
-      );
-    }),
+    ...publishedFigures(etcd, 'logs', 'etcd', 0.5),
+    ...publishedFigures(knossos, 'histories', 'Knossos', 1),
+    ...storeFigures(),
+    ...WORKLOADS.map((workload) => transactionFigure(workload, 3)),
   ];
+}
+
+export function summary(): readonly Figure[] {
+  return [
+    ...publishedFigures(publishedEtcd(), 'logs', 'etcd', 0.5),
+    ...storeFigures(),
+    transactionFigure(WORKLOADS[0], 1),
+  ];
+}
+
+function publishedFigures(
+  histories: readonly Published[],
+  unit: string,
+  source: string,
+  goalSeconds: number,
+): readonly Figure[] {
+  if (histories.length === 0) return [];
+  const name = `${histories.length} ${unit} of ${source}`;
+  return [
+    figure(`verdicts of ${name} that are right`, right(histories), unit, histories.length, 'at least'),
+    figure(
+      `judging ${name}`,
+      median(5, () => seconds(() => right(histories))),
+      's',
+      goalSeconds,
+      'at most',
+    ),
+  ];
+}
+
+function storeFigures(): readonly Figure[] {
+  return [false, true].map((stale) => {
+    const [events, model] = [busyStore(stale), modelNamed('key-value')!];
+    return figure(
+      `judging 1,700 operations of 50 clients of a key-value store, ${stale ? 'wrong' : 'right'}`,
+      median(5, () => seconds(() => check(events, model))),
+      's',
+      0.5,
+      'at most',
+    );
+  });
+}
+
+function transactionFigure(workload: Workload, rounds: number): Figure {
+  const events = simulatedTransactions({
+    workload,
+    seed: 1,
+    processes: 20,
+    transactions: 100_000,
+    lost: 50,
+    stale: 50,
+  });
+  return figure(
+    `judging 100,000 transactions, ${workload}`,
+    median(rounds, () => seconds(() => runToEnd(checkingTransactions(events, workload, 'strict-serializable')))),
+    's',
+    5,
+    'at most',
+  );
+}
+
+function publishedEtcd(): readonly Published[] {
+  return published('porcupine/etcd-jepsen/', 'cas-register-strict');
 }
 
 function published(folder: string, name: string | null): readonly Published[] {
@@ -98,7 +102,7 @@ function published(folder: string, name: string | null): readonly Published[] {
     .split('\n')
     .flatMap((line) => {
       const [file = '', , , model = '', , verdict = ''] = line.split('\t');
-      // `cas-register (knossos)`, `multi-register txn`: the model's name comes first.
+      // The model's name is the first word, as in `cas-register (knossos)` or `multi-register txn`.
       const found = modelNamed(name ?? model.split(' ')[0]!);
       if (!file.startsWith(folder) || found === undefined || !existsSync(`${DATA}/${file}`)) return [];
       return [{ events: readHistory(readFileSync(`${DATA}/${file}`, 'utf8')).events, model: found, verdict }];
@@ -109,7 +113,7 @@ function right(histories: readonly Published[]): number {
   return histories.filter(({ events, model, verdict }) => String(check(events, model).verdict) === verdict).length;
 }
 
-/** Half of the operations read, most others append; `stale`: one read in 150 misses the end. */
+/** Half of the operations are reads, and most others are appends. If `stale`, one read in 150 misses the end of the value. */
 function busyStore(stale: boolean): readonly HistoryEvent[] {
   const texts = new Map<unknown, string>();
   let reads = 0;

@@ -1,4 +1,4 @@
-/** Published numbers of placements, each beside what the lab's own schemes give. */
+/** Compares the lab's placement schemes with published figures. */
 import { built } from '#placement/build.ts';
 import { ringCv } from '#placement/closed-forms.ts';
 import { balanceOf, disruptionOf, type Assigned } from '#placement/measures.ts';
@@ -7,14 +7,18 @@ import { RingPlacement } from '#placement/ring-placement.ts';
 import { schemeNamed } from '#placement/schemes.ts';
 import { keysOf, nodes, percent, timed } from './placement-inputs.ts';
 
-export function publishedLines(): readonly string[] {
+export function full(): readonly string[] {
   return [...ringLines(), ...maglevTableLines(), ...maglevBalanceLines(), ...boundedLines(), ...dynamoLines()];
+}
+
+export function summary(): readonly string[] {
+  return ringLines();
 }
 
 interface Published {
   readonly value: number;
   readonly source: string;
-  /** How far off chance may lead, as a share of the published value. */
+  /** The allowed random deviation, as a fraction of the published value. */
   readonly tolerance: number;
 }
 
@@ -28,7 +32,7 @@ function compared(
   return `${isAsPublished ? 'ok    ' : 'OTHER '} ${name}: ${show(value)}; ${show(published.value)} in ${published.source}`;
 }
 
-/** Coefficients of variation of the shares of 1,000 nodes, and over how many rings ours is the mean. */
+/** The published coefficient of variation of 1,000 nodes' shares. Our value is the mean over `rings` rings. */
 const RINGS = [
   { points: 1, cv: 0.997906, rings: 20 },
   { points: 10, cv: 0.315181, rings: 5 },
@@ -47,8 +51,8 @@ function ringLines(): readonly string[] {
 }
 
 /**
- * Of 1,000 backends: the fewest and the most slots that one has, the share of slots that change when so many fail, and how
- * long Google's implementation takes to make the table.
+ * Tables for 1,000 backends: the fewest and most slots per backend, the fraction of slots that change when N backends
+ * fail, and the time that Google's implementation takes to build the table.
  */
 const MAGLEV_TABLES = [
   { size: 65_537, fewest: 65, most: 66, changed: { 1: 0.0068, 10: 0.033, 50: 0.0825 }, milliseconds: 1.8 },
@@ -77,13 +81,13 @@ function maglevTableLines(): readonly string[] {
   });
 }
 
-/** The backend of each slot. */
+/** Returns the backend of each slot. */
 function maglevTable(backends: readonly Member[], size: number): readonly string[] {
   const { figure } = place('maglev-envoy', backends, { size });
   return figure.shape === 'slots' ? Array.from(figure.owners, (owner) => backends[owner]!.id) : [];
 }
 
-/** What Maglev is compared with in its paper: how far the largest share of 1,000 backends is above the mean. */
+/** The schemes that the Maglev paper compares with, and how far the largest of 1,000 backends' shares exceeds the mean. */
 const OTHER_TABLES = [
   { size: 65_537, karger: 0.297, rendezvous: 0.495 },
   { size: 655_373, karger: 0.103, rendezvous: 0.123 },
@@ -111,7 +115,7 @@ function maglevBalanceLines(): readonly string[] {
   });
 }
 
-/** Of a ring that is asked at evenly spaced places. */
+/** Samples a ring at evenly spaced positions and returns how far the largest share exceeds the mean. */
 function kargerAboveMean(members: readonly Member[], size: number): number {
   const { figure } = place('ring', members, { points: 1000 });
   if (figure.shape !== 'ring') return 0;
@@ -124,7 +128,7 @@ function kargerAboveMean(members: readonly Member[], size: number): number {
   return Math.max(...counts) / (size / members.length) - 1;
 }
 
-/** Of 20 nodes with one point each and 2,000 keys. `moved`: the share of survivors' keys that move when one leaves. */
+/** For 20 nodes with one virtual node each and 2,000 keys. `moved` is the fraction of other nodes' keys that a leave moves. */
 const BOUNDED_LOADS = [
   { epsilon: 0.1, most: 1.1, probes: 2.46, moved: 0.191 },
   { epsilon: 0.25, most: 1.25, probes: 1.87, moved: 0.153 },
@@ -168,13 +172,13 @@ function boundedRun(epsilon: number, ring: number): { readonly [measure in 'most
   const survivors = before.owners.filter((owner) => owner > 0).length;
   return {
     most: balanceOf(before).maxOverMean,
-    // A search in 20 points compares 5 times; what comes on top are members that are full.
+    // A binary search of 20 virtual nodes takes 5 comparisons. Each further probe skips a full member.
     probes: before.placement.probes(keys) - 5 + 1,
     moved: disruptionOf(before, assigned(members.slice(1))).fromSurvivors / survivors,
   };
 }
 
-/** Mean over largest load of 30 nodes with three copies, by tokens a node. */
+/** Efficiency is the mean load divided by the largest, for 30 nodes with three replicas, by the number of tokens per node. */
 const TOKENS = [1, 5, 10, 20, 50, 100];
 const DYNAMO_EFFICIENCIES = {
   'dynamo-1': [0.446, 0.616, 0.703, 0.788, 0.845, 0.893],
@@ -182,7 +186,7 @@ const DYNAMO_EFFICIENCIES = {
   'dynamo-3': [1, 0.893, 0.907, 0.93, 0.955, 0.964],
 };
 
-/** The mean of several rings, exact by the arcs. */
+/** Averages over several rings. Each ring's loads are computed exactly from its arc lengths. */
 function dynamoLines(): readonly string[] {
   const source = 'an independent calculation (Dynamo, SOSP 2007, figure 8: 3 is best)';
   const count = 30;
@@ -212,7 +216,7 @@ function meanOf(count: number, value: (index: number) => number): number {
   return sum / count;
 }
 
-/** Of the nodes' shares of a ring; `copies`: so many nodes have one of each arc. */
+/** Measures how evenly the nodes share a ring when each arc is stored on `copies` nodes. */
 function spreadOf(placement: Placement, copies = 1): { readonly cv: number; readonly efficiency: number } {
   const loads = new Float64Array(placement.members.length);
   if (!(placement instanceof RingPlacement)) return { cv: 0, efficiency: 0 };
@@ -230,7 +234,7 @@ function spreadOf(placement: Placement, copies = 1): { readonly cv: number; read
   };
 }
 
-/** The share of the circle that each point of a ring has. */
+/** Returns the fraction of the ring that each virtual node owns. */
 function arcsOf(figure: Figure): Float64Array {
   if (figure.shape !== 'ring') return new Float64Array(0);
   const { positions } = figure;

@@ -1,16 +1,17 @@
-/** Placements: how fast every scheme is, what it remembers and how even it is. */
+/** The speed, memory use and balance of every placement scheme. */
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { built } from '#placement/build.ts';
 import { balanceOf, disruptionOf, type Assigned } from '#placement/measures.ts';
 import type { Member, Placement, Scheme, Settings } from '#placement/placement.ts';
-import { SCHEMES } from '#placement/schemes.ts';
-import { figure, type Figure } from './figures.ts';
+import { schemeNamed, SCHEMES } from '#placement/schemes.ts';
+import { figure, type Figure, type Result } from './figures.ts';
+import { ketamaFigures } from './ketama.ts';
 import { keysOf, nodes, percent, timed } from './placement-inputs.ts';
 
 const SIZES = [10, 100, 1000] as const;
 const KEYS = keysOf(20_000);
 
-/** Where the defaults are too small for 1,000 nodes. */
+/** Settings for the schemes whose defaults are too small for 1,000 nodes. */
 const LARGE: { readonly [scheme: string]: Settings } = {
   kafka: { partitions: 10_000 },
   range: { most: 10, least: 3 },
@@ -19,10 +20,20 @@ const LARGE: { readonly [scheme: string]: Settings } = {
   'dynamo-3': { partitions: 16_384 },
 };
 
-/** 100,000 keys on 1,000 nodes, as the placement lab shows them: in a second, whatever the scheme. */
-export function placementFigures(): readonly Figure[] {
+const HEADLINE_SCHEMES = ['ring', 'rendezvous', 'jump', 'maglev-envoy'];
+
+export function full(): readonly Result[] {
+  return [...placementFigures(SCHEMES), ...ketamaFigures(), ...placementTable()];
+}
+
+export function summary(): readonly Figure[] {
+  return placementFigures(HEADLINE_SCHEMES.map((name) => schemeNamed(name)!));
+}
+
+/** Every scheme must place 100,000 keys on 1,000 nodes within a second, because the placement lab shows that many. */
+function placementFigures(schemes: readonly Scheme[]): readonly Figure[] {
   const keys = keysOf(100_000);
-  return SCHEMES.map((scheme) => {
+  return schemes.map((scheme) => {
     const placement = built(scheme, nodes(1000), LARGE[scheme.id], { keys, before: null });
     return figure(
       `placing 100,000 keys on 1,000 nodes, ${scheme.id}`,
@@ -34,8 +45,8 @@ export function placementFigures(): readonly Figure[] {
   });
 }
 
-/** A row for each scheme and size: speed, memory, balance, and what a join and a leave move beside the least that must. */
-export function placementTable(): readonly string[] {
+/** One row per scheme and size: speed, memory, balance, and the keys that a join or a leave moves, with the minimum. */
+function placementTable(): readonly string[] {
   const head = [
     'scheme',
     'nodes',

@@ -1,28 +1,33 @@
-/** Random tests, played in a thread of their own: there the engine knows one protocol, as in every thread that fuzzes. */
+/** Runs random tests in their own thread, so that V8 optimizes the kernel for a single protocol. */
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import type { Exhibit, RandomTests } from '#model/exhibit.ts';
-import { exhibits } from '#protocols/index.ts';
+import { loadProtocol } from './cluster.ts';
 import { median } from './figures.ts';
 
-/** Random tests of five servers that are played for one figure; a third of Raft's random tests have so many. */
+export interface FuzzRequest {
+  readonly protocol: string;
+  readonly rounds: number;
+}
+
+/** The number of tests per round. Only tests with five servers count, which is a third of Raft's random tests. */
 const RANDOM_TESTS = 120;
 
-/** Asked for a protocol by its name, answers how many hours of a cluster pass in a minute. */
-self.onmessage = async ({ data: protocol }: MessageEvent<string>) => {
-  const exhibit = await exhibits.find(({ name }) => name === protocol)!.load();
+/** Responds with the simulated hours per minute, as the median of the rounds that follow one warm-up round. */
+self.onmessage = async ({ data: { protocol, rounds } }: MessageEvent<FuzzRequest>) => {
+  const exhibit = await loadProtocol(protocol);
   const randomTests = await exhibit.randomTests();
   played(exhibit, randomTests, 1);
   let from = 1_000;
   self.postMessage(
-    median(3, () => {
+    median(rounds, () => {
       from += 1_000;
       return played(exhibit, randomTests, from);
     }),
   );
 };
 
-/** Simulated hours a minute. Throws if a law breaks with all rules on. */
+/** Returns the simulated hours per minute. All rules are enabled, so it throws if a property is violated. */
 function played(exhibit: Exhibit, randomTests: RandomTests, from: number): number {
   let [millis, runs] = [0, 0];
   const begun = performance.now();

@@ -1,4 +1,4 @@
-/** How fast the explorer looks at states, and what a state takes: reference models and Raft itself, every law judged. */
+/** The model checker's speed and memory per state, for reference models and for Raft with every property checked. */
 import { spawnSync } from 'node:child_process';
 import { ExhibitSpace } from '#checks/explore/exhibit/space.ts';
 import { modelSpace, MODEL_SIZES } from '#checks/explore/models/models.ts';
@@ -6,54 +6,47 @@ import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { Space } from '#checks/explore/space.ts';
 import type { Exhibit } from '#model/exhibit.ts';
 import type { Setup } from '#model/search.ts';
+import { loadProtocol } from './cluster.ts';
 import { figure, median, medianOf, type Figure } from './figures.ts';
 
-/** States of the Raft exhibit that are looked at. */
+/** The number of Raft states that a single-threaded search visits. */
 const STATES = 1_000_000;
-/** Of those that workers share: each learns the protocol's steps by itself, which must not be what is measured. */
+/** The same for two workers. Each worker fills its own cache of protocol steps, and that must not dominate the time. */
 const SHARED = 4_000_000;
-/** Too few for a second worker to pay. */
+/** A search that is too small to benefit from a second worker. */
 const SMALL = 600_000;
-/** Of one worker and two in turns: single times differ by a tenth or more. */
+/** Each round runs one worker and then two. Many rounds are needed because single timings vary by 10% or more. */
 const ROUNDS = 9;
 const SMALL_ROUNDS = 15;
-/** The search of `fewFaults`. */
+/** The command-line arguments that correspond to `fewFaults`. */
 const RAFT = 'raft --no-symmetry --terms 2 --timeouts 3 --crashes 1';
 
-export function exploreFigures(raft: Exhibit): readonly Figure[] {
-  const setup = fewFaults(raft);
-  const commit = searched(() => modelSpace('2pc', { ...MODEL_SIZES['2pc'], servers: 8 }), 1_745_408);
+export async function full(): Promise<readonly Figure[]> {
+  const raft = await loadProtocol('raft');
+  const commit = commitFigures(3);
   const paxos = searched(
     () => modelSpace('paxos-register', { ...MODEL_SIZES['paxos-register'], clients: 3 }),
     1_194_428,
+    3,
   );
-  const [each, oneForAll] = [false, true].map((symmetric) =>
-    searched(() => new ExhibitSpace(raft, setup, symmetric), null),
-  );
+  const withoutSymmetry = raftFigures(raft, 3);
+  const withSymmetry = searched(() => new ExhibitSpace(raft, fewFaults(raft), true), null, 3);
   const both = twoWorkers(`${RAFT} --states ${SHARED}`);
   const small = twoWorkers(`${RAFT} --states ${SMALL}`, SMALL_ROUNDS);
   const commitBoth = twoWorkers('2pc --servers 9');
   return [
-    figure('explorer, two-phase commit with 8 resource managers', commit.speed, 'states/s', 700_000, 'at least'),
-    figure('a state of it, all tables counted', commit.bytes, 'bytes', 64, 'at most'),
+    ...commit,
     figure('explorer, a register decided by Paxos, 3 clients', paxos.speed, 'states/s', 200_000, 'at least'),
     figure('a state of it, all tables counted', paxos.bytes, 'bytes', 256, 'at most'),
-    figure('explorer, the Raft exhibit, 3 servers', each!.speed, 'states/s', 200_000, 'at least'),
-    figure('a state of it, all tables counted', each!.bytes, 'bytes', 256, 'at most'),
+    ...withoutSymmetry,
     figure(
       'the same, of states that differ in names alone one for all',
-      oneForAll!.speed,
+      withSymmetry.speed,
       'states/s',
       200_000,
       'at least',
     ),
-    figure(
-      'two workers together, the Raft exhibit (1.6 times the 200,000 of one)',
-      both.speed,
-      'states/s',
-      320_000,
-      'at least',
-    ),
+    twoWorkerFigure(both.speed),
     figure('against one worker as fast as it is', both.gain, 'times', 1.6, 'at least'),
     figure('the same in a small search (1, less the noise of a measurement)', small.gain, 'times', 0.95, 'at least'),
     figure(
@@ -67,15 +60,49 @@ export function exploreFigures(raft: Exhibit): readonly Figure[] {
   ];
 }
 
+export async function summary(): Promise<readonly Figure[]> {
+  const raft = await loadProtocol('raft');
+  return [
+    ...commitFigures(1),
+    ...raftFigures(raft, 1),
+    twoWorkerFigure(explored(`${RAFT} --states ${SHARED}`, 2).statesPerSecond),
+  ];
+}
+
+function commitFigures(rounds: number): readonly Figure[] {
+  const { speed, bytes } = searched(() => modelSpace('2pc', { ...MODEL_SIZES['2pc'], servers: 8 }), 1_745_408, rounds);
+  return [
+    figure('explorer, two-phase commit with 8 resource managers', speed, 'states/s', 700_000, 'at least'),
+    figure('a state of it, all tables counted', bytes, 'bytes', 64, 'at most'),
+  ];
+}
+
+function raftFigures(raft: Exhibit, rounds: number): readonly Figure[] {
+  const { speed, bytes } = searched(() => new ExhibitSpace(raft, fewFaults(raft), false), null, rounds);
+  return [
+    figure('explorer, the Raft exhibit, 3 servers', speed, 'states/s', 200_000, 'at least'),
+    figure('a state of it, all tables counted', bytes, 'bytes', 256, 'at most'),
+  ];
+}
+
+function twoWorkerFigure(speed: number): Figure {
+  const name = 'two workers together, the Raft exhibit (1.6 times the 200,000 of one)';
+  return figure(name, speed, 'states/s', 320_000, 'at least');
+}
+
 function fewFaults(raft: Exhibit): Setup {
   const setup = raft.search!.setup(3, 1, []);
   return { ...setup, bounds: { ...setup.bounds, epochs: 2, timeouts: 3, crashes: 1, requests: 1 } };
 }
 
-/** Distinct states a second in this thread, breadth first; `published`: how many there must be. */
-function searched(open: () => Space, published: number | null): { readonly speed: number; readonly bytes: number } {
+/** Measures distinct states per second of a breadth-first search on this thread. `published` is the expected state count. */
+function searched(
+  open: () => Space,
+  published: number | null,
+  rounds: number,
+): { readonly speed: number; readonly bytes: number } {
   let bytes = 0;
-  const speed = median(3, () => {
+  const speed = median(rounds, () => {
     const search = new Search(open(), {
       order: 'breadth',
       bounds: published === null ? { ...NO_BOUNDS, states: STATES } : NO_BOUNDS,
@@ -94,7 +121,7 @@ function searched(open: () => Space, published: number | null): { readonly speed
   return { speed, bytes };
 }
 
-/** `gain`: their speed against that of one worker. `search`: arguments of `lab explore`. */
+/** `search` holds the arguments of `lab explore`. `gain` is the speed of two workers divided by the speed of one. */
 function twoWorkers(search: string, count = ROUNDS): { speed: number; gain: number; bytes: number } {
   const rounds = Array.from({ length: count }, () => ({ one: explored(search, 1), two: explored(search, 2) }));
   return {
@@ -104,7 +131,7 @@ function twoWorkers(search: string, count = ROUNDS): { speed: number; gain: numb
   };
 }
 
-/** By the built command line: from its sources, a worker that joins would be timed while its TypeScript is compiled. */
+/** Uses the built command line. Run from source, the time would include compiling TypeScript for each worker that joins. */
 function explored(search: string, workers: number): { statesPerSecond: number; bytesPerState: number } {
   const command = `lib/cli/bin.js explore ${search} --all --workers ${workers} --json`;
   const { stdout, stderr } = spawnSync(process.execPath, command.split(' '), { encoding: 'utf8' });

@@ -1,4 +1,4 @@
-/** The built page, served and opened in a real Chromium. It hands out its lab as `window.lab`. */
+/** Serves the built page and opens it in Chromium. The page exposes its lab as `window.lab`. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chromium, type Page } from 'playwright';
@@ -14,7 +14,7 @@ declare global {
 const PORT = 4_799;
 export const SITE = `http://127.0.0.1:${PORT}/`;
 
-type InPage = <T>(measure: (page: Page) => Promise<T>) => Promise<T>;
+export type InPage = <T>(measure: (page: Page) => Promise<T>) => Promise<T>;
 
 export async function withSite<R>(measureAll: (inPage: InPage) => Promise<R>): Promise<R> {
   const server = spawn(
@@ -29,13 +29,13 @@ export async function withSite<R>(measureAll: (inPage: InPage) => Promise<R>): P
     ...(executablePath === null ? {} : { executablePath }),
   });
   try {
-    // One page at a time: a run that goes on in another would take its share of the machine.
+    // Only one page is open at a time, because a run in another page would compete for the processor.
     const inPage = async <T>(measure: (page: Page) => Promise<T>): Promise<T> => {
       const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
       const page = await context.newPage();
-      // The functions that run in the page come through a compiler that names them with this.
+      // tsx wraps functions in `__name`, including the functions that are sent to the page.
       await page.addInitScript('globalThis.__name = (named) => named');
-      // The opening and the guides of scenarios would wait for a reader.
+      // Skip the introduction and the scenario guides, which wait for user input.
       await page.addInitScript(() => {
         localStorage.setItem('consensus-lab.opening', 'seen');
         localStorage.setItem('consensus-lab.preferences', JSON.stringify({ guides: false }));

@@ -1,0 +1,49 @@
+/** Runs the busy cluster on the main thread, and measures the speed and memory use of such runs. */
+import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { play } from '#kernel/replay.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import type { Exhibit } from '#model/exhibit.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Moment } from '#model/world.ts';
+import { busyCluster } from './cluster.ts';
+
+const EVENTS = 50_000;
+/** The target speed when every property is checked after every event. */
+export const CHECKED_EVENTS_PER_SECOND = 40_000;
+
+type Run = () => readonly Moment[];
+
+/** Returns two functions that play the same run: `plain` only plays it, and `checked` also checks every property. */
+export function createRuns(exhibit: Exhibit, events = EVENTS): { readonly plain: Run; readonly checked: Run } {
+  const scenario = busyCluster(exhibit.protocol.name, 7);
+  const plain = () => [...play(exhibit.protocol, scenario, clockScheduler(scenario), events)];
+  return { plain, checked: () => checkAll(exhibit, scenario, plain()) };
+}
+
+function checkAll(exhibit: Exhibit, scenario: Scenario, moments: readonly Moment[]): readonly Moment[] {
+  let judgement = initialJudgement(exhibit, scenario);
+  for (let i = 1; i < moments.length; i++)
+    judgement = judgeMoment(exhibit, judgement, moments[i]!, moments[i - 1]!.world);
+  if (judgement.broken.length > 0) throw new Error(`the bench run violated ${judgement.broken[0]!.law}`);
+  return moments;
+}
+
+export function eventsPerSecond(run: Run): number {
+  collectGarbage();
+  const start = performance.now();
+  const { length } = run();
+  return (length / (performance.now() - start)) * 1000;
+}
+
+export function bytesPerEvent(run: Run): number {
+  collectGarbage();
+  const before = process.memoryUsage().heapUsed;
+  const moments = run();
+  collectGarbage();
+  return (process.memoryUsage().heapUsed - before) / moments.length;
+}
+
+function collectGarbage(): void {
+  if (globalThis.gc === undefined) throw new Error('run the bench with --expose-gc');
+  globalThis.gc();
+}

@@ -1,0 +1,89 @@
+/** The table of benchmarks. To add one, write a module that exports `full` and `summary`, and list it here. */
+import type { Result } from './figures.ts';
+
+type Measure = () => readonly Result[] | Promise<readonly Result[]>;
+
+/** What the module of a part exports. */
+export interface Benchmark {
+  /** Measures every figure of the part. */
+  readonly full: Measure;
+  /**
+   * Measures the headline figures with fewer rounds or smaller inputs. All summaries together must take less than five
+   * minutes on two cores, so a summary should take a few seconds and must not get longer as protocols are added.
+   */
+  readonly summary: Measure;
+}
+
+export interface Part {
+  readonly name: string;
+  readonly description: string;
+  /** Whether the part uses the built page (`dist`) or the built command line (`lib`). */
+  readonly needsBuild?: boolean;
+  readonly load: () => Promise<Benchmark>;
+}
+
+/**
+ * Parts always run in this order. `kernel` is first because V8 optimizes the kernel for the protocols it has seen, and
+ * that part measures Raft alone. Parts that need a build are last, so that the others do not wait for it.
+ */
+export const PARTS: readonly Part[] = [
+  {
+    name: 'kernel',
+    description: 'events per second and memory per event of a Raft cluster',
+    load: () => import('./kernel.ts'),
+  },
+  {
+    name: 'protocols',
+    description: 'events per second of every other protocol',
+    load: () => import('./protocols.ts'),
+  },
+  {
+    name: 'histories',
+    description: 'speed of the linearizability and transaction checkers',
+    load: () => import('./histories.ts'),
+  },
+  {
+    name: 'fuzz',
+    description: 'simulated hours per minute of random tests',
+    load: () => import('./fuzz.ts'),
+  },
+  {
+    name: 'costs',
+    description: 'messages, delays and synced writes per command, compared with theory',
+    load: () => import('./costs.ts'),
+  },
+  {
+    name: 'placement',
+    description: 'speed, memory and balance of the placement schemes',
+    load: () => import('./placement.ts'),
+  },
+  {
+    name: 'placement-published',
+    description: 'placement schemes compared with published figures',
+    load: () => import('./placement-published.ts'),
+  },
+  {
+    name: 'search',
+    description: 'states per second of the model checker, with one and two workers',
+    needsBuild: true,
+    load: () => import('./search.ts'),
+  },
+  {
+    name: 'browser',
+    description: 'size, start-up time and responsiveness of the page in Chromium',
+    needsBuild: true,
+    load: () => import('./browser.ts'),
+  },
+  {
+    name: 'compare',
+    description: 'cost of showing two runs side by side in the page',
+    needsBuild: true,
+    load: () => import('./compare.ts'),
+  },
+  {
+    name: 'attach',
+    description: 'how far the page lags behind attached programs',
+    needsBuild: true,
+    load: () => import('./attach.ts'),
+  },
+];

@@ -1,0 +1,54 @@
+/** How fast the protocols other than Raft run in the cluster that the `kernel` part measures. */
+import type { Exhibit } from '#model/exhibit.ts';
+import { FIXED_LANGUAGE } from '#model/language.ts';
+import { loadAllProtocols } from './cluster.ts';
+import { figure, lineWithoutTarget, median, medianOf, type Figure } from './figures.ts';
+import { CHECKED_EVENTS_PER_SECOND, createRuns, eventsPerSecond } from './kernel-runs.ts';
+
+const ROUNDS = 5;
+/** The summary divides these events among the protocols, so that adding a protocol does not make it longer. */
+const SUMMARY_EVENTS = 140_000;
+
+/**
+ * Without property checks, each protocol must be at least half as fast as Raft. With them, it has the same target as
+ * Raft. Raft has an advantage: most of its events are heartbeats, while every event of a commit protocol does real work.
+ */
+export async function full(): Promise<readonly Figure[]> {
+  const [raft, ...others] = await loadAllProtocols();
+  // V8 optimizes the kernel for the protocols it has seen, so run all of them before measuring any.
+  for (const exhibit of [raft!, ...others]) createRuns(exhibit).checked();
+  const raftSpeed = measureSpeeds(raft!).plain;
+  return others.flatMap((exhibit) => {
+    const { name } = exhibit.words[FIXED_LANGUAGE];
+    const { plain, checked } = measureSpeeds(exhibit);
+    return [
+      figure(`${name}, 5 servers, laws off`, plain, 'events/s', raftSpeed / 2, 'at least'),
+      figure(`${name}, 5 servers, all laws on`, checked, 'events/s', CHECKED_EVENTS_PER_SECOND, 'at least'),
+    ];
+  });
+}
+
+export async function summary(): Promise<readonly string[]> {
+  const others = (await loadAllProtocols()).slice(1);
+  const events = Math.floor(SUMMARY_EVENTS / others.length);
+  for (const exhibit of others) createRuns(exhibit, events).checked();
+  const results = others.map((exhibit) => ({
+    name: exhibit.words[FIXED_LANGUAGE].name,
+    speed: eventsPerSecond(createRuns(exhibit, events).checked),
+  }));
+  const slowest = results.toSorted((a, b) => a.speed - b.speed)[0]!;
+  const typical = medianOf(results.map(({ speed }) => speed));
+  const reason = `runs of only ${events.toLocaleString(FIXED_LANGUAGE)} events`;
+  return [
+    lineWithoutTarget(`median of ${others.length} protocols, all properties checked`, typical, 'events/s', reason),
+    lineWithoutTarget(`the slowest of them, ${slowest.name}`, slowest.speed, 'events/s', reason),
+  ];
+}
+
+function measureSpeeds(exhibit: Exhibit): { readonly plain: number; readonly checked: number } {
+  const { plain, checked } = createRuns(exhibit);
+  return {
+    plain: median(ROUNDS, () => eventsPerSecond(plain)),
+    checked: median(ROUNDS, () => eventsPerSecond(checked)),
+  };
+}

@@ -1,0 +1,47 @@
+import { describe, expect, it } from 'vitest';
+import { PARTS } from './parts.ts';
+import { selectParts } from './selection.ts';
+
+const NAMES = PARTS.map(({ name }) => name);
+
+function select(...args: string[]) {
+  const selection = selectParts(args, PARTS);
+  return selection.type === 'run'
+    ? { mode: selection.mode, names: selection.parts.map(({ name }) => name) }
+    : selection;
+}
+
+describe('selectParts', () => {
+  it('selects the summary of every part by default', () => {
+    expect(select()).toEqual({ mode: 'summary', names: NAMES });
+  });
+
+  it('selects every part in full for "all"', () => {
+    expect(select('all')).toEqual({ mode: 'full', names: NAMES });
+    expect(select('fuzz', 'all')).toEqual({ mode: 'full', names: NAMES });
+  });
+
+  it('selects exactly one part for each name', () => {
+    for (const name of NAMES) expect(select(name)).toEqual({ mode: 'full', names: [name] });
+  });
+
+  it('selects several parts once each, in the order of the table', () => {
+    expect(select('attach', 'search', 'compare', 'attach')).toEqual({
+      mode: 'full',
+      names: ['search', 'compare', 'attach'],
+    });
+  });
+
+  it.each(['serach', '--full', ''])('rejects "%s" and lists the valid names', (arg) => {
+    expect(select('kernel', arg)).toEqual({
+      type: 'error',
+      text: `Unknown benchmark "${arg}". Valid names: ${NAMES.join(', ')}, all.`,
+    });
+  });
+
+  it.each(['--list', '--help', '-h'])('lists every part with its description for %s', (flag) => {
+    const selection = selectParts(['kernel', flag], PARTS);
+    const rows = selection.type === 'help' ? selection.text.split('\n').map((row) => row.trim().split(/ {2,}/)) : [];
+    for (const { name, description } of PARTS) expect(rows).toContainEqual([name, description]);
+  });
+});
