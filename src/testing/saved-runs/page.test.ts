@@ -28,6 +28,12 @@ test.each(blocksOfKind(BLOCKS, 'state after'))('the state of window.lab after %s
   expect(fieldMismatches([lab.store.getState()], fields)).toEqual([]);
 });
 
+test.each(blocksOfKind(BLOCKS, 'state of'))('the state of window.lab for %s', async (_, [link = '', ...fields]) => {
+  const lab = await labInFakePage();
+  await address.openFragment(lab, SOURCES, link);
+  expect(fieldMismatches([lab.store.getState()], fields)).toEqual([]);
+});
+
 test.each(blocksOfKind(BLOCKS, 'message'))('an embedded lab responds to %s', async (message, fields) => {
   const lab = await labInFakePage();
   const received: unknown[] = [];
