@@ -13,17 +13,33 @@ export function useFittingItems(names: string): RefObject<HTMLElement | null> {
   const bar = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const element = bar.current!;
-    const fit = (): void => {
-      let steps = '';
-      element.dataset['tight'] = steps;
-      for (let step = 1; step <= STEPS && !fits(element, step <= CUTS); step++)
-        element.dataset['tight'] = steps += `${step} `;
+    let frame = 0;
+    const observe = (): void => {
+      for (const part of [element, ...element.children]) observer.observe(part);
     };
-    const observer = new ResizeObserver(fit);
-    for (const part of [element, ...element.children]) observer.observe(part);
-    return () => observer.disconnect();
+    const observer = new ResizeObserver(() => {
+      const before = element.dataset['tight'] ?? '';
+      if (fit(element) === before) return;
+      // Fitting has resized the observed elements. The browser cannot deliver that in the same frame and would report
+      // a ResizeObserver loop error, so observation resumes in the next frame.
+      observer.disconnect();
+      frame = requestAnimationFrame(observe);
+    });
+    observe();
+    return () => {
+      cancelAnimationFrame(frame);
+      observer.disconnect();
+    };
   }, [names]);
   return bar;
+}
+
+/** Applies as few steps as the bar needs, and returns them. */
+function fit(bar: HTMLElement): string {
+  let steps = '';
+  bar.dataset['tight'] = steps;
+  for (let step = 1; step <= STEPS && !fits(bar, step <= CUTS); step++) bar.dataset['tight'] = steps += `${step} `;
+  return steps;
 }
 
 function fits(bar: HTMLElement, whole: boolean): boolean {
