@@ -47,6 +47,8 @@ export default defineConfig({
         plugins: [buildId],
         cacheDir: 'node_modules/.cache/vitest-browser',
         worker: { format: 'es' },
+        // Otherwise each test file and each worker revalidates hundreds of modules. In watch mode they may change.
+        server: { headers: process.argv.includes('run') ? { 'Cache-Control': 'max-age=3600' } : {} },
         // React as it is shipped: its build for development records a stack for every element.
         oxc: { jsx: { development: false } },
         optimizeDeps: {
@@ -56,6 +58,7 @@ export default defineConfig({
         test: {
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],
+          maxWorkers: 2, // These tests spend much of their time waiting for frames and workers.
           testTimeout: 30_000,
           browser: {
             enabled: true,

@@ -5,6 +5,7 @@ import { initialWorld } from '#kernel/initial-world.ts';
 import { checksum, replay } from '#kernel/replay.ts';
 import type { Choice } from '#model/choice.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
+import type { Scenario, Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { exhibits } from '#protocols/index.ts';
 import { raft } from '#protocols/raft/raft.ts';
@@ -129,16 +130,22 @@ test('Raft, loaded by name, leads through a random test to the same moments as i
   expect(await answersWithin(workers.all.at(-1)!, A_MOMENT)).toBe(false);
 }, 60_000);
 
+/** The first random test on one of these scenarios that lasts for more than 200 events. */
+function firstLongRun(of: Protocol, scenarios: readonly Scenario[]): Trace {
+  for (const candidate of scenarios) {
+    const trace = randomTest(of, { ...candidate, seed: 7 }, 500, 25);
+    if (trace.length > 200) return trace;
+  }
+  throw new Error(`no scenario of ${of.name} lasts for more than 200 events`);
+}
+
 test.each(exhibits.filter(({ name }) => name !== 'raft'))(
   '$name lives in workers as it does in place, with torn steps, power failures and pauses',
   async ({ load }) => {
     const { protocol: other, lessons, randomTests } = await load();
     // The simplest scenarios, which come first, are over after a dozen events; a lock row has no longer ones.
-    const traces = [...lessons.slice(0, 8), (await randomTests())(1, [])].map(({ scenario }) =>
-      randomTest(other, { ...scenario, seed: 7 }, 500, 25),
-    );
-    const trace = traces.find(({ length }) => length > 200) ?? traces[0]!;
-    expect(trace.length).toBeGreaterThan(200);
+    const scenarios = [...lessons.slice(0, 8), (await randomTests())(1, [])].map(({ scenario }) => scenario);
+    const trace = firstLongRun(other, scenarios);
     const { host, fallback } = await openHost(other, 7, spawnNode, { start: 30_000, answer: 30_000 });
     expect(fallback).toBeNull();
     const moments = await playInHost(host, other, trace);
