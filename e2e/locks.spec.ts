@@ -72,21 +72,20 @@ test('Chubby’s KeepAlives are drawn, and two masters differ in more than colou
   expect(await findingsLightAndDark(lab, 'main')).toEqual([]);
 });
 
-test(
-  'the table of services is played in the page; a cell opens its run, a row two side by side',
-  { tag: '@smoke' },
-  async ({ lab, page }) => {
-    await lab.open('#locks');
-    const table = page.getByRole('table', { name: 'The same plan on every service' });
-    await expect(table).toHaveAttribute('aria-busy', 'false', { timeout: 45_000 });
-    await expect(table.getByRole('button', { name: /^update lost\. / })).toHaveCount(7);
-    await table.getByRole('button', { name: /^update lost\. .* Lock row: / }).click();
-    await expect(lab.root).toHaveAttribute('data-protocol', 'row-lock');
-    await expect(lab.why).toContainText('The write of c1 has replaced the list x, and c2.1 has been lost.');
+test('the table of services is played in the page; a cell opens its run, a row two side by side', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('#locks');
+  const table = page.getByRole('table', { name: 'The same plan on every service' });
+  await expect(table).toHaveAttribute('aria-busy', 'false', { timeout: 45_000 });
+  await expect(table.getByRole('button', { name: /^update lost\. / })).toHaveCount(7);
+  await table.getByRole('button', { name: /^update lost\. .* Lock row: / }).click();
+  await expect(lab.root).toHaveAttribute('data-protocol', 'row-lock');
+  await expect(lab.why).toContainText('The write of c1 has replaced the list x, and c2.1 has been lost.');
 
-    await lab.fromMenu('menuitem', 'Lock services under the same faults');
-    await page.getByRole('combobox', { name: 'The button in each row plays' }).selectOption('Redis lock');
-    await table.getByRole('button', { name: 'Side by side: Redis lock and Redlock. The lock is free' }).click();
-    await expect(page.getByRole('button', { name: /^client c1, .*believes it holds x/ })).toHaveCount(2);
-  },
-);
+  await lab.fromMenu('menuitem', 'Lock services under the same faults');
+  await page.getByRole('combobox', { name: 'The button in each row plays' }).selectOption('Redis lock');
+  await table.getByRole('button', { name: 'Side by side: Redis lock and Redlock. The lock is free' }).click();
+  await expect(page.getByRole('button', { name: /^client c1, .*believes it holds x/ })).toHaveCount(2);
+});

@@ -195,37 +195,33 @@ test('a command that the protocol does not know is said, and nothing is searched
   await expect(page.getByRole('button', { name: 'Search', exact: true })).toBeDisabled();
 });
 
-test(
-  'the rule lab finds a rule by its words, shows its violation, and searches for another',
-  { tag: '@smoke' },
-  async ({ lab, page }) => {
-    await lab.open();
-    await lab.settles();
-    await lab.press('u');
-    const rows = page.getByRole('dialog').getByRole('listitem');
-    const count = (await Promise.all(exhibits.map(({ load }) => load()))).flatMap((exhibit) =>
-      Object.keys(exhibit.words.en.rules),
-    ).length;
-    await expect(rows).toHaveCount(count, { timeout: 30_000 });
-    await expect(page.getByRole('dialog').getByRole('status')).toHaveText(
-      `${count} rules · a violation of each is known`,
-    );
-    await page.getByRole('button', { name: 'Raft', exact: true }).click();
-    await page.getByRole('searchbox').fill(rules['vote-once']!.title);
-    await expect(rows.first()).toContainText(rules['vote-once']!.text);
-    expect(await findingsLightAndDark(lab, '[role=dialog]')).toEqual([]);
-    await page.getByRole('button', { name: `Search for a violation without “${rules['vote-once']!.title}”` }).click();
-    await status(lab, 'Done');
-    await expect(page.getByRole('heading', { name: /breaks$/ })).toBeVisible();
-    await page.goBack();
-    await expect(page.getByRole('dialog')).toHaveCount(0);
+test('the rule lab finds a rule by its words, shows its violation, and searches for another', async ({ lab, page }) => {
+  await lab.open();
+  await lab.settles();
+  await lab.press('u');
+  const rows = page.getByRole('dialog').getByRole('listitem');
+  const count = (await Promise.all(exhibits.map(({ load }) => load()))).flatMap((exhibit) =>
+    Object.keys(exhibit.words.en.rules),
+  ).length;
+  await expect(rows).toHaveCount(count, { timeout: 30_000 });
+  await expect(page.getByRole('dialog').getByRole('status')).toHaveText(
+    `${count} rules · a violation of each is known`,
+  );
+  await page.getByRole('button', { name: 'Raft', exact: true }).click();
+  await page.getByRole('searchbox').fill(rules['vote-once']!.title);
+  await expect(rows.first()).toContainText(rules['vote-once']!.text);
+  expect(await findingsLightAndDark(lab, '[role=dialog]')).toEqual([]);
+  await page.getByRole('button', { name: `Search for a violation without “${rules['vote-once']!.title}”` }).click();
+  await status(lab, 'Done');
+  await expect(page.getByRole('heading', { name: /breaks$/ })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
 
-    await lab.press('u');
-    await page.getByRole('button', { name: `Watch the violation without “${rules['vote-once']!.title}”` }).click();
-    await expect(page.getByRole('dialog')).toHaveCount(0);
-    await expect(lab.root).toHaveAttribute('data-status', 'violated', { timeout: 30_000 });
-  },
-);
+  await lab.press('u');
+  await page.getByRole('button', { name: `Watch the violation without “${rules['vote-once']!.title}”` }).click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(lab.root).toHaveAttribute('data-status', 'violated', { timeout: 30_000 });
+});
 
 test('the rules that applied keep their places during a search, and are sorted by frequency after it', async ({
   lab,
