@@ -16,6 +16,7 @@ test('one to nine nodes elect a leader', async ({ lab, page }) => {
       await expect(lab.node(`n${servers + 1}`)).toHaveCount(0);
       await expect(lab.root).toHaveAttribute('data-workers', String(servers + 2));
       await expect(lab.leader).toBeVisible();
+      await page.evaluate(() => window.lab.pause()); // A fast run would slow down the next dialog.
     });
   }
 });

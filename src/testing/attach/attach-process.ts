@@ -1,4 +1,4 @@
-/** `lab attach` from its sources, with `broadcast-process.ts` as the program. The page must have been built. */
+/** The built `consensus-lab attach`, with `broadcast-process.ts` as the program. Needs `npm run build`. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -14,7 +14,7 @@ export interface AttachProcess {
 
 export async function attachProcess(flags: readonly string[], ...ofProgram: readonly string[]): Promise<AttachProcess> {
   const program = [process.execPath, RUN, 'src/testing/attach/broadcast-process.ts', ...ofProgram];
-  const child = spawn(process.execPath, [RUN, 'src/cli/main.ts', 'attach', ...flags, '--', ...program], { cwd: root });
+  const child = spawn(process.execPath, ['lib/cli/bin.js', 'attach', ...flags, '--', ...program], { cwd: root });
   const ended = once(child, 'close');
   let complaints = '';
   child.stderr.on('data', (piece) => (complaints += piece));
