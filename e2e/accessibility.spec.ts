@@ -1,5 +1,5 @@
 // No finding of axe that is serious: light, dark and on a phone, with faults on the stage and each dialog open.
-import { findings, findingsLightAndDark } from './axe.ts';
+import { expectNotScrolling, findings, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 /** A crash, a partition, a held message, a waiting client. */
@@ -29,17 +29,18 @@ const PARTS = [0, 1, 2, 3];
 
 for (const part of PARTS)
   test(`every tab, light and dark, part ${part + 1}`, async ({ lab, page }) => {
-    await page.setViewportSize({ width: 1280, height: 14_000 }); // What is scrolled out of sight counts as no label.
     await lab.openRun(troubled);
     await lab.node('n4').press('Enter');
     const tabs = await page.getByRole('tab').all();
     expect(tabs.length).toBeGreaterThan(4);
     for (const tab of tabs.filter((_, index) => index % PARTS.length === part)) {
+      const name = (await tab.textContent()) ?? '';
       await tab.click();
       await expect(tab).toHaveAttribute('aria-selected', 'true');
-      expect(await findingsLightAndDark(lab, 'section[aria-label="Details"]'), (await tab.textContent()) ?? '').toEqual(
-        [],
-      );
+      // A tall window is expensive to draw, so only the long lists get one.
+      await page.setViewportSize({ width: 1280, height: ['Rules', 'Laws'].includes(name) ? 16_000 : 2_500 });
+      expect(await findingsLightAndDark(lab, 'section[aria-label="Details"]'), name).toEqual([]);
+      await expectNotScrolling(page.getByRole('tabpanel', { name }));
     }
   });
 

@@ -1,29 +1,54 @@
-/** What axe has against the page. */
-import AxeBuilder from '@axe-core/playwright';
-import type { Lab } from './lab.ts';
+/** Accessibility checks with axe-core. Only serious and critical violations count. */
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type { Locator } from '@playwright/test';
+import type Axe from 'axe-core';
+import { expect, type Lab } from './lab.ts';
 
-/** Serious and critical findings, with where they are; `part`: a selector, the page if it is not given. */
-export async function findings(lab: Lab, part?: string, rules?: readonly string[]): Promise<readonly string[]> {
-  // In the page alone: else each look opens another page to put the results of frames together, and there are none.
-  // Its code is half a megabyte, so a page that has it does not get it again.
-  const has = await lab.page.evaluate(() => 'axe' in window);
-  const axe = new AxeBuilder({ page: lab.page, ...(has ? { axeSource: ';' } : {}) })
-    .setLegacyMode()
-    .options({ resultTypes: ['violations'] });
-  if (rules !== undefined) axe.withRules([...rules]);
-  const { violations } = await (part === undefined ? axe : axe.include(part)).analyze();
-  return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .flatMap(({ id, nodes }) =>
-      nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary ?? ''}`),
-    );
+/** `getRules()` does not report the impact of a rule; the audit does. */
+declare const axe: typeof Axe & { readonly _audit: { readonly rules: readonly Pick<Axe.Rule, 'id' | 'impact'>[] } };
+
+const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+/**
+ * Returns the violations and where they are. `part` is a selector and defaults to the whole page; `rules` defaults to
+ * all rules. The pages have no frames, so axe runs in the main frame only.
+ */
+export async function findings({ page }: Lab, part?: string, rules?: readonly string[]): Promise<readonly string[]> {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${AXE_SOURCE};undefined`);
+  return page.evaluate(
+    async ([selector, only]) => {
+      // A violation has the impact of its rule, so these rules could not report anything that counts.
+      const { _audit: audit } = axe;
+      const minor = audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
+      const { violations } = await axe.run(selector ?? document, {
+        resultTypes: ['violations'],
+        rules: Object.fromEntries(minor.map(({ id }) => [id, { enabled: false }])),
+        ...(only === undefined ? {} : { runOnly: [...only] }),
+      });
+      return violations.flatMap(({ id, nodes }) =>
+        nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary ?? ''}`),
+      );
+    },
+    [part, rules] as const,
+  );
 }
 
-/** The same in the light, and then of the colours in the dark: what is no matter of colour has been judged by then. */
+/** Checks all rules in the light theme, and then the contrast in the dark theme: nothing else depends on colour. */
 export async function findingsLightAndDark(lab: Lab, part: string): Promise<readonly string[]> {
   const light = await findings(lab, part);
   await lab.page.emulateMedia({ colorScheme: 'dark' });
   const dark = await findings(lab, part, ['color-contrast']);
   await lab.page.emulateMedia({ colorScheme: 'light' });
   return [...light, ...dark.map((finding) => `dark: ${finding}`)];
+}
+
+/** Axe ignores labels and text that are scrolled out of sight, so the window must be tall enough for the whole panel. */
+export async function expectNotScrolling(panel: Locator): Promise<void> {
+  const hidden = await panel.evaluate((element) =>
+    [element, ...element.children]
+      .filter((part) => getComputedStyle(part).overflowY !== 'visible')
+      .map(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight),
+  );
+  expect(Math.max(0, ...hidden), `pixels of ${panel.toString()} that are out of sight`).toBeLessThanOrEqual(1);
 }

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
 import { exhibits } from '#protocols/index.ts';
-import { findingsLightAndDark } from './axe.ts';
+import { expectNotScrolling, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 const loaded = await Promise.all(exhibits.map(({ load }) => load()));
@@ -18,6 +18,9 @@ const FULLER: { readonly [protocol: string]: string } = {
   sharded: 'second-join',
   'zookeeper-lock': 'readers-together',
 };
+
+/** A tall window is expensive to draw, so only these protocols get one. */
+const LONG_PANELS = ['two-phase', 'three-phase', 'sharded'];
 
 /** Rests at an event of a lesson; if none is named, of the first. */
 async function openLesson(lab: Lab, protocol: string, length: number, id?: string): Promise<void> {
@@ -49,7 +52,7 @@ const leftOut = [
 ];
 for (const { protocol, words } of loaded.filter(({ protocol: { name } }) => !leftOut.includes(name))) {
   test(`${words.en.name}: every panel of its own, light and dark`, async ({ lab, page }) => {
-    await page.setViewportSize({ width: 1100, height: 6_000 }); // What is scrolled out of sight counts as no label.
+    await page.setViewportSize({ width: 1100, height: LONG_PANELS.includes(protocol.name) ? 6_000 : 2_500 });
     await openLesson(lab, protocol.name, protocol.name === 'zookeeper-lock' ? 300 : 120, FULLER[protocol.name]);
     for (const tab of await page.getByRole('tab').all()) {
       const name = (await tab.textContent()) ?? '';
@@ -65,6 +68,7 @@ for (const { protocol, words } of loaded.filter(({ protocol: { name } }) => !lef
           .first(),
       ).toBeVisible();
       expect(await findingsLightAndDark(lab, '[role=tabpanel]'), name).toEqual([]);
+      await expectNotScrolling(page.getByRole('tabpanel', { name }));
     }
   });
 }

@@ -4,7 +4,6 @@
  */
 import { encodeLink } from '#app/share/codec.ts';
 import { exhibits } from '#protocols/index.ts';
-import { findings } from './axe.ts';
 import type { Locator } from '@playwright/test';
 import { elsewhere, expect, Lab, literal, test } from './lab.ts';
 
@@ -104,8 +103,6 @@ for (const { protocol, lessons, words } of loaded) {
     await page.getByRole('tab', { name: row.tab, exact: true }).click();
     const panel = page.getByRole('tabpanel', { name: row.tab });
     await expect(panel.getByRole(row.reads[0], { name: row.reads[1] }).first()).toBeVisible();
-
-    expect(await findings(lab, 'section[aria-label="Details"]')).toEqual([]);
 
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     const link = page.getByRole('textbox', { name: 'Link' });
@@ -227,7 +224,7 @@ test('by keyboard: the list opens, a scenario is chosen, and back and forward le
   await lab.rests(150);
 });
 
-test('the address #home opens the list over the first run', { tag: '@smoke' }, async ({ lab, page }) => {
+test('the address #home opens the list over the first run', async ({ lab, page }) => {
   await lab.open('#home');
   const list = page.getByRole('dialog', { name: 'Protocols' });
   await expect(list).toBeVisible();
