@@ -8,11 +8,13 @@ const card = (lab: Lab) => lab.page.getByRole('region', { name: 'Selected' });
 /** Remembers each frame in which nothing has the focus. */
 async function watchFocus({ page }: Lab): Promise<void> {
   await page.evaluate(() => {
-    const look = (): void => {
-      if (document.activeElement === document.body) document.documentElement.dataset['lost'] = 'true';
-      requestAnimationFrame(look);
+    const look = async (): Promise<void> => {
+      for (;;) {
+        if (document.activeElement === document.body) document.documentElement.dataset['lost'] = 'true';
+        await new Promise(requestAnimationFrame);
+      }
     };
-    look();
+    void look();
   });
 }
 

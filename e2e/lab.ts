@@ -2,11 +2,13 @@
  * The lab as a person meets it: opened at a moment, asked what is on screen, acted upon by key and by name. Every test
  * that uses it fails if the page complains in the console.
  */
-import { expect, test as base, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
+import { test as base, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
+import { expect } from './expect.ts';
+import { slowAnimationLoops } from './frame-rate.ts';
 
 /** A run of five without faults: n4 leads from event 40 or so, and a client writes. */
 const calm: Scenario = {
@@ -91,11 +93,14 @@ export class Lab {
     await expect(page.getByRole('separator').or(page.getByRole('navigation')).first()).toBeVisible();
     const stage = page.getByRole('main').locator('svg[role=group]');
     await expect(async () => {
-      const place = await stage.boundingBox();
-      await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
-      expect([...this.requested].filter((url) => !this.loaded.has(url))).toEqual([]);
-      expect(await this.root.getAttribute('data-loading')).toBeNull();
-      expect(await stage.boundingBox()).toEqual(place);
+      const state = await stage.evaluate(async (element) => {
+        const place = (): string => JSON.stringify(element.getBoundingClientRect());
+        const before = place();
+        await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+        return { moved: place() !== before, loading: document.documentElement.hasAttribute('data-loading') };
+      });
+      const pending = [...this.requested].filter((url) => !this.loaded.has(url));
+      expect({ ...state, pending }).toEqual({ moved: false, loading: false, pending: [] });
     }).toPass({ intervals: [50] });
   }
 
@@ -112,8 +117,17 @@ export class Lab {
   }
 
   async rests(seq: number): Promise<void> {
-    await expect(this.root).toHaveAttribute('data-seq', String(seq));
-    await expect(this.root).not.toHaveAttribute('data-status', 'playing');
+    await this.rootMatches(`[data-seq="${seq}"]:not([data-status=playing])`);
+  }
+
+  /** Much cheaper than `toHaveAttribute`, which takes a snapshot of the whole page after every unsuccessful attempt. */
+  private async rootMatches(selector: string): Promise<void> {
+    try {
+      await expect(this.page.locator(`html${selector}`)).toBeVisible();
+    } catch (cause) {
+      const actual = await this.page.evaluate(() => JSON.stringify(document.documentElement.dataset));
+      throw new Error(`Expected the root element to match ${selector}, but its data is ${actual}`, { cause });
+    }
   }
 
   /** By the button, which then has nothing more to do and keeps the focus all the same. */
@@ -125,7 +139,7 @@ export class Lab {
   }
 
   async plays(): Promise<void> {
-    await expect(this.root).toHaveAttribute('data-status', 'playing');
+    await this.rootMatches('[data-status=playing]');
   }
 
   async press(...keys: readonly string[]): Promise<void> {
@@ -329,6 +343,7 @@ async function keep(browser: Browser): Promise<Kept> {
     const key = 'consensus-lab.preferences';
     localStorage.setItem(key, JSON.stringify({ guides: false, ...JSON.parse(localStorage.getItem(key) ?? '{}') }));
   });
+  await context.addInitScript(slowAnimationLoops);
   const keeper = await context.newPage();
   await keeper.goto('./favicon.svg');
   return { context, keeper };
@@ -355,4 +370,4 @@ export async function elsewhere(browser: Browser, visit: (lab: Lab) => Promise<v
   });
 }
 
-export { expect } from '@playwright/test';
+export { expect } from './expect.ts';

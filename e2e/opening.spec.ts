@@ -1,6 +1,6 @@
 // The first visit: a question and three servers, and the lab one press away. A context of its own: nothing is stored yet.
-import { expect, test as base, type Locator, type Page } from '@playwright/test';
-import { linkTo } from './lab.ts';
+import { test as base, type Locator, type Page } from '@playwright/test';
+import { expect, linkTo } from './lab.ts';
 
 const test = base.extend<{ visit: (address?: string) => Promise<void> }>({
   visit: async ({ page }, provide) => {
@@ -24,7 +24,7 @@ const comes = (page: Page, sight: Locator, meanwhile: () => Promise<void> = asyn
   expect(async () => {
     await meanwhile();
     await page.clock.runFor(200);
-    await expect(sight).toBeVisible({ timeout: 1 });
+    expect(await sight.isVisible(), `${sight.toString()} is visible`).toBe(true);
   }).toPass({ intervals: [1], timeout: 50_000 });
 const attribute = (page: Page, name: string) => page.locator('html').getAttribute(name);
 

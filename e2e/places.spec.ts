@@ -82,11 +82,13 @@ for (const [name, from, to] of [
         );
       const seen = new Set([places()]);
       Object.assign(globalThis, { seen });
-      const look = (): void => {
-        seen.add(places());
-        requestAnimationFrame(look);
+      const look = async (): Promise<void> => {
+        for (;;) {
+          seen.add(places());
+          await new Promise(requestAnimationFrame);
+        }
       };
-      look();
+      void look();
     });
     await lab.press(' ');
     await expect.poll(() => lab.seq()).toBeGreaterThanOrEqual(to);

@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 
 test('runs in place in a sandboxed frame', async ({ page, baseURL }) => {
-  // What a sandbox loads has no origin, so the site must allow any, as static hosts do and the preview server does not.
+  // What a sandbox loads has no origin, so the site must allow any, as static hosts do and the test server does not.
   await page.route('**/*', async (route) => {
     const response = await route.fetch();
     await route.fulfill({ response, headers: { ...response.headers(), 'access-control-allow-origin': '*' } });
