@@ -13,6 +13,7 @@ import { completeSettings } from '#kernel/initial-world.ts';
 import { CATEGORY } from '#model/choice.ts';
 import { parsePlan } from '#model/text.ts';
 import { LAB, LAB_FROM_SOURCES } from '#testing/lab-program.ts';
+import { sweep } from '#testing/sweep.ts';
 import type { RunDocument } from './documents.ts';
 import { FILE, PLAN } from './topics.ts';
 
@@ -119,19 +120,17 @@ test('what help says of plans and files is true', async () => {
   });
 });
 
-test('every scenario of the lab survives a link and a file', { tags: 'slow' }, async () => {
-  for (const { load } of exhibits) {
-    const exhibit = await load();
-    for (const { id, scenario } of exhibit.lessons) {
-      const whole = { ...scenario, config: completeSettings(exhibit.protocol, scenario.config) };
-      const shared = {
-        trace: { version: 1 as const, scenario: whole, script: [], length: 3 },
-        position: 1,
-        checksum: null,
-      };
-      const opened = { exhibit, shared, flaw: null };
-      expect(await decodeLink(exhibits, (await encodeLink(exhibit, shared)).fragment), id).toEqual(opened);
-      expect(await readFile(exhibits, writeFile(exhibit, shared)), id).toEqual(opened);
-    }
+sweep(exhibits)('every scenario of $name survives a link and a file', async ({ load }) => {
+  const exhibit = await load();
+  for (const { id, scenario } of exhibit.lessons) {
+    const whole = { ...scenario, config: completeSettings(exhibit.protocol, scenario.config) };
+    const shared = {
+      trace: { version: 1 as const, scenario: whole, script: [], length: 3 },
+      position: 1,
+      checksum: null,
+    };
+    const opened = { exhibit, shared, flaw: null };
+    expect(await decodeLink(exhibits, (await encodeLink(exhibit, shared)).fragment), id).toEqual(opened);
+    expect(await readFile(exhibits, writeFile(exhibit, shared)), id).toEqual(opened);
   }
 });

@@ -114,23 +114,19 @@ const PLAYED = LOGS.map((log) => ({
 }));
 
 describe.each(PLAYED)('a bank on $name', { tags: 'slow' }, ({ group, runs, installs }) => {
-  test(
-    'the runs have leader changes, restarts, snapshots that are sent, events and refused commands',
-    { tags: 'slow' },
-    () => {
-      const moments = runs.flatMap((run) => run());
-      const applied = moments.flatMap(appliedIn);
-      const noted = (name: string) =>
-        moments.filter(({ effects }) => effects.some((one) => one.type === 'note' && one.note === name)).length;
-      expect(moments.flatMap(({ world }) => errorsIn(world))).toEqual([]);
-      expect(new Set(applied.map(({ epoch }) => epoch)).size).toBeGreaterThan(2);
-      expect(Math.min(noted('restarted'), noted('snapshot-taken'), noted(installs))).toBeGreaterThan(2);
-      expect(applied.filter(({ events }) => events.length > 0).length).toBeGreaterThan(10);
-      expect(applied.filter(({ result }) => result === false).length).toBeGreaterThan(10);
-      const sent = moments.flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one] : [])));
-      expect(sent.filter(({ message }) => canonical(message).includes('ClientReply'))).toEqual([]);
-    },
-  );
+  test('the runs have leader changes, restarts, snapshots that are sent, events and refused commands', () => {
+    const moments = runs.flatMap((run) => run());
+    const applied = moments.flatMap(appliedIn);
+    const noted = (name: string) =>
+      moments.filter(({ effects }) => effects.some((one) => one.type === 'note' && one.note === name)).length;
+    expect(moments.flatMap(({ world }) => errorsIn(world))).toEqual([]);
+    expect(new Set(applied.map(({ epoch }) => epoch)).size).toBeGreaterThan(2);
+    expect(Math.min(noted('restarted'), noted('snapshot-taken'), noted(installs))).toBeGreaterThan(2);
+    expect(applied.filter(({ events }) => events.length > 0).length).toBeGreaterThan(10);
+    expect(applied.filter(({ result }) => result === false).length).toBeGreaterThan(10);
+    const sent = moments.flatMap(({ effects }) => effects.flatMap((one) => (one.type === 'send' ? [one] : [])));
+    expect(sent.filter(({ message }) => canonical(message).includes('ClientReply'))).toEqual([]);
+  });
 
   test.each(runs)('all servers apply what one bank alone would, and hold its state (run %#)', (run) => {
     const history = new Map<number, Applied<BankEvent>>();
