@@ -103,16 +103,17 @@ test('a reference model has the number of states that is published', { tags: 'sl
   });
 });
 
+const ask = (more = '') => {
+  const { code, out } = call(
+    `paxos --servers 2 --liveness --goal Chosen --requests "propose x; propose y" --json ${more}`,
+  );
+  return { code, ...(JSON.parse(out) as LivenessDocument) };
+};
+
 test(
   'a duel goes on for ever: the exit code is 1, and its link opens a run that has two rounds of it',
   { tags: 'slow' },
   async () => {
-    const ask = (more = '') => {
-      const { code, out } = call(
-        `paxos --servers 2 --liveness --goal Chosen --requests "propose x; propose y" --json ${more}`,
-      );
-      return { code, ...(JSON.parse(out) as LivenessDocument) };
-    };
     const {
       code,
       answer,
@@ -130,13 +131,19 @@ test(
     );
     const opened = await decodeLink(exhibits, link!);
     expect([opened.flaw, opened.shared!.trace.script.length]).toEqual([null, duel.stem.length + 2 * 4]);
-    expect(ask()).toMatchObject({ code: 0, liveness: { verdict: 'reached', link: null } });
-    expect(ask('--states 50')).toMatchObject({ code: 4, liveness: { verdict: 'unknown' } });
-    expect(
-      call('paxos --servers 2 --liveness --off back-off --requests "propose x; propose y" --states 700'),
-    ).toMatchObject({ code: 1, out: expect.stringMatching(/repeats for ever:\n +1 {2}deliver n1>n2#1/) as string });
   },
 );
+
+test('with back-off the goal is reached, and with too few states the verdict is unknown', { tags: 'slow' }, () => {
+  expect(ask()).toMatchObject({ code: 0, liveness: { verdict: 'reached', link: null } });
+  expect(ask('--states 50')).toMatchObject({ code: 4, liveness: { verdict: 'unknown' } });
+});
+
+test('without --json the loop of a duel is printed', { tags: 'slow' }, () => {
+  expect(
+    call('paxos --servers 2 --liveness --off back-off --requests "propose x; propose y" --states 700'),
+  ).toMatchObject({ code: 1, out: expect.stringMatching(/repeats for ever:\n +1 {2}deliver n1>n2#1/) as string });
+});
 
 test('bad input is a line', async () => {
   const lines = [

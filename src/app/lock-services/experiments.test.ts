@@ -7,7 +7,14 @@ import { exhibits } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { DEBATE } from './debate.ts';
-import { EXPERIMENT_IDS, EXPERIMENTS, LOCK_SERVICES, type Experiment, type ExperimentId } from './experiments.ts';
+import {
+  EXPERIMENT_IDS,
+  EXPERIMENTS,
+  LOCK_SERVICES,
+  type Experiment,
+  type ExperimentId,
+  type LockService,
+} from './experiments.ts';
 import { measure, type Finding } from './measure.ts';
 import { scenarioOf } from './scenario.ts';
 
@@ -89,7 +96,10 @@ sweep(EXPERIMENT_IDS)('%s', (id) => {
   expect(values).toEqual(wanted);
 });
 
-const keepsAllRules = ({ rules }: Exhibit, { off = [] }: Experiment) => !rules.some(({ id }) => off.includes(id));
+function keepsAllRules({ protocol, rules }: Exhibit, { off = [], changes }: Experiment): boolean {
+  const variation = changes?.[protocol.name as LockService] ?? '';
+  return !rules.some(({ id }) => off.includes(id) || variation.includes(`rule ${id} off`));
+}
 
 const guarded = services.flatMap((exhibit) =>
   EXPERIMENT_IDS.filter((id) => keepsAllRules(exhibit, EXPERIMENTS[id])).map(
@@ -99,6 +109,7 @@ const guarded = services.flatMap((exhibit) =>
 
 sweep(guarded)('with its rules on, %s violates no property in the experiment %s', (_name, id, exhibit) => {
   const scenario = scenarioOf(exhibit, EXPERIMENTS[id]);
+  expect(scenario.off).toEqual([]);
   const run = new Run(exhibit, { scenario, until: EXPERIMENTS[id].until }, clockScheduler(scenario));
   expect(run.advance(Infinity)!.violation).toBeNull();
 });
