@@ -111,11 +111,11 @@ const site: UserConfig = {
             // What the opening shares with the lab, and the rest of the lab's first picture.
             {
               name: 'figures',
-              test: /ui[\\/](stage[\\/](flight|glyphs|lane|longest|motion|use-size)|shell[\\/](use-media|use-root-attributes|exhibits)|lazy|deferred|glossary[\\/]LaterWordTips|theme[\\/]epochs)\./,
+              test: /ui[\\/](stage[\\/](flight|glyphs|lane|longest|motion|use-size)|shell[\\/](use-media|use-root-attributes|plugins)|lazy|deferred|glossary[\\/]LaterWordTips|theme[\\/]epochs)\./,
             },
             { name: 'App', test: /ui[\\/]shell[\\/]App\.tsx/ },
             // What follows the first picture on every visit, in one file instead of forty.
-            { name: 'focus', test: /ui[\\/]shell[\\/]focus\.ts|ui[\\/]guide[\\/]words[\\/]/ },
+            { name: 'focus', test: /ui[\\/]shell[\\/]focus\.ts|ui[\\/]guide[\\/]strings[\\/]/ },
             // The opening needs it without the rest.
             { name: 'WordTips', test: /ui[\\/]glossary[\\/]WordTips\.tsx/ },
             {

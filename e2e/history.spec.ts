@@ -1,7 +1,7 @@
 // What clients saw: the verdict at every moment, the way to the first wrong operation, and histories from elsewhere.
 import type { Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { findingsLightAndDark } from './axe.ts';

@@ -2,12 +2,12 @@
 import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
 import { isFirstVisit } from '#app/opening.ts';
-import { beginLesson } from '#app/open-lesson.ts';
+import { beginLesson } from '#app/open-scenario.ts';
 import { keepPreferences, languageFor, storedPreferences } from '#app/preferences.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import { openHost } from '#hosts/open-host.ts';
 import { attachedSource, exhibits as released } from '#protocols/index.ts';
-import { provideExhibits } from '#ui/shell/exhibits.ts';
+import { provideExhibits } from '#ui/shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';
@@ -18,7 +18,7 @@ const app = () => import('#ui/shell/App.tsx');
 async function begin(): Promise<void> {
   const query = new URLSearchParams(location.search);
   const element = document.getElementById('root')!;
-  if (query.has('live')) return (await import('#ui/attached/live-page.tsx')).showLive(attachedSource, element);
+  if (query.has('live')) return (await import('#ui/attach/live-page.tsx')).showLive(attachedSource, element);
   const development = import.meta.env.DEV ? (await import('#protocols/development.ts')).development : [];
   const exhibits = [...released, ...development, attachedSource];
   const embedded = query.get('embed') === '1';

@@ -1,5 +1,5 @@
 /** The run on screen as a link and a file, and back: opens what they contain, or reports what is wrong with them. */
-import type { Exhibit, ExhibitSource } from '#model/exhibit.ts';
+import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
 import { isExercisePlayer } from './exercises/exercise-status.ts';
 import { comparisonOf } from './compare/comparison-status.ts';
 import { isLessonPlayer } from './course/lesson-status.ts';
@@ -9,12 +9,12 @@ import type { Lab } from './lab.ts';
 import type { Link } from './share/codec.ts';
 import type { Opened, Shared } from './share/shared.ts';
 import { signature } from './share/signature.ts';
-import { appWords } from './words/words.ts';
+import { appWords } from './strings/strings.ts';
 
 /** Reading and writing links is not needed for the first picture, nor is saying what is wrong with one. */
 const codec = () => import('./share/codec.ts');
 const pairs = () => import('./compare/address.ts');
-const wordsOfFlaws = () => import('./share/words/words.ts');
+const wordsOfFlaws = () => import('./share/strings/strings.ts');
 
 /** The branch on screen and the position, as links and files carry them. */
 export function sharedRun(lab: Lab): Shared {

@@ -1,5 +1,5 @@
 /** A run before anything has happened: it stands at the beginning, and its nodes live in place. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { firstBranch, lawBrokenBy } from './branch.ts';
 import type { RunState } from './state.ts';

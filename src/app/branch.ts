@@ -3,7 +3,7 @@
  * their ends and are written by the run alone (`whole-run.ts` completes what is known of clients); everybody else reads
  * them up to `length` of the state.
  */
-import { judgeMoment, initialJudgement, type Judged } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
 import { NO_HISTORY, recordMoment, type History } from '#checks/history.ts';
 import { NO_WRITES, written, type Writes } from '#checks/lost-writes.ts';
 import { monitorMoment, initialMonitor, type Monitored } from '#checks/monitor.ts';
@@ -11,7 +11,7 @@ import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { initialMoment } from '#kernel/kernel.ts';
 import { clockScheduler, type Next } from '#kernel/schedule.ts';
-import { exhibitFor, type Exhibit, type Guarantee } from '#model/exhibit.ts';
+import { exhibitFor, type Exhibit, type Guarantee } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { withLeaderName } from '#kernel/plan.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import { parse } from '#model/text.ts';
 import { openFragment } from './address.ts';
 import type { Lab } from './lab.ts';

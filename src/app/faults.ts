@@ -9,7 +9,7 @@ import type { Refusal } from '#model/refusal.ts';
 import type { LinkId } from '#model/ids.ts';
 import { endsOf, linkId, type Packet, type World } from '#model/world.ts';
 import { isAttached } from './branch.ts';
-import { typeWord } from './live/wire.ts';
+import { typeWord } from './attach/live/wire.ts';
 import type { Dialog, LabState } from './state.ts';
 import { isRecording, momentOf, refusalOf } from './state.ts';
 

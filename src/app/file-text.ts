@@ -1,6 +1,6 @@
 /** A file's bytes as text, for the page and the command line alike. */
 import { sentence, TextError } from '#model/sentence.ts';
-import { appWords } from './words/words.ts';
+import { appWords } from './strings/strings.ts';
 
 /** Bytes. No reader has use for more, and some machines have no room for it. */
 export const LARGEST_FILE = 200_000_000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import raft from '#protocols/raft/index.ts';
 import { extend, firstBranch } from './branch.ts';
 import { idleLinesAt } from './idle-lines.ts';

@@ -6,7 +6,7 @@ import type { Choice } from '#model/choice.ts';
 import { parse, print } from '#model/text.ts';
 import exhibit from '#protocols/raft/index.ts';
 import { Lab } from './lab.ts';
-import { landmarks } from './landmarks.ts';
+import { landmarks } from './key-events.ts';
 import type { OpenHost } from './run.ts';
 
 /** Five servers and a client, and nothing that fails by itself. */

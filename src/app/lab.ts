@@ -4,20 +4,20 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { isAttached, LOOK_AHEAD, stepFrom, type BranchId, type Stops } from './branch.ts';
 import type { Outcome } from './playback.ts';
 import { Run, type OpenHost } from './run.ts';
 import { Screen } from './screen.ts';
 import type { Shared } from './share/shared.ts';
-import type { Flaw } from './share/words/flaw.ts';
+import type { Flaw } from './share/strings/load-error.ts';
 import type { Dialog, LabState, Preferences, Problem, RunState, ScreenState, Selection } from './state.ts';
 import { createTimeline, resetTimeline } from './timeline.ts';
-import { appWords } from './words/words.ts';
+import { appWords } from './strings/strings.ts';
 
 export type Direction = 1 | -1;
 
@@ -105,7 +105,7 @@ export class Lab {
 
   /** To the next event that matters, or back to the last. */
   landmark(direction: Direction): void {
-    this.leap(direction, async () => (await import('./landmarks.ts')).landmarks);
+    this.leap(direction, async () => (await import('./key-events.ts')).landmarks);
   }
 
   private leap(direction: Direction, load: () => Promise<Stops>): void {

@@ -1,7 +1,7 @@
 /** Wherever a run stands, however it came there, Play plays it on, or says that nothing can happen any more. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/in-place-host.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { startGuide } from './guide/start.ts';

@@ -1,12 +1,12 @@
 /** Replays a shared run in slices, so that a long one shows its progress and never blocks the screen. */
 import { yieldToEventLoop } from '#hosts/event-loop.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { extend, firstBranch, type Branch } from './branch.ts';
 import { checkGuarantee, needsCheck } from './guarantee.ts';
 import { replaying } from './share/replaying.ts';
 import type { Shared } from './share/shared.ts';
-import type { Flaw } from './share/words/flaw.ts';
+import type { Flaw } from './share/strings/load-error.ts';
 
 /** Longest stretch of work before the screen gets its turn, real ms. */
 const SLICE = 30;

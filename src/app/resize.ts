@@ -1,6 +1,6 @@
 /** The same scenario on another number of servers, with what of it still makes sense there. */
 import { replay } from '#kernel/replay.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { planLineProblem } from './share/plan-line-problem.ts';
 import { assemble, problemIn } from './share/scenario.ts';

@@ -1,7 +1,7 @@
 /** Two protocols side by side: two runs, two time lines, one clock. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/in-place-host.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import paxos from '#protocols/paxos/index.ts';

@@ -12,7 +12,7 @@ import { breaksAt, type Branch } from './branch.ts';
 import { playback, type Mode, type Outcome } from './playback.ts';
 import type { Run } from './run.ts';
 import { DEFAULT_PREFERENCES, momentOf, type Preferences, type ScreenState } from './state.ts';
-import { appWords } from './words/words.ts';
+import { appWords } from './strings/strings.ts';
 
 /** Virtual ms per real ms: a message of 15 ms is a quarter of a second on its way, and the first election takes two. */
 const DEFAULT_SPEED = 1 / 15;

@@ -1,6 +1,6 @@
 /** Whether what clients saw up to a moment is sequentially consistent (Lamport 1979). Fetched when it is asked for: it brings a search. */
 import { operationsAsked } from '#checks/histories/run.ts';
-import type { HistoryVerdict } from '#checks/linearizability/judgement.ts';
+import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import { specModel } from '#checks/linearizability/spec-model.ts';
 import { checkConsistency } from '#checks/linearizability/weaker.ts';
 import type { Branch } from './branch.ts';

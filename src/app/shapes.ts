@@ -2,7 +2,7 @@
 import { bridge, halves, isolate, majoritiesRing } from '#kernel/partitions.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import type { Choice } from '#model/choice.ts';
-import { clusterOf } from './exhibit-view.ts';
+import { clusterOf } from './plugin-view.ts';
 import { momentOf, type LabState } from './state.ts';
 
 export type ShapeId = 'one' | 'halves' | 'bridge' | 'ring' | 'leader';

@@ -2,14 +2,14 @@
 import type { Fallback } from '#hosts/open-host.ts';
 import { refusal } from '#kernel/permits.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { LinkId, PacketId } from '#model/ids.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Moment } from '#model/world.ts';
 import { isAttached, type Branch, type BranchId } from './branch.ts';
-import type { LiveState } from './live/live-state.ts';
+import type { LiveState } from './attach/live/live-state.ts';
 import type { Mode } from './playback.ts';
 
 export type Status = Mode | RunState['rest'];

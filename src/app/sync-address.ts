@@ -3,7 +3,7 @@
  * something else adds a step to the browser's history; everything else rewrites the current one. What covers the whole run
  * (the list of protocols, a search, a file from elsewhere) has an address and a step of its own.
  */
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkTo, openFragment } from './address.ts';
 import type { Branch } from './branch.ts';

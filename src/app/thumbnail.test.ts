@@ -1,9 +1,9 @@
 /** The small clusters of the list of protocols: real runs, and cheap ones. */
 import { expect, test } from 'vitest';
 import { replay } from '#kernel/replay.ts';
-import type { Lesson } from '#model/exhibit.ts';
+import type { Lesson } from '#model/plugin.ts';
 import raft from '#protocols/raft/index.ts';
-import { gossipExhibit } from '#testing/gossip-exhibit.ts';
+import { gossipExhibit } from '#testing/gossip-plugin.ts';
 import { Thumbnail } from './thumbnail.ts';
 
 const lesson: Lesson = raft.lessons.find(({ id }) => id === 'leader-crash')!;

@@ -4,7 +4,7 @@
  */
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Moment, Packet, World } from '#model/world.ts';
 

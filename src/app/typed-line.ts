@@ -5,7 +5,7 @@ import type { Millis } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import { TextError } from '#model/sentence.ts';
 import { isVerb, parse, parsePlanned } from '#model/text.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { momentOf, refusalOf, type LabState } from './state.ts';
 
 export interface TypedLine {

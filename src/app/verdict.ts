@@ -4,15 +4,15 @@
  */
 import { canonical } from '#base/fingerprint.ts';
 import { items } from '#base/sequence.ts';
-import { PROMISES } from '#checks/judge.ts';
+import { PROMISES } from '#checks/properties.ts';
 import { lostWrites } from '#checks/lost-writes.ts';
 import type { Monitored } from '#checks/monitor.ts';
-import type { Guarantee } from '#model/exhibit.ts';
+import type { Guarantee } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import { guaranteeOf, type Branch } from './branch.ts';
-import { appWords } from './words/words.ts';
+import { appWords } from './strings/strings.ts';
 
 export { MOST_WAYS } from '#checks/monitor.ts';
 

@@ -18,9 +18,9 @@ export class WholeRun {
     const { monitors, exhibit } = store.getState().branch;
     const changed = () => store.setState(({ judgements }) => ({ judgements: judgements + 1 }));
     if (monitors.at(-1)?.lost != null)
-      judges.orders ??= import('./whole-run-judge.ts').then((code) => new code.WholeRunJudge(changed));
+      judges.orders ??= import('./whole-run-checker.ts').then((code) => new code.WholeRunJudge(changed));
     if (exhibit.laws.some((law) => law.isolation))
-      judges.isolation ??= import('./attached/isolation-judge.ts').then((code) => new code.IsolationJudge(changed));
+      judges.isolation ??= import('./attach/isolation-checker.ts').then((code) => new code.IsolationJudge(changed));
     this.each((judge) => this.over || judge.follow(store.getState().branch));
   }
 

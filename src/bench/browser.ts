@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { firstLoad } from '#setup/first-load.mjs';
 import { busyCluster, loadProtocol } from './cluster.ts';
 import { figure, type Figure } from './figures.ts';

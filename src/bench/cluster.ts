@@ -1,5 +1,5 @@
 /** The cluster that several parts measure, and the protocols that run in it. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { exhibits } from '#protocols/index.ts';

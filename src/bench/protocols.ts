@@ -1,5 +1,5 @@
 /** How fast the protocols other than Raft run in the cluster that the `kernel` part measures. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { loadAllProtocols } from './cluster.ts';
 import { figure, lineWithoutTarget, median, medianOf, type Figure } from './figures.ts';

@@ -1,7 +1,7 @@
 /** Runs random tests in their own thread, so that V8 optimizes the kernel for a single protocol. */
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import type { Exhibit, RandomTests } from '#model/exhibit.ts';
+import type { Exhibit, RandomTests } from '#model/plugin.ts';
 import { loadProtocol } from './cluster.ts';
 import { median } from './figures.ts';
 

@@ -1,11 +1,11 @@
 /** The model checker's speed and memory per state, for reference models and for Raft with every property checked. */
 import { spawnSync } from 'node:child_process';
-import { ExhibitSpace } from '#checks/explore/exhibit/space.ts';
+import { ExhibitSpace } from '#checks/explore/plugin/space.ts';
 import { modelSpace, MODEL_SIZES } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { Space } from '#checks/explore/space.ts';
-import type { Exhibit } from '#model/exhibit.ts';
-import type { Setup } from '#model/search.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import type { Setup } from '#model/search-config.ts';
 import { loadProtocol } from './cluster.ts';
 import { figure, median, medianOf, type Figure } from './figures.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import { lessonNamed, type Exhibit } from '#model/exhibit.ts';
+import { lessonNamed, type Exhibit } from '#model/plugin.ts';
 import type { OpId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { canonical } from '#base/fingerprint.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Effect, OpId, Outcome, Plain } from '#model/protocol.ts';

@@ -2,11 +2,11 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { matchName } from '#base/names.ts';
 import { withSuggestion, readText } from '#library/input.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Millis, Setting } from '#model/protocol.ts';
 import { parseMillis } from '#model/text.ts';
 import { BadInput, type Context } from './command.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 type Options = NonNullable<ParseArgsConfig['options']>;
 

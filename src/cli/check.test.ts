@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { exhibits } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
-import { gossipSource } from '#testing/gossip-exhibit.ts';
+import { gossipSource } from '#testing/gossip-plugin.ts';
 import type { CheckDocument } from './check.ts';
 
 const FILES: { [path: string]: string } = {

@@ -2,7 +2,7 @@
 import { runOf, valueText } from '#app/exports/events.ts';
 import { isRun } from '#app/files.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
-import { explain } from '#app/share/words/words.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import { matchName } from '#base/names.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import {
@@ -12,7 +12,7 @@ import {
   PROMISES,
   type JudgeFor,
   type Promised,
-} from '#checks/histories/judge-for.ts';
+} from '#checks/histories/choose-checker.ts';
 import { initialValue } from '#checks/histories/initial.ts';
 import { MODEL_NAMES, otherModels } from '#checks/histories/model-for.ts';
 import {
@@ -24,7 +24,7 @@ import {
 } from '#checks/histories/read.ts';
 import { historyOf, operationsAsked } from '#checks/histories/run.ts';
 import type { CheckOptions } from '#checks/linearizability/check.ts';
-import type { HistoryVerdict } from '#checks/linearizability/judgement.ts';
+import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import { specModel } from '#checks/linearizability/spec-model.ts';
 import { checkingTransactions } from '#checks/transactions/check.ts';
 import { runToEnd } from '#base/run-to-end.ts';
@@ -32,12 +32,12 @@ import { badInputOf, readText } from '#library/input.ts';
 import { eventText, judgementOf } from '#library/judge.ts';
 import { findingsOf } from '#library/transactions.ts';
 import type { TransactionFindings } from '#library/types.ts';
-import { exhibitFor } from '#model/exhibit.ts';
+import { exhibitFor } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { parsed, wholeNumber } from './arguments.ts';
 import { BadInput, EXIT, writeJson, type Command, type Context } from './command.ts';
 import { isLink, refuseOtherKinds, openRun, textOf } from './input.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 const words = cli.check;
 

@@ -1,9 +1,9 @@
 /** The commands as functions, over gossip: documents, exit codes, and one line for every kind of bad input. */
 import { expect, test } from 'vitest';
 import { commandLine } from '#testing/command-line.ts';
-import { gossipSource } from '#testing/gossip-exhibit.ts';
+import { gossipSource } from '#testing/gossip-plugin.ts';
 import type { RunDocument } from './documents.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const call = (line: string, files: { [path: string]: string } = {}) =>
   commandLine(line, { exhibits: [gossipSource], files });

@@ -1,8 +1,8 @@
 /** What a command of the lab is, and how it fails: bad input is one line, and never a stack. */
-import { exhibitNamed } from '#app/exhibits.ts';
+import { exhibitNamed } from '#app/plugins.ts';
 import { matchName } from '#base/names.ts';
 import { badInputOf } from '#library/input.ts';
-import type { Exhibit, ExhibitSource } from '#model/exhibit.ts';
+import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
 
 /** Ends the program with code 2. */
 export { BadInput } from '#library/bad-input.ts';

@@ -1,12 +1,12 @@
 /** What the command line says of a run: as a document, and the same in a few lines for people. */
-import { violationText } from '#app/searching/law-words.ts';
+import { violationText } from '#app/explore/property-strings.ts';
 import type { RunRecord } from '#library/record.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { EXIT, writeJson, type Context } from './command.ts';
 import type { RunDocument } from './documents.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 /** Prints what came of the run, and returns the exit code. */
 export function printReport(

@@ -2,8 +2,8 @@
 import type { PlaceResult, RunReport, RunResult } from '#library/types.ts';
 import type { Plain, RuleId } from '#model/protocol.ts';
 import type { ExploreResult } from '#hosts/explore-pool.ts';
-import type { Bounds } from '#model/search.ts';
-import type { LivenessAnswer } from '#checks/explore/exhibit/liveness.ts';
+import type { Bounds } from '#model/search-config.ts';
+import type { LivenessAnswer } from '#checks/explore/plugin/liveness.ts';
 import type { Disruption } from '#placement/measures.ts';
 
 export interface RunDocument

@@ -1,13 +1,13 @@
 /** What `explore` says of its search: as a document, and the same in some lines for people. */
-import { symmetricNodes } from '#checks/explore/exhibit/symmetry.ts';
-import type { Proof } from '#checks/explore/exhibit/trace.ts';
+import { symmetricNodes } from '#checks/explore/plugin/symmetry.ts';
+import type { Proof } from '#checks/explore/plugin/trace.ts';
 import type { ExploreResult } from '#hosts/explore-pool.ts';
 import type { Subject } from '#hosts/explore-wire.ts';
-import type { Exhibit, Law } from '#model/exhibit.ts';
-import type { Setup } from '#model/search.ts';
+import type { Exhibit, Law } from '#model/plugin.ts';
+import type { Setup } from '#model/search-config.ts';
 import type { ExploreDocument } from './documents.ts';
 import { linkOf } from '#library/run.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 const words = cli.explore;
 

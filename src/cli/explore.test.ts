@@ -1,7 +1,7 @@
 /** `lab explore`: exit codes, the document, links that still violate, and a line for every kind of bad input. */
 import { spawnSync } from 'node:child_process';
 import { decodeLink } from '#app/share/codec.ts';
-import { lawsBrokenBy } from '#checks/explore/exhibit/trace.ts';
+import { lawsBrokenBy } from '#checks/explore/plugin/trace.ts';
 import { exhibits } from '#protocols/index.ts';
 import { commandLine, splitArguments } from '#testing/command-line.ts';
 import { LAB } from '#testing/lab-program.ts';

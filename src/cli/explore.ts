@@ -6,14 +6,14 @@ import { Exploration, type ExploreResult } from '#hosts/explore-pool.ts';
 import type { Subject } from '#hosts/explore-wire.ts';
 import { setupOf as searchSetup } from '#library/explore.ts';
 import { readText } from '#library/input.ts';
-import type { Exhibit } from '#model/exhibit.ts';
-import type { Setup } from '#model/search.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import type { Setup } from '#model/search-config.ts';
 import { splitList, parsed, rulesIn, settingsIn, wholeNumber, type Parsed } from './arguments.ts';
 import { BadInput, exhibitOf, EXIT, writeJson, type Command } from './command.ts';
 import { exploreDocument, exploreSummary } from './explore-document.ts';
 import { answerLiveness } from './liveness.ts';
 import { explorerThread } from './thread.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const words = cli.explore;
 

@@ -1,13 +1,13 @@
 /** `trace` of a file that another tool has written: read as the page reads it. */
 import { eventObjects, foreignFormats } from '#app/exports/foreign.ts';
-import { traceWords } from '#app/traces/words/words.ts';
+import { traceWords } from '#app/traces/strings/strings.ts';
 import { matchName } from '#base/names.ts';
 import { EXECUTION_DELIMITER } from '#checks/traces/expressions.ts';
 import { readTrace } from '#checks/traces/read.ts';
 import type { ForeignTrace } from '#checks/traces/trace.ts';
 import { withSuggestion } from '#library/input.ts';
 import { BadInput, EXIT, writeJson, type Context } from './command.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 interface PrintOptions {
   readonly format: string | undefined;

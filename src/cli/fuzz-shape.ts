@@ -1,14 +1,14 @@
 /** The flags that shape random tests: --faults, --every, --set and --plan. */
-import { readShape } from '#app/searching/shape.ts';
+import { readShape } from '#app/explore/shape.ts';
 import { matchName } from '#base/names.ts';
 import { FAULT_KINDS, type FaultKind, type Shape } from '#checks/fuzz/shape.ts';
 import { throwFirstFlaw, withSuggestion } from '#library/input.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { printPlan } from '#model/text.ts';
 import { splitList, settingsIn, time } from './arguments.ts';
 import { BadInput, type Context } from './command.ts';
 import { planIn } from './input.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 export const SHAPE_OPTIONS = {
   faults: { type: 'string', multiple: true },

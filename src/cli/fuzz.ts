@@ -6,7 +6,7 @@ import type { FuzzProgress, FuzzTerms } from '#hosts/fuzz-pool.ts';
 import { runFuzzer, shrinkViolation } from '#library/fuzz.ts';
 import { knownRules } from '#library/input.ts';
 import { linkOf } from '#library/run.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { choicesOf, type Trace } from '#model/trace.ts';
 import { parsed, rulesIn, wholeNumber, type Parsed } from './arguments.ts';
 import { BadInput, exhibitOf, EXIT, writeJson, type Command, type Context } from './command.ts';
@@ -14,7 +14,7 @@ import type { FuzzDocument, Shard } from './fuzz-document.ts';
 import { SHAPE_OPTIONS, shapeOf, shapeText } from './fuzz-shape.ts';
 import { merged, shardOf, versionOf } from './shards.ts';
 import { workerThread } from './thread.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 const { fuzz: words } = cli;
 

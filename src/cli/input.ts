@@ -3,11 +3,11 @@ import { fileKindOf } from '#app/files.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import type { Opened } from '#app/share/shared.ts';
-import { explain } from '#app/share/words/words.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import { TextError } from '#model/sentence.ts';
 import { attachedSource } from '#protocols/index.ts';
 import { BadInput, type Context } from './command.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 /** The text of a file; BadInput says why it cannot be read. */
 export function textOf(context: Context, path: string): string {

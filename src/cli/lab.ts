@@ -22,7 +22,7 @@ import { serve } from './serve.ts';
 import { shrink } from './shrink.ts';
 import { FILE, PLAN } from './topics.ts';
 import { trace } from './trace.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const help: Command = {
   usage: 'help [<command> | plan | file | nodes | document]',

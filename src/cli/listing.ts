@@ -1,9 +1,9 @@
 /** The listings `scenarios`, `rules` and `settings`: what there is to choose from, of all protocols or of one. */
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
 import { parsed } from './arguments.ts';
 import { BadInput, exhibitsOf, EXIT, table, writeJson, type Command } from './command.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 interface Listing<Item extends object> {
   readonly name: 'scenarios' | 'rules' | 'settings';

@@ -1,10 +1,10 @@
 /** `explore --liveness`: whether a small cluster can go on for ever, or come to an end, without anything good. */
-import { judgeLiveness, goalsOf } from '#checks/explore/exhibit/liveness.ts';
-import type { Exhibit } from '#model/exhibit.ts';
-import type { Setup } from '#model/search.ts';
+import { judgeLiveness, goalsOf } from '#checks/explore/plugin/liveness.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import type { Setup } from '#model/search-config.ts';
 import { BadInput, EXIT, writeJson, type Context } from './command.ts';
 import { linkOf } from '#library/run.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 import type { LivenessDocument } from './documents.ts';
 
 const words = cli.explore;

@@ -8,7 +8,7 @@ import { BadInput, EXIT, table, writeJson, type Command } from './command.ts';
 import { memberLists } from './nodes.ts';
 import { printableKey } from './place.ts';
 import { withFailures, keysOf, withFailureDomains, PLACING, schemeOf, settingsOf, warnAbout } from './placing.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 import type { MoveDocument } from './documents.ts';
 
 const words = cli.place;

@@ -4,12 +4,12 @@
 import { resolve } from 'node:path';
 import { assemble } from '#app/share/scenario.ts';
 import { badInputOf } from '#library/input.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { singleArgument, parsed, rulesIn, settingsIn, type Parsed } from './arguments.ts';
 import { BadInput, exhibitOf, EXIT, type Command, type Context } from './command.ts';
 import { fileDisk, NO_DISK } from './maelstrom/disk.ts';
 import { MaelstromNode, type NodeEnvironment, type Settings } from './maelstrom/node.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const OPTIONS = {
   data: { type: 'string' },

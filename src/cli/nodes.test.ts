@@ -1,7 +1,7 @@
 /** `--nodes` as people write it: names, ports, weights. */
 import { expect, test } from 'vitest';
 import { memberLists } from './nodes.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const read = (...lists: readonly string[]): readonly string[] =>
   memberLists(lists.map((text) => ['--nodes', text]))

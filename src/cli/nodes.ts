@@ -1,7 +1,7 @@
 /** Lists of nodes as people write them: `a,b:2,10.0.1.1:11211:600`, and what fails together: `a=r1,b=r2`. */
 import { member, type Member } from '#placement/placement.ts';
 import { BadInput } from './command.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const { wrong } = cli.place;
 

@@ -4,7 +4,7 @@ import { SCHEMES } from '#placement/schemes.ts';
 import { commandLine } from '#testing/command-line.ts';
 import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
 import type { MoveDocument, PlaceDocument } from './documents.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 interface Files {
   [path: string]: string;

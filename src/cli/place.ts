@@ -3,13 +3,13 @@ import { apartOf, asBadInput, resultOf } from '#library/place.ts';
 import { built } from '#placement/build.ts';
 import type { Placement } from '#placement/placement.ts';
 import type { ReplicaSeparation } from '#placement/replicas.ts';
-import { placementWords } from '#placement/words/words.ts';
+import { placementWords } from '#placement/strings/strings.ts';
 import { parsed, wholeNumber } from './arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command } from './command.ts';
 import type { PlaceDocument, Points } from './documents.ts';
 import { memberLists } from './nodes.ts';
 import { withFailures, keysOf, withFailureDomains, PLACING, schemeOf, settingsOf, warnAbout } from './placing.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 const words = cli.place;
 const APARTS: readonly ReplicaSeparation[] = ['nothing', 'rack', 'zone', 'hdfs'];

@@ -7,7 +7,7 @@ import { settingsIn } from './arguments.ts';
 import { BadInput, type Context } from './command.ts';
 import { textOf } from './input.ts';
 import { domains, namesOf } from './nodes.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const { wrong } = cli.place;
 

@@ -2,14 +2,14 @@
 import { encodeLink } from '#app/share/codec.ts';
 import { replaying } from '#app/share/replaying.ts';
 import { signature } from '#app/share/signature.ts';
-import { explain } from '#app/share/words/words.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
 import { singleArgument, parsed } from './arguments.ts';
 import { EXIT, type Command } from './command.ts';
 import { printReport } from './document.ts';
 import { openRun } from './input.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 export const replay: Command = {
   usage: 'replay <link|file>',

@@ -1,12 +1,12 @@
 /** A thread of `npm run rules`: the shortest violation of one rule after another, found and made small here and now. */
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
-import { searchViolation } from '#checks/explore/exhibit/find.ts';
+import { searchViolation } from '#checks/explore/plugin/find.ts';
 import { Fuzzer, isDueToRules } from '#checks/fuzz/fuzzer.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Rule } from '#model/exhibit.ts';
+import type { Exhibit, Rule } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { choicesOf, traceUntil, type Trace } from '#model/trace.ts';
 import { exhibits } from '#protocols/index.ts';

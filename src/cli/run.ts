@@ -10,7 +10,7 @@ import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { badInputOf, withSuggestion } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
 import { DEFAULT_UNTIL, partsOf } from '#library/run.ts';
-import { lessonNamed, lessonUnderName, type Exhibit } from '#model/exhibit.ts';
+import { lessonNamed, lessonUnderName, type Exhibit } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
@@ -18,7 +18,7 @@ import { splitList, parsed, rulesIn, settingsIn, time, wholeNumber, type Parsed 
 import { BadInput, exhibitOf, exhibitsOf, EXIT, type Command, type Context } from './command.ts';
 import { printReport } from './document.ts';
 import { fileProblem, openScenario, planIn } from './input.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 export const SCENARIO_OPTIONS = {
   servers: { type: 'string' },

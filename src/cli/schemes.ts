@@ -1,10 +1,10 @@
 /** `schemes`: the ways to place keys that the lab knows, each with its settings. */
 import type { Setting } from '#model/protocol.ts';
 import { SCHEMES } from '#placement/schemes.ts';
-import { placementWords } from '#placement/words/words.ts';
+import { placementWords } from '#placement/strings/strings.ts';
 import { parsed } from './arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command } from './command.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 export const schemes: Command = {
   usage: 'schemes',

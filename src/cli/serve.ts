@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { parsed } from './arguments.ts';
 import { BadInput, EXIT, type Command, type Context } from './command.ts';
 import { addressOf, listen, siteIn } from './site.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const words = cli.serve;
 

@@ -4,11 +4,11 @@ import * as v from 'valibot';
 import { canonical } from '#base/fingerprint.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { FuzzForm, type FuzzDocument, type MergedDocument, type Shard } from './fuzz-document.ts';
 import { BadInput, type Context } from './command.ts';
 import { textOf } from './input.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const { shards: words } = cli.fuzz;
 

@@ -1,14 +1,14 @@
 /** `shrink`: a run that breaks a law, made small. */
 import { matchName } from '#base/names.ts';
-import { PROMISES } from '#checks/judge.ts';
+import { PROMISES } from '#checks/properties.ts';
 import { shortenRun } from '#library/fuzz.ts';
 import { linkOf } from '#library/run.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { choicesOf } from '#model/trace.ts';
 import { singleArgument, parsed } from './arguments.ts';
 import { EXIT, writeJson, type Command } from './command.ts';
 import { openRun } from './input.ts';
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const { fuzz: words } = cli;
 

@@ -1,5 +1,5 @@
 /** What `help plan` and `help file` say: the two things that people write by hand. */
-import { cli } from './words/words.ts';
+import { cli } from './strings/strings.ts';
 
 const { planLines } = cli.help;
 

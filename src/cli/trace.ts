@@ -4,18 +4,18 @@ import { formatNamed, formatNames, formats, lacksOf } from '#app/exports/formats
 import { eventObject } from '#app/exports/ndjson.ts';
 import { fileKindOf } from '#app/files.ts';
 import { replayWithMoments } from '#app/share/replaying.ts';
-import { explain } from '#app/share/words/words.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import { matchName } from '#base/names.ts';
 import { badInputOf, withSuggestion } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { singleArgument, parsed } from './arguments.ts';
 import { BadInput, EXIT, writeJson, writeJsonList, type Command, type Context } from './command.ts';
 import { printForeignTrace } from './foreign-trace.ts';
 import { isLink, openRun, textOf } from './input.ts';
-import { cli, LANGUAGE } from './words/words.ts';
+import { cli, LANGUAGE } from './strings/strings.ts';
 
 const NAMES = Object.keys(formats);
 

@@ -1,12 +1,12 @@
 /** The page on keys, from the lists that the keys are bound from. */
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { FAULT_KEYS, sampleNodes } from '#ui/dialogs/fault-keys.ts';
-import { dialogWords } from '#ui/dialogs/words/words.ts';
-import { faultWords } from '#ui/faults/words/words.ts';
+import { dialogWords } from '#ui/dialogs/strings/strings.ts';
+import { faultWords } from '#ui/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/presentation/presenter-keys.ts';
 import { commands } from '#ui/shell/commands.ts';
 import { shownKey } from '#ui/shell/time-commands.ts';
-import { shellWords } from '#ui/shell/words/words.ts';
+import { shellWords } from '#ui/shell/strings/strings.ts';
 import { code, page, table } from './markdown.ts';
 
 export function keysPage(): string {

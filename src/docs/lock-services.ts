@@ -1,7 +1,7 @@
 /** The table of lock services under the same faults, from their runs. */
 import { EXPERIMENT_IDS, EXPERIMENTS, LOCK_SERVICES } from '#app/lock-services/experiments.ts';
 import { measure } from '#app/lock-services/measure.ts';
-import { lockServiceWords } from '#app/lock-services/words/words.ts';
+import { lockServiceWords } from '#app/lock-services/strings/strings.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { exhibits } from '#protocols/index.ts';

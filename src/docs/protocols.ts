@@ -1,5 +1,5 @@
 /** A page for each protocol: its scenarios, settings, rules and laws, under the names that plans, files and commands use. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Setting } from '#model/protocol.ts';
 import { cited } from './references.ts';

@@ -5,7 +5,7 @@
  */
 import { assert } from '#base/assert.ts';
 import { StateCodec, type EncodedStates } from '#checks/explore/state-codec.ts';
-import type { LivenessAnswer } from '#checks/explore/exhibit/liveness.ts';
+import type { LivenessAnswer } from '#checks/explore/plugin/liveness.ts';
 import { drawingOf } from '#checks/explore/graph.ts';
 import { pathThrough, stagesOf } from '#checks/explore/path.ts';
 import type { OriginSet } from '#checks/explore/ranks.ts';

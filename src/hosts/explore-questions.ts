@@ -1,8 +1,8 @@
 /** Single questions about a space of states, each answered by a worker of its own. */
 import { assert } from '#base/assert.ts';
-import type { LivenessAnswer } from '#checks/explore/exhibit/liveness.ts';
+import type { LivenessAnswer } from '#checks/explore/plugin/liveness.ts';
 import type { Drawing } from '#checks/explore/graph.ts';
-import type { Setup } from '#model/search.ts';
+import type { Setup } from '#model/search-config.ts';
 import { spawnExplorer } from './explore-pool.ts';
 import type { FromExplorer, Subject, ToExplorer } from './explore-wire.ts';
 import { startWorker } from './pool.ts';

@@ -1,6 +1,6 @@
 /** What a subject of a search is: a model by its name, or an exhibit that is loaded for it. */
 import { modelSpace } from '#checks/explore/models/models.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { OpenedSubject, LivenessCheck } from './explore-loop.ts';
 import type { Subject } from './explore-wire.ts';
@@ -12,8 +12,8 @@ export async function openSubject(
 ): Promise<OpenedSubject> {
   if (subject.type === 'model') return { space: modelSpace(subject.name, subject.size), describe: () => null };
   const [{ ExhibitSpace }, { proveViolation }] = await Promise.all([
-    import('#checks/explore/exhibit/space.ts'),
-    import('#checks/explore/exhibit/trace.ts'),
+    import('#checks/explore/plugin/space.ts'),
+    import('#checks/explore/plugin/trace.ts'),
   ]);
   const space = new ExhibitSpace(await load(subject.setup.scenario.protocol), subject.setup, subject.symmetric);
   return {
@@ -32,7 +32,7 @@ export async function checkLiveness(
   { setup, early, states }: Parameters<LivenessCheck>[0],
   load: (protocol: string) => Promise<Exhibit>,
 ): ReturnType<LivenessCheck> {
-  const { judgeLiveness, goalsOf } = await import('#checks/explore/exhibit/liveness.ts');
+  const { judgeLiveness, goalsOf } = await import('#checks/explore/plugin/liveness.ts');
   const exhibit = await load(setup.scenario.protocol);
   return judgeLiveness(exhibit, { setup, goals: goalsOf(exhibit), early, states });
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { setupFor } from '#checks/explore/exhibit/find.ts';
+import { setupFor } from '#checks/explore/plugin/find.ts';
 import { MODEL_SIZES } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS } from '#checks/explore/search.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { exhibits } from '#protocols/index.ts';
 import { explorerInPlace } from './explore-in-place.ts';
 import { Exploration } from './explore-pool.ts';

@@ -1,13 +1,13 @@
 /** What a pool and its searching workers say to each other. Plain data, but for the ports that join the workers. */
 import type { EncodedStates } from '#checks/explore/state-codec.ts';
-import type { LivenessAnswer } from '#checks/explore/exhibit/liveness.ts';
+import type { LivenessAnswer } from '#checks/explore/plugin/liveness.ts';
 import type { Drawing } from '#checks/explore/graph.ts';
 import type { ModelName, ModelSize } from '#checks/explore/models/models.ts';
 import type { OriginSet } from '#checks/explore/ranks.ts';
 import type { Stage } from '#checks/explore/path.ts';
 import type { Progress, SearchOptions } from '#checks/explore/search.ts';
 import type { Plain, Terms } from '#model/protocol.ts';
-import type { Setup } from '#model/search.ts';
+import type { Setup } from '#model/search-config.ts';
 
 /** What is searched: a reference model, or an exhibit in a small cluster. */
 export type Subject =

@@ -1,5 +1,5 @@
 /** A fuzzing worker that is none: it takes turns with everybody else here, where no worker can be had or none is needed. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { fuzzLoop } from './fuzz-loop.ts';
 import type { FromFuzzer, ToFuzzer } from './fuzz-wire.ts';
 import type { WorkerLike } from './worker-link.ts';

@@ -1,7 +1,7 @@
 /** What a fuzzing worker does: it works in slices, so that it receives messages in between, and reports its progress. */
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { atMostEvery, Pausable } from './event-loop.ts';
 import type { FromFuzzer, FuzzerState, SeedRange, ToFuzzer } from './fuzz-wire.ts';
 

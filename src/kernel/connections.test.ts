@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Turn, type Env, type NodeId, type Protocol } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 import { initialWorld } from './initial-world.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Choice } from '#model/choice.ts';
 import { parse, parsePlan, print } from '#model/text.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
 import { toy, toyScenario, type ToyDisk, type ToyMessage, type ToyState } from '#testing/toy.ts';
 import { clockReading } from './clock.ts';

@@ -1,13 +1,13 @@
 /** Every order of events in a small cluster, within bounds. */
 import { chosenSettings } from '#app/share/scenario.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
-import type { Proof } from '#checks/explore/exhibit/trace.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { Proof } from '#checks/explore/plugin/trace.ts';
 import { NO_BOUNDS } from '#checks/explore/search.ts';
 import { explorerInPlace } from '#hosts/explore-in-place.ts';
 import { Exploration, type ExploreResult } from '#hosts/explore-pool.ts';
 import { openSubject } from '#hosts/explore-subject.ts';
-import type { Exhibit } from '#model/exhibit.ts';
-import { startingBounds, type Bounds, type Setup } from '#model/search.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstFlaw, knownRules, LANGUAGE, readText, words } from './input.ts';
 import { lawsOf, stepsOf, violationOf } from './result.ts';

@@ -2,7 +2,7 @@
 import { FAULT_KINDS } from '#checks/fuzz/shape.ts';
 import * as v from 'valibot';
 import { plain } from '#app/share/checked.ts';
-import { PROMISES } from '#checks/histories/judge-for.ts';
+import { PROMISES } from '#checks/histories/choose-checker.ts';
 import { HISTORY_FORMATS } from '#checks/histories/read.ts';
 import type {
   ExploreOptions,

@@ -1,5 +1,5 @@
 /** Random runs with faults, and violations shortened. */
-import { readShape } from '#app/searching/shape.ts';
+import { readShape } from '#app/explore/shape.ts';
 import type { FoundViolation } from '#checks/fuzz/fuzzer.ts';
 import { Run, NODE_THREW } from '#checks/fuzz/run.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
@@ -7,7 +7,7 @@ import { fuzzerInPlace } from '#hosts/fuzz-in-place.ts';
 import { FuzzPool, shrinkInWorker, type FuzzProgress, type FuzzTerms } from '#hosts/fuzz-pool.ts';
 import type { WorkerLike } from '#hosts/worker-link.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { traceUntil, type Trace } from '#model/trace.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstFlaw, knownRules, words } from './input.ts';

@@ -1,14 +1,14 @@
 /** What is given to the library: checked before anything is done with it. */
 import type * as v from 'valibot';
 import { validated } from '#app/share/checked.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
-import { explain } from '#app/share/words/words.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import { nearestName } from '#base/names.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { TextError } from '#model/sentence.ts';
 import { BadInput } from './bad-input.ts';
-import { libraryWords } from './words/words.ts';
+import { libraryWords } from './strings/strings.ts';
 
 /** Programs read it, so it always has the same language. */
 export const LANGUAGE = FIXED_LANGUAGE;

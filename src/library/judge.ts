@@ -1,10 +1,10 @@
 /** Whether a history is what clients were promised. */
 import { runToEnd } from '#base/run-to-end.ts';
 import { NEMESIS, type HistoryEvent } from '#checks/histories/event.ts';
-import { judgeFor, type JudgeFor } from '#checks/histories/judge-for.ts';
+import { judgeFor, type JudgeFor } from '#checks/histories/choose-checker.ts';
 import { readHistory, type ReadHistory } from '#checks/histories/read.ts';
 import { check, checking, type CheckOptions } from '#checks/linearizability/check.ts';
-import type { Consistency, HistoryVerdict } from '#checks/linearizability/judgement.ts';
+import type { Consistency, HistoryVerdict } from '#checks/linearizability/result.ts';
 import type { Model } from '#checks/linearizability/model.ts';
 import { checkingConsistency } from '#checks/linearizability/weaker.ts';
 import { checkingTransactions } from '#checks/transactions/check.ts';

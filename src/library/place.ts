@@ -1,6 +1,6 @@
 /** Which node keeps which key. */
 import { chosenSettings } from '#app/share/scenario.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
 import { built, completeSettings } from '#placement/build.ts';
 import { balanceOf, measuresOf } from '#placement/measures.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from '#placement/placement.ts';
 import { replicasOf, type ReplicaSeparation } from '#placement/replicas.ts';
 import { SCHEMES, schemeNamed } from '#placement/schemes.ts';
-import { errorText } from '#placement/words/words.ts';
+import { errorText } from '#placement/strings/strings.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstFlaw, LANGUAGE, withSuggestion, words } from './input.ts';
 import type { PlaceOptions, PlaceResult } from './types.ts';

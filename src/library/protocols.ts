@@ -1,5 +1,5 @@
 /** All protocols at once, for functions that answer at once. Commands load the one that they need. */
-import type { Exhibit, ExhibitSource } from '#model/exhibit.ts';
+import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
 import chubby from '#protocols/chubby/index.ts';
 import consulLock from '#protocols/consul-lock/index.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';

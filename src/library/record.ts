@@ -14,14 +14,14 @@ import {
   type HistoryPromise,
   type Judged,
   type Verdict,
-} from '#checks/judge.ts';
+} from '#checks/properties.ts';
 import { lostWrites, NO_WRITES, written, type Writes } from '#checks/lost-writes.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { judgingIsolation } from '#checks/transactions/run.ts';
-import { exhibitFor, type Exhibit, type Law } from '#model/exhibit.ts';
+import { exhibitFor, type Exhibit, type Law } from '#model/plugin.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import type { Moment, World } from '#model/world.ts';
 import { LANGUAGE } from './input.ts';
 import { lawsOf } from './result.ts';

@@ -1,8 +1,8 @@
 /** Verdicts in the form that all results have. */
-import { violationText } from '#app/searching/law-words.ts';
+import { violationText } from '#app/explore/property-strings.ts';
 import { NODE_THREW } from '#checks/fuzz/run.ts';
-import type { Verdict } from '#checks/judge.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Verdict } from '#checks/properties.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
 import { LANGUAGE } from './input.ts';

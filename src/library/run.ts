@@ -1,5 +1,5 @@
 /** A run, played or replayed, and what came of it. */
-import { exhibitNamed } from '#app/exhibits.ts';
+import { exhibitNamed } from '#app/plugins.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import { replaying } from '#app/share/replaying.ts';
@@ -7,7 +7,7 @@ import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
 import type { Shared } from '#app/share/shared.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import { lessonNamed, lessonUnderName, type Exhibit, type ExhibitSource } from '#model/exhibit.ts';
+import { lessonNamed, lessonUnderName, type Exhibit, type ExhibitSource } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';

@@ -1,4 +1,4 @@
-/** Why a world, or a hand at it, may not choose something just now: an expected outcome, so a value. Its words stand in `words/`. */
+/** Why a world, or a hand at it, may not choose something just now: an expected outcome, so a value. Its words stand in `strings/`. */
 import type { NodeStatus, PacketId } from './ids.ts';
 import type { NodeId } from './protocol.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Choices as text and back: `1500ms partition n1,n2 | n3,n4,n5`. One grammar for plans, links, files, golden tests and
- * exports. Errors are TextErrors, in the words of `words/`.
+ * exports. Errors are TextErrors, in the words of `strings/`.
  */
 import type { Choice } from './choice.ts';
 import type { Language } from './language.ts';
@@ -8,8 +8,8 @@ import type { Millis } from './protocol.ts';
 import { sentence, TextError } from './sentence.ts';
 import { millisIn } from './time-text.ts';
 import type { Planned } from './trace.ts';
-import type { TextWords } from './words/types.ts';
-import { modelWords } from './words/words.ts';
+import type { TextWords } from './strings/types.ts';
+import { modelWords } from './strings/strings.ts';
 import type { LinkId } from './ids.ts';
 
 export function print(choice: Choice): string {

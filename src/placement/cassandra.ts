@@ -1,5 +1,5 @@
 /** Cassandra's Murmur3Partitioner: tokens of 64 bits with a sign; a node owns (the token before, its own]. */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { drawnTokens, Points } from './circle.ts';
 import { HASHES } from './hashes/hashes.ts';
 import { murmur3x32 } from './hashes/murmur3.ts';

@@ -3,7 +3,7 @@
  * upper ones, so that one search serves all of them. (`ring.ts` is for the few points of a running cluster, of whatever kind.)
  */
 import { assert } from '#base/assert.ts';
-import type { Dice } from '#base/dice.ts';
+import type { Dice } from '#base/rng.ts';
 import { PlacementError, type Member } from './placement.ts';
 
 /** Ascending; of points at one place the first given comes first. Owners are indices into the members. */

@@ -1,5 +1,5 @@
 /** How Dynamo's third strategy deals out partitions (§6.2): everybody has Q/S; who leaves gives back, who joins steals, and nothing else moves. */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 
 /**
  * How many of `count` partitions each should hold: its share by weight, whole. What is left over goes to the largest

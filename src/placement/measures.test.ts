@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
 import { built } from './build.ts';
 import { betaAtMost, expectedShares, modMoved, ringCv, shareForm } from './closed-forms.ts';

@@ -1,5 +1,5 @@
 /** Exhibits that are in the page during development only. */
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 
 export const development: readonly ExhibitSource[] = [
   { name: 'skeleton', load: async () => (await import('./skeleton/index.ts')).default },

@@ -2,7 +2,7 @@
  * Every exhibit of the lab by its protocol's name. The page begins with the first and fetches another when it is asked
  * for. A new protocol is one more line here.
  */
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import { earlyRaft } from './raft/early.ts';
 
 const protocols: readonly ExhibitSource[] = [

@@ -12,7 +12,7 @@ import type { Effect, NodeId, Plain, Protocol, Terms } from '#model/protocol.ts'
 import { sentence, TextError } from '#model/sentence.ts';
 import { parse, parseMillis } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import type { Answer } from './datadriven.ts';
 

@@ -1,7 +1,7 @@
 /** A lab without a page, whose nodes live in place. */
 import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/in-place-host.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 

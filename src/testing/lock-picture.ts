@@ -1,13 +1,13 @@
 /** The picture of locks in a scenario of a service, at a time. */
-import { initialJudgement, judgeMoment } from '#checks/judge.ts';
+import { initialJudgement, judgeMoment } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { LockPanel } from '#model/panels.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import { lessonOf } from './lesson-run.ts';
+import { lessonOf } from './scenario-run.ts';
 
 export function lockPictures(exhibit: Exhibit) {
   return (id: string, time: Millis, changes: Partial<Scenario> = {}): LockPanel => {

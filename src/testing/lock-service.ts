@@ -1,13 +1,13 @@
 /** What is asked of every lock service: its scenarios end as they say, its rules are caught, its laws hold under random faults. */
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Moment } from '#model/world.ts';
-import type { LockObserved } from '#protocols/locks/judge/observed.ts';
+import type { LockObserved } from '#protocols/locks/verify/observed.ts';
 import { expect, test } from 'vitest';
-import { answersTo, expectVerdict, replayLesson, type LessonRun } from './lesson-run.ts';
+import { answersTo, expectVerdict, replayLesson, type LessonRun } from './scenario-run.ts';
 import { sweep } from './sweep.ts';
 
 export type LockRun<O = unknown> = LessonRun<LockObserved<O>>;

@@ -1,5 +1,5 @@
 /** For each model of histories: what clients ask, an object that keeps to it, and one that does not. */
-import type { Dice } from '#base/dice.ts';
+import type { Dice } from '#base/rng.ts';
 import type { RequestedOperation, Respond } from '#checks/linearizability/simulated.ts';
 import type { Plain } from '#model/protocol.ts';
 

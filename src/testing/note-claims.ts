@@ -1,5 +1,5 @@
 /** For tests of notes: a claim stands in a note, and is left out in a run without the rule that it rests on. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { RuleId, Terms } from '#model/protocol.ts';
 import { expect, test } from 'vitest';
 

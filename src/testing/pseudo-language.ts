@@ -9,14 +9,14 @@ import { LANGUAGES, type Language } from '#model/language.ts';
 export const MARKED = 'en-XA' as Language;
 
 const catalogues = import.meta.glob<{ readonly [name: string]: unknown }>(
-  ['/src/**/words/{words,complaints,notes,group}.ts', '!/src/cli/**'],
+  ['/src/**/strings/{strings,errors,notes,group}.ts', '!/src/cli/**'],
   { eager: true },
 );
 
 /** The guides that lock services share are made for each of them. */
 type Written = Guides | ((...terms: readonly unknown[]) => Guides);
 
-const guides = import.meta.glob<{ readonly [name: string]: { readonly en: Written } }>('/src/**/words/guides.ts', {
+const guides = import.meta.glob<{ readonly [name: string]: { readonly en: Written } }>('/src/**/strings/guides.ts', {
   eager: true,
 });
 

@@ -2,7 +2,7 @@
 import { replayWithMoments } from '#app/share/replaying.ts';
 import type { Opened, Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
-import { explain } from '#app/share/words/words.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import { initialWorld, completeSettings } from '#kernel/initial-world.ts';
 import { apply, initialMoment } from '#kernel/kernel.ts';
 import { refusal } from '#kernel/permits.ts';
@@ -10,7 +10,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { parse } from '#model/text.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { gossipScenario } from './gossip.ts';
-import { gossipExhibit } from './gossip-exhibit.ts';
+import { gossipExhibit } from './gossip-plugin.ts';
 
 const { protocol } = gossipExhibit;
 export const CONFIG = completeSettings(protocol, {});

@@ -3,7 +3,7 @@ import { EXAMPLES } from '#app/placement/examples.ts';
 import { partsOf, REFERENCES } from '#app/references/references.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
 import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS } from '#checks/traces/expressions.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, LANGUAGES } from '#model/language.ts';
 import { parse, print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';

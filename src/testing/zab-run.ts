@@ -1,10 +1,10 @@
 /** What tests read off the end of a run of ZAB. */
 import { items } from '#base/sequence.ts';
-import type { ZabObserved } from '#protocols/zab/judge/observer.ts';
+import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import zab from '#protocols/zab/index.ts';
 import type { NoteTerms } from '#protocols/zab/node/notes.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
-import { answersTo, notesIn, type LessonRun } from './lesson-run.ts';
+import { answersTo, notesIn, type LessonRun } from './scenario-run.ts';
 
 export type Run = LessonRun<ZabObserved>;
 

@@ -8,7 +8,7 @@ import type { OpenHost } from '#app/run.ts';
 import { InPlaceHost } from '#hosts/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import { App } from '#ui/shell/App.tsx';
-import { provideExhibits } from '#ui/shell/exhibits.ts';
+import { provideExhibits } from './shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';

@@ -1,11 +1,11 @@
 /** What the choice of a moment did, in words: for the why card, and for guides. */
 import type { Choice } from '#model/choice.ts';
-import { timerText, type Exhibit } from '#model/exhibit.ts';
+import { timerText, type Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Moment, World } from '#model/world.ts';
-import { viewOf } from '#app/exhibit-view.ts';
-import { choiceWords } from './words/words.ts';
-import type { ChoiceContext, ChoiceDescription } from './words/types.ts';
+import { viewOf } from '#app/plugin-view.ts';
+import { choiceWords } from './strings/strings.ts';
+import type { ChoiceContext, ChoiceDescription } from './strings/types.ts';
 
 /** Of any moment but the beginning. `was`: the world before. */
 export function choiceText(exhibit: Exhibit, language: Language, moment: Moment, was: World): ChoiceDescription {

@@ -1,4 +1,4 @@
-/** A common claim about distributed systems, and the runs that test it. Its texts stand in `words/`. */
+/** A common claim about distributed systems, and the runs that test it. Its texts stand in `strings/`. */
 import type { ExampleId } from '#app/placement/examples.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { traceUntil } from '#model/trace.ts';
-import { Surveyor, type Survey } from '#placement/lab/survey.ts';
+import { Surveyor, type Survey } from '#placement/lab/stats.ts';
 import { exhibits } from '#protocols/index.ts';
 import { RunFacts } from '#testing/run-facts.ts';
 import { sweep } from '#testing/sweep.ts';
@@ -11,7 +11,7 @@ import type { PlacementEvidence } from './claim.ts';
 import { CLAIM_IDS, CLAIMS, runsOf } from './claims.ts';
 import { claimsContradictedAt } from './contradictions.ts';
 import { planOf, playEvidence } from './evidence.ts';
-import { claimWords } from './words/words.ts';
+import { claimWords } from './strings/strings.ts';
 
 type Check = (run: RunFacts) => string;
 

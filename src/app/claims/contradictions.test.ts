@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstBranch } from '#app/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import { lessonNamed } from '#model/exhibit.ts';
+import { lessonNamed } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { exhibits } from '#protocols/index.ts';
 import { claimsContradictedAt } from './contradictions.ts';

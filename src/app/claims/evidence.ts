@@ -4,7 +4,7 @@ import { playOn } from '#app/exercises/play-on.ts';
 import { firstEvent } from '#app/first-event.ts';
 import { EXAMPLES } from '#app/placement/examples.ts';
 import { assert } from '#base/assert.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Plan } from '#placement/lab/plan.ts';
 import { member } from '#placement/placement.ts';
 import type { PlacementEvidence, RunEvidence } from './claim.ts';

@@ -1,5 +1,5 @@
 /** The scenario of a claim's run. */
-import { lessonNamed, lessonUnderName, type Exhibit } from '#model/exhibit.ts';
+import { lessonNamed, lessonUnderName, type Exhibit } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { RunEvidence } from './claim.ts';

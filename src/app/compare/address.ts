@@ -1,16 +1,16 @@
 /** The comparison on screen as a link or a file, and back. */
 import type { Lab } from '#app/lab.ts';
 import type { Link } from '#app/share/codec.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
-import { explain } from '#app/share/words/words.ts';
-import { appWords } from '#app/words/words.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import { explain } from '#app/share/strings/strings.ts';
+import { appWords } from '#app/strings/strings.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import type { Comparison } from './comparison.ts';
 import { secondRunInFile, writePair } from './pair-file.ts';
 import { encodePair, secondRunIn } from './pair-link.ts';
 import { mapPair } from './pair.ts';
 import { openBeside } from './start.ts';
-import { comparisonWords } from './words/words.ts';
+import { comparisonWords } from './strings/strings.ts';
 
 type Source = 'link' | 'file';
 

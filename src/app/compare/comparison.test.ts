@@ -4,7 +4,7 @@ import type { Lab } from '#app/lab.ts';
 import { VIOLATIONS } from '#app/rule-lab/violations.ts';
 import { momentOf } from '#app/state.ts';
 import { leaderOf } from '#kernel/plan.ts';
-import { lessonNamed, type Exhibit } from '#model/exhibit.ts';
+import { lessonNamed, type Exhibit } from '#model/plugin.ts';
 import { parse, parsePlan, print } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { exhibits } from '#protocols/index.ts';

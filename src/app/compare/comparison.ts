@@ -4,12 +4,12 @@ import type { Branch } from '#app/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { differences, type Difference } from './differences.ts';
 import { joinTimelines } from './joint-timelines.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
 import { PairedRuns } from './paired-runs.ts';
-import { comparisonWords } from './words/words.ts';
+import { comparisonWords } from './strings/strings.ts';
 
 /** What a search for the first difference, or for a later one, has found up to a time. */
 export interface Finding {

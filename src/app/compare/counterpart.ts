@@ -1,9 +1,9 @@
 /** What a choice of one run means in another. Nodes are known by name or role, messages by their ends and type. */
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, Packet, World } from '#model/world.ts';

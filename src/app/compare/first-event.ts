@@ -1,16 +1,16 @@
 /** Two runs of one protocol, event by event: whether an event is the same in both, and in words how it is not. */
 import type { Branch } from '#app/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import { notesOf } from '#app/guide/plain-moments.ts';
-import { lawTitle } from '#app/searching/law-words.ts';
-import { timerText } from '#model/exhibit.ts';
+import { lawTitle } from '#app/explore/property-strings.ts';
+import { timerText } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Field } from '#model/panels.ts';
 import { isSameChoice } from './counterpart.ts';
 import { mapPair, otherSide, type Pair } from './pair.ts';
 import { brokenAt } from './summary.ts';
-import { comparisonWords } from './words/words.ts';
+import { comparisonWords } from './strings/strings.ts';
 
 /** A field with a longer value does not fit into a sentence. */
 const LONGEST = 40;

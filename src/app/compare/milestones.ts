@@ -1,13 +1,13 @@
 /** What can be compared between any two runs, however their messages differ: laws, answers, crashes, leaders, decisions. */
 import type { Branch } from '#app/branch.ts';
 import { valueText } from '#app/exports/events.ts';
-import { lawTitle } from '#app/searching/law-words.ts';
+import { lawTitle } from '#app/explore/property-strings.ts';
 import { at } from '#base/sequence.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { eventTitle } from './first-event.ts';
 import { brokenAt } from './summary.ts';
-import { comparisonWords } from './words/words.ts';
+import { comparisonWords } from './strings/strings.ts';
 
 /** The most significant first. */
 export const MILESTONE_KINDS = ['violation', 'answer', 'status', 'leader', 'decision', 'sighting'] as const;

@@ -1,9 +1,9 @@
 /** How the nodes of two runs differ at a moment. */
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { modelWords } from '#model/words/words.ts';
+import { modelWords } from '#model/strings/strings.ts';
 import type { Position } from './summary.ts';
-import { comparisonWords } from './words/words.ts';
+import { comparisonWords } from './strings/strings.ts';
 
 export interface NodeDifference {
   readonly node: NodeId;

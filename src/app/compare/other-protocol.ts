@@ -2,7 +2,7 @@
 import { chosenSettings } from '#app/share/scenario.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { kindOfTimer } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';

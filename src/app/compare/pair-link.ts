@@ -6,7 +6,7 @@ import { latestAt } from '#app/branch.ts';
 import { decodeLink, encodeLink, fragmentOf, sizedLink, type Link } from '#app/share/codec.ts';
 import type { Opened, Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { mapPair, type Pair } from './pair.ts';
 import type { Position } from './summary.ts';

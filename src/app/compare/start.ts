@@ -3,8 +3,8 @@ import type { Branch } from '#app/branch.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
 import type { Shared } from '#app/share/shared.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { carryOver } from './carry-over.ts';
 import { comparisonOf } from './comparison-status.ts';
@@ -12,7 +12,7 @@ import { Comparison } from './comparison.ts';
 import type { Setup } from './counterpart.ts';
 import { differences } from './differences.ts';
 import { LETTERS, type Side } from './pair.ts';
-import { comparisonWords } from './words/words.ts';
+import { comparisonWords } from './strings/strings.ts';
 
 /** Puts a second run beside the lab's, in place of any that was there. Only inside the screen's queue. */
 export async function openBeside(

@@ -4,8 +4,8 @@ import type { RunState } from '#app/state.ts';
 import { lostAt, verdictAt } from '#app/verdict.ts';
 import { items } from '#base/sequence.ts';
 import type { Operation } from '#checks/history.ts';
-import { PROMISES } from '#checks/judge.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { PROMISES } from '#checks/properties.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Millis, OpId } from '#model/protocol.ts';
 import { longestWithoutService, roundTrips } from './service.ts';
 

@@ -1,11 +1,11 @@
 /** The table of a comparison in words, for the page and the command line. */
 import { valueText } from '#app/exports/events.ts';
-import { lawTitle } from '#app/searching/law-words.ts';
+import { lawTitle } from '#app/explore/property-strings.ts';
 import type { Language } from '#model/language.ts';
 import { mapPair, type Pair } from './pair.ts';
 import type { Summary } from './summary.ts';
-import type { Measure } from './words/types.ts';
-import { comparisonWords } from './words/words.ts';
+import type { Measure } from './strings/types.ts';
+import { comparisonWords } from './strings/strings.ts';
 
 export interface Row {
   readonly title: string;

@@ -15,7 +15,7 @@ import { alternativeOf } from './alternative.ts';
 import { COURSE } from './course.ts';
 import { isRunOf, reachesEnd } from './lesson-run.ts';
 import { answerKey, prepareLesson, type PreparedLesson } from './prepare.ts';
-import { courseWords } from './words/words.ts';
+import { courseWords } from './strings/strings.ts';
 
 const lessons = await Promise.all(
   COURSE.filter(({ opens }) => opens !== null).map((lesson) => prepareLesson(exhibits, lesson, 'en')),

@@ -106,7 +106,7 @@ const OUTLINES = {
 
 export type LessonId = keyof typeof OUTLINES;
 
-/** `Lesson` in `model/exhibit.ts` is a scenario; this is a lesson of the course. */
+/** `Lesson` in `model/plugin.ts` is a scenario; this is a lesson of the course. */
 export interface CourseLesson extends Outline {
   readonly id: LessonId;
   /** Counted from 1. */

@@ -13,7 +13,7 @@ import type { Lab } from '#app/lab.ts';
 import { rulesAndSettings } from './lesson-run.ts';
 import type { AnswerKey, PreparedLesson } from './prepare.ts';
 import { recordProgress } from './progress.ts';
-import { courseWords } from './words/words.ts';
+import { courseWords } from './strings/strings.ts';
 
 export interface OpenLesson extends PreparedLesson {
   readonly key: AnswerKey;

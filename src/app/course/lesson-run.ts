@@ -1,6 +1,6 @@
 /** What a run from a link has to do with a lesson. */
 import { runToEnd } from '#base/run-to-end.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Task } from '#model/guide.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -1,5 +1,5 @@
 /** From a lesson, or a link to one, to its run on screen with its guide. */
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import { LANGUAGES } from '#model/language.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { parsePlace, type GuidePlace } from '#app/guide/place.ts';
@@ -11,7 +11,7 @@ import { LessonPlayer, type OpenLesson } from './lesson-player.ts';
 import { beginsAnew, isRunOf } from './lesson-run.ts';
 import { placementLesson, stepAt, type PlacementLessonState } from './placement-status.ts';
 import { answerKey, prepareLesson } from './prepare.ts';
-import { courseWords } from './words/words.ts';
+import { courseWords } from './strings/strings.ts';
 
 interface OpenOptions {
   readonly hideWhy?: boolean;

@@ -1,9 +1,9 @@
 /** The lesson in the placement lab. It has no run: the keys that move answer its question. */
 import type { Language } from '#model/language.ts';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
-import { Surveyor, type Answer } from '#placement/lab/survey.ts';
+import { Surveyor, type Answer } from '#placement/lab/stats.ts';
 import type { AnsweredQuestion } from './prepare.ts';
-import { courseWords } from './words/words.ts';
+import { courseWords } from './strings/strings.ts';
 
 /** Keys that move, per cent. */
 export type Moved = readonly [ring: number, modulo: number];

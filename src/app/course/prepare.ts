@@ -1,6 +1,6 @@
 /** A lesson with its scenario and its guide, and what its run answers. Needs no page. */
 import { assert } from '#base/assert.ts';
-import { lessonNamed, type Exhibit, type ExhibitSource } from '#model/exhibit.ts';
+import { lessonNamed, type Exhibit, type ExhibitSource } from '#model/plugin.ts';
 import type { Guide, Question } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -10,9 +10,9 @@ import { questionAt, withNames } from '#app/guide/names.ts';
 import { advance, STOP_TIMEOUT, stopsAhead } from '#app/guide/solved.ts';
 import { varied } from '#app/guide/variation.ts';
 import type { CourseLesson } from './course.ts';
-import { courseGuides } from './words/guides.ts';
-import type { LessonTexts } from './words/types.ts';
-import { courseWords } from './words/words.ts';
+import { courseGuides } from './strings/guides.ts';
+import type { LessonTexts } from './strings/types.ts';
+import { courseWords } from './strings/strings.ts';
 
 export interface PreparedLesson extends CourseLesson, LessonTexts {
   readonly exhibit: Exhibit;

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { sentence, TextError } from '#model/sentence.ts';
 import type { Lab } from '#app/lab.ts';
-import { courseWords } from './words/words.ts';
+import { courseWords } from './strings/strings.ts';
 
 const KEY = 'consensus-lab.progress';
 const FORMAT = 'consensus-lab progress 1';

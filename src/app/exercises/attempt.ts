@@ -1,7 +1,7 @@
 /** One branch as an attempt at an exercise. The page and `lab grade` both judge by this. */
 import type { Branch } from '#app/branch.ts';
 import { watchGoal } from '#checks/goals/evaluate.ts';
-import { actionsBetween } from '#checks/goals/judged-run.ts';
+import { actionsBetween } from '#checks/goals/checked-run.ts';
 import { obstaclesOf, type Obstacle } from '#checks/goals/obstacles.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
 import { print } from '#model/text.ts';

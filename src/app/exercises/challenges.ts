@@ -1,4 +1,4 @@
-/** The challenges, from easy to hard. Their names stand in links and in stored progress; their texts in `words/`. */
+/** The challenges, from easy to hard. Their names stand in links and in stored progress; their texts in `strings/`. */
 import type { ScenarioParts } from '#app/share/scenario.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Millis } from '#model/protocol.ts';

@@ -1,7 +1,7 @@
 /** What a run says of the exercise that is written about it, field by field. */
 import type { Branch } from '#app/branch.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
-import { actionsBetween } from '#checks/goals/judged-run.ts';
+import { actionsBetween } from '#checks/goals/checked-run.ts';
 import { checkGoal } from '#checks/goals/syntax/names.ts';
 import type { Goal } from '#model/guide.ts';
 import { sentence, TextError, type Sentence } from '#model/sentence.ts';
@@ -14,8 +14,8 @@ import {
   type ExerciseForm,
   type Option,
 } from './exercise.ts';
-import type { FormWords } from './words/types.ts';
-import { exerciseWords } from './words/words.ts';
+import type { FormWords } from './strings/types.ts';
+import { exerciseWords } from './strings/strings.ts';
 
 export interface Remark {
   readonly text: Sentence;

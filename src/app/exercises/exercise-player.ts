@@ -98,7 +98,7 @@ export class ExercisePlayer implements GuideControls {
 
   /** The end of a challenge that has no solution: the search over all schedules. */
   async explore(): Promise<void> {
-    const { searching } = await import('#app/searching/searching.ts');
+    const { searching } = await import('#app/explore/explore.ts');
     searching.turnTo(this.exercise.start.scenario.protocol);
     searching.change({ kind: 'explore' });
     this.record();

@@ -5,7 +5,7 @@ import { cutAfter } from '#app/branch.ts';
 import { progressOf } from '#app/course/progress.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
-import { searching } from '#app/searching/searching.ts';
+import { searching } from '#app/explore/explore.ts';
 import { InPlaceHost } from '#hosts/in-place-host.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';

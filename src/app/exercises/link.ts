@@ -4,23 +4,23 @@
  */
 import * as v from 'valibot';
 import { firstBranch, type Branch } from '#app/branch.ts';
-import { exhibitNamed } from '#app/exhibits.ts';
+import { exhibitNamed } from '#app/plugins.ts';
 import { replayInSlices } from '#app/replay-in-slices.ts';
 import { decodeLink, encodeLink, packJson, unpackJson } from '#app/share/codec.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { signature } from '#app/share/signature.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
-import { detailed, explain } from '#app/share/words/words.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import { detailed, explain } from '#app/share/strings/strings.ts';
 import { assert } from '#base/assert.ts';
 import { nearestName } from '#base/names.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { CHALLENGES } from './challenges.ts';
 import { checkForm, isBlank } from './check-form.ts';
 import { FORM_LIMITS, lastSeq, traceOf, type Exercise, type ExerciseForm } from './exercise.ts';
 import { playOn } from './play-on.ts';
-import { exerciseWords } from './words/words.ts';
+import { exerciseWords } from './strings/strings.ts';
 
 const FORMAT = 1;
 /** The format of runs that challenges are written in: a solution that was handed in stays one after a protocol is corrected. */

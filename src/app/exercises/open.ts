@@ -1,12 +1,12 @@
 /** From a link to an exercise or a challenge on screen. */
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { appWords } from '#app/words/words.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import { appWords } from '#app/strings/strings.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import { errorSentence } from '#model/sentence.ts';
 import { ExercisePlayer, showStart } from './exercise-player.ts';
 import { answerIn, exerciseIn } from './link.ts';
-import { exerciseWords } from './words/words.ts';
+import { exerciseWords } from './strings/strings.ts';
 
 /**
  * `openRun` opens a student's run, if the link has one that can be read. Either of the two is kept when the other is

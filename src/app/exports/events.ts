@@ -1,14 +1,14 @@
 /** A run as exports read it: each moment with the world before it, its packets by name, and the laws that broke in it. */
-import { judgeMoment, initialJudgement, type Verdict } from '#checks/judge.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import { judgeMoment, initialJudgement, type Verdict } from '#checks/properties.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
-import { exhibitFor, type Exhibit } from '#model/exhibit.ts';
+import { exhibitFor, type Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Effect, NodeId, Plain } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Loss, Moment, Packet, World } from '#model/world.ts';
-import { exportWords } from './words/words.ts';
+import { exportWords } from './strings/strings.ts';
 
 export interface Run {
   readonly exhibit: Exhibit;

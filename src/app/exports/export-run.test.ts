@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { extend, firstBranch } from '#app/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-exhibit.ts';
+import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
 import { gossipScenario } from '#testing/gossip.ts';
 import { exportRun, exportNames } from './export-run.ts';
 

@@ -1,6 +1,6 @@
 /** A run as a file for another program. Fetched when it is asked for: it brings every format. */
 import type { Branch } from '#app/branch.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { runOf } from './events.ts';
 import { formatNamed, formatNames, lacksOf } from './formats.ts';

@@ -8,7 +8,7 @@ import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';
-import { gossipExhibit } from '#testing/gossip-exhibit.ts';
+import { gossipExhibit } from '#testing/gossip-plugin.ts';
 import { gossipScenario } from '#testing/gossip.ts';
 import { formatNamed, formatNames, formats, type FormatName } from './formats.ts';
 import { MAX_LENGTH } from './itf.ts';

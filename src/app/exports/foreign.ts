@@ -2,7 +2,7 @@
 import type { Execution, ForeignTrace, TraceEvent } from '#checks/traces/trace.ts';
 import type { Language } from '#model/language.ts';
 import { escaped, MAX_LENGTH, Participants, sizeOf } from './mermaid-text.ts';
-import { exportWords } from './words/words.ts';
+import { exportWords } from './strings/strings.ts';
 
 /** Fields that say what the line before them says. */
 const REPEATED: readonly string[] = ['name', 'nid', 'host'];

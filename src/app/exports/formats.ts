@@ -6,7 +6,7 @@ import { ndjson } from './ndjson.ts';
 import { shiviz } from './shiviz.ts';
 import { text } from './text.ts';
 import { escapeControls } from '#base/escape-controls.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Format, Run } from './events.ts';
 

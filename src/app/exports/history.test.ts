@@ -7,7 +7,7 @@ import { check } from '#checks/linearizability/check.ts';
 import { specModel } from '#checks/linearizability/spec-model.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { parseMillis, parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';

@@ -7,7 +7,7 @@ import { historyOf } from '#checks/histories/run.ts';
 import { historyToEdn, historyToJson } from '#checks/histories/write.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Format, Run } from './events.ts';
-import { exportWords } from './words/words.ts';
+import { exportWords } from './strings/strings.ts';
 
 export const edn: Format = (run) => historyToEdn(history(run));
 export const json: Format = (run) => historyToJson(history(run));

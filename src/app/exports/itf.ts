@@ -5,7 +5,7 @@
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { messageText, type Event, type Format, type Run } from './events.ts';
-import { exportWords } from './words/words.ts';
+import { exportWords } from './strings/strings.ts';
 
 /** Every state contains the whole world: a longer file would be of no use to anybody. Characters. */
 export const MAX_LENGTH = 8_000_000;

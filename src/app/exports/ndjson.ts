@@ -1,6 +1,6 @@
 /** A run for programs: one JSON object a line and event, with all that was said and done in it. */
 import type { Plain } from '#model/protocol.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import type { Moment, Packet, World } from '#model/world.ts';
 import { noteText, violationText, type Event, type Format, type Run } from './events.ts';
 

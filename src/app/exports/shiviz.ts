@@ -3,10 +3,10 @@
  * stands on a host of its own. As in every file for ShiViz the first line is the regular expression that reads the rest,
  * and the second the delimiter of executions, of which there is one; who pastes the log may paste them too.
  */
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { DEFAULT_EXPRESSION } from '#checks/traces/expressions.ts';
 import { messageText, placeOf, type Event, type Format, type Run } from './events.ts';
-import { exportWords } from './words/words.ts';
+import { exportWords } from './strings/strings.ts';
 
 /** Host name to the number of its events that are known. */
 type VectorClock = { readonly [host: string]: number };

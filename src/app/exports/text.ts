@@ -1,6 +1,6 @@
 /** A run to read, to compare and to paste: each event on a line, what came of it indented below. */
 import type { Plain } from '#model/protocol.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import {
   epochText,
   lossText,
@@ -12,7 +12,7 @@ import {
   type Format,
   type Run,
 } from './events.ts';
-import { exportWords } from './words/words.ts';
+import { exportWords } from './strings/strings.ts';
 
 export const text: Format = function* (run) {
   const words = exportWords[run.language];

@@ -1,7 +1,7 @@
 /** Every guide is true of its run: each sentence comes, in order, at the event that it speaks of. */
 import { expect, test } from 'vitest';
 import { VIEWS } from '#app/state.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { withTexts, type Guide } from '#model/guide.ts';
 import { exhibits } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';

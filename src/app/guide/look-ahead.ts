@@ -7,7 +7,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { cutAfter, extend, type Branch } from '#app/branch.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 
 /** What lies between a stop and the one before it. */
 export interface Distance {

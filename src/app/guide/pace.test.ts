@@ -3,7 +3,7 @@
  * the others, whose pace follows one rule; all with `ALL_SCENARIOS=1`, which also prints their seconds.
  */
 import { expect, test } from 'vitest';
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import { exhibits } from '#protocols/index.ts';
 import { firstBranch } from '#app/branch.ts';
 import { lookAhead } from './look-ahead.ts';

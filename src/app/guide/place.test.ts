@@ -5,7 +5,7 @@ import { exhibits } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { linkTo, openFragment } from '#app/address.ts';
 import { Lab } from '#app/lab.ts';
-import { beginLesson } from '#app/open-lesson.ts';
+import { beginLesson } from '#app/open-scenario.ts';
 import type { GuidePlayer } from './guide-player.ts';
 import { guideOf } from './guide-status.ts';
 import { parsePlace, printPlace } from './place.ts';

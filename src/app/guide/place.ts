@@ -1,5 +1,5 @@
 /** Where a guide stands, as the address of its run says it: `figure-8-broken.answer-1.task-0.from-45.on-n3`. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Stop } from '#model/guide.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';

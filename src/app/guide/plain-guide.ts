@@ -2,18 +2,18 @@
  * The guide of a run for which none was written: what is to be seen, the landmarks that lead to the point, and the law that
  * breaks there. If a rule is off: where that matters, what happens with it on, and the same run again to see it.
  */
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Guide, Stop, Task } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { Branch } from '#app/branch.ts';
-import { landmarks } from '#app/landmarks.ts';
-import { lawTitle, violationText } from '#app/searching/law-words.ts';
+import { landmarks } from '#app/key-events.ts';
+import { lawTitle, violationText } from '#app/explore/property-strings.ts';
 import { resultInSlices } from './in-slices.ts';
 import { goalOf, pointsBetween, sentenceAt, shortened } from './plain-moments.ts';
 import { playGuidedRun, playWithRule, guidedRun, type GuidedRun } from './plain-run.ts';
 import { firstDifference, type Difference } from './rule-difference.ts';
-import { plainWords } from './words/words.ts';
+import { plainWords } from './strings/strings.ts';
 
 /** Real seconds for all that leads from one stop to the next. */
 const WAY = 3;

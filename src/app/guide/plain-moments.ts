@@ -1,7 +1,7 @@
 /** What moments of a run did, in a sentence each, and which are worth a stop where nobody wrote a guide. */
 import { goalTest } from '#checks/goals/goals.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId, Terms } from '#model/protocol.ts';
@@ -10,9 +10,9 @@ import type { Why } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
 import type { Branch } from '#app/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
-import { landmarks } from '#app/landmarks.ts';
-import type { Answer } from './words/types.ts';
-import { plainWords } from './words/words.ts';
+import { landmarks } from '#app/key-events.ts';
+import type { Answer } from './strings/types.ts';
+import { plainWords } from './strings/strings.ts';
 
 /** What a node noted, in words. */
 export interface NoteInWords extends Why {

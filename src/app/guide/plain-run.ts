@@ -1,7 +1,7 @@
 /** Runs without a written guide, computed to their point; and the same choices with a rule on. */
 import { apply } from '#kernel/kernel.ts';
 import { permittedScript, scriptScheduler, clockScheduler, type Scheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';

@@ -1,15 +1,15 @@
 /** What a node does where a rule is off, beside what it does at the same moment with the rule on: a sentence for each. */
-import { timerText } from '#model/exhibit.ts';
+import { timerText } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Field } from '#model/panels.ts';
 import type { Effect } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import type { Branch } from '#app/branch.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import { differences } from './plain-run.ts';
 import { mainNote, notesOf, type NoteInWords } from './plain-moments.ts';
-import { plainWords } from './words/words.ts';
-import type { Change, ChangedField } from './words/types.ts';
+import { plainWords } from './strings/strings.ts';
+import type { Change, ChangedField } from './strings/types.ts';
 
 export interface Difference {
   readonly seq: number;

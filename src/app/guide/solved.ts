@@ -2,7 +2,7 @@
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Guide, Question, Stop, Task } from '#model/guide.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';

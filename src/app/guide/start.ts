@@ -1,5 +1,5 @@
 /** From a run that has just been opened to its guide: the one that was written for it, or one that is made from the run. */
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Guide } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Lab } from '#app/lab.ts';

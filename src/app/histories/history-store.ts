@@ -1,7 +1,7 @@
 /** The history that was opened in a lab, how far it is read and judged, and the result. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { faultIntervals, type FaultInterval } from '#checks/histories/fault-intervals.ts';
-import { CONSISTENCIES, type Consistency } from '#checks/linearizability/judgement.ts';
+import { CONSISTENCIES, type Consistency } from '#checks/linearizability/result.ts';
 import { errorSentence } from '#model/sentence.ts';
 import type { Lab } from '#app/lab.ts';
 import { yieldToEventLoop } from '#hosts/event-loop.ts';

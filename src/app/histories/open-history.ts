@@ -4,11 +4,11 @@
  */
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { initialValue } from '#checks/histories/initial.ts';
-import { judgeFor, type JudgeFor, type Promised } from '#checks/histories/judge-for.ts';
+import { judgeFor, type JudgeFor, type Promised } from '#checks/histories/choose-checker.ts';
 import { MODEL_NAMES } from '#checks/histories/model-for.ts';
 import { readingHistory, type HistoryFormat, type ReadHistory } from '#checks/histories/read.ts';
 import { checking } from '#checks/linearizability/check.ts';
-import { CONSISTENCIES, type Consistency, type HistoryJudgement } from '#checks/linearizability/judgement.ts';
+import { CONSISTENCIES, type Consistency, type HistoryJudgement } from '#checks/linearizability/result.ts';
 import { checkingConsistency } from '#checks/linearizability/weaker.ts';
 import { checkingTransactions, type TransactionJudgement } from '#checks/transactions/check.ts';
 import { CONSISTENCY_MODELS, type ConsistencyModel } from '#checks/transactions/consistency-models.ts';

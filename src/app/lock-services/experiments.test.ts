@@ -2,7 +2,7 @@
 import { runToEnd } from '#base/run-to-end.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { exhibits } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /** What an experiment comes to, read off its run: from the claims and the notes that all lock services share. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Millis, NodeId, Terms } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';

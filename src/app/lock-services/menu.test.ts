@@ -1,7 +1,7 @@
 /** The classic faults of locks each have a scenario, whose plan can be played with the rule in question and without it. */
 import { expect } from 'vitest';
 import { exhibits } from '#protocols/index.ts';
-import { notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { notesIn, replayLesson } from '#testing/scenario-run.ts';
 import { sweep } from '#testing/sweep.ts';
 
 const MENU = `

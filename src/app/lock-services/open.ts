@@ -3,7 +3,7 @@ import { openBeside } from '#app/compare/start.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Shared } from '#app/share/shared.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { traceUntil } from '#model/trace.ts';
 import type { Measured } from './measure.ts';
 

@@ -3,7 +3,7 @@ import { varied } from '#app/guide/variation.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

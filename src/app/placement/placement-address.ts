@@ -1,6 +1,6 @@
 /** The plan in the address bar while its view is open: written when it rests, read when a link is pasted. */
 import type { Language } from '#model/language.ts';
-import { explain } from '#app/share/words/words.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import { decodePlan, encodePlan } from './plan-link.ts';
 import { openPlan, placement } from './placement-store.ts';
 

@@ -4,7 +4,7 @@ import { toBase64url } from '#app/share/base64url.ts';
 import { deflated } from '#app/share/deflate.ts';
 import { completeSettings } from '#placement/build.ts';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
-import { Surveyor } from '#placement/lab/survey.ts';
+import { Surveyor } from '#placement/lab/stats.ts';
 import { schemeNamed } from '#placement/schemes.ts';
 import { decodePlan, encodePlan } from './plan-link.ts';
 import { EXAMPLES } from './examples.ts';

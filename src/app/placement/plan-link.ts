@@ -11,8 +11,8 @@ import { schemeNamed } from '#placement/schemes.ts';
 import { fromBase64url, toBase64url } from '#app/share/base64url.ts';
 import { parseChecked, plain } from '#app/share/checked.ts';
 import { deflated, inflated } from '#app/share/deflate.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
-import { detailed } from '#app/share/words/words.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import { detailed } from '#app/share/strings/strings.ts';
 
 export interface LinkedPlan {
   readonly plan: Plan;

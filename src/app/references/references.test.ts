@@ -13,7 +13,7 @@ const sources = [
   ...SCHEMES.map(({ source }) => source),
 ];
 const texts = Object.entries(
-  import.meta.glob<string>('/src/**/words/{en,guides}*.ts', { eager: true, import: 'default', query: '?raw' }),
+  import.meta.glob<string>('/src/**/strings/{en,guides}*.ts', { eager: true, import: 'default', query: '?raw' }),
 );
 
 /** What looks like a report or a file, and is no entry. */

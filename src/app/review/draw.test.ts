@@ -6,7 +6,7 @@ import { playOn } from '#app/exercises/play-on.ts';
 import { firstEvent } from '#app/first-event.ts';
 import { lookAhead } from '#app/guide/look-ahead.ts';
 import { runToEnd } from '#base/run-to-end.ts';
-import { lessonNamed } from '#model/exhibit.ts';
+import { lessonNamed } from '#model/plugin.ts';
 import { exhibits } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { drawQuestion, type DrawnQuestion, type QuestionSource } from './draw.ts';

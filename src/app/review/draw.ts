@@ -1,8 +1,8 @@
 /** Draws a question from a new variant of a scenario, as a guide that the guide player plays. */
 import { firstBranch, type Branch } from '#app/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import { Dice } from '#base/dice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { Dice } from '#base/rng.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Goal, Guide } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -11,7 +11,7 @@ import type { Scenario } from '#model/trace.ts';
 import { MAKERS } from './makers.ts';
 import { rightGoal, type QuestionKind, type RunQuestion } from './question.ts';
 import { variantOf } from './variant.ts';
-import { reviewWords } from './words/words.ts';
+import { reviewWords } from './strings/strings.ts';
 
 export interface QuestionSource {
   readonly exhibit: Exhibit;

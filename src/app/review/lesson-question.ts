@@ -2,7 +2,7 @@
 import { COURSE, type CourseLesson, type PartId } from '#app/course/course.ts';
 import { prepareLesson } from '#app/course/prepare.ts';
 import { resultInSlices } from '#app/guide/in-slices.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { drawQuestion, endOf, type DrawnQuestion } from './draw.ts';
 import type { QuestionKind } from './question.ts';

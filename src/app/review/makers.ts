@@ -6,7 +6,7 @@ import type { Operation } from '#checks/history.ts';
 import { decisionQuestions } from './decision-questions.ts';
 import { notesAt, notesBefore, outcomeOf } from './notes.ts';
 import { lastIntervention, type QuestionMaker } from './question.ts';
-import { reviewWords } from './words/words.ts';
+import { reviewWords } from './strings/strings.ts';
 
 /** More do not fit into the guide's bar on a phone. */
 const MOST_WRITES = 3;

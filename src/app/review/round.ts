@@ -4,11 +4,11 @@ import { recordProgress } from '#app/course/progress.ts';
 import { resultInSlices } from '#app/guide/in-slices.ts';
 import { lead } from '#app/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import { drawQuestion, endOf, type DrawnQuestion } from './draw.ts';
 import { lessonQuestion } from './lesson-question.ts';
 import { dueLessons, ROUND } from './schedule.ts';
-import { reviewWords } from './words/words.ts';
+import { reviewWords } from './strings/strings.ts';
 
 interface Item {
   readonly draw: () => Promise<DrawnQuestion | null>;

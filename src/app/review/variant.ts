@@ -1,5 +1,5 @@
 /** A scenario with another seed, other names, other values and other times, so that answers cannot be learned by heart. */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Scenario } from '#model/trace.ts';
 

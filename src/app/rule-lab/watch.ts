@@ -1,8 +1,8 @@
 /** A known violation on screen, from its beginning to where the law breaks. */
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import { openFragment } from '#app/address.ts';
 import type { Lab } from '#app/lab.ts';
-import { guideThrough } from '#app/searching/watch.ts';
+import { guideThrough } from '#app/explore/watch.ts';
 import type { KnownViolation } from './violation.ts';
 
 /** Leads through it. False: it could not be opened, and why has been said. */

@@ -2,8 +2,8 @@
 import * as v from 'valibot';
 import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
-import type { Flaw } from './words/flaw.ts';
-import { detailed } from './words/words.ts';
+import type { Flaw } from './strings/load-error.ts';
+import { detailed } from './strings/strings.ts';
 
 /**
  * Any plain data: the result of JSON.parse always is. The code that uses it checks it (`settings`, `Protocol.format`).

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { gossipScenario } from '#testing/gossip.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-exhibit.ts';
+import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
 import { toBase64url } from './base64url.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { deflated } from './deflate.ts';

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from '#model/text.ts';
 import { gossipScenario } from '#testing/gossip.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-exhibit.ts';
+import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
 import { CONFIG, flawText, runByHand, shared } from '#testing/shared-gossip.ts';
 import { fromBase64url, toBase64url } from './base64url.ts';
 import { decodeLink, encodeLink, LINK_LIMITS } from './codec.ts';

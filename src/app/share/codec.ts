@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { fmix32 } from '#base/prng.ts';
-import type { Exhibit, ExhibitSource } from '#model/exhibit.ts';
+import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import { parseChecked, plain } from './checked.ts';
@@ -13,8 +13,8 @@ import { fromBase64url, toBase64url } from './base64url.ts';
 import { deflated, inflated } from './deflate.ts';
 import { NEWEST_FORMAT, writtenScenario } from './format.ts';
 import { notOpened, openParsed, type Opened, type ParsedRun, type ScriptLine, type Shared } from './shared.ts';
-import type { Flaw } from './words/flaw.ts';
-import { detailed } from './words/words.ts';
+import type { Flaw } from './strings/load-error.ts';
+import { detailed } from './strings/strings.ts';
 
 /** Characters. Up to `safe` every program keeps a link whole; beyond `long` a file is the better way. */
 export const LINK_LIMITS = { safe: 2_000, long: 8_000, inflated: 1_000_000 } as const;

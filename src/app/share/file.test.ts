@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { print } from '#model/text.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-exhibit.ts';
+import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
 import { flawText, runByHand, shared } from '#testing/shared-gossip.ts';
 import { readFile, writeFile } from './file.ts';
 

@@ -3,13 +3,13 @@
  * and script as lines of text. Read by the page (button, drop) and by the command line.
  */
 import * as v from 'valibot';
-import type { Exhibit, ExhibitSource } from '#model/exhibit.ts';
+import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
 import { parseMillis, print, printPlan } from '#model/text.ts';
 import { parseChecked, plain } from './checked.ts';
 import { NEWEST_FORMAT, writtenScenario } from './format.ts';
 import { notOpened, openParsed, type Opened, type ParsedRun, type ScriptLine, type Shared } from './shared.ts';
-import type { Flaw } from './words/flaw.ts';
-import { detailed } from './words/words.ts';
+import type { Flaw } from './strings/load-error.ts';
+import { detailed } from './strings/strings.ts';
 
 /** Characters of a file. That of attached programs holds every line that they wrote. */
 export const FILE_LIMIT = 200_000_000;

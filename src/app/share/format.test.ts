@@ -1,7 +1,7 @@
 /** A correction is a rule or a setting of a later format: new runs have it, saved ones go on without it. */
 import { expect, test } from 'vitest';
-import type { Exhibit } from '#model/exhibit.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
 import { runByHand, shared } from '#testing/shared-gossip.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { readFile, writeFile } from './file.ts';

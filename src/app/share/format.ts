@@ -3,7 +3,7 @@
  * the next format, and what was saved in an older one goes on without it.
  */
 import { completeSettings } from '#kernel/initial-world.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Plain, Protocol } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 

@@ -4,10 +4,10 @@
  */
 import { nodesOf } from '#model/choice-nodes.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
-import { detailed } from './words/words.ts';
+import { detailed } from './strings/strings.ts';
 
 /** null: nothing is wrong. May throw the TextError of the exhibit's command language. */
 export function planLineProblem(exhibit: Exhibit, { servers, clients }: Scenario, choice: Choice): Sentence | null {

@@ -1,11 +1,11 @@
 /** A shared run is replayed as far as it goes, and it is noticed where it goes another way. */
 import { expect, test } from 'vitest';
-import { gossipExhibit, gossipSource } from '#testing/gossip-exhibit.ts';
+import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
 import { runByHand, shared } from '#testing/shared-gossip.ts';
 import { readFile } from './file.ts';
 import { replayWithMoments } from './replaying.ts';
 import type { Shared } from './shared.ts';
-import { explain } from './words/words.ts';
+import { explain } from './strings/strings.ts';
 
 const EXHIBITS = [gossipSource];
 const { protocol } = gossipExhibit;

@@ -6,14 +6,14 @@ import { play } from '#kernel/replay.ts';
 import { refusal } from '#kernel/permits.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Refusal } from '#model/refusal.ts';
 import { print } from '#model/text.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 import type { Shared } from './shared.ts';
 import { signature } from './signature.ts';
-import type { Flaw } from './words/flaw.ts';
+import type { Flaw } from './strings/load-error.ts';
 
 /** `trace`: the shared one, cut where it could not be followed. */
 export interface Replayed {

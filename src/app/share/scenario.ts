@@ -3,7 +3,7 @@
  * is collected and left out, so that a caller may refuse at the first flaw or keep what can be kept.
  */
 import { envOf, completeSettings } from '#kernel/initial-world.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { NodeId, Plain, Setting } from '#model/protocol.ts';
 import { errorSentence, TextError, type Sentence } from '#model/sentence.ts';
 import { parse, parsePlanned } from '#model/text.ts';
@@ -11,8 +11,8 @@ import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { LIMITS, type Network } from '#model/world.ts';
 import { NEWEST_FORMAT, unknownSettings } from './format.ts';
 import { planLineProblem } from './plan-line-problem.ts';
-import type { Flaw, NumberField } from './words/flaw.ts';
-import { detailed } from './words/words.ts';
+import type { Flaw, NumberField } from './strings/load-error.ts';
+import { detailed } from './strings/strings.ts';
 
 /** What people and files say of a scenario; whatever they leave out has a default. */
 export interface ScenarioParts {

@@ -1,13 +1,13 @@
 /** What a link and a file carry, and what becomes of one that is opened: the same for both. */
-import { exhibitNamed } from '#app/exhibits.ts';
-import type { Exhibit, ExhibitSource } from '#model/exhibit.ts';
+import { exhibitNamed } from '#app/plugins.ts';
+import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { assemble, problemIn, wholeNumber, type ScenarioParts } from './scenario.ts';
-import type { Flaw } from './words/flaw.ts';
-import { detailed } from './words/words.ts';
+import type { Flaw } from './strings/load-error.ts';
+import { detailed } from './strings/strings.ts';
 
 /** A run, and the position of the reader in it. */
 export interface Shared {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import { ExhibitSpace } from './exhibit/space.ts';
+import { ExhibitSpace } from './plugin/space.ts';
 import { statesAhead } from './forecast.ts';
 import { MODEL_SIZES, modelSpace } from './models/models.ts';
 import { NO_BOUNDS, Search } from './search.ts';

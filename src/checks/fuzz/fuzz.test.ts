@@ -1,13 +1,13 @@
 /** Runs by the seed are the same in every worker, and a planted fault is found. */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { replay } from '#kernel/replay.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Trace } from '#model/trace.ts';
 import { exhibits } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { raftTests } from '#protocols/raft/judge/random-tests.ts';
-import { gossipExhibit, gossipTests } from '#testing/gossip-exhibit.ts';
+import { raftTests } from '#protocols/raft/verify/random-tests.ts';
+import { gossipExhibit, gossipTests } from '#testing/gossip-plugin.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { Fuzzer, isDueToRules, runOf, type FoundViolation } from './fuzzer.ts';

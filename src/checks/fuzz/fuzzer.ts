@@ -2,9 +2,9 @@
  * Run after run, each by its seed, until one breaks something: random tests, and where a rule is off, every other time a lesson
  * varied, or a random variant. Several workers share the seeds: each takes every so many-th.
  */
-import type { Verdict } from '#checks/judge.ts';
+import type { Verdict } from '#checks/properties.ts';
 import { permittedScript } from '#kernel/schedule.ts';
-import type { Exhibit, RandomTest, RandomTests } from '#model/exhibit.ts';
+import type { Exhibit, RandomTest, RandomTests } from '#model/plugin.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { traceUntil, type Scripted, type Trace } from '#model/trace.ts';
 import { Run, type Outcome } from './run.ts';

@@ -5,7 +5,7 @@
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { play } from '#kernel/replay.ts';
-import type { Exhibit, RandomTests } from '#model/exhibit.ts';
+import type { Exhibit, RandomTests } from '#model/plugin.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { exhibits } from '#protocols/index.ts';
 import { describe, expect, test } from 'vitest';

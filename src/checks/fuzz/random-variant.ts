@@ -2,9 +2,9 @@
  * A handful of choices in a moment, on the cluster of some lesson: what takes a candidate, a link that is slow and a vote
  * that comes too late is rare in a random test of seconds, and common among dozens of choices within a few hundred milliseconds.
  */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit, RandomTest } from '#model/exhibit.ts';
+import type { Exhibit, RandomTest } from '#model/plugin.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { LinkId } from '#model/ids.ts';

@@ -2,11 +2,18 @@
  * One run, played and judged as it passes: laws at every moment, the promise to clients at the end. Pure and synchronous,
  * a slice at a time; no moment is kept, so that a run of any length costs the memory of its world.
  */
-import { judgeMoment, PROMISES, initialJudgement, lawsWithoutCase, type Judged, type Verdict } from '#checks/judge.ts';
+import {
+  judgeMoment,
+  PROMISES,
+  initialJudgement,
+  lawsWithoutCase,
+  type Judged,
+  type Verdict,
+} from '#checks/properties.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply, initialMoment } from '#kernel/kernel.ts';
 import type { Scheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Law, RandomTest } from '#model/exhibit.ts';
+import type { Exhibit, Law, RandomTest } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';

@@ -1,7 +1,7 @@
 /** Random tests have the shape that somebody wants, and are otherwise what their seeds make. */
 import { expect, test } from 'vitest';
 import { CATEGORY } from '#model/choice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';

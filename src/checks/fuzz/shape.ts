@@ -2,11 +2,11 @@
  * Random tests as somebody wants them: which faults, how often, with which settings, and a plan that every run begins with.
  * Clusters, clients and all that is left open stay as the exhibit's own tests draw them.
  */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
-import type { Exhibit, RandomTest, RandomTests } from '#model/exhibit.ts';
+import type { Exhibit, RandomTest, RandomTests } from '#model/plugin.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { linkId } from '#model/world.ts';

@@ -4,7 +4,7 @@
  */
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario, type Scripted } from '#model/trace.ts';
 import type { Network } from '#model/world.ts';

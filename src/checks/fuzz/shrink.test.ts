@@ -1,11 +1,11 @@
 /** What a hunt finds becomes small, still breaks the same law, and does so wherever it is replayed. */
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { parse, print } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { gossipExhibit } from '#testing/gossip-exhibit.ts';
+import { gossipExhibit } from '#testing/gossip-plugin.ts';
 import { gossipScenario } from '#testing/gossip.ts';
 import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';

@@ -4,7 +4,7 @@
  */
 import { canonical } from '#base/fingerprint.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Terms } from '#model/protocol.ts';
 import { choicesOf, type Trace } from '#model/trace.ts';
 import { isDueToRules } from './fuzzer.ts';

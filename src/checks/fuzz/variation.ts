@@ -2,10 +2,10 @@
  * A lesson, varied by the seed: its shape may be just what a broken rule needs. The first seeds are the lessons as they
  * are, later ones change a few things: other times, other nodes, a line more or less, another setting, another network.
  */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { renameNodes } from '#model/choice-nodes.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
-import type { Exhibit, Lesson, RandomTest } from '#model/exhibit.ts';
+import type { Exhibit, Lesson, RandomTest } from '#model/plugin.ts';
 import type { NodeId, Plain, RuleId, Setting } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { LinkId } from '#model/ids.ts';

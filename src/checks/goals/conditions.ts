@@ -8,7 +8,7 @@ import { resultText } from '#model/result.ts';
 import { parse, print } from '#model/text.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { goalTest, textOf } from './goals.ts';
-import { actionKind, actionsBetween, type JudgedRun } from './judged-run.ts';
+import { actionKind, actionsBetween, type JudgedRun } from './checked-run.ts';
 import { goalError } from './syntax/errors.ts';
 import { compares, listedActions, type Condition, type ConditionKind } from './syntax/forms.ts';
 

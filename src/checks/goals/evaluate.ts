@@ -3,7 +3,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import { MEANINGS, type Holds } from './conditions.ts';
-import type { JudgedRun } from './judged-run.ts';
+import type { JudgedRun } from './checked-run.ts';
 import { parseGoal, type Formula } from './syntax/parse.ts';
 
 /** The first moment, `from` or later, at which the goal holds; null: none so far. Events and actions count after `from`. */

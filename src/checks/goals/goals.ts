@@ -15,12 +15,12 @@
  * Several are joined by ` and `: they come true at the same moment.
  * These are the events of the language, and all that guides need. `evaluate.ts` builds goals over whole runs on them.
  */
-import type { Judged, Verdict } from '#checks/judge.ts';
+import type { Judged, Verdict } from '#checks/properties.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Plain } from '#model/protocol.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { print } from '#model/text.ts';
-import { goalWords } from './words/words.ts';
+import { goalWords } from './strings/strings.ts';
 import type { Moment, World } from '#model/world.ts';
 
 /** A moment, the world before it, and how it was judged. */

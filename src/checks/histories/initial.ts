@@ -3,7 +3,7 @@ import { canonical } from '#base/fingerprint.ts';
 import type { Model } from '#checks/linearizability/model.ts';
 import type { Plain } from '#model/protocol.ts';
 import { printableText, ValueReader } from './values.ts';
-import { historyComplaint } from './words/words.ts';
+import { historyComplaint } from './strings/strings.ts';
 
 /** The value that a person has typed, as EDN or JSON; a bare word is a text. Throws a TextError. */
 export function initialValue(text: string): Plain {

@@ -5,7 +5,7 @@
 import type { Plain } from '#model/protocol.ts';
 import { NEMESIS, type EventType, type HistoryEvent } from './event.ts';
 import { printableText, transactionOf, ValueReader } from './values.ts';
-import { historyComplaint } from './words/words.ts';
+import { historyComplaint } from './strings/strings.ts';
 
 /** Before the event, in a log: `INFO  jepsen.util - `, or `… INFO [worker 1] jepsen.util: `. */
 const PREFIX = /^.*?\bjepsen\.util(?:\s+-|:)\s+/;

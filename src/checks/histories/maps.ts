@@ -2,7 +2,7 @@
 import type { Plain } from '#model/protocol.ts';
 import { NEMESIS, type EventType, type HistoryEvent } from './event.ts';
 import { transactionOf, ValueReader, withoutColons } from './values.ts';
-import { historyComplaint } from './words/words.ts';
+import { historyComplaint } from './strings/strings.ts';
 
 interface Maps {
   readonly events: readonly HistoryEvent[];

@@ -4,7 +4,7 @@ import type { Model } from '#checks/linearizability/model.ts';
 import { modelNamed, MODELS } from '#checks/linearizability/models/models.ts';
 import { WORKLOADS } from '#checks/transactions/workload.ts';
 import { NEMESIS, type HistoryEvent } from './event.ts';
-import { historyComplaint } from './words/words.ts';
+import { historyComplaint } from './strings/strings.ts';
 
 /** All by which a history may be judged; those of transactions come last. */
 export const MODEL_NAMES: readonly string[] = [...MODELS.map(({ name }) => name), ...WORKLOADS];

@@ -2,7 +2,7 @@
 import type { Plain } from '#model/protocol.ts';
 import type { HistoryEvent } from './event.ts';
 import { printableText } from './values.ts';
-import { historyComplaint } from './words/words.ts';
+import { historyComplaint } from './strings/strings.ts';
 
 export type Fields = { readonly [field: string]: Plain };
 

@@ -13,7 +13,7 @@ import {
   type PorcupineOperation,
 } from './porcupine-operation.ts';
 import { printableText, ValueReader } from './values.ts';
-import { historyComplaint } from './words/words.ts';
+import { historyComplaint } from './strings/strings.ts';
 
 /** One operation; times are whole numbers, perhaps larger than a number can hold. */
 interface Timed extends PorcupineOperation {

@@ -9,7 +9,7 @@ import { isLog, readingLog } from './log.ts';
 import { readingMaps } from './maps.ts';
 import { isPorcupine, readingPorcupine } from './porcupine.ts';
 import { withoutWrapping } from './wrapping.ts';
-import { historyComplaint } from './words/words.ts';
+import { historyComplaint } from './strings/strings.ts';
 
 /**
  * jepsen-text: `INFO jepsen.util - 0 :invoke :read nil`, and `history.txt`; edn, json: what Jepsen, Knossos and elle-cli

@@ -3,7 +3,7 @@
  * and what broke stands in lines of the nemesis.
  */
 import { concerns } from '#checks/monitor.ts';
-import type { Exhibit, Spec } from '#model/exhibit.ts';
+import type { Exhibit, Spec } from '#model/plugin.ts';
 import type { NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';

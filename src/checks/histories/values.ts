@@ -4,7 +4,7 @@
  * passed over. JSON is read by the same rules, its colons being white space, so that both can say in which line they err.
  */
 import type { Plain } from '#model/protocol.ts';
-import { historyComplaint } from './words/words.ts';
+import { historyComplaint } from './strings/strings.ts';
 
 const DEEPEST = 500;
 const CLOSER: { readonly [opener: string]: string } = { '[': ']', '(': ')', '{': '}' };

@@ -10,7 +10,7 @@
 import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { firstBad } from './first-bad.ts';
-import type { HistoryJudgement, JudgedOperation } from './judgement.ts';
+import type { HistoryJudgement, JudgedOperation } from './result.ts';
 import type { Model } from './model.ts';
 import { operationsOf, type Operation } from './pairing.ts';
 import { Part, type Budget } from './part.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 import { SAMPLES } from '#testing/model-samples.ts';

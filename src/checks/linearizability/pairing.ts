@@ -4,7 +4,7 @@
  */
 import { NEMESIS, type HistoryEvent } from '#checks/histories/event.ts';
 import type { Outcome, Plain } from '#model/protocol.ts';
-import { pairingComplaint } from './words/words.ts';
+import { pairingComplaint } from './strings/strings.ts';
 
 /** From a call to its return: places in the history (`HistoryEvent.index`). */
 export interface Operation {

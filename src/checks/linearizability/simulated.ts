@@ -1,5 +1,5 @@
 /** Histories made by a seed: processes that ask an object at random times, which does one thing after another. For tests and figures. */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 

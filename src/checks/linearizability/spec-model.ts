@@ -1,6 +1,6 @@
 /** The promise of an exhibit as a model: what its nodes replicate is what its clients are judged by. */
 import { getOwn } from '#base/own.ts';
-import type { Spec } from '#model/exhibit.ts';
+import type { Spec } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { IMPOSSIBLE, sameValue, type Call, type Model } from './model.ts';
 import { keyValue } from './models/key-value.ts';

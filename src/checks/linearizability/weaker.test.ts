@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
-import { CONSISTENCIES } from './judgement.ts';
+import { CONSISTENCIES } from './result.ts';
 import type { Model } from './model.ts';
 import { modelNamed } from './models/models.ts';
 import { operationsOf, type Operation } from './pairing.ts';

@@ -9,7 +9,7 @@
 import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { checking, DEFAULT_CONFIGURATIONS, type CheckOptions } from './check.ts';
-import type { Consistency, HistoryVerdict } from './judgement.ts';
+import type { Consistency, HistoryVerdict } from './result.ts';
 import type { Model } from './model.ts';
 import { operationsOf, type Operation } from './pairing.ts';
 import type { Work } from './part.ts';

@@ -8,7 +8,7 @@ import { TRACE_LIMITS } from './limits.ts';
 import { readTrace } from './read.ts';
 import { newTimes } from './shiviz.ts';
 import type { Execution, ForeignTrace, State } from './trace.ts';
-import { traceWords } from '#app/traces/words/words.ts';
+import { traceWords } from '#app/traces/strings/strings.ts';
 
 const SHARED = '../shared/histories/traces';
 

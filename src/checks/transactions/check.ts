@@ -4,7 +4,7 @@
  * Anomalies from Experimental Observations, VLDB 2020. Every anomaly found is one; others may have left no trace.
  */
 import type { HistoryEvent } from '#checks/histories/event.ts';
-import type { HistoryVerdict } from '#checks/linearizability/judgement.ts';
+import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import { Findings, type Anomaly } from './anomaly.ts';
 import {
   weakerModels,

@@ -6,7 +6,7 @@ import type { TransactionJudgement } from './check.ts';
 import type { AnomalyName, CyclicAnomaly } from './consistency-models.ts';
 import type { EdgeKind } from './dependency-graph.ts';
 import type { Id, Part } from './transaction.ts';
-import { anomalyWords } from './words/words.ts';
+import { anomalyWords } from './strings/strings.ts';
 
 export interface ExplainedTransaction {
   /** T1, T2, … */

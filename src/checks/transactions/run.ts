@@ -2,15 +2,15 @@
 import { items } from '#base/sequence.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { History } from '#checks/history.ts';
-import type { Verdict } from '#checks/judge.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Verdict } from '#checks/properties.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { errorSentence, TextError } from '#model/sentence.ts';
 import { checkingTransactions, type TransactionJudgement } from './check.ts';
 import { isRuledOut, type ConsistencyModel } from './consistency-models.ts';
 import { explained } from './explain.ts';
-import { anomalyWords } from './words/words.ts';
+import { anomalyWords } from './strings/strings.ts';
 
 /** `unknown`: why it cannot be said whether the law holds; `broken`: where it first does not. */
 export interface IsolationVerdict {

@@ -4,7 +4,7 @@ import { NEMESIS } from '#checks/histories/event.ts';
 import { operationsOf, type Operation } from '#checks/linearizability/pairing.ts';
 import { canonical } from '#base/fingerprint.ts';
 import type { Outcome, Plain } from '#model/protocol.ts';
-import { transactionComplaint } from './words/words.ts';
+import { transactionComplaint } from './strings/strings.ts';
 import type { Workload } from './workload.ts';
 
 /** A key or value by which it is compared and looked up: itself or, of lists and maps, their text. */

@@ -1,6 +1,6 @@
 /** `attach`: a user's own programs as the servers of a run, live in the page, by hand in the terminal, or under test. */
 import type { Command } from '#cli/command.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 
 const { about, options } = cli.attach;
 

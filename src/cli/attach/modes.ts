@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline';
 import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, EXIT, type Context } from '#cli/command.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 import { splitWords, type Flags } from './flags.ts';
 import { servePage } from './page/server.ts';
 import { verdictOf } from './report/verdict.ts';

@@ -9,7 +9,7 @@ import { badInputOf } from '#library/input.ts';
 import { attachedSource } from '#protocols/index.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { fileProblem, openRun } from '#cli/input.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 
 const words = cli.attach.wrong;
 

@@ -1,14 +1,14 @@
 /** A live run in a person's hands, in the page or the terminal: its clients, its faults, and the commands that steer it. */
-import { IsolationJudge } from '#app/attached/isolation-judge.ts';
+import { IsolationJudge } from '#app/attach/isolation-checker.ts';
 import { breaksAt } from '#app/branch.ts';
 import { readText } from '#library/input.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { parse, print } from '#model/text.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { isProgram } from '#protocols/attached/node/names.ts';
 import { BadInput } from '#cli/command.ts';
-import { cli, LANGUAGE } from '#cli/words/words.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { parseFault, type Fault } from './faults/fault.ts';
 import { Injector } from './faults/injector.ts';
 import { LiveRun } from './live/live-run.ts';

@@ -6,7 +6,7 @@ import type { Moment, Packet } from '#model/world.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Message } from '#protocols/attached/node/state.ts';
 import { BadInput, table, type Context } from '#cli/command.ts';
-import { cli, LANGUAGE } from '#cli/words/words.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { sleep } from './live/clock.ts';
 import type { LiveRun } from './live/live-run.ts';
 import type { Divergence } from './live/rerun.ts';

@@ -6,13 +6,13 @@ import { answerKey, prepareLesson } from '#app/course/prepare.ts';
 import { watchAttempt } from '#app/exercises/attempt.ts';
 import { traceOf, type Exercise } from '#app/exercises/exercise.ts';
 import { answerIn, branchIn, exerciseIn, parametersOf } from '#app/exercises/link.ts';
-import { exerciseWords } from '#app/exercises/words/words.ts';
+import { exerciseWords } from '#app/exercises/strings/strings.ts';
 import { parsePlace } from '#app/guide/place.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { nearestName } from '#base/names.ts';
 import { BadInput } from '#cli/command.ts';
-import { cli, LANGUAGE } from '#cli/words/words.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 
 export const RESULTS = ['passed', 'failed', 'changed', 'unreadable', 'missing'] as const;
 

@@ -3,7 +3,7 @@ import { parametersOf } from '#app/exercises/link.ts';
 import { parsed, singleArgument } from '#cli/arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command, type Context } from '#cli/command.ts';
 import { isLink, textOf } from '#cli/input.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 import { TextError } from '#model/sentence.ts';
 import { assignmentIn, RESULTS, ungraded, type Assignment, type Grade } from './assignment.ts';
 import { readList, type Submission } from './list.ts';

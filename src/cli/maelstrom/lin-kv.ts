@@ -3,7 +3,7 @@
  * of its language, and what came of them the answer. Keys and values are JSON of any kind; the store keeps their text.
  */
 import type { Outcome, Plain } from '#model/protocol.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 import { ERROR, type Body, type ErrorBody } from './messages.ts';
 
 /** Commands one after the other; the result of the last is the answer. */

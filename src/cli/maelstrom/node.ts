@@ -2,14 +2,14 @@
  * A node of Maelstrom: one server of a protocol and its co-located clients, driven by lines. What it says is collected
  * and leaves when a batch is done and the disk, if it changed, is forced: write before you speak.
  */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Env, NodeId, Plain } from '#model/protocol.ts';
 import { Actor, type Channel, type ActorEnvironment } from './actor.ts';
 import { ConnectionTable, type Frame } from './connections.ts';
 import type { Disk } from './disk.ts';
 import { storeRequestOf, error, type StoreRequest } from './lin-kv.ts';
 import { parseEnvelope, type Body, type Envelope, type ErrorBody, type PeerBody } from './messages.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 import { processNodeOf, Proxies } from './proxies.ts';
 
 export interface Settings {

@@ -1,5 +1,5 @@
 /** The keys that are placed: made by a seed, or brought by somebody. */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 
 export type KeyPlan =
   /** uniform: names without order; sequential: `key-0`, `key-1`, …; zipf: requests, of which a few keys get most. */

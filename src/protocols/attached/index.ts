@@ -1,19 +1,19 @@
 /** Attached programs as an exhibit. It has no rules, scenarios, search or random tests: `lab attach` makes its runs. */
-import { exhibit, type Exhibit } from '#model/exhibit.ts';
+import { exhibit, type Exhibit } from '#model/plugin.ts';
 import { inEachLanguage } from '#model/language.ts';
 import type { Scenario } from '#model/trace.ts';
-import { setupOf } from '#protocols/kit/judge/search.ts';
+import { setupOf } from '#protocols/kit/verify/search.ts';
 import { attached } from './attached.ts';
-import { lawsOf } from './judge/laws.ts';
-import { attachedObserver, type Observed } from './judge/observer.ts';
-import { exportedOperation, registers } from './judge/spec.ts';
+import { lawsOf } from './verify/properties.ts';
+import { attachedObserver, type Observed } from './verify/observer.ts';
+import { exportedOperation, registers } from './verify/spec.ts';
 import type { Request } from './node/requests.ts';
 import { workloadOf, type Durable, type Message, type State } from './node/state.ts';
 import { anyCommands, commandsOf } from './text/commands.ts';
 import { stepOverLogs } from './view/events.ts';
 import { withProcesses, type Processes } from './view/processes.ts';
 import { attachedView } from './view/view.ts';
-import { attachedComplaint, attachedWords } from './words/words.ts';
+import { attachedComplaint, attachedWords } from './strings/strings.ts';
 
 const origin = { source: 'Maelstrom, protocol', rule: null };
 
@@ -22,7 +22,7 @@ const general: Exhibit = exhibit<State, Message, Durable, Observed & { readonly 
   protocol: attached,
   views: inEachLanguage((language) => attachedView(attachedWords[language])),
   words: attachedWords,
-  glossary: async () => (await import('./words/glossary.ts')).attachedGlossary,
+  glossary: async () => (await import('./strings/glossary.ts')).attachedGlossary,
   notes: {
     ...Object.fromEntries(Object.keys(attachedWords.en.notes).map((note) => [note, origin])),
     log: { ...origin, minor: true },

@@ -2,14 +2,14 @@
 import { Run as FuzzRun } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { parsePlan } from '#model/text.ts';
-import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { lockCommands } from '#protocols/locks/text/commands.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
-import type { CellObserved } from './judge/observer.ts';
-import { CHUBBY_RULES } from './judge/rules.ts';
+import type { CellObserved } from './verify/observer.ts';
+import { CHUBBY_RULES } from './verify/rules.ts';
 import type { NoteTerms } from './node/notes.ts';
 
 testLockService(chubby);

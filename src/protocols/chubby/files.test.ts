@@ -1,12 +1,12 @@
 /** Handles, events, ephemeral files, ACLs and sequencers do what their scenarios say, and their laws catch planted faults. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Effect } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
 import type { LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
-import type { CellObserved } from './judge/observer.ts';
+import type { CellObserved } from './verify/observer.ts';
 import { RIGHTS, type Message } from './node/messages.ts';
 import type { NoteTerms } from './node/notes.ts';
 

@@ -1,20 +1,20 @@
 /** Chubby on Multi-Paxos, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/exhibit.ts';
+import { lockExhibit } from '#protocols/locks/plugin.ts';
 import { serviceLog } from '#protocols/locks/log.ts';
-import { multiPaxosGroupJudge } from '#protocols/multi-paxos/judge/group.ts';
+import { multiPaxosGroupJudge } from '#protocols/multi-paxos/verify/group.ts';
 import { multiPaxosGroupView } from '#protocols/multi-paxos/view/group.ts';
-import { multiPaxosGroupGlossary, multiPaxosGroupWords } from '#protocols/multi-paxos/words/group.ts';
+import { multiPaxosGroupGlossary, multiPaxosGroupWords } from '#protocols/multi-paxos/strings/group.ts';
 import { chubby } from './chubby.ts';
-import { chubbyJudge } from './judge/judge.ts';
-import { CHUBBY_LAWS } from './judge/laws.ts';
-import { CHUBBY_RULES } from './judge/rules.ts';
-import { CHUBBY_LESSONS } from './lessons/lessons.ts';
+import { chubbyJudge } from './verify/checker.ts';
+import { CHUBBY_LAWS } from './verify/properties.ts';
+import { CHUBBY_RULES } from './verify/rules.ts';
+import { CHUBBY_LESSONS } from './scenarios/scenarios.ts';
 import { commandText } from './node/database.ts';
 import { CHUBBY_NOTES } from './node/notes.ts';
 import { LIBRARY_TIMERS, MASTER_TIMERS, RESOURCE_TIMERS } from './node/state.ts';
 import { chubbyCommands } from './text/commands.ts';
 import { chubbyReport, chubbyView } from './view/view.ts';
-import { chubbyWords } from './words/words.ts';
+import { chubbyWords } from './strings/strings.ts';
 
 export default lockExhibit({
   protocol: chubby,
@@ -35,7 +35,7 @@ export default lockExhibit({
     view: (language) => multiPaxosGroupView(multiPaxosGroupWords[language], { text: commandText, label: commandText }),
   }),
   search: { usual: { timers: ['election', 'session', 'lock-delay'], bounds: { timeouts: 7 } } },
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomChubby,
-  glossary: async () => (await import('./words/glossary.ts')).chubbyGlossary,
-  guides: async () => (await import('./words/guides.ts')).chubbyGuides,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomChubby,
+  glossary: async () => (await import('./strings/glossary.ts')).chubbyGlossary,
+  guides: async () => (await import('./strings/guides.ts')).chubbyGuides,
 });

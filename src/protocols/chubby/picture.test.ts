@@ -1,11 +1,11 @@
 /** The KeepAlives and the masters in Chubby's picture of locks. */
 import type { LockPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { replayLesson } from '#testing/lesson-run.ts';
+import { replayLesson } from '#testing/scenario-run.ts';
 import { lockPictures } from '#testing/lock-picture.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
-import type { Observed } from './judge/observer.ts';
+import type { Observed } from './verify/observer.ts';
 
 const pictureAt = lockPictures(chubby);
 const planned = (time: number, plan: string) => pictureAt('two-clients', time, { plan: parsePlan(plan) });

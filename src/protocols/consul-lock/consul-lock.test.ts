@@ -1,14 +1,14 @@
 /** Consul's lock is a lock service, each of its scenarios shows what its words say, and its times are those of Consul. */
 import type { TablePanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import consul from './index.ts';
-import type { ConsulObserved } from './judge/judge.ts';
-import { CONSUL_RULES } from './judge/rules.ts';
+import type { ConsulObserved } from './verify/checker.ts';
+import { CONSUL_RULES } from './verify/rules.ts';
 import type { NoteTerms } from './node/notes.ts';
 
 testLockService(consul);

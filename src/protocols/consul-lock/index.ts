@@ -1,17 +1,17 @@
 /** Consul's sessions and locks on Raft, as the lab shows them. */
-import { lockExhibit } from '#protocols/locks/exhibit.ts';
+import { lockExhibit } from '#protocols/locks/plugin.ts';
 import { raftLog } from '#protocols/locks/raft-log.ts';
 import { consulLock } from './consul-lock.ts';
-import { consulJudge } from './judge/judge.ts';
-import { CONSUL_LAWS } from './judge/laws.ts';
-import { CONSUL_RULES } from './judge/rules.ts';
-import { CONSUL_LESSONS } from './lessons/lessons.ts';
+import { consulJudge } from './verify/checker.ts';
+import { CONSUL_LAWS } from './verify/properties.ts';
+import { CONSUL_RULES } from './verify/rules.ts';
+import { CONSUL_LESSONS } from './scenarios/scenarios.ts';
 import { CONSUL_NOTES } from './node/notes.ts';
 import { CONSUL_TIMERS } from './node/state.ts';
 import { commandText } from './node/store.ts';
 import { consulCommands } from './text/commands.ts';
 import { consulReport, consulView } from './view/view.ts';
-import { consulWords } from './words/words.ts';
+import { consulWords } from './strings/strings.ts';
 
 export default lockExhibit({
   protocol: consulLock,
@@ -29,7 +29,7 @@ export default lockExhibit({
   search: {
     usual: { config: { diskLatency: 0, snapshotEvery: 0 }, timers: ['election', 'ttl'] },
   },
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomConsulLock,
-  guides: async () => (await import('./words/guides.ts')).consulGuides,
-  glossary: async () => (await import('./words/glossary.ts')).consulGlossary,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomConsulLock,
+  guides: async () => (await import('./strings/guides.ts')).consulGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).consulGlossary,
 });

@@ -1,16 +1,16 @@
 /** etcd's lock is a lock service, each of its scenarios shows what its words say, and its times are those of etcd. */
 import type { LockPanel, RulerPanel, TablePanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { CallNotes } from '#protocols/locks/node/leader-client.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import { changeOwnCopy } from '#protocols/locks/node/raft-leader.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import etcd from './index.ts';
-import type { EtcdObserved } from './judge/judge.ts';
-import { ETCD_RULES } from './judge/rules.ts';
+import type { EtcdObserved } from './verify/checker.ts';
+import { ETCD_RULES } from './verify/rules.ts';
 import { etcdLog } from './node/store.ts';
 import type { NoteTerms } from './node/notes.ts';
 

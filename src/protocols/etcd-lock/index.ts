@@ -1,17 +1,17 @@
 /** etcd's leases and mutex on Raft, as the lab shows them. */
-import { lockExhibit } from '#protocols/locks/exhibit.ts';
+import { lockExhibit } from '#protocols/locks/plugin.ts';
 import { raftLog } from '#protocols/locks/raft-log.ts';
 import { etcdLock } from './etcd-lock.ts';
-import { etcdJudge } from './judge/judge.ts';
-import { ETCD_LAWS } from './judge/laws.ts';
-import { ETCD_RULES } from './judge/rules.ts';
-import { ETCD_LESSONS } from './lessons/lessons.ts';
+import { etcdJudge } from './verify/checker.ts';
+import { ETCD_LAWS } from './verify/properties.ts';
+import { ETCD_RULES } from './verify/rules.ts';
+import { ETCD_LESSONS } from './scenarios/scenarios.ts';
 import { ETCD_NOTES } from './node/notes.ts';
 import { ETCD_TIMERS } from './node/state.ts';
 import { commandText } from './node/store.ts';
 import { etcdCommands } from './text/commands.ts';
 import { etcdReport, etcdView } from './view/view.ts';
-import { etcdWords } from './words/words.ts';
+import { etcdWords } from './strings/strings.ts';
 
 export default lockExhibit({
   protocol: etcdLock,
@@ -30,7 +30,7 @@ export default lockExhibit({
     usual: { config: { diskLatency: 0, snapshotEvery: 0 }, timers: ['election', 'ttl'] },
     byRule: { 'guard-writes': { config: { protection: 'transaction' } } },
   },
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomEtcdLock,
-  guides: async () => (await import('./words/guides.ts')).etcdGuides,
-  glossary: async () => (await import('./words/glossary.ts')).etcdGlossary,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomEtcdLock,
+  guides: async () => (await import('./strings/guides.ts')).etcdGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).etcdGlossary,
 });

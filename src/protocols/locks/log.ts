@@ -1,9 +1,9 @@
 /** The log under a lock service, as observer and views see it: as if it ran alone. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
-import { projectionOf, type GroupJudge } from '#protocols/kit/judge/group.ts';
+import { projectionOf, type GroupJudge } from '#protocols/kit/verify/group.ts';
 import type { GroupView } from '#protocols/kit/view/group.ts';
-import type { GroupWords } from '#protocols/kit/words/group.ts';
+import type { GroupWords } from '#protocols/kit/strings/group.ts';
 import { isLogMessage, type ReplicaDisk, type ReplicaState } from './node/replicated.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from './node/service.ts';
 

@@ -1,5 +1,5 @@
 /** Makes a protocol of a lock service: its servers, the resource, and clients that use its library. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Connections, Protocol } from '#model/protocol.ts';
 import { lockClient } from './node/client.ts';
 import { resourceOf } from './node/cluster.ts';
@@ -9,7 +9,7 @@ import { bootResource, isResourceMessage, stepResource } from './node/resource.t
 import type { DiskOf, LockService, MessageOf, ServiceTypes, StateOf } from './node/service.ts';
 import { lockSettings } from './node/settings.ts';
 import { lockCommands, lockReader } from './text/commands.ts';
-import { complaint } from './words/complaints.ts';
+import { complaint } from './strings/errors.ts';
 
 export type LockProtocol<T extends ServiceTypes = ServiceTypes> = Protocol<StateOf<T>, MessageOf<T>, DiskOf<T>>;
 

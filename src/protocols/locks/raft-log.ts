@@ -1,9 +1,9 @@
 /** Raft as the log under a lock service, for observer and views. */
 import type { Language } from '#model/language.ts';
 import type { CommandTexts } from '#protocols/kit/view/group.ts';
-import { raftGroupJudge } from '#protocols/raft/judge/group.ts';
+import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
 import { raftGroupView } from '#protocols/raft/view/group.ts';
-import { raftGroupGlossary, raftGroupWords } from '#protocols/raft/words/group.ts';
+import { raftGroupGlossary, raftGroupWords } from '#protocols/raft/strings/group.ts';
 import { serviceLog, type ServiceLog } from './log.ts';
 
 /** `text`: a command, as a verb and what it is about. A cell of the log has room for the verb. */

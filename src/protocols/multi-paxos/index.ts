@@ -1,21 +1,21 @@
 /** Multi-Paxos, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
 import { ballotText } from '#protocols/ballots/node/ballot.ts';
-import { exhibit } from '#model/exhibit.ts';
-import { clientNotes } from '#protocols/client/judge/notes.ts';
-import { storeGuarantee } from '#protocols/client/judge/guarantee.ts';
+import { exhibit } from '#model/plugin.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
+import { storeGuarantee } from '#protocols/client/verify/guarantee.ts';
 import { spec } from '#protocols/client/node/key-value.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/words/catalogue.ts';
+import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { multiPaxosCommands } from './text/commands.ts';
-import { paxosObserver } from './judge/observer.ts';
-import { MULTI_PAXOS_LAWS } from './judge/laws.ts';
-import { MULTI_PAXOS_LESSONS } from './lessons/lessons.ts';
+import { paxosObserver } from './verify/observer.ts';
+import { MULTI_PAXOS_LAWS } from './verify/properties.ts';
+import { MULTI_PAXOS_LESSONS } from './scenarios/scenarios.ts';
 import { multiPaxos } from './multi-paxos.ts';
-import { MULTI_PAXOS_RULES, multiPaxosSearch } from './judge/rules.ts';
+import { MULTI_PAXOS_RULES, multiPaxosSearch } from './verify/rules.ts';
 import { note, SERVER_NOTES } from './node/notes.ts';
 import { MULTI_PAXOS_TIMERS } from './node/state.ts';
 import { multiPaxosReport, multiPaxosView } from './view/view.ts';
-import { multiPaxosWords } from './words/words.ts';
+import { multiPaxosWords } from './strings/strings.ts';
 
 export default exhibit({
   protocol: multiPaxos,
@@ -36,10 +36,10 @@ export default exhibit({
   // A proposer that is preempted proposes again in another slot: without sessions a command may be executed twice,
   // whatever the network does.
   guarantee: (scenario) => (scenario.config['sessions'] === false ? null : storeGuarantee(scenario, 'linearizable')),
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomPaxos,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,
   lessons: MULTI_PAXOS_LESSONS,
-  guides: async () => (await import('./words/guides.ts')).multiPaxosGuides,
-  glossary: async () => (await import('./words/glossary.ts')).multiPaxosGlossary,
+  guides: async () => (await import('./strings/guides.ts')).multiPaxosGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).multiPaxosGlossary,
   timers: timersOf(MULTI_PAXOS_TIMERS),
   epochKey: ballotText,
   report: multiPaxosReport,

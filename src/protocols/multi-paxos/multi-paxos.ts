@@ -20,7 +20,7 @@ import { MULTI_PAXOS_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { multiPaxosCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { multiPaxosComplaint } from './words/complaints.ts';
+import { multiPaxosComplaint } from './strings/errors.ts';
 
 export const multiPaxos: Protocol<State, Message, Durable> = protocolOf({
   name: 'multi-paxos',

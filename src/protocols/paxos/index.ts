@@ -1,20 +1,20 @@
 /** Single-decree Paxos, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
 import { ballotText } from '#protocols/ballots/node/ballot.ts';
-import { exhibit } from '#model/exhibit.ts';
-import { clientNotes } from '#protocols/client/judge/notes.ts';
+import { exhibit } from '#model/plugin.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/words/catalogue.ts';
+import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { spec } from './node/commands.ts';
 import { note, SERVER_NOTES } from './node/notes.ts';
 import { paxosCommands } from './text/commands.ts';
-import { paxosObserver } from './judge/observer.ts';
-import { PAXOS_LAWS } from './judge/laws.ts';
-import { PAXOS_LESSONS } from './lessons/lessons.ts';
+import { paxosObserver } from './verify/observer.ts';
+import { PAXOS_LAWS } from './verify/properties.ts';
+import { PAXOS_LESSONS } from './scenarios/scenarios.ts';
 import { paxos } from './paxos.ts';
-import { PAXOS_RULES, paxosSearch } from './judge/rules.ts';
+import { PAXOS_RULES, paxosSearch } from './verify/rules.ts';
 import { PAXOS_TIMERS } from './node/state.ts';
 import { paxosReport, paxosView } from './view/view.ts';
-import { paxosWords } from './words/words.ts';
+import { paxosWords } from './strings/strings.ts';
 
 export default exhibit({
   protocol: paxos,
@@ -30,10 +30,10 @@ export default exhibit({
   commands: paxosCommands,
   // A starting disk may hold a vote that the history does not contain.
   guarantee: ({ disks }) => (Object.keys(disks).length === 0 ? 'linearizable' : null),
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomPaxos,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,
   lessons: PAXOS_LESSONS,
-  guides: async () => (await import('./words/guides.ts')).paxosGuides,
-  glossary: async () => (await import('./words/glossary.ts')).paxosGlossary,
+  guides: async () => (await import('./strings/guides.ts')).paxosGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).paxosGlossary,
   timers: timersOf(PAXOS_TIMERS),
   epochKey: ballotText,
   report: paxosReport,

@@ -10,7 +10,7 @@ import { PAXOS_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { paxosCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { paxosComplaint } from './words/complaints.ts';
+import { paxosComplaint } from './strings/errors.ts';
 
 export const paxos: Protocol<State, Message, Durable> = protocolOf({
   name: 'paxos',

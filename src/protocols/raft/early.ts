@@ -1,24 +1,24 @@
 /** Raft as the page begins with it: all but the explanations of its notes, which `index.ts` adds. */
-import { exhibit } from '#model/exhibit.ts';
+import { exhibit } from '#model/plugin.ts';
 import { inEachLanguage } from '#model/language.ts';
-import { storeGuarantee } from '#protocols/client/judge/guarantee.ts';
-import { clientNotes } from '#protocols/client/judge/notes.ts';
+import { storeGuarantee } from '#protocols/client/verify/guarantee.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { spec } from '#protocols/client/node/key-value.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/words/catalogue.ts';
+import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { raftCommands } from './text/commands.ts';
-import { raftObserver } from './judge/observer.ts';
-import { RAFT_LAWS } from './judge/laws.ts';
-import { RAFT_LESSONS } from './lessons/lessons.ts';
+import { raftObserver } from './verify/observer.ts';
+import { RAFT_LAWS } from './verify/properties.ts';
+import { RAFT_LESSONS } from './scenarios/scenarios.ts';
 import { raft } from './raft.ts';
 import { raftReport } from './view/report.ts';
-import { RAFT_RULES } from './judge/rules.ts';
-import { raftSearch } from './judge/search.ts';
+import { RAFT_RULES } from './verify/rules.ts';
+import { raftSearch } from './verify/search.ts';
 import { note, SERVER_NOTES } from './node/notes.ts';
 import { RAFT_TIMERS } from './node/state.ts';
 import { raftView } from './view/view.ts';
-import type { RaftWords } from './words/types.ts';
-import { raftWords } from './words/words.ts';
+import type { RaftWords } from './strings/types.ts';
+import { raftWords } from './strings/strings.ts';
 
 const unexplained = inEachLanguage((language) => ({ ...raftWords[language], notes: {} }) as RaftWords);
 
@@ -40,10 +40,10 @@ export const earlyRaft = exhibit({
   spec,
   commands: raftCommands,
   guarantee: (scenario) => storeGuarantee(scenario, 'linearizable'),
-  randomTests: async () => (await import('./judge/random-tests.ts')).raftTests,
+  randomTests: async () => (await import('./verify/random-tests.ts')).raftTests,
   lessons: RAFT_LESSONS,
-  glossary: async () => (await import('./words/glossary.ts')).raftGlossary,
-  guides: async () => (await import('./words/guides.ts')).raftGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).raftGlossary,
+  guides: async () => (await import('./strings/guides.ts')).raftGuides,
   timers: timersOf(RAFT_TIMERS),
   report: raftReport,
   search: raftSearch,

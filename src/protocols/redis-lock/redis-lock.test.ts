@@ -1,12 +1,12 @@
 /** A lock on one Redis master is a lock service, each of its scenarios shows what its words say, and its figures come out. */
 import { parsePlan } from '#model/text.ts';
-import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/redis/node/notes.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import redisLock from './index.ts';
-import { RULES } from './judge/rules.ts';
+import { RULES } from './verify/rules.ts';
 import type { ReplicationNotes } from './node/notes.ts';
 
 testLockService(redisLock);

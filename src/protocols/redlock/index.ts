@@ -1,14 +1,14 @@
 /** Redlock, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/exhibit.ts';
-import { redlockJudge } from './judge/judge.ts';
-import { LAWS } from './judge/laws.ts';
-import { RULES } from './judge/rules.ts';
-import { LESSONS } from './lessons/lessons.ts';
+import { lockExhibit } from '#protocols/locks/plugin.ts';
+import { redlockJudge } from './verify/checker.ts';
+import { LAWS } from './verify/properties.ts';
+import { RULES } from './verify/rules.ts';
+import { LESSONS } from './scenarios/scenarios.ts';
 import { NOTES } from './node/notes.ts';
 import { TIMERS } from './node/state.ts';
 import { redlock } from './redlock.ts';
 import { redlockReport, redlockView } from './view/view.ts';
-import { redlockWords } from './words/words.ts';
+import { redlockWords } from './strings/strings.ts';
 
 /** A late write needs keys that expire, and one master is enough for it. */
 const withExpiry = (protection: string) => ({
@@ -38,7 +38,7 @@ export default lockExhibit({
       'version-check': withExpiry('version'),
     },
   },
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomRedlock,
-  guides: async () => (await import('./words/guides.ts')).redlockGuides,
-  glossary: async () => (await import('./words/glossary.ts')).redlockGlossary,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomRedlock,
+  guides: async () => (await import('./strings/guides.ts')).redlockGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).redlockGlossary,
 });

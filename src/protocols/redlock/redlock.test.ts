@@ -1,17 +1,17 @@
 /** Redlock is a lock service, each of its scenarios shows what its words say, and its figures come out. */
 import { varied } from '#app/guide/variation.ts';
-import { searchViolation } from '#checks/explore/exhibit/find.ts';
+import { searchViolation } from '#checks/explore/plugin/find.ts';
 import { parsePlan } from '#model/text.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/redis/node/notes.ts';
-import { answersTo, lessonOf, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, lessonOf, notesIn, replayLesson } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import redlock from './index.ts';
-import type { Moment, Observed } from './judge/observer.ts';
-import { RULES } from './judge/rules.ts';
+import type { Moment, Observed } from './verify/observer.ts';
+import { RULES } from './verify/rules.ts';
 import type { RestartNotes } from './node/notes.ts';
 import { redlockView } from './view/view.ts';
-import { redlockWords } from './words/words.ts';
+import { redlockWords } from './strings/strings.ts';
 
 testLockService(redlock);
 

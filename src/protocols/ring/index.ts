@@ -1,21 +1,21 @@
 /** A Dynamo-style store on a hash ring, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
-import { exhibit } from '#model/exhibit.ts';
-import { clientNotes } from '#protocols/client/judge/notes.ts';
+import { exhibit } from '#model/plugin.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/words/catalogue.ts';
+import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { ringSpec } from './node/commands.ts';
 import { ringCommands } from './text/commands.ts';
-import { ringObserver } from './judge/observer.ts';
-import { RING_LAWS } from './judge/laws.ts';
-import { RING_LESSONS } from './lessons/lessons.ts';
+import { ringObserver } from './verify/observer.ts';
+import { RING_LAWS } from './verify/properties.ts';
+import { RING_LESSONS } from './scenarios/scenarios.ts';
 import { RING_NOTES } from './node/notes.ts';
 import { ringReport } from './view/report.ts';
 import { ring } from './ring.ts';
-import { RING_RULES } from './judge/rules.ts';
-import { ringSearch } from './judge/search.ts';
+import { RING_RULES } from './verify/rules.ts';
+import { ringSearch } from './verify/search.ts';
 import { TIMERS } from './node/state.ts';
 import { ringView } from './view/view.ts';
-import { ringWords } from './words/words.ts';
+import { ringWords } from './strings/strings.ts';
 
 export default exhibit({
   protocol: ring,
@@ -28,10 +28,10 @@ export default exhibit({
   commands: ringCommands,
   // What a get may answer depends on what its reader had seen: the laws judge that.
   guarantee: () => 'convergent',
-  randomTests: async () => (await import('./judge/random-tests.ts')).ringTests,
+  randomTests: async () => (await import('./verify/random-tests.ts')).ringTests,
   lessons: RING_LESSONS,
-  guides: async () => (await import('./words/guides.ts')).ringGuides,
-  glossary: async () => (await import('./words/glossary.ts')).ringGlossary,
+  guides: async () => (await import('./strings/guides.ts')).ringGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).ringGlossary,
   timers: timersOf(TIMERS),
   report: ringReport,
   search: ringSearch,

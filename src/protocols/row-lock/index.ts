@@ -1,13 +1,13 @@
 /** A lock row in a database, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/exhibit.ts';
-import { rowGuarantee, rowJudge } from './judge/judge.ts';
-import { ROW_RULES } from './judge/rules.ts';
-import { ROW_LESSONS } from './lessons/lessons.ts';
+import { lockExhibit } from '#protocols/locks/plugin.ts';
+import { rowGuarantee, rowJudge } from './verify/checker.ts';
+import { ROW_RULES } from './verify/rules.ts';
+import { ROW_LESSONS } from './scenarios/scenarios.ts';
 import { ROW_NOTES } from './node/notes.ts';
 import { ROW_TIMERS } from './node/state.ts';
 import { rowLock } from './row-lock.ts';
 import { rowReport, rowView } from './view/view.ts';
-import { rowWords } from './words/words.ts';
+import { rowWords } from './strings/strings.ts';
 
 export default lockExhibit({
   protocol: rowLock,
@@ -25,7 +25,7 @@ export default lockExhibit({
     usual: { clientTimers: ['unchanged'] },
     byRule: { 'same-transaction': { config: { protection: 'transaction' } } },
   },
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomRowLock,
-  guides: async () => (await import('./words/guides.ts')).rowGuides,
-  glossary: async () => (await import('./words/glossary.ts')).rowGlossary,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomRowLock,
+  guides: async () => (await import('./strings/guides.ts')).rowGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).rowGlossary,
 });

@@ -1,7 +1,7 @@
 /** The picture of locks says what has happened; a lock row is the simplest service to show it on. */
 import type { LockPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { replayLesson } from '#testing/lesson-run.ts';
+import { replayLesson } from '#testing/scenario-run.ts';
 import { lockPictures } from '#testing/lock-picture.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';

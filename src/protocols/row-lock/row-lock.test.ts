@@ -2,7 +2,7 @@
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { parsePlan } from '#model/text.ts';
-import { answersTo, lessonOf, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, lessonOf, replayLesson } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';

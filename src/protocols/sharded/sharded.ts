@@ -9,7 +9,7 @@ import { bootServer, stepServer } from './node/server.ts';
 import { SHARDED_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { shardedCommands } from './text/commands.ts';
-import { complaint } from './words/complaints.ts';
+import { complaint } from './strings/errors.ts';
 
 export const sharded: Protocol<State, Message, Durable> = protocolOf({
   name: 'sharded',

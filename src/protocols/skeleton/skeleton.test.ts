@@ -1,8 +1,8 @@
 /** What every protocol is asked: its scenarios end as they claim, its rule is missed, and with it all holds under random faults. */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import { searchViolation, setupFor } from '#checks/explore/exhibit/find.ts';
-import { errorsIn, judge } from '#testing/judge.ts';
-import { expectVerdict, replayLesson } from '#testing/lesson-run.ts';
+import { searchViolation, setupFor } from '#checks/explore/plugin/find.ts';
+import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { expectVerdict, replayLesson } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import skeleton from './index.ts';
 import type { ServerState } from './node/state.ts';

@@ -9,7 +9,7 @@ import { bootSite, stepSite } from './node/site.ts';
 import { firstRank, type Durable, type Message, type SiteState, type State } from './node/state.ts';
 import { threePhaseCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { threePhaseComplaint } from './words/complaints.ts';
+import { threePhaseComplaint } from './strings/errors.ts';
 
 export const threePhase: Protocol<State, Message, Durable> = protocolOf({
   name: 'three-phase',

@@ -1,19 +1,19 @@
 /** Two-phase commit, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
-import { exhibit } from '#model/exhibit.ts';
-import { clientNotes } from '#protocols/client/judge/notes.ts';
+import { exhibit } from '#model/plugin.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/words/catalogue.ts';
+import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { transactionSpec } from '#protocols/transactions/node/operations.ts';
 import { twoPhaseCommands } from './text/commands.ts';
-import { twoPhaseObserver } from './judge/observer.ts';
-import { TWO_PHASE_LAWS } from './judge/laws.ts';
-import { TWO_PHASE_LESSONS } from './lessons/lessons.ts';
+import { twoPhaseObserver } from './verify/observer.ts';
+import { TWO_PHASE_LAWS } from './verify/properties.ts';
+import { TWO_PHASE_LESSONS } from './scenarios/scenarios.ts';
 import { TWO_PHASE_NOTES } from './node/notes.ts';
-import { TWO_PHASE_RULES, twoPhaseSearch } from './judge/rules.ts';
+import { TWO_PHASE_RULES, twoPhaseSearch } from './verify/rules.ts';
 import { twoPhase } from './two-phase.ts';
 import { TIMERS } from './node/state.ts';
 import { twoPhaseReport, twoPhaseView } from './view/view.ts';
-import { twoPhaseWords } from './words/words.ts';
+import { twoPhaseWords } from './strings/strings.ts';
 
 export default exhibit({
   protocol: twoPhase,
@@ -25,10 +25,10 @@ export default exhibit({
   spec: transactionSpec,
   commands: twoPhaseCommands,
   guarantee: () => 'linearizable',
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomTwoPhase,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomTwoPhase,
   lessons: TWO_PHASE_LESSONS,
-  guides: async () => (await import('./words/guides.ts')).twoPhaseGuides,
-  glossary: async () => (await import('./words/glossary.ts')).twoPhaseGlossary,
+  guides: async () => (await import('./strings/guides.ts')).twoPhaseGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).twoPhaseGlossary,
   timers: timersOf(TIMERS),
   report: twoPhaseReport,
   search: twoPhaseSearch,

@@ -1,21 +1,21 @@
 /** ZAB, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
-import { exhibit } from '#model/exhibit.ts';
+import { exhibit } from '#model/plugin.ts';
 import { spec } from '#protocols/client/node/key-value.ts';
-import { storeGuarantee } from '#protocols/client/judge/guarantee.ts';
-import { clientNotes } from '#protocols/client/judge/notes.ts';
+import { storeGuarantee } from '#protocols/client/verify/guarantee.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/words/catalogue.ts';
+import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { zabCommands } from './text/commands.ts';
-import { zabObserver } from './judge/observer.ts';
-import { ZAB_LAWS } from '#protocols/zab/judge/laws.ts';
-import { ZAB_LESSONS } from './lessons/lessons.ts';
+import { zabObserver } from './verify/observer.ts';
+import { ZAB_LAWS } from './verify/properties.ts';
+import { ZAB_LESSONS } from './scenarios/scenarios.ts';
 import { SERVER_NOTES, zookeeper } from './node/notes.ts';
 import { zabReport } from './view/report.ts';
-import { ZAB_RULES } from './judge/rules.ts';
-import { zabSearch } from './judge/search.ts';
+import { ZAB_RULES } from './verify/rules.ts';
+import { zabSearch } from './verify/search.ts';
 import { ZAB_TIMERS } from './node/state.ts';
 import { zabView } from './view/view.ts';
-import { zabWords } from './words/words.ts';
+import { zabWords } from './strings/strings.ts';
 import { zab } from './zab.ts';
 
 export default exhibit({
@@ -38,10 +38,10 @@ export default exhibit({
     const { clientConnections = true, sessions = false } = scenario.config;
     return storeGuarantee({ ...scenario, config: { sessions: clientConnections === true || sessions } }, 'sequential');
   },
-  randomTests: async () => (await import('./judge/random-tests.ts')).zabTests,
+  randomTests: async () => (await import('./verify/random-tests.ts')).zabTests,
   lessons: ZAB_LESSONS,
-  guides: async () => (await import('./words/guides.ts')).zabGuides,
-  glossary: async () => (await import('./words/glossary.ts')).zabGlossary,
+  guides: async () => (await import('./strings/guides.ts')).zabGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).zabGlossary,
   timers: timersOf(ZAB_TIMERS),
   report: zabReport,
   search: zabSearch,

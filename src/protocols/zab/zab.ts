@@ -9,7 +9,7 @@ import { switchedOn, ZAB_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { zabCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { zabComplaint } from './words/complaints.ts';
+import { zabComplaint } from './strings/errors.ts';
 
 export const zab: Protocol<State, Message, Durable> = protocolOf({
   name: 'zab',

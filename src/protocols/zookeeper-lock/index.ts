@@ -1,19 +1,19 @@
 /** ZooKeeper's lock recipe, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/exhibit.ts';
+import { lockExhibit } from '#protocols/locks/plugin.ts';
 import { serviceLog } from '#protocols/locks/log.ts';
-import { zabGroupJudge } from '#protocols/zab/judge/group.ts';
+import { zabGroupJudge } from '#protocols/zab/verify/group.ts';
 import { zabGroupView } from '#protocols/zab/view/group.ts';
-import { zabGroupGlossary, zabGroupWords } from '#protocols/zab/words/group.ts';
-import { zookeeperJudge } from './judge/judge.ts';
-import { ZOOKEEPER_LAWS } from './judge/laws.ts';
-import { ZOOKEEPER_RULES } from './judge/rules.ts';
-import { ZOOKEEPER_LESSONS } from './lessons/lessons.ts';
+import { zabGroupGlossary, zabGroupWords } from '#protocols/zab/strings/group.ts';
+import { zookeeperJudge } from './verify/checker.ts';
+import { ZOOKEEPER_LAWS } from './verify/properties.ts';
+import { ZOOKEEPER_RULES } from './verify/rules.ts';
+import { ZOOKEEPER_LESSONS } from './scenarios/scenarios.ts';
 import { ZOOKEEPER_NOTES } from './node/notes.ts';
 import { CLIENT_TIMERS, SERVER_TIMERS } from './node/state.ts';
 import { transactionText } from './node/tree.ts';
 import { zookeeperCommands } from './text/commands.ts';
 import { transactionLabel, zookeeperReport, zookeeperView } from './view/view.ts';
-import { zookeeperWords } from './words/words.ts';
+import { zookeeperWords } from './strings/strings.ts';
 import { zookeeperLock } from './zookeeper-lock.ts';
 
 export default lockExhibit({
@@ -42,7 +42,7 @@ export default lockExhibit({
       bounds: { timeouts: 8 },
     },
   },
-  randomTests: async () => (await import('./judge/random-tests.ts')).randomZookeeperLock,
-  guides: async () => (await import('./words/guides.ts')).zookeeperGuides,
-  glossary: async () => (await import('./words/glossary.ts')).zookeeperGlossary,
+  randomTests: async () => (await import('./verify/random-tests.ts')).randomZookeeperLock,
+  guides: async () => (await import('./strings/guides.ts')).zookeeperGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).zookeeperGlossary,
 });

@@ -1,7 +1,7 @@
 /** Elections, revocable locks, session passwords and the order of events: their scenarios, and what goes wrong on the way. */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { answersTo, lessonOf, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, lessonOf, notesIn, replayLesson } from '#testing/scenario-run.ts';
 import type { LockRun } from '#testing/lock-service.ts';
 import { describe, expect, test } from 'vitest';
 import zookeeperLock from './index.ts';

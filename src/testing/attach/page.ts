@@ -1,10 +1,10 @@
 /** Pages on a session, without HTTP and on the test's clock: the page's own connection reads the server's own feed. */
 import { Writable } from 'node:stream';
 import { onTestFinished, vi } from 'vitest';
-import { Connection, type Fetch } from '#app/live/connection.ts';
-import type { Follower } from '#app/live/follower.ts';
-import { openLive } from '#app/live/open-live.ts';
-import { ANSWERED_HEADER } from '#app/live/wire.ts';
+import { Connection, type Fetch } from '#app/attach/live/connection.ts';
+import type { Follower } from '#app/attach/live/follower.ts';
+import { openLive } from '#app/attach/live/open-live.ts';
+import { ANSWERED_HEADER } from '#app/attach/live/wire.ts';
 import { Feed } from '#cli/attach/page/feed.ts';
 import type { Session } from '#cli/attach/session.ts';
 import { attachedSource } from '#protocols/index.ts';

@@ -1,5 +1,5 @@
 /** A node in this process, for clusters whose time is a test's: all that is drawn comes from a seed, the disk is a map. */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { MaelstromNode, type Settings } from '#cli/maelstrom/node.ts';
 import type { ClusterOptions } from './cluster.ts';
 

@@ -1,10 +1,10 @@
 /** The same nodes, clients and faults, but in one process and in the time of the test: many operations, each run the same. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { check } from '#checks/linearizability/check.ts';
 import { keyValue } from '#checks/linearizability/models/key-value.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';

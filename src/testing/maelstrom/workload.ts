@@ -1,5 +1,5 @@
 /** Clients that read, write and compare at random, as Jepsen's do, and the history of their requests and answers. */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { NEMESIS, type EventType, type HistoryEvent } from '#checks/histories/event.ts';
 import { ERROR, type Body } from '#cli/maelstrom/messages.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';

@@ -4,7 +4,7 @@
  */
 import { randomVariant } from '#checks/fuzz/random-variant.ts';
 import { variation } from '#checks/fuzz/variation.ts';
-import type { Exhibit, RandomTest } from '#model/exhibit.ts';
+import type { Exhibit, RandomTest } from '#model/plugin.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { textOf } from './saved.ts';

@@ -5,18 +5,18 @@ import { CHALLENGES } from '#app/exercises/challenges.ts';
 import { EXAMPLE_IDS } from '#app/placement/examples.ts';
 import { MODEL_NAMES as REFERENCE_MODELS } from '#checks/explore/models/models.ts';
 import { FAULT_KINDS } from '#checks/fuzz/shape.ts';
-import { PROMISES } from '#checks/histories/judge-for.ts';
+import { PROMISES } from '#checks/histories/choose-checker.ts';
 import { MODEL_NAMES as HISTORY_MODELS } from '#checks/histories/model-for.ts';
 import { HISTORY_FORMATS } from '#checks/histories/read.ts';
 import { NEMESES } from '#cli/attach/faults/random.ts';
-import { exhibitFor, type Exhibit } from '#model/exhibit.ts';
+import { exhibitFor, type Exhibit } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { SCHEMES } from '#placement/schemes.ts';
 import { WORKLOADS } from '#protocols/attached/node/state.ts';
 import { attachedSource, exhibits } from '#protocols/index.ts';
 import { assemble } from '#app/share/scenario.ts';
-import { namesOf } from '#testing/lesson-run.ts';
+import { namesOf } from '#testing/scenario-run.ts';
 
 type NameList = readonly [title: string, names: readonly string[]];
 

@@ -1,7 +1,7 @@
 /** What a plan of the placement lab computes, piece by piece: where every key is after each change, in each pane. */
 import { keysOf } from '#placement/lab/keys.ts';
 import { rosterOf, type Plan } from '#placement/lab/plan.ts';
-import { Surveyor } from '#placement/lab/survey.ts';
+import { Surveyor } from '#placement/lab/stats.ts';
 
 /** A text for each pane after each change, the first pane first. */
 export function* placementTexts(plan: Plan, follow: string | null): Generator<string> {

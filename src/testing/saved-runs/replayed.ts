@@ -2,8 +2,8 @@
 import { decodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import { replaying } from '#app/share/replaying.ts';
-import { explain } from '#app/share/words/words.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { explain } from '#app/share/strings/strings.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';

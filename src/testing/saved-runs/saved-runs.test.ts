@@ -2,10 +2,10 @@
 import { decodePlan, type LinkedPlan } from '#app/placement/plan-link.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
-import { namesOf } from '#testing/lesson-run.ts';
+import { namesOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import { RunningHash } from './digest.ts';
 import { withSavedLessons, generatedRun } from './generators.ts';

@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import type { Scenario } from '#model/trace.ts';
-import { claimWords } from '#app/claims/words/words.ts';
+import { claimWords } from '#app/claims/strings/strings.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
@@ -10,7 +10,7 @@ import { showClaimCard } from './address.ts';
 import styles from './claims.module.css';
 import { RunButton } from './RunButton.tsx';
 import type { ShownClaim } from './shown-claims.ts';
-import { claimCardWords } from './words/words.ts';
+import { claimCardWords } from './strings/strings.ts';
 
 export function ClaimBar({ shown: { id, run, seq } }: { readonly shown: ShownClaim }) {
   const lab = useLab();

@@ -2,18 +2,18 @@
 import { Link } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { CLAIMS, type ClaimId } from '#app/claims/claims.ts';
-import { claimWords } from '#app/claims/words/words.ts';
-import { exhibitNamed } from '#app/exhibits.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { claimWords } from '#app/claims/strings/strings.ts';
+import { exhibitNamed } from '#app/plugins.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import { claimAddress, writeClaimAddress } from './address.ts';
 import styles from './claims.module.css';
 import { reveal } from './reveal.ts';
 import { RunButton } from './RunButton.tsx';
-import { claimCardWords } from './words/words.ts';
+import { claimCardWords } from './strings/strings.ts';
 
 export function ClaimCard({ id, addressed }: { readonly id: ClaimId; readonly addressed: boolean }) {
   const words = useWords(claimCardWords);

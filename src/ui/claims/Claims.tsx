@@ -9,7 +9,7 @@ import { claimInAddress } from './address.ts';
 import { ClaimCard } from './ClaimCard.tsx';
 import styles from './claims.module.css';
 import { reveal } from './reveal.ts';
-import { claimCardWords } from './words/words.ts';
+import { claimCardWords } from './strings/strings.ts';
 
 /** Of a name that an address holds. */
 const LONGEST_NAME = 60;

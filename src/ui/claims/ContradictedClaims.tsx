@@ -1,13 +1,13 @@
 /** On the Why card: the common claims that the event on screen contradicts. */
 import { useMemo } from 'react';
 import { claimsContradictedAt } from '#app/claims/contradictions.ts';
-import { claimWords } from '#app/claims/words/words.ts';
+import { claimWords } from '#app/claims/strings/strings.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { useNow } from '#ui/panels/now.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import { claimAddress, showClaimCard } from './address.ts';
 import styles from './claims.module.css';
-import { claimCardWords } from './words/words.ts';
+import { claimCardWords } from './strings/strings.ts';
 
 export function ContradictedClaims() {
   const lab = useLab();

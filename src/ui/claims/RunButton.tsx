@@ -1,12 +1,12 @@
 import { Play } from 'lucide-react';
 import { useState } from 'react';
 import type { ClaimId } from '#app/claims/claims.ts';
-import { claimWords } from '#app/claims/words/words.ts';
+import { claimWords } from '#app/claims/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './claims.module.css';
 import { openClaimRun } from './open-run.ts';
-import { claimCardWords } from './words/words.ts';
+import { claimCardWords } from './strings/strings.ts';
 
 /** Opens a run of a claim. It reports a failure itself, because a view covers the lab's notices. `current`: that run is on screen. */
 export function RunButton({

@@ -2,14 +2,14 @@
 import type { RunEvidence } from '#app/claims/claim.ts';
 import { runsOf, type ClaimId } from '#app/claims/claims.ts';
 import { planOf, playEvidence } from '#app/claims/evidence.ts';
-import { claimWords } from '#app/claims/words/words.ts';
+import { claimWords } from '#app/claims/strings/strings.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { resultInSlices } from '#app/guide/in-slices.ts';
 import type { Lab } from '#app/lab.ts';
 import { traceUntil } from '#model/trace.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import { shownClaims } from './shown-claims.ts';
-import { claimCardWords } from './words/words.ts';
+import { claimCardWords } from './strings/strings.ts';
 
 /** Rejects if its code cannot be fetched; then what is on screen stays. */
 export async function openClaimRun(lab: Lab, id: ClaimId, run: string): Promise<void> {

@@ -4,21 +4,21 @@ import type { Branch } from '#app/branch.ts';
 import type { Setup } from '#app/compare/counterpart.ts';
 import { forProtocol, startProblem } from '#app/compare/other-protocol.ts';
 import { LETTERS } from '#app/compare/pair.ts';
-import { comparisonWords } from '#app/compare/words/words.ts';
+import { comparisonWords } from '#app/compare/strings/strings.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
-import { explain } from '#app/share/words/words.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import { Field } from '#ui/dialogs/DialogFrame.tsx';
 import dialogs from '#ui/dialogs/dialogs.module.css';
 import { SettingField } from '#ui/dialogs/ScenarioFields.tsx';
 import { withRuleToggled, withSetting } from '#ui/panels/rules/rerun.ts';
-import { useExhibits } from '#ui/shell/exhibits.ts';
-import { shellWords } from '#ui/shell/words/words.ts';
+import { useExhibits } from '#ui/shell/plugins.ts';
+import { shellWords } from '#ui/shell/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import { valueText } from '#ui/value-text.ts';
-import { compareWords } from './words/words.ts';
+import { compareWords } from './strings/strings.ts';
 
 /** null: the fields name no run that could be compared. */
 export type Candidate = Setup | Branch | null;

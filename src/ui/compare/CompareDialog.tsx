@@ -10,7 +10,7 @@ import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import { BranchChoice, ProtocolChoice, RuleChoice, SettingChoice, type Candidate } from './Choices.tsx';
-import { compareWords } from './words/words.ts';
+import { compareWords } from './strings/strings.ts';
 
 const CHOICES = { rule: RuleChoice, setting: SettingChoice, protocol: ProtocolChoice, branch: BranchChoice };
 const KINDS = ['rule', 'setting', 'protocol', 'branch'] as const;

@@ -1,12 +1,12 @@
 /** Above both runs: the difference in one sentence, the way to the next, and whether faults go to both. */
 import { ChevronFirst, ChevronRight, Lock, LockOpen, X } from 'lucide-react';
 import { useStore } from 'zustand';
-import { comparisonWords } from '#app/compare/words/words.ts';
+import { comparisonWords } from '#app/compare/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './words/words.ts';
+import { compareWords } from './strings/strings.ts';
 
 export function ComparisonBar({ comparison }: ComparisonProps) {
   const words = useWords(compareWords);

@@ -9,7 +9,7 @@ import { LabContext, useWords } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import { ComparisonTable } from './ComparisonTable.tsx';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './words/words.ts';
+import { compareWords } from './strings/strings.ts';
 
 export function ComparisonPanels({ comparison }: ComparisonProps) {
   const words = useWords(compareWords);

@@ -5,11 +5,11 @@ import { summaryAt } from '#app/compare/summary.ts';
 import { tableOf, type Row, type Section } from '#app/compare/table.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { useLabState, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import styles from './compare.module.css';
 import { useBoth } from './use-both.ts';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './words/words.ts';
+import { compareWords } from './strings/strings.ts';
 
 export function ComparisonTable({ comparison }: ComparisonProps) {
   const words = useWords(compareWords);

@@ -2,7 +2,7 @@
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { SIDES } from '#app/compare/pair.ts';
 import shell from '#ui/shell/App.module.css';
-import { shellWords } from '#ui/shell/words/words.ts';
+import { shellWords } from '#ui/shell/strings/strings.ts';
 import { interaction } from '#ui/stage/interaction.ts';
 import { Stage } from '#ui/stage/Stage.tsx';
 import { Timeline } from '#ui/timeline/Timeline.tsx';

@@ -13,7 +13,7 @@ import { ComparisonBar } from './ComparisonBar.tsx';
 import { ComparisonPanels } from './ComparisonPanels.tsx';
 import { RunFrame } from './RunFrame.tsx';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './words/words.ts';
+import { compareWords } from './strings/strings.ts';
 
 export function PhonePair({ comparison, part }: ComparisonProps & Pick<OpenPart, 'part'>) {
   return (

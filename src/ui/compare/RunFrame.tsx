@@ -11,7 +11,7 @@ import { LabContext, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import { useBoth } from './use-both.ts';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './words/words.ts';
+import { compareWords } from './strings/strings.ts';
 
 interface RunProps extends ComparisonProps {
   readonly side: Side;

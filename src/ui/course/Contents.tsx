@@ -3,7 +3,7 @@ import { useCallback, useState } from 'react';
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './learn.module.css';
-import { learnWords } from './words/words.ts';
+import { learnWords } from './strings/strings.ts';
 
 export function Contents() {
   const words = useWords(learnWords);

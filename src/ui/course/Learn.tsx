@@ -8,7 +8,7 @@ import { Contents } from './Contents.tsx';
 import styles from './learn.module.css';
 import { Lessons } from './Lessons.tsx';
 import { ProgressSection } from './ProgressSection.tsx';
-import { learnWords } from './words/words.ts';
+import { learnWords } from './strings/strings.ts';
 
 export function Learn() {
   const words = useWords(learnWords);

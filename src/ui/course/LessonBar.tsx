@@ -7,9 +7,9 @@ import type { GuideState } from '#app/guide/guide-state.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { NextButton, useHiddenAnswers } from '#ui/guide/GuideBar.tsx';
 import { Steps } from '#ui/guide/Steps.tsx';
-import { guideWords } from '#ui/guide/words/words.ts';
+import { guideWords } from '#ui/guide/strings/strings.ts';
 import { openPartOf } from '#ui/open-part.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import { useReducedMotion } from '#ui/stage/motion.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
@@ -18,7 +18,7 @@ import { LessonFrame, type LessonStep } from './LessonFrame.tsx';
 import { LessonResult } from './LessonResult.tsx';
 import { QuestionForm } from './QuestionForm.tsx';
 import { useNamedNodes } from './use-named-nodes.ts';
-import { learnWords } from './words/words.ts';
+import { learnWords } from './strings/strings.ts';
 
 interface Props {
   readonly player: LessonPlayer;

@@ -4,14 +4,14 @@ import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { COURSE, type CourseLesson } from '#app/course/course.ts';
 import { openCourseLesson } from '#app/course/open.ts';
-import { courseWords } from '#app/course/words/words.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { courseWords } from '#app/course/strings/strings.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import { focusOn, reachedByPointer } from '#ui/shell/reached.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './lesson.module.css';
 import { shortCourse } from './short-course.ts';
-import { learnWords } from './words/words.ts';
+import { learnWords } from './strings/strings.ts';
 
 export type ShownLesson = CourseLesson & { readonly hideWhy: boolean };
 export type LessonStep = 'before' | 'run' | 'question' | 'task' | 'elsewhere' | 'result';

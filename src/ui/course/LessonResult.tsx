@@ -2,13 +2,13 @@
 import { Check, X } from 'lucide-react';
 import { useId, type MouseEvent } from 'react';
 import type { AnsweredQuestion } from '#app/course/prepare.ts';
-import { courseWords } from '#app/course/words/words.ts';
+import { courseWords } from '#app/course/strings/strings.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './lesson.module.css';
 import { useNextLesson, type ShownLesson } from './LessonFrame.tsx';
-import { learnWords } from './words/words.ts';
+import { learnWords } from './strings/strings.ts';
 
 interface Props {
   readonly lesson: ShownLesson;

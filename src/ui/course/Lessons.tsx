@@ -4,15 +4,15 @@ import { useStore } from 'zustand';
 import { COURSE, PARTS, type CourseLesson, type PartId } from '#app/course/course.ts';
 import { openCourseLesson } from '#app/course/open.ts';
 import { progressOf } from '#app/course/progress.ts';
-import { courseWords } from '#app/course/words/words.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { courseWords } from '#app/course/strings/strings.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import { WorksheetButton } from '#ui/worksheet/WorksheetButton.tsx';
 import styles from './learn.module.css';
 import { LearnSection } from './LearnSection.tsx';
 import { shortCourse } from './short-course.ts';
-import { learnWords } from './words/words.ts';
+import { learnWords } from './strings/strings.ts';
 
 const CORE = COURSE.filter(({ core }) => core);
 

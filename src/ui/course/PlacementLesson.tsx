@@ -6,7 +6,7 @@ import { LESSON_PLAN, movedOnScreen, PLACEMENT_OPTIONS, placementKey } from '#ap
 import { placementLesson, type PlacementLessonState } from '#app/course/placement-status.ts';
 import type { AnsweredQuestion } from '#app/course/prepare.ts';
 import { recordProgress } from '#app/course/progress.ts';
-import { courseWords } from '#app/course/words/words.ts';
+import { courseWords } from '#app/course/strings/strings.ts';
 import { INITIAL_STATE } from '#app/guide/guide-state.ts';
 import { openPlan, placement } from '#app/placement/placement-store.ts';
 import { useHiddenAnswers } from '#ui/guide/GuideBar.tsx';

@@ -8,7 +8,7 @@ import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './learn.module.css';
 import { LearnSection } from './LearnSection.tsx';
-import { learnWords } from './words/words.ts';
+import { learnWords } from './strings/strings.ts';
 
 type Report = (text: string, failed?: boolean) => void;
 

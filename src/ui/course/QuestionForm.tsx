@@ -3,7 +3,7 @@ import { useId } from 'react';
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './lesson.module.css';
-import { learnWords } from './words/words.ts';
+import { learnWords } from './strings/strings.ts';
 
 interface Props {
   readonly ask: string;

@@ -2,7 +2,7 @@
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import { TextInput } from './TextInput.tsx';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 export function BranchesDialog() {
   const lab = useLab();

@@ -7,7 +7,7 @@ import controls from '#ui/theme/controls.module.css';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 import { NumberInput } from './NumberInput.tsx';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 export function ClockDialog({ node }: { readonly node: NodeId }) {
   const lab = useLab();

@@ -4,7 +4,7 @@ import type { PacketId } from '#model/ids.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import { NumberInput } from './NumberInput.tsx';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 export function DelayDialog({ packet }: { readonly packet: PacketId }) {
   const lab = useLab();

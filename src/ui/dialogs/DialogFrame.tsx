@@ -5,7 +5,7 @@ import { useRef, type ReactNode, type SubmitEvent } from 'react';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './dialogs.module.css';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 interface FrameProps {
   readonly title: string;

@@ -4,13 +4,13 @@ import { LETTERS, type Side } from '#app/compare/pair.ts';
 import { runTitles } from '#app/compare/titles.ts';
 import type { Lab } from '#app/lab.ts';
 import { useComparison } from '#ui/compare/use-comparison.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import { download } from '#ui/shell/files.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 const exporting = () => import('#app/exports/export-run.ts');
 

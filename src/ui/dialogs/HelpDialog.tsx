@@ -1,17 +1,17 @@
 /** Every key, and what mouse and touch do. Made from the same lists that the keys are bound from. */
 import { isAttached } from '#app/branch.ts';
-import { attachedWords } from '#ui/attached/words/words.ts';
-import { faultWords } from '#ui/faults/words/words.ts';
+import { attachedWords } from '#ui/attach/strings/strings.ts';
+import { faultWords } from '#ui/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/presentation/presenter-keys.ts';
 import { commands, isOffered } from '#ui/shell/commands.ts';
 import { shownKey } from '#ui/shell/time-commands.ts';
-import { shellWords } from '#ui/shell/words/words.ts';
+import { shellWords } from '#ui/shell/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import { DialogFrame } from './DialogFrame.tsx';
 import { FAULT_KEYS, sampleNodes } from './fault-keys.ts';
 import styles from './dialogs.module.css';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 export function HelpDialog() {
   const lab = useLab();

@@ -7,7 +7,7 @@ import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 import { NumberInput } from './NumberInput.tsx';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 export function LinkDialog({ link }: { readonly link: LinkId }) {
   const lab = useLab();

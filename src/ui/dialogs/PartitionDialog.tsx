@@ -1,13 +1,13 @@
 /** The cluster cut into groups, by hand or in a shape that Jepsen names: the way without dragging. */
 import { useState } from 'react';
-import { clusterOf } from '#app/exhibit-view.ts';
+import { clusterOf } from '#app/plugin-view.ts';
 import { shapesOf } from '#app/shapes.ts';
 import type { Choice } from '#model/choice.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { DialogFrame } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
 

@@ -1,12 +1,12 @@
 /** The plan of a scenario as text; lines that the chosen protocol has no use for are named, and stay. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import { Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 import { misfitsOf, withoutMisfits } from './misfits.ts';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 /** `wrong`: why it cannot start with the plan. */
 export function PlanField({

@@ -5,14 +5,14 @@ import { momentOf } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
-import { attachedWords } from '#ui/attached/words/words.ts';
+import { attachedWords } from '#ui/attach/strings/strings.ts';
 import { lookOfNode } from '#ui/stage/looks.ts';
 import { useGroups, useServers } from '#ui/stage/use-servers.ts';
 import { useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 export function RequestDialog({ client: first, to: preset }: { readonly client: NodeId; readonly to: NodeId | null }) {
   const lab = useLab();

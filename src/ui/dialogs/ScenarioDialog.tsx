@@ -2,9 +2,9 @@
  * A run of one's own: protocol, sizes, seed, a plan, settings and rules. Checked as it is typed, by the same rules as files
  * and the command line. Another protocol begins with what its first lesson has.
  */
-import { explain } from '#app/share/words/words.ts';
+import { explain } from '#app/share/strings/strings.ts';
 import { LIMITS } from '#model/world.ts';
-import type { LoadedExhibit } from '#ui/shell/exhibits.ts';
+import type { LoadedExhibit } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { DialogFrame, Field } from './DialogFrame.tsx';
@@ -13,7 +13,7 @@ import { NumberInput } from './NumberInput.tsx';
 import { PlanField } from './PlanField.tsx';
 import { RuleFields, SettingFields } from './ScenarioFields.tsx';
 import { useTypedScenario, type Shared } from './use-typed-scenario.ts';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 /** `given`: a plan from a file; the run on screen stays until the new one starts. */
 export function ScenarioDialog({ plan: given }: { readonly plan: string | undefined }) {

@@ -1,6 +1,6 @@
 /** The settings and rules that an exhibit has, as fields of the scenario dialog; folded, for most runs leave them alone. */
 import type { ReactNode } from 'react';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import { valueText } from '#ui/value-text.ts';
 import controls from '#ui/theme/controls.module.css';
@@ -8,7 +8,7 @@ import { useLabState, useWords } from '#ui/use-lab.ts';
 import { Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 import { NumberInput } from './NumberInput.tsx';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 type Config = { readonly [key: string]: Plain };
 

@@ -4,16 +4,16 @@ import { linkTo } from '#app/address.ts';
 import { isAttached } from '#app/branch.ts';
 import { exerciseOn } from '#app/exercises/exercise-status.ts';
 import type { Link } from '#app/share/codec.ts';
-import { attachedWords } from '#ui/attached/words/words.ts';
+import { attachedWords } from '#ui/attach/strings/strings.ts';
 import { pageAddress } from '#ui/page-address.ts';
 import { saveFile } from '#ui/shell/files.ts';
-import { shellWords } from '#ui/shell/words/words.ts';
+import { shellWords } from '#ui/shell/strings/strings.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import { ExportField } from './ExportField.tsx';
 import styles from './dialogs.module.css';
-import { dialogWords } from './words/words.ts';
+import { dialogWords } from './strings/strings.ts';
 
 export function ShareDialog() {
   const lab = useLab();

@@ -1,8 +1,8 @@
 /** All words that labels take for granted, on one page: those of the protocol on screen, then the lab's own. */
 import { use } from 'react';
-import type { GlossaryEntry } from '#model/exhibit.ts';
+import type { GlossaryEntry } from '#model/plugin.ts';
 import { glossaryOf } from '#ui/glossary/glossary.ts';
-import { glossaryWords } from '#ui/glossary/words/words.ts';
+import { glossaryWords } from '#ui/glossary/strings/strings.ts';
 import { LazyPart } from '#ui/lazy.tsx';
 import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import { DialogFrame } from './DialogFrame.tsx';

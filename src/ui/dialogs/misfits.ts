@@ -1,7 +1,7 @@
 /** The lines of a plan that one protocol has no use for, though they may stand in a plan for another. */
 import { checkedPlan } from '#app/share/scenario.ts';
-import type { Flaw } from '#app/share/words/flaw.ts';
-import { timerText, type Exhibit } from '#model/exhibit.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import { timerText, type Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { parsePlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

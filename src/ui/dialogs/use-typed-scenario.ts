@@ -7,7 +7,7 @@ import { assemble } from '#app/share/scenario.ts';
 import type { Plain, RuleId } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { useExhibits } from '#ui/shell/exhibits.ts';
+import { useExhibits } from '#ui/shell/plugins.ts';
 import { useLabState } from '#ui/use-lab.ts';
 
 /** A scenario as it is typed. */

@@ -4,13 +4,13 @@ import { useStore } from 'zustand';
 import { progressOf } from '#app/course/progress.ts';
 import { CHALLENGES, type Challenge } from '#app/exercises/challenges.ts';
 import { openExercise } from '#app/exercises/open.ts';
-import { exerciseWords } from '#app/exercises/words/words.ts';
+import { exerciseWords } from '#app/exercises/strings/strings.ts';
 import learn from '#ui/course/learn.module.css';
 import { LearnSection } from '#ui/course/LearnSection.tsx';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './exercises.module.css';
-import { exercisePageWords } from './words/words.ts';
+import { exercisePageWords } from './strings/strings.ts';
 
 export function Challenges() {
   const words = useWords(exercisePageWords).list;

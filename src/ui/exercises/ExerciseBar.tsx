@@ -12,7 +12,7 @@ import { useLabState, useWords } from '#ui/use-lab.ts';
 import { barTexts } from './bar-texts.ts';
 import { ExerciseButtons } from './ExerciseButtons.tsx';
 import styles from './exercises.module.css';
-import { exercisePageWords } from './words/words.ts';
+import { exercisePageWords } from './strings/strings.ts';
 
 export function ExerciseBar({ player }: { readonly player: ExercisePlayer }) {
   const words = useWords(exercisePageWords).bar;

@@ -3,11 +3,11 @@ import { CHALLENGES } from '#app/exercises/challenges.ts';
 import type { ExercisePlayer, ExerciseState } from '#app/exercises/exercise-player.ts';
 import { openExercise } from '#app/exercises/open.ts';
 import type { Lab } from '#app/lab.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import type { ExercisePageWords } from './words/types.ts';
-import { exercisePageWords } from './words/words.ts';
+import type { ExercisePageWords } from './strings/types.ts';
+import { exercisePageWords } from './strings/strings.ts';
 
 type Words = ExercisePageWords['bar'];
 

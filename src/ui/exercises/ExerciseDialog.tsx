@@ -12,7 +12,7 @@ import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { ExerciseLink } from './ExerciseLink.tsx';
 import { CheckedField, OptionFields } from './fields.tsx';
 import { GoalReference } from './GoalReference.tsx';
-import { exercisePageWords } from './words/words.ts';
+import { exercisePageWords } from './strings/strings.ts';
 
 const GOAL_EXAMPLE = 'leads n3 and hand <= 2';
 

@@ -5,15 +5,15 @@ import type { CheckedForm } from '#app/exercises/check-form.ts';
 import type { ExerciseForm } from '#app/exercises/exercise.ts';
 import { encodeExercise } from '#app/exercises/link.ts';
 import { LINK_LIMITS } from '#app/share/codec.ts';
-import { appWords } from '#app/words/words.ts';
+import { appWords } from '#app/strings/strings.ts';
 import { Field } from '#ui/dialogs/DialogFrame.tsx';
 import dialog from '#ui/dialogs/dialogs.module.css';
-import { dialogWords } from '#ui/dialogs/words/words.ts';
+import { dialogWords } from '#ui/dialogs/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './exercises.module.css';
 import { WorksheetButton } from '#ui/worksheet/WorksheetButton.tsx';
-import { exercisePageWords } from './words/words.ts';
+import { exercisePageWords } from './strings/strings.ts';
 
 interface Props {
   readonly form: ExerciseForm;

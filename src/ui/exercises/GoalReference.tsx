@@ -6,7 +6,7 @@ import { items } from '#base/sequence.ts';
 import dialog from '#ui/dialogs/dialogs.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './exercises.module.css';
-import { exercisePageWords } from './words/words.ts';
+import { exercisePageWords } from './strings/strings.ts';
 
 const EXAMPLES = [
   ['leads', 'leads n3; leaders 2'],

@@ -1,10 +1,10 @@
 /** The two lines of the bar of an exercise. */
 import type { ExerciseState } from '#app/exercises/exercise-player.ts';
 import type { Exercise } from '#app/exercises/exercise.ts';
-import { exerciseWords } from '#app/exercises/words/words.ts';
+import { exerciseWords } from '#app/exercises/strings/strings.ts';
 import type { Language } from '#model/language.ts';
 import { parsePlan, printPlan } from '#model/text.ts';
-import { exercisePageWords } from './words/words.ts';
+import { exercisePageWords } from './strings/strings.ts';
 
 export function barTexts(
   exercise: Exercise,

@@ -3,12 +3,12 @@ import { useId } from 'react';
 import type { Remark } from '#app/exercises/check-form.ts';
 import { BLANK_OPTION } from '#app/exercises/draft.ts';
 import { FORM_LIMITS, type Option } from '#app/exercises/exercise.ts';
-import { appWords } from '#app/words/words.ts';
+import { appWords } from '#app/strings/strings.ts';
 import dialog from '#ui/dialogs/dialogs.module.css';
 import controls from '#ui/theme/controls.module.css';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './exercises.module.css';
-import { exercisePageWords } from './words/words.ts';
+import { exercisePageWords } from './strings/strings.ts';
 
 interface CheckedFieldProps {
   readonly label: string;

@@ -1,11 +1,11 @@
 /** The same list as the context menu, as a row of buttons: what a menu offers is never hidden behind a gesture alone. */
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './faults.module.css';
 import { perform } from './perform.ts';
 import { faultLabel, keyLabel, targetLabel, type FaultTarget } from './target.ts';
 import { useFaults } from './use-faults.ts';
-import { faultWords } from './words/words.ts';
+import { faultWords } from './strings/strings.ts';
 
 /** Keep `target` the same object between renders where that is easy: the list is made anew for a new one. */
 export function FaultButtons({ target }: { readonly target: FaultTarget }) {

@@ -5,14 +5,14 @@
 import { ContextMenu } from '@base-ui/react/context-menu';
 import { useEffect, useRef, type ReactElement, type ReactNode } from 'react';
 import type { NodeId } from '#model/protocol.ts';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { useServers } from '#ui/stage/use-servers.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './faults.module.css';
 import { perform } from './perform.ts';
 import { faultLabel, keyLabel, targetLabel, type FaultTarget } from './target.ts';
 import { useFaults } from './use-faults.ts';
-import { faultWords } from './words/words.ts';
+import { faultWords } from './strings/strings.ts';
 
 interface Props {
   readonly target: FaultTarget;

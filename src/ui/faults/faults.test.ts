@@ -6,7 +6,7 @@ import exhibit from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { perform } from './perform.ts';
 import { faultLabel, faultsOf, keyLabel, packetInFlight, targetLabel, targetOf, type FaultTarget } from './target.ts';
-import { en } from './words/en.ts';
+import { en } from './strings/en.ts';
 
 const host = { host: new InPlaceHost(exhibit.protocol), fallback: null };
 

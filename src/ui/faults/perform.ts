@@ -1,7 +1,7 @@
 /** Does a fault: a choice is recorded in the run, anything that needs an answer first asks in a dialog. */
 import type { Fault } from '#app/faults.ts';
 import type { Lab } from '#app/lab.ts';
-import { followerOf } from '#ui/attached/use-live.ts';
+import { followerOf } from '#ui/attach/use-live.ts';
 
 export function perform(lab: Lab, { does, refused }: Fault): void {
   if (refused !== null) return;

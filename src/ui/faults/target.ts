@@ -5,7 +5,7 @@ import { nodesOf } from '#model/choice-nodes.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LinkId, PacketId } from '#model/ids.ts';
 import { endsOf, type Packet } from '#model/world.ts';
-import type { FaultWords } from './words/types.ts';
+import type { FaultWords } from './strings/types.ts';
 
 export type FaultTarget =
   | { readonly type: 'node'; readonly node: NodeId }

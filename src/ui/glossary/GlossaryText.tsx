@@ -3,7 +3,7 @@
  * word to word: a list of rules would otherwise have a hundred stops.
  */
 import { memo, use, type KeyboardEvent } from 'react';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { LazyPart } from '#ui/lazy.tsx';
 import { useLabState } from '#ui/use-lab.ts';
 import { Explained } from './Explained.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { LANGUAGES } from '#model/language.ts';
 import { exhibits } from '#protocols/index.ts';
 import { explained, glossaryOf } from './glossary.ts';

@@ -1,5 +1,5 @@
 /** What the words on the screen mean: those of the protocol that runs and the lab's own, fetched once there is a label to explain. */
-import type { Exhibit, GlossaryEntry } from '#model/exhibit.ts';
+import type { Exhibit, GlossaryEntry } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { awaited } from '#ui/lazy.tsx';
 
@@ -28,7 +28,7 @@ export function glossaryOf(exhibit: Exhibit, language: Language): Promise<Glossa
 /** Labels can be read without it: where it cannot be fetched they explain nothing. */
 async function fetched(exhibit: Exhibit, language: Language): Promise<Glossary> {
   try {
-    const [own, { glossaryWords }] = await Promise.all([exhibit.glossary?.(), import('./words/words.ts')]);
+    const [own, { glossaryWords }] = await Promise.all([exhibit.glossary?.(), import('./strings/strings.ts')]);
     const { lab, otherWords, line } = glossaryWords[language];
     return { protocol: own?.[language] ?? [], lab, otherWords, line };
   } catch {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exhibits } from '#protocols/index.ts';
-import { lessonBranch } from '#testing/lesson-branch.ts';
+import { lessonBranch } from '#testing/scenario-branch.ts';
 import { sweep } from '#testing/sweep.ts';
 import { explained, glossaryOf, type Glossary } from './glossary.ts';
 import { meaningsIn, piecesOf } from './sentence.ts';

@@ -16,7 +16,7 @@ import styles from './GuideBar.module.css';
 import { openNext } from './open-next.ts';
 import { Steps } from './Steps.tsx';
 import { verdictOf } from './verdict.ts';
-import { guideWords } from './words/words.ts';
+import { guideWords } from './strings/strings.ts';
 
 export function GuideBar({ player }: { readonly player: GuideControls }) {
   const lab = useLab();

@@ -2,7 +2,7 @@
 import type { GuideControls } from '#app/guide/guide-status.ts';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './Steps.module.css';
-import { guideWords } from './words/words.ts';
+import { guideWords } from './strings/strings.ts';
 
 export function Steps({ player, step }: { readonly player: GuideControls; readonly step: number }) {
   const words = useWords(guideWords);

@@ -1,8 +1,8 @@
 /** Where a guide leads when it ends: another scenario, a protocol, or a view. */
 import type { Lab } from '#app/lab.ts';
-import { openLesson } from '#app/open-lesson.ts';
+import { openLesson } from '#app/open-scenario.ts';
 import { VIEWS } from '#app/state.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 
 /** `opens`: `raft/figure-8`, `zab`, `review` (the next question of a round), or `#rules`. */
 export function openNext(lab: Lab, opens: string): void {

@@ -5,7 +5,7 @@ import type { OpenedHistory } from '#app/histories/open-history.ts';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import { CyclePicture } from './CyclePicture.tsx';
 import styles from './histories.module.css';
-import { historyWords } from './words/words.ts';
+import { historyWords } from './strings/strings.ts';
 
 interface AnomaliesProps {
   readonly opened: OpenedHistory;

@@ -3,7 +3,7 @@ import { useEffect, useImperativeHandle, useRef, type Ref } from 'react';
 import { useWords } from '#ui/use-lab.ts';
 import { Chart, type ShownChart } from './chart.ts';
 import styles from './histories.module.css';
-import { historyWords } from './words/words.ts';
+import { historyWords } from './strings/strings.ts';
 
 /** What can be asked of the picture from outside. */
 export type ChartHandle = Pick<Chart, 'fit' | 'zoom' | 'pan' | 'reveal'>;

@@ -4,7 +4,7 @@ import type { OpenedHistory } from '#app/histories/open-history.ts';
 import { operationText, valueText } from './operation-text.ts';
 import { textOf, type ChartModel } from './chart-model.ts';
 import styles from './histories.module.css';
-import { historyWords } from './words/words.ts';
+import { historyWords } from './strings/strings.ts';
 
 export function Details({
   model,

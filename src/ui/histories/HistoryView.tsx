@@ -8,9 +8,9 @@ import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './histories.module.css';
-import { JudgedHistory } from './JudgedHistory.tsx';
+import { JudgedHistory } from './CheckedHistory.tsx';
 import { JudgingProgress } from './Verdict.tsx';
-import { historyWords } from './words/words.ts';
+import { historyWords } from './strings/strings.ts';
 
 export function HistoryView() {
   const lab = useLab();

@@ -4,7 +4,7 @@ import { VList, type VListHandle } from 'virtua';
 import { useWords } from '#ui/use-lab.ts';
 import { textOf, type ChartBar, type ChartModel } from './chart-model.ts';
 import styles from './histories.module.css';
-import { historyWords } from './words/words.ts';
+import { historyWords } from './strings/strings.ts';
 
 const ROW_HEIGHT = 28;
 

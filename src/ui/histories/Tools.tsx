@@ -8,8 +8,8 @@ import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import type { Axis } from './chart-model.ts';
 import styles from './histories.module.css';
-import { verdictWordsOf } from './verdict-words.ts';
-import { historyWords } from './words/words.ts';
+import { verdictWordsOf } from './verdict-strings.ts';
+import { historyWords } from './strings/strings.ts';
 
 /** Of a key or button. */
 export const ZOOM = 1.6;

@@ -7,10 +7,10 @@ import { Citation } from '#ui/references/Citation.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './histories.module.css';
-import { verdictWordsOf } from './verdict-words.ts';
+import { verdictWordsOf } from './verdict-strings.ts';
 import { operationText, valueText } from './operation-text.ts';
-import type { HistoryWords } from './words/types.ts';
-import { historyWords } from './words/words.ts';
+import type { HistoryWords } from './strings/types.ts';
+import { historyWords } from './strings/strings.ts';
 
 /** How much more patience is offered where it ended. */
 const TIMES = 10;

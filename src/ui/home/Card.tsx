@@ -1,15 +1,15 @@
 /** One protocol of the list: its running picture, its promise, what it survives and what it does not, its scenarios. */
 import { Check, ChevronDown, X } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
-import type { Exhibit } from '#model/exhibit.ts';
-import { useInteractiveLessons } from '#ui/guide/use-interactive-lessons.ts';
-import { guideWords } from '#ui/guide/words/words.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { useInteractiveLessons } from '#ui/guide/use-interactive-scenarios.ts';
+import { guideWords } from '#ui/guide/strings/strings.ts';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import { breaksWithoutRule } from '#ui/without-rule.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './home.module.css';
 import { Picture } from './Picture.tsx';
-import { homeWords } from './words/words.ts';
+import { homeWords } from './strings/strings.ts';
 
 export function Card({
   exhibit,

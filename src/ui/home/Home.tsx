@@ -1,10 +1,10 @@
 /** The list of protocols over the whole page: each as a cluster that runs, with what it promises. */
 import { GraduationCap, Pause, Play } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
-import { openLesson } from '#app/open-lesson.ts';
+import { openLesson } from '#app/open-scenario.ts';
 import { REAL_PER_VIRTUAL } from '#app/thumbnail.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
-import { exhibits, useExhibits } from '#ui/shell/exhibits.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
+import { exhibits, useExhibits } from '#ui/shell/plugins.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import { useReducedMotion } from '#ui/stage/motion.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
@@ -12,7 +12,7 @@ import controls from '#ui/theme/controls.module.css';
 import { Card, EmptyCard } from './Card.tsx';
 import styles from './home.module.css';
 import { PlacementCard } from './PlacementCard.tsx';
-import { homeWords } from './words/words.ts';
+import { homeWords } from './strings/strings.ts';
 
 export function Home() {
   const lab = useLab();

@@ -4,7 +4,7 @@
  */
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { Thumbnail } from '#app/thumbnail.ts';
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Packet, World } from '#model/world.ts';
 import { along } from '#ui/stage/lane.ts';

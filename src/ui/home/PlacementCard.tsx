@@ -9,7 +9,7 @@ import { memberColour } from '#ui/placement/colours.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './home.module.css';
-import { homeWords } from './words/words.ts';
+import { homeWords } from './strings/strings.ts';
 
 const NODES = 5;
 const KEYS = 240;

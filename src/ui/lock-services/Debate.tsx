@@ -2,15 +2,15 @@
 import { Play } from 'lucide-react';
 import { useId } from 'react';
 import { DEBATE, QUESTIONS } from '#app/lock-services/debate.ts';
-import { lockServiceWords } from '#app/lock-services/words/words.ts';
-import { beginLesson } from '#app/open-lesson.ts';
-import { lessonNamed } from '#model/exhibit.ts';
+import { lockServiceWords } from '#app/lock-services/strings/strings.ts';
+import { beginLesson } from '#app/open-scenario.ts';
+import { lessonNamed } from '#model/plugin.ts';
 import { Citation } from '#ui/references/Citation.tsx';
-import type { LoadedExhibit } from '#ui/shell/exhibits.ts';
+import type { LoadedExhibit } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './lock-services.module.css';
-import { lockServicesViewWords } from './words/words.ts';
+import { lockServicesViewWords } from './strings/strings.ts';
 
 export function Debate({ services }: { readonly services: readonly LoadedExhibit[] }) {
   const words = useWords(lockServicesViewWords).debate;

@@ -4,13 +4,13 @@ import { useId, useState } from 'react';
 import { EXPERIMENT_IDS, type ExperimentId, type LockService } from '#app/lock-services/experiments.ts';
 import { isHarmful } from '#app/lock-services/harm.ts';
 import { openCell, openCells, type Cell } from '#app/lock-services/open.ts';
-import { lockServiceWords } from '#app/lock-services/words/words.ts';
-import type { LoadedExhibit } from '#ui/shell/exhibits.ts';
+import { lockServiceWords } from '#app/lock-services/strings/strings.ts';
+import type { LoadedExhibit } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './lock-services.module.css';
 import { useColumns, type Column } from './use-columns.ts';
-import { lockServicesViewWords } from './words/words.ts';
+import { lockServicesViewWords } from './strings/strings.ts';
 
 interface Service {
   readonly name: LockService;

@@ -1,13 +1,13 @@
 /** The view `#locks`: all lock services under the same faults, and the debate about Redlock. */
 import { LOCK_SERVICES } from '#app/lock-services/experiments.ts';
-import { useExhibits } from '#ui/shell/exhibits.ts';
+import { useExhibits } from '#ui/shell/plugins.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import { Debate } from './Debate.tsx';
 import { ExperimentTable } from './ExperimentTable.tsx';
 import styles from './lock-services.module.css';
-import { lockServicesViewWords } from './words/words.ts';
+import { lockServicesViewWords } from './strings/strings.ts';
 
 export function LockServices() {
   const words = useWords(lockServicesViewWords);

@@ -4,8 +4,8 @@ import { workInSlices } from '#app/guide/in-slices.ts';
 import { EXPERIMENT_IDS, EXPERIMENTS, type ExperimentId } from '#app/lock-services/experiments.ts';
 import { measure } from '#app/lock-services/measure.ts';
 import type { Cell } from '#app/lock-services/open.ts';
-import type { Exhibit } from '#model/exhibit.ts';
-import type { LoadedExhibit } from '#ui/shell/exhibits.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import type { LoadedExhibit } from '#ui/shell/plugins.ts';
 
 export type Column = { readonly [id in ExperimentId]: Cell };
 

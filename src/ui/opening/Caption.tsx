@@ -7,11 +7,11 @@ import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/guide/guide-player.ts';
 import { Steps } from '#ui/guide/Steps.tsx';
 import { verdictOf } from '#ui/guide/verdict.ts';
-import { guideWords } from '#ui/guide/words/words.ts';
+import { guideWords } from '#ui/guide/strings/strings.ts';
 import { useMedia } from '#ui/shell/use-media.ts';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './Opening.module.css';
-import { openingWords } from './words/words.ts';
+import { openingWords } from './strings/strings.ts';
 
 /** "Pause" takes the place of "Show me": the second half of a double click is not meant for it. Real ms. */
 const DOUBLE_CLICK = 600;

@@ -13,7 +13,7 @@ import { Caption, OpeningEnd, type LeaveOpening } from './Caption.tsx';
 import styles from './Opening.module.css';
 import { OpeningStage } from './OpeningStage.tsx';
 import { pressServer } from './press.ts';
-import { openingWords } from './words/words.ts';
+import { openingWords } from './strings/strings.ts';
 
 const SENTENCES = '[data-sentences]';
 

@@ -18,7 +18,7 @@ import styles from './OpeningStage.module.css';
 import { pressServer } from './press.ts';
 import { clientPlacesAfter, type ClientPlaces } from './client-places.ts';
 import { Server } from './Server.tsx';
-import { openingWords } from './words/words.ts';
+import { openingWords } from './strings/strings.ts';
 
 /** The newest values that a server shows. */
 const SHOWN = 3;

@@ -10,7 +10,7 @@ import { epochColour } from '#ui/theme/epochs.ts';
 import { useWords } from '#ui/use-lab.ts';
 import type { Layout } from './layout.ts';
 import styles from './OpeningStage.module.css';
-import { openingWords } from './words/words.ts';
+import { openingWords } from './strings/strings.ts';
 
 interface Props {
   readonly id: string;

@@ -5,7 +5,7 @@ import { startGuide } from '#app/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
 import { rememberVisit } from '#app/opening.ts';
 import { keepPreferences } from '#app/preferences.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import { openNext } from '#ui/guide/open-next.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import { Opening } from './Opening.tsx';

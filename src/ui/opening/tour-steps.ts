@@ -1,12 +1,12 @@
 /** What the tour asks for, one part of the lab after another: when that is done, and how the tour does it itself. */
 import type { Lab } from '#app/lab.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import type { LogCell, Panel } from '#model/panels.ts';
 import type { OpenPart } from '#ui/open-part.ts';
 import { decidedAt } from '#ui/panels/decided.ts';
 import { rerun, withRuleToggled } from '#ui/panels/rules/rerun.ts';
-import type { TaskText, TourWords } from './words/types.ts';
+import type { TaskText, TourWords } from './strings/types.ts';
 
 export interface Step extends TaskText {
   /** The parts that are not there yet, as `data-part` names them. */

@@ -12,12 +12,12 @@ import type { LabState } from '#app/state.ts';
 import { FIRST_SCALE } from '#app/timeline.ts';
 import type { Trace } from '#model/trace.ts';
 import { openPartOf } from '#ui/open-part.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import { timelineCommands } from '#ui/timeline/commands.ts';
 import { following } from '#ui/timeline/viewport.ts';
 import { stepsOf, type Step } from './tour-steps.ts';
 import './tour.css';
-import { openingWords } from './words/words.ts';
+import { openingWords } from './strings/strings.ts';
 
 /** Around the run on screen, which is that of an opening. */
 export function beginTour(lab: Lab): void {

@@ -10,7 +10,7 @@ import { activeLab } from '#app/compare/comparison-status.ts';
 import { typedLine, type TypedLine } from '#app/typed-line.ts';
 import type { LabState } from '#app/state.ts';
 import { print } from '#model/text.ts';
-import { useExhibits, type LoadedExhibit } from '#ui/shell/exhibits.ts';
+import { useExhibits, type LoadedExhibit } from '#ui/shell/plugins.ts';
 import dialogs from '#ui/dialogs/dialogs.module.css';
 import controls from '#ui/theme/controls.module.css';
 import { takeTyped } from '#ui/shell/typed-ahead.ts';
@@ -19,8 +19,8 @@ import { actsOf, entriesOf, type Entry } from './entries.ts';
 import { learnEntries } from './learn-entries.ts';
 import styles from './palette.module.css';
 import { Finder } from './ranking.ts';
-import type { PaletteWords } from './words/types.ts';
-import { paletteWords } from './words/words.ts';
+import type { PaletteWords } from './strings/types.ts';
+import { paletteWords } from './strings/strings.ts';
 
 /** This many are shown: for others one more word has to be typed. */
 const MOST = 50;

@@ -1,21 +1,21 @@
 /** Everything that can be found, and what choosing it does. Other protocols join as soon as their code has come. */
-import { clusterOf } from '#app/exhibit-view.ts';
+import { clusterOf } from '#app/plugin-view.ts';
 import { nodeFaults } from '#app/faults.ts';
 import type { Lab } from '#app/lab.ts';
-import { beginLesson } from '#app/open-lesson.ts';
+import { beginLesson } from '#app/open-scenario.ts';
 import type { LabState } from '#app/state.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { perform } from '#ui/faults/perform.ts';
 import { faultLabel } from '#ui/faults/target.ts';
-import { faultWords } from '#ui/faults/words/words.ts';
+import { faultWords } from '#ui/faults/strings/strings.ts';
 import { commands } from '#ui/shell/commands.ts';
 import { shownKey } from '#ui/shell/time-commands.ts';
-import { shellWords } from '#ui/shell/words/words.ts';
+import { shellWords } from '#ui/shell/strings/strings.ts';
 import type { Findable } from './ranking.ts';
 import { showItem } from './show-item.ts';
-import type { FoundKind } from './words/types.ts';
-import { paletteWords } from './words/words.ts';
+import type { FoundKind } from './strings/types.ts';
+import { paletteWords } from './strings/strings.ts';
 
 export interface Entry extends Findable {
   readonly id: string;

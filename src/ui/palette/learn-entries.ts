@@ -1,16 +1,16 @@
 /** What the view `#learn` has. The code that opens a lesson or a challenge is fetched when one is chosen. */
 import { CLAIM_IDS } from '#app/claims/claims.ts';
-import { claimWords } from '#app/claims/words/words.ts';
+import { claimWords } from '#app/claims/strings/strings.ts';
 import { COURSE } from '#app/course/course.ts';
-import { courseWords } from '#app/course/words/words.ts';
+import { courseWords } from '#app/course/strings/strings.ts';
 import { CHALLENGES } from '#app/exercises/challenges.ts';
-import { exerciseWords } from '#app/exercises/words/words.ts';
+import { exerciseWords } from '#app/exercises/strings/strings.ts';
 import type { LabState } from '#app/state.ts';
 import { showClaimCard } from '#ui/claims/address.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import { WEIGHTS, type Entry } from './entries.ts';
-import type { FoundKind } from './words/types.ts';
-import { paletteWords } from './words/words.ts';
+import type { FoundKind } from './strings/types.ts';
+import { paletteWords } from './strings/strings.ts';
 
 /** A frame has no such view. */
 export function learnEntries({ language, embedded }: Pick<LabState, 'language' | 'embedded'>): readonly Entry[] {

@@ -2,12 +2,12 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/in-place-host.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { exhibits } from '#protocols/index.ts';
 import { actsOf, entriesOf } from './entries.ts';
 import { learnEntries } from './learn-entries.ts';
 import { Finder, type Findable } from './ranking.ts';
-import { paletteWords } from './words/words.ts';
+import { paletteWords } from './strings/strings.ts';
 
 let all: readonly Exhibit[];
 

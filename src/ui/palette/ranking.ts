@@ -2,7 +2,7 @@
  * Finds things by what people type: words in any order, begun or misspelt, and the names that others have for the same
  * thing. All words must be found; where nothing has them all, those that have most.
  */
-import type { PaletteWords, Synonym } from './words/types.ts';
+import type { PaletteWords, Synonym } from './strings/types.ts';
 
 export interface Findable {
   /** What it is called: a word here counts most. */

@@ -1,7 +1,7 @@
 /** Shows a rule, a law or a setting in the details, among the others of its protocol. */
 import { comparisonOf } from '#app/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { openPartOf, type Item } from '#ui/open-part.ts';
 
 /** That of another protocol is shown beside its first scenario. */

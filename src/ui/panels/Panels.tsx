@@ -14,7 +14,7 @@ import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { openPartOf } from '#ui/open-part.ts';
 import { useCatalogue, useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
 import { useToDecision } from './decided.ts';
-import { ExhibitPanel } from './ExhibitPanel.tsx';
+import { ExhibitPanel } from './PluginPanel.tsx';
 import { useNow } from './now.ts';
 import styles from './Panels.module.css';
 import { MORE_TABS, ownTabs, type MoreTabId, type OwnTab } from './tabs.ts';
@@ -22,7 +22,7 @@ import { haveEpochs } from './terms/epochs.ts';
 import { useActingRow } from './use-acting-row.ts';
 import { Announcer } from './why/Announcer.tsx';
 import { WhyCard } from './why/WhyCard.tsx';
-import { panelWords } from './words/words.ts';
+import { panelWords } from './strings/strings.ts';
 
 const fetchMore = () => import('./MoreTabs.tsx');
 const TabTips = lazyPart(async () => (await import('#ui/glossary/TabTips.tsx')).TabTips);

@@ -6,7 +6,7 @@ import dialogs from '#ui/dialogs/dialogs.module.css';
 import { pageAddress } from '#ui/page-address.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import { drawPicture, type PictureOptions } from './draw.ts';
 import { PictureFields } from './PictureFields.tsx';
 import styles from './pictures.module.css';
@@ -15,7 +15,7 @@ import { endOfRun, mistakeIn, optionsOf, suggestedSettings } from './settings.ts
 import { dataUrlOf } from './svg.ts';
 import { useResult } from './use-result.ts';
 import { useSaving, type Saving } from './use-saving.ts';
-import { pictureWords } from './words/words.ts';
+import { pictureWords } from './strings/strings.ts';
 
 export function PictureDialog() {
   const lab = useLab();

@@ -6,7 +6,7 @@ import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import { endOfRun, LONGEST_CAPTION, mistakeIn, usesRange, type Settings } from './settings.ts';
 import { SECONDS } from './time-range.ts';
-import { pictureWords } from './words/words.ts';
+import { pictureWords } from './strings/strings.ts';
 
 interface Props {
   readonly settings: Settings;

@@ -5,7 +5,7 @@ import type { Millis } from '#model/protocol.ts';
 import { clipped } from '#ui/stage/labels.ts';
 import type { Size } from '#ui/stage/layout.ts';
 import { paletteOf, type Palette } from '#ui/timeline/palette.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import { plainColour } from './colours.ts';
 import { drawFooter, MARGIN } from './footer.ts';
 import { OffscreenStage } from './offscreen-stage.tsx';

@@ -1,6 +1,6 @@
 /** The time line as SVG: the page's painters, on a context that records. */
 import { Context } from 'svgcanvas';
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import type { TimelineState } from '#app/timeline.ts';
 import { clipped } from '#ui/stage/labels.ts';
@@ -12,7 +12,7 @@ import { sceneOf } from '#ui/timeline/scene-of.ts';
 import { alongOf, write, type Scene, type Sheet } from '#ui/timeline/scene.ts';
 import { extendTracks, tracksOf } from '#ui/timeline/tracks.ts';
 import { fitted } from '#ui/timeline/viewport.ts';
-import { timelineWords } from '#ui/timeline/words/words.ts';
+import { timelineWords } from '#ui/timeline/strings/strings.ts';
 import type { TimeRange } from './time-range.ts';
 
 export type TimelineFilter = Pick<TimelineState, 'query' | 'hideHeartbeats' | 'order'>;

@@ -7,7 +7,7 @@ import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 export function ChangeHistory() {
   const words = useWords(placementViewWords);

@@ -3,14 +3,14 @@ import { useEffect, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { placement, select } from '#app/placement/placement-store.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
-import type { Answer, Survey } from '#placement/lab/survey.ts';
+import type { Answer, Survey } from '#placement/lab/stats.ts';
 import { useReducedMotion } from '#ui/stage/motion.ts';
 import { useWords } from '#ui/use-lab.ts';
 import { PlacementChart } from './chart.ts';
 import type { Spot } from './geometry.ts';
 import styles from './placement.module.css';
-import type { PlacementViewWords } from './words/types.ts';
-import { placementViewWords } from './words/words.ts';
+import type { PlacementViewWords } from './strings/types.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 export function ChartView({
   name,

@@ -8,7 +8,7 @@ import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import { NumberField } from './NumberField.tsx';
 import styles from './placement.module.css';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 const KINDS = ['uniform', 'sequential', 'zipf', 'pasted'] as const satisfies readonly KeyPlan['kind'][];
 

@@ -3,14 +3,14 @@ import { X } from 'lucide-react';
 import { useStore } from 'zustand';
 import { followKey, placement } from '#app/placement/placement-store.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
-import type { Followed } from '#placement/lab/survey.ts';
+import type { Followed } from '#placement/lab/stats.ts';
 import { schemeNamed } from '#placement/schemes.ts';
-import { placementWords, stepText } from '#placement/words/words.ts';
+import { placementWords, stepText } from '#placement/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import { memberColour } from './colours.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 export function KeyLookup() {
   const words = useWords(placementViewWords).follow;

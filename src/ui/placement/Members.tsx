@@ -11,7 +11,7 @@ import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import { memberColour } from './colours.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 const ROW = 30;
 const ROWS = 7;

@@ -1,13 +1,13 @@
 /** One scheme: its picture, and the numbers by which schemes are compared. */
-import { appWords } from '#app/words/words.ts';
+import { appWords } from '#app/strings/strings.ts';
 import type { Pane } from '#placement/lab/plan.ts';
-import type { Answer, Survey, SurveyError } from '#placement/lab/survey.ts';
-import { placementWords } from '#placement/words/words.ts';
+import type { Answer, Survey, SurveyError } from '#placement/lab/stats.ts';
+import { placementWords } from '#placement/strings/strings.ts';
 import { useWords } from '#ui/use-lab.ts';
 import { ChartView } from './ChartView.tsx';
 import { SchemeFigures } from './SchemeFigures.tsx';
 import styles from './placement.module.css';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 export function PaneView({
   pane,

@@ -17,7 +17,7 @@ import { PaneView } from './PaneView.tsx';
 import styles from './placement.module.css';
 import { PlanForm } from './PlanForm.tsx';
 import { ChangeHistory } from './ChangeHistory.tsx';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 const PlacementLesson = lazyPart(async () => (await import('#ui/course/PlacementLesson.tsx')).PlacementLesson);
 

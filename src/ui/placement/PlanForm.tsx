@@ -8,7 +8,7 @@ import { KeyChoice } from './KeyChoice.tsx';
 import { NumberField } from './NumberField.tsx';
 import styles from './placement.module.css';
 import { SchemeChoice } from './SchemeChoice.tsx';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 export function PlanForm() {
   const words = useWords(placementViewWords);

@@ -3,14 +3,14 @@ import { Check, X } from 'lucide-react';
 import type { Setting } from '#model/protocol.ts';
 import type { Pane } from '#placement/lab/plan.ts';
 import { SCHEMES, schemeNamed } from '#placement/schemes.ts';
-import { placementWords } from '#placement/words/words.ts';
+import { placementWords } from '#placement/strings/strings.ts';
 import { Citation } from '#ui/references/Citation.tsx';
 import { valueText } from '#ui/value-text.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import { NumberField } from './NumberField.tsx';
 import styles from './placement.module.css';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 export function SchemeChoice({
   label,

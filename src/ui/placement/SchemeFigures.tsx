@@ -1,9 +1,9 @@
 /** What a scheme costs and moves: against the least possible, hash mod N, and what theory expects. */
 import { area, curveBasis, scaleLinear } from 'd3';
-import type { Survey } from '#placement/lab/survey.ts';
+import type { Survey } from '#placement/lab/stats.ts';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 export function SchemeFigures({ survey }: { readonly survey: Survey }) {
   const words = useWords(placementViewWords);

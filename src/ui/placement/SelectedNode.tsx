@@ -9,7 +9,7 @@ import { TextInput } from '#ui/dialogs/TextInput.tsx';
 import { useWords } from '#ui/use-lab.ts';
 import { memberColour } from './colours.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './words/words.ts';
+import { placementViewWords } from './strings/strings.ts';
 
 export function SelectedNode() {
   const words = useWords(placementViewWords);

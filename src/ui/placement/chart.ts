@@ -1,6 +1,6 @@
 /** The canvas of one placement: drawn when something changed, and while keys travel after a change. */
 import { easeCubicInOut } from 'd3';
-import type { Survey } from '#placement/lab/survey.ts';
+import type { Survey } from '#placement/lab/stats.ts';
 import { onThemeChange, paletteOf, type Palette } from '#ui/timeline/palette.ts';
 import { memberColour } from './colours.ts';
 import { geometryOf, highest, placeAt, type Geometry, type Spot } from './geometry.ts';

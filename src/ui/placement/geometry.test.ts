@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newMembers } from '#placement/lab/plan.ts';
-import { Surveyor, type Survey } from '#placement/lab/survey.ts';
+import { Surveyor, type Survey } from '#placement/lab/stats.ts';
 import { RING_WIDTH, barSpot, geometryOf, keySpot, onCircle, placeAt, rangeBox, slotSpot } from './geometry.ts';
 
 const surveyed = (scheme: string, count = 7): Survey => {

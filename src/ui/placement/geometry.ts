@@ -1,6 +1,6 @@
 /** Where everything of a placement stands on its canvas; px, pure functions. */
 import { fmix32 } from '#base/prng.ts';
-import type { Survey } from '#placement/lab/survey.ts';
+import type { Survey } from '#placement/lab/stats.ts';
 
 export interface Box {
   readonly x: number;

@@ -1,5 +1,5 @@
 /** One frame's worth of all that the painters of a placement look at. */
-import type { Survey } from '#placement/lab/survey.ts';
+import type { Survey } from '#placement/lab/stats.ts';
 import type { Palette } from '#ui/timeline/palette.ts';
 import type { Geometry } from './geometry.ts';
 

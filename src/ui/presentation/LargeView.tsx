@@ -1,7 +1,7 @@
 /** One run, enlarged: the lab's own stage, panels or time line. */
 import type { LockPanel, Panel } from '#model/panels.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
-import { ExhibitPanel } from '#ui/panels/ExhibitPanel.tsx';
+import { ExhibitPanel } from '#ui/panels/PluginPanel.tsx';
 import { logsAmong, type LogRows } from '#ui/panels/logs/log-table.ts';
 import { LogTable } from '#ui/panels/logs/LogTable.tsx';
 import { useNow } from '#ui/panels/now.ts';
@@ -11,8 +11,8 @@ import { SpaceTime } from '#ui/timeline/SpaceTime.tsx';
 import { useCatalogue, useView, useWords } from '#ui/use-lab.ts';
 import { largeLayout } from './large-layout.ts';
 import styles from './presentation.module.css';
-import type { PresentationWords } from './words/types.ts';
-import { presentationWords } from './words/words.ts';
+import type { PresentationWords } from './strings/types.ts';
+import { presentationWords } from './strings/strings.ts';
 
 const SentenceAndBars = lazyPart(async () => (await import('#ui/panels/kinds/locks/Locks.tsx')).SentenceAndBars);
 

@@ -1,14 +1,14 @@
 /** The few controls of a presentation. Everything else is found by the search, or has its usual key. */
 import { Eye, EyeOff, Search, X } from 'lucide-react';
 import { Transport } from '#ui/shell/Transport.tsx';
-import { shellWords } from '#ui/shell/words/words.ts';
+import { shellWords } from '#ui/shell/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { IconButton } from '#ui/theme/IconButton.tsx';
 import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
 import type { ViewName } from './LargeView.tsx';
 import styles from './presentation.module.css';
 import { togglePresentation } from './toggle.ts';
-import { presentationWords } from './words/words.ts';
+import { presentationWords } from './strings/strings.ts';
 
 interface Props {
   readonly views: readonly ViewName[];

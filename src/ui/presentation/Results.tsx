@@ -1,9 +1,9 @@
 /** What the judges say of the moment on screen. */
 import { CircleX, ShieldCheck } from 'lucide-react';
-import { lawStatuses } from '#ui/panels/laws/law-status.ts';
+import { lawStatuses } from '#ui/panels/properties/property-status.ts';
 import { useNow } from '#ui/panels/now.ts';
 import { Verdict } from '#ui/strip/Verdict.tsx';
-import { stripWords } from '#ui/strip/words/words.ts';
+import { stripWords } from '#ui/strip/strings/strings.ts';
 import { useCatalogue, useWords } from '#ui/use-lab.ts';
 import styles from './presentation.module.css';
 

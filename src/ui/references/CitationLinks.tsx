@@ -4,7 +4,7 @@ import { partsOf, type Reference } from '#app/references/references.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './references.module.css';
-import { referenceWords } from './words/words.ts';
+import { referenceWords } from './strings/strings.ts';
 
 const References = lazyPart(async () => (await import('./References.tsx')).References);
 

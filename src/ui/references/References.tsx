@@ -4,7 +4,7 @@ import { REFERENCES, type Reference } from '#app/references/references.ts';
 import { DialogFrame } from '#ui/dialogs/DialogFrame.tsx';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './references.module.css';
-import { referenceWords } from './words/words.ts';
+import { referenceWords } from './strings/strings.ts';
 
 /** `cited`: its name, or null; `close`: if it stands over a view. */
 export function References({

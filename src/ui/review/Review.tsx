@@ -6,10 +6,10 @@ import { askAboutLessons, askAboutScenario } from '#app/review/round.ts';
 import { dueLessons, reviewsOf, ROUND } from '#app/review/schedule.ts';
 import learn from '#ui/course/learn.module.css';
 import { LearnSection } from '#ui/course/LearnSection.tsx';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
-import { reviewSectionWords } from './words/words.ts';
+import { reviewSectionWords } from './strings/strings.ts';
 
 const newSeed = (): number => 1_000 + (Date.now() % 1_000_000);
 

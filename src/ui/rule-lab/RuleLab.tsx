@@ -3,14 +3,14 @@
  */
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
 import { VIOLATIONS } from '#app/rule-lab/violations.ts';
-import { useExhibits, type LoadedExhibit } from '#ui/shell/exhibits.ts';
+import { useExhibits, type LoadedExhibit } from '#ui/shell/plugins.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import { matches, rowsOf, type Row } from './rows.ts';
 import styles from './rule-lab.module.css';
 import { RuleRow } from './RuleRow.tsx';
-import { ruleLabWords } from './words/words.ts';
+import { ruleLabWords } from './strings/strings.ts';
 
 export function RuleLab() {
   const words = useWords(ruleLabWords);

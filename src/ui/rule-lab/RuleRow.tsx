@@ -2,15 +2,15 @@
 import { Play, Radar } from 'lucide-react';
 import { useId } from 'react';
 import { watchViolation } from '#app/rule-lab/watch.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { Citation } from '#ui/references/Citation.tsx';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import { searchFor } from './search-for.ts';
 import type { Row } from './rows.ts';
 import styles from './rule-lab.module.css';
-import { ruleLabWords } from './words/words.ts';
+import { ruleLabWords } from './strings/strings.ts';
 
 export function RuleRow({ row, exhibit }: { readonly row: Row; readonly exhibit: Exhibit }) {
   const lab = useLab();

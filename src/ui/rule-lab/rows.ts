@@ -1,7 +1,7 @@
 /** What a row of the rule lab shows. */
-import { lawTitle } from '#app/searching/law-words.ts';
+import { lawTitle } from '#app/explore/property-strings.ts';
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId } from '#model/protocol.ts';
 

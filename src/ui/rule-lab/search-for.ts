@@ -1,7 +1,7 @@
 /** A search for what breaks without a rule, begun at once; the way in which one was found before is the way to go. */
 import type { Lab } from '#app/lab.ts';
-import { searching } from '#app/searching/searching.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import { searching } from '#app/explore/explore.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Row } from './rows.ts';
 
 export function searchFor(

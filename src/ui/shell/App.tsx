@@ -7,13 +7,13 @@ import { Stage } from '#ui/stage/Stage.tsx';
 import { Strip } from '#ui/strip/Strip.tsx';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './App.module.css';
-import { withExplanations } from './exhibits.ts';
+import { withExplanations } from './plugins.ts';
 import { takeKeyboard } from './keyboard-owner.ts';
 import { Notices } from './Notices.tsx';
 import { TopBar } from './TopBar.tsx';
 import { useMedia } from './use-media.ts';
 import { useRootAttributes } from './use-root-attributes.ts';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 // The cluster first: what explains it follows as soon as it lives.
 const Desk = lazyPart(async () => (await withExplanations(import('./Desktop.tsx'))).Desktop);
@@ -27,7 +27,7 @@ const VIEW_PARTS: { readonly [view in ViewName]: React.ComponentType } = {
   placement: lazyPart(async () => (await import('#ui/placement/Placement.tsx')).Placement),
   locks: lazyPart(async () => (await import('#ui/lock-services/LockServices.tsx')).LockServices),
   rules: lazyPart(async () => (await import('#ui/rule-lab/RuleLab.tsx')).RuleLab),
-  search: lazyPart(async () => (await import('#ui/search/Search.tsx')).Search),
+  search: lazyPart(async () => (await import('#ui/explore/Explore.tsx')).Search),
   trace: lazyPart(async () => (await import('#ui/traces/TraceView.tsx')).TraceView),
   history: lazyPart(async () => (await import('#ui/histories/HistoryView.tsx')).HistoryView),
 };

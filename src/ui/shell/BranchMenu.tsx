@@ -5,7 +5,7 @@ import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { commandOf, isOffered } from './commands.ts';
 import { shownKey } from './time-commands.ts';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
   const lab = useLab();

@@ -1,7 +1,7 @@
 /** On a desk everything at once, in areas whose borders can be dragged and moved by arrow keys. */
 import { useEffect } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
-import { clusterOf } from '#app/exhibit-view.ts';
+import { clusterOf } from '#app/plugin-view.ts';
 import { LIMITS } from '#model/world.ts';
 import { useComparison } from '#ui/compare/use-comparison.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
@@ -15,7 +15,7 @@ import { useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './App.module.css';
 import { useKeys } from './keys.ts';
 import { useMedia } from './use-media.ts';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 const DesktopPair = lazyPart(async () => (await import('#ui/compare/DesktopPair.tsx')).DesktopPair);
 

@@ -5,7 +5,7 @@
 import { Component, type ReactNode } from 'react';
 import type { Lab } from '#app/lab.ts';
 import { LabContext } from '#ui/use-lab.ts';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 export class LoadErrorBoundary extends Component<{ readonly children: ReactNode }> {
   static override readonly contextType = LabContext;

@@ -8,7 +8,7 @@ import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { commandOf, isOffered } from './commands.ts';
 import { shownKey, type CommandId } from './time-commands.ts';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 const SECTIONS: readonly (readonly CommandId[])[] = [
   ['undo', 'redo'],

@@ -6,12 +6,12 @@ import { isAttached } from '#app/branch.ts';
 import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
-import { appWords } from '#app/words/words.ts';
+import { appWords } from '#app/strings/strings.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './Notices.module.css';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 export function Notices() {
   const lab = useLab();
@@ -84,8 +84,8 @@ export function Notices() {
   );
 }
 
-const AttachedBar = lazyPart(async () => (await import('#ui/attached/AttachedBar.tsx')).AttachedBar);
-const LessonLine = lazyPart(async () => (await import('./LessonLine.tsx')).LessonLine);
+const AttachedBar = lazyPart(async () => (await import('#ui/attach/AttachedBar.tsx')).AttachedBar);
+const LessonLine = lazyPart(async () => (await import('./ScenarioLine.tsx')).LessonLine);
 const ExerciseBar = lazyPart(async () => (await import('#ui/exercises/ExerciseBar.tsx')).ExerciseBar);
 const LessonBar = lazyPart(async () => (await import('#ui/course/LessonBar.tsx')).LessonBar);
 const GuideBar = lazyPart(async () => (await import('#ui/guide/GuideBar.tsx')).GuideBar);

@@ -16,7 +16,7 @@ import styles from './App.module.css';
 import { useKeys } from './keys.ts';
 import { PhoneTabs } from './PhoneTabs.tsx';
 import { Transport } from './Transport.tsx';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 const PhonePair = lazyPart(async () => (await import('#ui/compare/PhonePair.tsx')).PhonePair);
 

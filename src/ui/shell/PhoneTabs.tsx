@@ -3,7 +3,7 @@ import { Network, ListTree, Waypoints } from 'lucide-react';
 import type { OpenPart } from '#ui/open-part.ts';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './PhoneTabs.module.css';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 const TABS = [
   ['stage', Network],

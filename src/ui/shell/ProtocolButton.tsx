@@ -4,7 +4,7 @@ import type { ComponentProps } from 'react';
 import controls from '#ui/theme/controls.module.css';
 import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './TopBar.module.css';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 export function ProtocolButton(properties: ComponentProps<'button'>) {
   const words = useWords(shellWords);

@@ -1,16 +1,16 @@
 /** What runs and on how many nodes: both can be chosen. Another protocol begins with its first lesson. */
 import { Menu } from '@base-ui/react/menu';
-import { openLesson } from '#app/open-lesson.ts';
+import { openLesson } from '#app/open-scenario.ts';
 import { resized } from '#app/resize.ts';
 import { LIMITS } from '#model/world.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { commandOf } from './commands.ts';
 import { shownKey } from './time-commands.ts';
-import { exhibits, useExhibits } from './exhibits.ts';
+import { exhibits, useExhibits } from './plugins.ts';
 import styles from './ProtocolMenu.module.css';
 import { ProtocolButton } from './ProtocolButton.tsx';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 const SIZES = Array.from({ length: LIMITS.servers }, (_, i) => i + 1);
 

@@ -5,15 +5,15 @@ import { useStore } from 'zustand';
 import { exerciseOn } from '#app/exercises/exercise-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
-import { beginLesson } from '#app/open-lesson.ts';
-import { useInteractiveLessons } from '#ui/guide/use-interactive-lessons.ts';
-import { guideWords } from '#ui/guide/words/words.ts';
+import { beginLesson } from '#app/open-scenario.ts';
+import { useInteractiveLessons } from '#ui/guide/use-interactive-scenarios.ts';
+import { guideWords } from '#ui/guide/strings/strings.ts';
 import { useLab, useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import { breaksWithoutRule } from '#ui/without-rule.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './ScenarioPicker.module.css';
 import bar from './TopBar.module.css';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 const OWN = '';
 

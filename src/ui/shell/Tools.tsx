@@ -6,9 +6,9 @@ import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { BranchMenu } from './BranchMenu.tsx';
 import { shownKey } from './time-commands.ts';
 import { MainMenu } from './MainMenu.tsx';
-import { SearchButton } from './SearchButton.tsx';
+import { SearchButton } from './ExploreButton.tsx';
 import styles from './TopBar.module.css';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 export function Tools({ narrow }: { readonly narrow: boolean }) {
   const lab = useLab();

@@ -10,10 +10,10 @@ import { shownKey } from './time-commands.ts';
 import { Transport } from './Transport.tsx';
 import styles from './TopBar.module.css';
 import { useFittingItems } from './use-fitting-items.ts';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 const ProtocolMenu = lazyPart(async () => (await import('./ProtocolMenu.tsx')).ProtocolMenu);
-const Subject = lazyPart(async () => (await import('#ui/attached/AttachedBar.tsx')).Subject);
+const Subject = lazyPart(async () => (await import('#ui/attach/AttachedBar.tsx')).Subject);
 const Tools = lazyPart(async () => (await import('./Tools.tsx')).Tools);
 const ScenarioPicker = lazyPart(async () => (await import('./ScenarioPicker.tsx')).ScenarioPicker);
 

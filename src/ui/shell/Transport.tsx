@@ -2,12 +2,12 @@
 import { Pause, Play, SkipForward, StepBack, StepForward, SkipBack } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { SPEEDS } from './speeds.ts';
 import { shownKey, timeCommands, type CommandId } from './time-commands.ts';
 import styles from './Transport.module.css';
-import { shellWords } from './words/words.ts';
+import { shellWords } from './strings/strings.ts';
 
 export function Transport() {
   const words = useWords(shellWords);

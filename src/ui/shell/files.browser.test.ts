@@ -8,7 +8,7 @@ import { InPlaceHost } from '#hosts/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import { App } from './App.tsx';
-import { provideExhibits } from './exhibits.ts';
+import { provideExhibits } from './plugins.ts';
 import { openBlob } from './files.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';

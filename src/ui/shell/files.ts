@@ -5,11 +5,11 @@ import type { Lab } from '#app/lab.ts';
 import { admitFile, textOfFile } from '#app/file-text.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
-import { beginLesson } from '#app/open-lesson.ts';
-import { appWords } from '#app/words/words.ts';
+import { beginLesson } from '#app/open-scenario.ts';
+import { appWords } from '#app/strings/strings.ts';
 import { TextError } from '#model/sentence.ts';
-import { followerOf } from '#ui/attached/use-live.ts';
-import { exhibits } from './exhibits.ts';
+import { followerOf } from '#ui/attach/use-live.ts';
+import { exhibits } from './plugins.ts';
 
 /** Downloads the branch on screen, or both runs of a comparison, as a readable file. */
 export async function saveFile(lab: Lab): Promise<void> {

@@ -11,7 +11,7 @@ import { hasNotStarted, stateName } from './names.ts';
 import { shortResult, type Operation } from './operations.ts';
 import styles from './stage.module.css';
 import { keyOf } from './stops.ts';
-import type { StageWords } from './words/types.ts';
+import type { StageWords } from './strings/types.ts';
 
 interface Props {
   readonly place: Place;

@@ -5,7 +5,7 @@ import type { Layout } from './layout.ts';
 import { bearing, laneBetween, type Place, type Point } from './lane.ts';
 import styles from './stage.module.css';
 import type { Draft } from './use-draw.ts';
-import type { StageWords } from './words/types.ts';
+import type { StageWords } from './strings/types.ts';
 
 function path(points: readonly Point[]): string {
   return points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x},${y}`).join('');

@@ -12,7 +12,7 @@ import type { Layout } from './layout.ts';
 import { linkName, linkDeviations } from './names.ts';
 import styles from './stage.module.css';
 import { keyOf } from './stops.ts';
-import type { StageWords } from './words/types.ts';
+import type { StageWords } from './strings/types.ts';
 
 export type Pair = readonly [NodeId, NodeId];
 

@@ -1,12 +1,12 @@
 /** What can be done to the selected message, right beside it; it stays with its message as time goes on. */
 import { useRef } from 'react';
-import { explainRefusal } from '#model/words/words.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { perform } from '#ui/faults/perform.ts';
 import { faultLabel, keyLabel, targetLabel } from '#ui/faults/target.ts';
 import { useFaults } from '#ui/faults/use-faults.ts';
-import { faultWords } from '#ui/faults/words/words.ts';
+import { faultWords } from '#ui/faults/strings/strings.ts';
 import { fractionAt } from './flight.ts';
 import { boxAround, leastCovered, placeBox, type Box } from './labels.ts';
 import { along, type Point } from './lane.ts';

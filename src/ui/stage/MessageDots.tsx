@@ -10,7 +10,7 @@ import { laneOf, type Layout } from './layout.ts';
 import { lookOfMessage } from './looks.ts';
 import { useMoving } from './motion.ts';
 import styles from './stage.module.css';
-import type { StageWords } from './words/types.ts';
+import type { StageWords } from './strings/types.ts';
 
 interface Props {
   readonly flights: readonly Flight[];

@@ -9,7 +9,7 @@ import type { Lane, Point } from './lane.ts';
 import type { Layout } from './layout.ts';
 import { MessageSign } from './MessageSign.tsx';
 import styles from './stage.module.css';
-import type { StageWords } from './words/types.ts';
+import type { StageWords } from './strings/types.ts';
 
 /** What of a mark changes with time: written straight to the document. */
 export interface MarkParts {

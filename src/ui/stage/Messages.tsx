@@ -13,7 +13,7 @@ import { lookOfMessage } from './looks.ts';
 import { MessageMark, type MarkParts } from './MessageMark.tsx';
 import { useMoving, useReducedMotion } from './motion.ts';
 import { keyOf } from './stops.ts';
-import type { StageWords } from './words/types.ts';
+import type { StageWords } from './strings/types.ts';
 
 const Crowd = lazyPart(async () => (await import('./MessageDots.tsx')).MessageDots);
 

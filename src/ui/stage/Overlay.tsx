@@ -7,7 +7,7 @@ import controls from '#ui/theme/controls.module.css';
 import { sizesText } from './groups.ts';
 import styles from './stage.module.css';
 import type { Scene } from './use-scene.ts';
-import { stageWords } from './words/words.ts';
+import { stageWords } from './strings/strings.ts';
 
 const Legend = lazyPart(async () => (await import('./Legend.tsx')).Legend);
 

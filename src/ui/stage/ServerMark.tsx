@@ -14,7 +14,7 @@ import type { Place } from './lane.ts';
 import { hasNotStarted, stateName } from './names.ts';
 import styles from './stage.module.css';
 import { keyOf } from './stops.ts';
-import type { StageWords } from './words/types.ts';
+import type { StageWords } from './strings/types.ts';
 
 interface Props {
   readonly place: Place;

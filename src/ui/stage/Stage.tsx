@@ -36,7 +36,7 @@ import type { Draft, useDraw } from './use-draw.ts';
 import type { useRoving } from './use-roving.ts';
 import { useScene, type Scene } from './use-scene.ts';
 import { useSize } from './use-size.ts';
-import { stageWords } from './words/words.ts';
+import { stageWords } from './strings/strings.ts';
 
 const MessageActions = lazyPart(async () => (await import('./MessageActions.tsx')).MessageActions);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { legendOf } from './Legend.tsx';
-import { stageWords } from './words/words.ts';
+import { stageWords } from './strings/strings.ts';
 
 const words = stageWords.en;
 const shown = (...args: Parameters<typeof legendOf>) => legendOf(...args).map(({ mark, text }) => [mark, text]);

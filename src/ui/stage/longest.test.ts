@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Lesson } from '#model/exhibit.ts';
+import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Moment } from '#model/world.ts';
 import { exhibits } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { replayLesson } from '#testing/lesson-run.ts';
+import { replayLesson } from '#testing/scenario-run.ts';
 import { sweep } from '#testing/sweep.ts';
 import { longestTimeout } from './longest.ts';
 

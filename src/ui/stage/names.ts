@@ -1,8 +1,8 @@
 /** What a screen reader says of what stands on the stage: role, state and term, always in this order. */
-import type { Catalogue } from '#model/exhibit.ts';
+import type { Catalogue } from '#model/plugin.ts';
 import type { NodeView } from '#model/view.ts';
 import type { Link, NodeRecord } from '#model/world.ts';
-import type { StageWords } from './words/types.ts';
+import type { StageWords } from './strings/types.ts';
 
 export function serverName(
   words: StageWords,

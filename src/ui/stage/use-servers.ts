@@ -1,12 +1,12 @@
 /** The servers as menus and dialogs name them, and which of them can still reach each other. */
-import { clusterOf } from '#app/exhibit-view.ts';
+import { clusterOf } from '#app/plugin-view.ts';
 import { momentOf } from '#app/state.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useCatalogue, useLabState, useView, useWords } from '#ui/use-lab.ts';
 import { groupsOf, isCut, type Groups } from './groups.ts';
 import { lookOfNode } from './looks.ts';
 import { epochName, stateName } from './names.ts';
-import { stageWords } from './words/words.ts';
+import { stageWords } from './strings/strings.ts';
 
 /** `name`: 'n3, leader, term 2'. `store`: see `NodeView`. */
 export function useServers(): readonly { readonly id: NodeId; readonly name: string; readonly store: boolean }[] {

@@ -5,7 +5,7 @@
 import { CircleX, Clock3, PauseCircle, ShieldCheck } from 'lucide-react';
 import { useMemo, useRef } from 'react';
 import { isAttached, type Branch } from '#app/branch.ts';
-import { clusterOf } from '#app/exhibit-view.ts';
+import { clusterOf } from '#app/plugin-view.ts';
 import { idleLinesAt } from '#app/idle-lines.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { Deferred } from '#ui/deferred.tsx';
@@ -13,15 +13,15 @@ import { LaterWordTips } from '#ui/glossary/LaterWordTips.tsx';
 import { lazyPart } from '#ui/lazy.tsx';
 import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import { waitingIn } from '#ui/panels/clients/operations.ts';
-import { LawIcon } from '#ui/panels/laws/LawIcon.tsx';
-import { lawStatuses, type LawStatus } from '#ui/panels/laws/law-status.ts';
+import { LawIcon } from '#ui/panels/properties/PropertyIcon.tsx';
+import { lawStatuses, type LawStatus } from '#ui/panels/properties/property-status.ts';
 import { useNow, type Now } from '#ui/panels/now.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import styles from './Strip.module.css';
 import { waitingReason } from './waiting.ts';
 import { Verdict } from './Verdict.tsx';
-import type { StripWords } from './words/types.ts';
-import { stripWords } from './words/words.ts';
+import type { StripWords } from './strings/types.ts';
+import { stripWords } from './strings/strings.ts';
 
 const SummaryPopover = lazyPart(async () => (await import('./SummaryPopover.tsx')).SummaryPopover);
 

@@ -3,15 +3,15 @@ import { isAttached } from '#app/branch.ts';
 import { idleLinesAt } from '#app/idle-lines.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/words/words.ts';
-import { LawIcon } from '#ui/panels/laws/LawIcon.tsx';
-import type { LawStatus } from '#ui/panels/laws/law-status.ts';
+import { measureWords } from '#ui/strings/strings.ts';
+import { LawIcon } from '#ui/panels/properties/PropertyIcon.tsx';
+import type { LawStatus } from '#ui/panels/properties/property-status.ts';
 import type { History, Now } from '#ui/panels/now.ts';
 import styles from './Strip.module.css';
 import { Verdict } from './Verdict.tsx';
-import { stripWords } from './words/words.ts';
+import { stripWords } from './strings/strings.ts';
 
 /** `waiting`: a line for each operation that waits. */
 export function StripDetails({

@@ -4,7 +4,7 @@ import { useRef } from 'react';
 import { useWords } from '#ui/use-lab.ts';
 import { StripDetails } from './StripDetails.tsx';
 import styles from './Strip.module.css';
-import { stripWords } from './words/words.ts';
+import { stripWords } from './strings/strings.ts';
 
 export function SummaryPopover({
   label,

@@ -4,7 +4,7 @@ import { goToFirstWrong } from '#ui/panels/clients/first-wrong.ts';
 import type { Now } from '#ui/panels/now.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './Strip.module.css';
-import { stripWords } from './words/words.ts';
+import { stripWords } from './strings/strings.ts';
 
 interface Props {
   readonly now: Pick<Now, 'branch' | 'cursor'>;

@@ -3,7 +3,7 @@ import { seeded } from '#base/prng.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import type { Link, Moment, NodeRecord, Packet, World } from '#model/world.ts';
 import { reachedBy, waitingReason } from './waiting.ts';
-import { en } from './words/en.ts';
+import { en } from './strings/en.ts';
 
 const SERVERS = ['n1', 'n2', 'n3'];
 const CUT: Link = { cut: true, held: false, latency: null, loss: null };

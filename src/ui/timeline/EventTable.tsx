@@ -7,7 +7,7 @@ import { WordTips } from '#ui/glossary/WordTips.tsx';
 import { useCatalogue, useLab, useLabState, useTimeline, useView, useWords } from '#ui/use-lab.ts';
 import { eventRow, matchingEvents, type RowContext } from './events.ts';
 import styles from './Timeline.module.css';
-import { timelineWords } from './words/words.ts';
+import { timelineWords } from './strings/strings.ts';
 
 const ROW_HEIGHT = 30;
 

@@ -6,7 +6,7 @@ import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import type { Flag } from './faults.ts';
 import styles from './Timeline.module.css';
-import { timelineWords } from './words/words.ts';
+import { timelineWords } from './strings/strings.ts';
 
 interface Props {
   /** The flag's button, which has the focus again afterwards. */

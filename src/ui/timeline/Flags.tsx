@@ -24,7 +24,7 @@ import { ROW } from './layout.ts';
 import type { Scene } from './scene.ts';
 import styles from './Timeline.module.css';
 import { useFlagDrag, type Moving, type SetMoving } from './use-flag-drag.ts';
-import { timelineWords } from './words/words.ts';
+import { timelineWords } from './strings/strings.ts';
 
 /** How the diagram hangs up its flags, once a frame. */
 export interface FlagBoard {

@@ -5,8 +5,8 @@ import { sampleColour, useEpochs } from '#ui/sample-colour.ts';
 import { useCatalogue, useLabState, useView, useWords } from '#ui/use-lab.ts';
 import { SCISSORS } from './shape.ts';
 import styles from './Timeline.module.css';
-import type { LegendMark } from './words/types.ts';
-import { timelineWords } from './words/words.ts';
+import type { LegendMark } from './strings/types.ts';
+import { timelineWords } from './strings/strings.ts';
 
 export function Legend() {
   const words = useWords(timelineWords);

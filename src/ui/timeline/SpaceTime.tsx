@@ -1,6 +1,6 @@
 /** The frame of the diagram: canvas, handle, flags and tooltip, kept together by `Diagram`. */
 import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
-import { clusterOf } from '#app/exhibit-view.ts';
+import { clusterOf } from '#app/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Drawn } from '#ui/glossary/word-at.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';
@@ -11,7 +11,7 @@ import { Flags, type FlagBoard } from './Flags.tsx';
 import { describe } from './hit.ts';
 import type { Scene } from './scene.ts';
 import styles from './Timeline.module.css';
-import { timelineWords } from './words/words.ts';
+import { timelineWords } from './strings/strings.ts';
 
 interface Hover {
   readonly lines: readonly string[];

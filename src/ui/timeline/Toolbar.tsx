@@ -20,7 +20,7 @@ import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useTimeline, useWords } from '#ui/use-lab.ts';
 import { timelineCommands } from './commands.ts';
 import styles from './Timeline.module.css';
-import { timelineWords } from './words/words.ts';
+import { timelineWords } from './strings/strings.ts';
 
 const Legend = lazyPart(async () => (await import('./Legend.tsx')).Legend);
 

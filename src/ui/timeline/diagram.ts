@@ -5,7 +5,7 @@
 import { select, zoom, zoomIdentity, type D3ZoomEvent, type ZoomBehavior } from 'd3';
 import { latestAt } from '#app/branch.ts';
 import type { Lab } from '#app/lab.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import type { Viewport } from '#app/timeline.ts';
 import { magnificationOf } from '#ui/magnification.ts';
@@ -20,7 +20,7 @@ import { alongOf, type Scene } from './scene.ts';
 import { sceneOf } from './scene-of.ts';
 import { extendTracks, tracksOf, type Tracks } from './tracks.ts';
 import { clamped, following, panned, SCALE, timeAt, zoomed } from './viewport.ts';
-import type { TimelineWords } from './words/types.ts';
+import type { TimelineWords } from './strings/types.ts';
 
 /** Longest time a frame may spend on taking in moments, real ms. */
 const BUDGET = 6;

@@ -1,13 +1,13 @@
 /** One event in words: what the table shows of a moment, and whether it fits the search. */
 import type { Branch } from '#app/branch.ts';
-import { timerText, type Catalogue } from '#model/exhibit.ts';
+import { timerText, type Catalogue } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { MessageView, View } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';
 import { flagOf } from './faults.ts';
 import { matchesOf, type Matches } from './filter.ts';
-import type { TimelineWords } from './words/types.ts';
+import type { TimelineWords } from './strings/types.ts';
 
 export interface EventRow {
   readonly seq: number;

@@ -1,5 +1,5 @@
 /** What lies under the pointer, and its description. */
-import type { Catalogue } from '#model/exhibit.ts';
+import type { Catalogue } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { lostAt } from '#app/verdict.ts';
 import { laneAt, laneUnder } from './layout.ts';

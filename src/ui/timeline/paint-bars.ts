@@ -6,7 +6,7 @@ import { guaranteeOf, type Branch } from '#app/branch.ts';
 import { lostAt } from '#app/verdict.ts';
 import { resultText } from '#model/result.ts';
 import { fading, hatch } from '#ui/canvas/strokes.ts';
-import type { TimelineWords } from './words/types.ts';
+import type { TimelineWords } from './strings/types.ts';
 import { laneAt } from './layout.ts';
 import { alongOf, widthOf, windowOf, write, type Scene } from './scene.ts';
 import type { Bar } from './tracks.ts';

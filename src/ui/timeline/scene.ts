@@ -7,7 +7,7 @@ import type { Matches } from './filter.ts';
 import type { Palette } from './palette.ts';
 import type { Tracks } from './tracks.ts';
 import { pixelAt, timeAt } from './viewport.ts';
-import type { TimelineWords } from './words/types.ts';
+import type { TimelineWords } from './strings/types.ts';
 
 /** A canvas with a window on what runs along it: what strokes and letters need, whatever they draw. */
 export interface Sheet {

@@ -11,7 +11,7 @@ import { eventRow, matchesEvent, matchingEvents } from './events.ts';
 import { matchesOf } from './filter.ts';
 import { tipOf } from './shape.ts';
 import { emptyTracks, extendTracks, segmentAt, tracksOf, type Tracks } from './tracks.ts';
-import { timelineWords } from './words/words.ts';
+import { timelineWords } from './strings/strings.ts';
 
 const view = raft.views.en;
 const context = { view, catalogue: raft.words.en, words: timelineWords.en };

@@ -3,8 +3,8 @@
  * in the order of time. Growing by one moment costs the same at the end of a long run as at its beginning.
  */
 import { isAttached, type Branch } from '#app/branch.ts';
-import { clusterOf } from '#app/exhibit-view.ts';
-import type { CommandLanguage } from '#model/exhibit.ts';
+import { clusterOf } from '#app/plugin-view.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Tone } from '#model/panels.ts';
 import type { MessageView, View } from '#model/view.ts';

@@ -8,7 +8,7 @@ import { cut } from './cut.ts';
 import type { Fold } from './fold.ts';
 import styles from './traces.module.css';
 import { WholeState } from './WholeState.tsx';
-import { traceViewWords } from './words/words.ts';
+import { traceViewWords } from './strings/strings.ts';
 
 interface DetailsProps {
   readonly execution: Execution;

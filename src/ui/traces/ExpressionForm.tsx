@@ -4,7 +4,7 @@ import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS, type Expressions } from '
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './traces.module.css';
-import { traceViewWords } from './words/words.ts';
+import { traceViewWords } from './strings/strings.ts';
 
 const OFFERED: readonly string[] = [...KNOWN_EXPRESSIONS.map(({ lines }) => lines), ...COLLECTED_LOG_EXPRESSIONS];
 

@@ -6,7 +6,7 @@ import { TraceChart, type Hover } from './chart.ts';
 import type { Fold } from './fold.ts';
 import styles from './traces.module.css';
 import { nextMark, type Direction } from './navigation.ts';
-import { traceViewWords } from './words/words.ts';
+import { traceViewWords } from './strings/strings.ts';
 
 /** What can be asked of the diagram from outside. */
 export type PictureHandle = Pick<TraceChart, 'zoom' | 'fit' | 'reveal'>;

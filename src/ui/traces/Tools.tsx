@@ -8,7 +8,7 @@ import { IconButton } from '#ui/theme/IconButton.tsx';
 import { useWords } from '#ui/use-lab.ts';
 import type { PictureHandle } from './Picture.tsx';
 import styles from './traces.module.css';
-import { traceViewWords } from './words/words.ts';
+import { traceViewWords } from './strings/strings.ts';
 
 export interface ToolsProps {
   readonly trace: ForeignTrace;

@@ -9,7 +9,7 @@ import { matching } from './search.ts';
 import { Tools } from './Tools.tsx';
 import styles from './traces.module.css';
 import { nextFound } from './navigation.ts';
-import { traceViewWords } from './words/words.ts';
+import { traceViewWords } from './strings/strings.ts';
 
 const NONE: ReadonlySet<number> = new Set();
 

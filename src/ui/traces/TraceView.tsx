@@ -3,7 +3,7 @@ import { FolderOpen } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { readAgain, traceOf } from '#app/traces/trace-store.ts';
-import { traceWords } from '#app/traces/words/words.ts';
+import { traceWords } from '#app/traces/strings/strings.ts';
 import { openFile } from '#ui/shell/files.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
@@ -11,7 +11,7 @@ import { useLab, useWords } from '#ui/use-lab.ts';
 import { ExpressionForm } from './ExpressionForm.tsx';
 import { TraceDiagram } from './TraceDiagram.tsx';
 import styles from './traces.module.css';
-import { traceViewWords } from './words/words.ts';
+import { traceViewWords } from './strings/strings.ts';
 
 export function TraceView() {
   const lab = useLab();

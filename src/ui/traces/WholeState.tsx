@@ -6,7 +6,7 @@ import { useWords } from '#ui/use-lab.ts';
 import { partsOf, type Part } from './changes.ts';
 import { cut } from './cut.ts';
 import styles from './traces.module.css';
-import { traceViewWords } from './words/words.ts';
+import { traceViewWords } from './strings/strings.ts';
 
 /** Longer ones take a line of their own, characters. */
 const SHORT = 34;

@@ -1,7 +1,7 @@
 /** The worksheet of an exercise, read from its link: what is printed is what the QR code opens. */
 import { useMemo } from 'react';
 import { exerciseIn } from '#app/exercises/link.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import { useLabState } from '#ui/use-lab.ts';
 import { exerciseSheet } from './sheet.ts';
 import { Worksheet } from './Worksheet.tsx';

@@ -1,12 +1,12 @@
 /** The worksheet of one lesson, of a part of the course, or of all of it. */
 import { useMemo, useState } from 'react';
 import { COURSE, PARTS, type CourseLesson } from '#app/course/course.ts';
-import { courseWords } from '#app/course/words/words.ts';
-import { exhibits } from '#ui/shell/exhibits.ts';
+import { courseWords } from '#app/course/strings/strings.ts';
+import { exhibits } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLabState, useWords } from '#ui/use-lab.ts';
 import { lessonSheet } from './sheet.ts';
-import { worksheetWords } from './words/words.ts';
+import { worksheetWords } from './strings/strings.ts';
 import { Worksheet } from './Worksheet.tsx';
 
 export function LessonWorksheet({ onClose }: { readonly onClose: () => void }) {

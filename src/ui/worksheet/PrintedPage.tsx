@@ -3,7 +3,7 @@ import { LogTable } from '#ui/panels/logs/LogTable.tsx';
 import { dataUrlOf } from '#ui/pictures/svg.ts';
 import { useWords } from '#ui/use-lab.ts';
 import type { Block, Page } from './pages.ts';
-import { worksheetWords } from './words/words.ts';
+import { worksheetWords } from './strings/strings.ts';
 import styles from './worksheet.module.css';
 
 export function PrintedPage({ page: { title, blocks } }: { readonly page: Page }) {

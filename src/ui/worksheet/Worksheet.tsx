@@ -10,7 +10,7 @@ import { markdownOf } from './markdown.ts';
 import { pagesOf, type Contents, type DrawnSheet } from './pages.ts';
 import { PrintedPage } from './PrintedPage.tsx';
 import type { Sheet } from './sheet.ts';
-import { worksheetWords } from './words/words.ts';
+import { worksheetWords } from './strings/strings.ts';
 import styles from './worksheet.module.css';
 
 type Sources = readonly (() => Promise<Sheet>)[];

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useWords } from '#ui/use-lab.ts';
-import { worksheetWords } from './words/words.ts';
+import { worksheetWords } from './strings/strings.ts';
 
 const LessonWorksheet = lazyPart(async () => (await import('./LessonWorksheet.tsx')).LessonWorksheet);
 const ExerciseWorksheet = lazyPart(async () => (await import('./ExerciseWorksheet.tsx')).ExerciseWorksheet);

@@ -1,8 +1,8 @@
 /** The schemes of a plan side by side, by the placement lab's painters. They paint pixels, and so the picture holds a PNG. */
 import type { Language } from '#model/language.ts';
 import type { Plan } from '#placement/lab/plan.ts';
-import { Surveyor, type Survey } from '#placement/lab/survey.ts';
-import { placementWords } from '#placement/words/words.ts';
+import { Surveyor, type Survey } from '#placement/lab/stats.ts';
+import { placementWords } from '#placement/strings/strings.ts';
 import { offscreenHost } from '#ui/pictures/draw.ts';
 import { element, pictureOf, type Picture } from '#ui/pictures/svg.ts';
 import { memberColour } from '#ui/placement/colours.ts';
@@ -10,9 +10,9 @@ import { geometryOf, highest } from '#ui/placement/geometry.ts';
 import { paintBars } from '#ui/placement/paint-bars.ts';
 import { paintFigure } from '#ui/placement/paint-figure.ts';
 import { keyDots, pixelOf } from '#ui/placement/paint-keys.ts';
-import { placementViewWords } from '#ui/placement/words/words.ts';
+import { placementViewWords } from '#ui/placement/strings/strings.ts';
 import { paletteOf, type Palette } from '#ui/timeline/palette.ts';
-import { worksheetWords } from './words/words.ts';
+import { worksheetWords } from './strings/strings.ts';
 
 /** px. */
 const PANE = { width: 380, height: 400 } as const;

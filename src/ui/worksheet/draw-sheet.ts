@@ -1,7 +1,7 @@
 /** The pictures of a sheet: the stopped run, what became of it, and the QR code. */
 import { beginning } from '#app/beginning.ts';
 import type { Branch } from '#app/branch.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import type { Plan } from '#placement/lab/plan.ts';
 import { logsAmong } from '#ui/panels/logs/log-table.ts';
@@ -10,7 +10,7 @@ import { qrCode } from '#ui/pictures/qr-code.ts';
 import { pictureOf } from '#ui/pictures/svg.ts';
 import type { Block, DrawnSheet } from './pages.ts';
 import type { Sheet } from './sheet.ts';
-import { worksheetWords } from './words/words.ts';
+import { worksheetWords } from './strings/strings.ts';
 
 const STAGE = { width: 760, height: 440 } as const;
 

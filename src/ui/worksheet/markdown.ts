@@ -2,7 +2,7 @@
 import type { LogRows } from '#ui/panels/logs/log-table.ts';
 import type { Picture } from '#ui/pictures/svg.ts';
 import type { Block, Page } from './pages.ts';
-import type { WorksheetWords } from './words/types.ts';
+import type { WorksheetWords } from './strings/types.ts';
 
 const PAGE_BREAK = '<div style="break-after: page"></div>';
 const LINE = '\\_'.repeat(60);

@@ -2,7 +2,7 @@
 import type { LogRows } from '#ui/panels/logs/log-table.ts';
 import type { Picture } from '#ui/pictures/svg.ts';
 import type { Sheet } from './sheet.ts';
-import type { WorksheetWords } from './words/types.ts';
+import type { WorksheetWords } from './strings/types.ts';
 
 export type Block =
   | { readonly type: 'text' | 'strong' | 'name'; readonly text: string }

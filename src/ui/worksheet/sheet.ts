@@ -2,13 +2,13 @@
 import { cutAfter, firstBranch, type Branch } from '#app/branch.ts';
 import type { CourseLesson } from '#app/course/course.ts';
 import { answerKey, prepareLesson, type AnsweredQuestion } from '#app/course/prepare.ts';
-import { courseWords } from '#app/course/words/words.ts';
+import { courseWords } from '#app/course/strings/strings.ts';
 import { untouchedRun, type Exercise } from '#app/exercises/exercise.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import type { ExhibitSource } from '#model/exhibit.ts';
+import type { ExhibitSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Plan } from '#placement/lab/plan.ts';
-import { worksheetWords } from './words/words.ts';
+import { worksheetWords } from './strings/strings.ts';
 
 /** Texts that it does not have are empty. `Run`: a branch that ends at the moment to be shown, or its picture. */
 export interface Sheet<Run = Branch> extends Omit<AnsweredQuestion, 'right'> {

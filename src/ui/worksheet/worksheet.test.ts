@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { COURSE, courseLesson } from '#app/course/course.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import { challengeNamed, encodeExercise, exerciseIn } from '#app/exercises/link.ts';
 import { exhibits } from '#protocols/index.ts';
 import { logsAmong } from '#ui/panels/logs/log-table.ts';
 import { escaped, markdownOf } from './markdown.ts';
 import { pagesOf, type DrawnSheet } from './pages.ts';
 import { exerciseSheet, lessonSheet, type Sheet } from './sheet.ts';
-import { en } from './words/en.ts';
+import { en } from './strings/en.ts';
 
 function withoutPictures(sheet: Sheet): DrawnSheet {
   return { ...sheet, asked: null, answered: null, code: null, address: `https://example.org/#${sheet.fragment}` };

@@ -1,8 +1,8 @@
 /** What is said of a goal that cannot be read. */
 import { nearestName } from '#base/names.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import type { NameKind, SyntaxWords } from './words/types.ts';
-import { syntaxWords } from './words/words.ts';
+import type { NameKind, SyntaxWords } from './strings/types.ts';
+import { syntaxWords } from './strings/strings.ts';
 
 export function goalError(say: (words: SyntaxWords) => string): TextError {
   return new TextError(sentence((language) => say(syntaxWords[language])));

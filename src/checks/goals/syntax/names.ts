@@ -1,7 +1,7 @@
 /** A goal that names what its run does not have would silently never come true. */
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY } from '#model/choice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Goal } from '#model/guide.ts';
 import { isVerb, parse } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -11,7 +11,7 @@ import { parse, parseMillis, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { endsOf } from '#model/world.ts';
 import { BadInput } from '#cli/command.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 
 /** `count`: null stands for all messages of the type on the link. */
 export interface MessageName {

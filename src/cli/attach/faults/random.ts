@@ -2,7 +2,7 @@
  * Faults by chance. The dice are thrown for each message by its name, not one after another: so a seed gives the same
  * faults to the same messages, in whatever order a run sends them.
  */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { hashOfText } from '#base/prng.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -7,7 +7,7 @@ import { apply } from '#kernel/kernel.ts';
 import { refusal } from '#kernel/permits.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Scenario, Trace } from '#model/trace.ts';

@@ -1,6 +1,6 @@
 /** The start of a live run: until every program has answered its greetings, or one sentence says why it has not. */
 import { BadInput } from '#cli/command.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 import { sleep } from './clock.ts';
 import type { LiveRun } from './live-run.ts';
 import { LONGEST_START } from './program.ts';

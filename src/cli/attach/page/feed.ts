@@ -1,6 +1,6 @@
 /** What pages are sent of a session. Each reads the log at its own pace, and nothing is kept for one that is slow. */
 import type { Writable } from 'node:stream';
-import type { LiveStatus, Update } from '#app/live/wire.ts';
+import type { LiveStatus, Update } from '#app/attach/live/wire.ts';
 import { printFault } from '#cli/attach/faults/fault.ts';
 import type { Session } from '#cli/attach/session.ts';
 import { RunLog } from './run-log.ts';

@@ -5,9 +5,9 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import { openFileText, sharedRun } from '#app/address.ts';
 import { nodeFaults, packetFaults } from '#app/faults.ts';
 import { Lab } from '#app/lab.ts';
-import type { Follower } from '#app/live/follower.ts';
-import { placeOf, returnTo } from '#app/live/place.ts';
-import type { Update } from '#app/live/wire.ts';
+import type { Follower } from '#app/attach/live/follower.ts';
+import { placeOf, returnTo } from '#app/attach/live/place.ts';
+import type { Update } from '#app/attach/live/wire.ts';
 import { writeFile } from '#app/share/file.ts';
 import { signature } from '#app/share/signature.ts';
 import { momentOf } from '#app/state.ts';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { extend, firstBranch, type Branch } from '#app/branch.ts';
-import { clusterOf } from '#app/exhibit-view.ts';
+import { clusterOf } from '#app/plugin-view.ts';
 import { apply } from '#kernel/kernel.ts';
 import type { Panel } from '#model/panels.ts';
 import { parse } from '#model/text.ts';

@@ -1,5 +1,5 @@
 /** All runs of a session as one log that only grows. What a rerun repeats is not in it twice. */
-import type { Entry } from '#app/live/wire.ts';
+import type { Entry } from '#app/attach/live/wire.ts';
 import { print } from '#model/text.ts';
 import type { LiveRun } from '#cli/attach/live/live-run.ts';
 import type { Session } from '#cli/attach/session.ts';

@@ -1,21 +1,21 @@
 /** What came of a run of attached programs. */
-import { valueTrail } from '#app/attached/value-trail.ts';
+import { valueTrail } from '#app/attach/value-trail.ts';
 import type { Branch } from '#app/branch.ts';
-import { lawTitle, violationText } from '#app/searching/law-words.ts';
+import { lawTitle, violationText } from '#app/explore/property-strings.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
-import { PROMISES, type Verdict } from '#checks/judge.ts';
+import { PROMISES, type Verdict } from '#checks/properties.ts';
 import type { WrongOperation } from '#checks/monitor.ts';
-import { clientHistory, judgeRunInSlices } from '#checks/run-judgement.ts';
+import { clientHistory, judgeRunInSlices } from '#checks/whole-run.ts';
 import { judgingIsolation } from '#checks/transactions/run.ts';
 import type { Plain } from '#model/protocol.ts';
-import { figuresOf, unreadPrograms, type Observed } from '#protocols/attached/judge/observer.ts';
+import { figuresOf, unreadPrograms, type Observed } from '#protocols/attached/verify/observer.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Request } from '#protocols/attached/node/requests.ts';
 import { figureTexts } from '#protocols/attached/view/workload-panels.ts';
-import { attachedWords } from '#protocols/attached/words/words.ts';
-import { cli, LANGUAGE } from '#cli/words/words.ts';
+import { attachedWords } from '#protocols/attached/strings/strings.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 export interface RunVerdict {
   /** undecided: too little was answered to judge by, or a limit was reached first. */

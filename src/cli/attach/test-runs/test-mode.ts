@@ -9,7 +9,7 @@ import type { Flags } from '#cli/attach/flags.ts';
 import { saveRun } from '#cli/attach/save.ts';
 import type { Setup } from '#cli/attach/setup.ts';
 import { BadInput, EXIT, writeJson, type Context } from '#cli/command.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 import { MEASURED_RUNS, shrink, type Shrunk } from './shrink.ts';
 import { Tester, type TestResult } from './test-run.ts';
 

@@ -1,8 +1,8 @@
 /** The clients of a workload, and its end. */
 import { lookUp } from '#base/persistent-map.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { isReadToItsEnd, unreadKeys, type Logs } from '#protocols/attached/judge/kafka.ts';
-import { unreadPrograms, type Observed } from '#protocols/attached/judge/observer.ts';
+import { isReadToItsEnd, unreadKeys, type Logs } from '#protocols/attached/verify/kafka.ts';
+import { unreadPrograms, type Observed } from '#protocols/attached/verify/observer.ts';
 import type { Request } from '#protocols/attached/node/requests.ts';
 import type { LiveRun } from '#cli/attach/live/live-run.ts';
 import { Asking } from './asking.ts';

@@ -2,7 +2,7 @@
  * What a client asks next. It depends on the seed, the client and its own count, and not on timing, so that a seed brings the
  * same messages in each run. Only the offsets of kafka come from what the client was answered.
  */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { hashOfText } from '#base/prng.ts';
 import { at } from '#base/sequence.ts';

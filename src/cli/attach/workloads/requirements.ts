@@ -2,7 +2,7 @@
 import { weakerModels } from '#checks/transactions/consistency-models.ts';
 import { CONSISTENCY_MODELS } from '#protocols/attached/node/state.ts';
 import { BadInput } from '#cli/command.ts';
-import { cli } from '#cli/words/words.ts';
+import { cli } from '#cli/strings/strings.ts';
 
 const words = cli.attach.workloads.wrong;
 

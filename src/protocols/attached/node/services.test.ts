@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Body } from './json.ts';
 import type { ServiceId } from './names.ts';

@@ -1,6 +1,6 @@
 /** Requests as people type them: `broadcast 5`, `cas 1 2 3`, `txn r 1, append 1 5`, `final read`, or a whole body as JSON. */
 import { canonical } from '#base/fingerprint.ts';
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isRecord, parseJson, printJson, type Body } from '#protocols/attached/node/json.ts';
 import {
@@ -14,7 +14,7 @@ import {
   type Request,
 } from '#protocols/attached/node/requests.ts';
 import { WORKLOADS, type WorkloadName } from '#protocols/attached/node/state.ts';
-import { attachedComplaint } from '#protocols/attached/words/words.ts';
+import { attachedComplaint } from '#protocols/attached/strings/strings.ts';
 
 /** One of each type at least. The request dialog counts up the number at the end of the first. */
 const EXAMPLES: { readonly [workload in WorkloadName]: readonly string[] } = {

@@ -5,7 +5,7 @@ import { printJson } from '#protocols/attached/node/json.ts';
 import { addressOf, isProgram } from '#protocols/attached/node/names.ts';
 import { parseOutput } from '#protocols/attached/node/output.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
-import type { ViewWords } from '#protocols/attached/words/view-types.ts';
+import type { ViewWords } from '#protocols/attached/strings/view-types.ts';
 import { clip } from './clip.ts';
 
 /** Characters. */

@@ -2,7 +2,7 @@
 import type { MessageView } from '#model/view.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Message } from '#protocols/attached/node/state.ts';
-import type { ViewWords } from '#protocols/attached/words/view-types.ts';
+import type { ViewWords } from '#protocols/attached/strings/view-types.ts';
 import { clip } from './clip.ts';
 
 /** Characters. */

@@ -5,7 +5,7 @@ import type { Panel, TableCell, TablePanel } from '#model/panels.ts';
 import type { World } from '#model/world.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
-import type { ViewWords } from '#protocols/attached/words/view-types.ts';
+import type { ViewWords } from '#protocols/attached/strings/view-types.ts';
 import { clip } from './clip.ts';
 import type { Line, Process, Processes } from './processes.ts';
 

@@ -1,8 +1,8 @@
 /** How a run of attached programs looks. */
 import type { View } from '#model/view.ts';
-import type { Observed } from '#protocols/attached/judge/observer.ts';
+import type { Observed } from '#protocols/attached/verify/observer.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
-import type { AttachedWords } from '#protocols/attached/words/types.ts';
+import type { AttachedWords } from '#protocols/attached/strings/types.ts';
 import { eventText } from './events.ts';
 import { messageView } from './messages.ts';
 import { nodeView } from './nodes.ts';

@@ -2,13 +2,13 @@
 import { entriesOf } from '#base/persistent-map.ts';
 import type { Panel, TableCell, TablePanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { Call } from '#protocols/attached/judge/calls.ts';
-import type { CounterMemory } from '#protocols/attached/judge/counter.ts';
-import { endOf, type Logs } from '#protocols/attached/judge/kafka.ts';
-import { figuresOf, type Figures, type Observed } from '#protocols/attached/judge/observer.ts';
-import type { SetMemory } from '#protocols/attached/judge/set.ts';
+import type { Call } from '#protocols/attached/verify/calls.ts';
+import type { CounterMemory } from '#protocols/attached/verify/counter.ts';
+import { endOf, type Logs } from '#protocols/attached/verify/kafka.ts';
+import { figuresOf, type Figures, type Observed } from '#protocols/attached/verify/observer.ts';
+import type { SetMemory } from '#protocols/attached/verify/set.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
-import type { WorkloadWords } from '#protocols/attached/words/workload-types.ts';
+import type { WorkloadWords } from '#protocols/attached/strings/workload-types.ts';
 
 type Cells = TablePanel['rows'][number]['cells'];
 type LackingWords = WorkloadWords['lacking'];

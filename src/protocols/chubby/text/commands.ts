@@ -1,11 +1,11 @@
 /** What Chubby's clients understand beyond locks, `get` and `set`: calls on handles and sequencers, and options of a lock. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import { millisIn } from '#model/time-text.ts';
 import { DIRECTORY } from '#protocols/chubby/node/files.ts';
 import { RIGHTS } from '#protocols/chubby/node/messages.ts';
 import type { LockCommand } from '#protocols/locks/node/commands.ts';
 import { fileCommands, WITH_FILES } from '#protocols/locks/text/commands.ts';
-import { complaint } from '#protocols/locks/words/complaints.ts';
+import { complaint } from '#protocols/locks/strings/errors.ts';
 
 /** The options as they are printed; null: they are not these. */
 type Reader = (words: readonly string[], file: string) => readonly string[] | null;

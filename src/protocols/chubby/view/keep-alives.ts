@@ -1,8 +1,8 @@
 /** KeepAlives and their replies as lines, after figure 2 of the Chubby paper. */
 import type { LockLine } from '#model/lock-chart.ts';
 import type { NodeId } from '#model/protocol.ts';
-import type { CellObserved } from '#protocols/chubby/judge/observer.ts';
-import type { ChubbyWords } from '#protocols/chubby/words/types.ts';
+import type { CellObserved } from '#protocols/chubby/verify/observer.ts';
+import type { ChubbyWords } from '#protocols/chubby/strings/types.ts';
 
 export function masterOf(own: CellObserved, epoch: number): LockLine['master'] {
   return epoch === own.epoch ? 'latest-master' : 'earlier-master';

@@ -1,6 +1,6 @@
 /** How the messages between clients and the master look. */
 import type { Event, Message } from '#protocols/chubby/node/messages.ts';
-import type { ChubbyWords } from '#protocols/chubby/words/types.ts';
+import type { ChubbyWords } from '#protocols/chubby/strings/types.ts';
 import type { MessageLooks } from '#protocols/locks/view/service-view.ts';
 
 const [yes, no] = [() => 'yes' as const, () => 'no' as const];

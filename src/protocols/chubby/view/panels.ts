@@ -1,13 +1,13 @@
 /** Sessions, files and handles as tables, and masters, lock-delays, blocked writes, caches, handles and jeopardy as rows below the clients' bars. */
 import type { Panel, TableCell } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { masterIn, type Observed, type Span, type World } from '#protocols/chubby/judge/observer.ts';
+import { masterIn, type Observed, type Span, type World } from '#protocols/chubby/verify/observer.ts';
 import { FREE } from '#protocols/chubby/node/database.ts';
 import { metadataOf, NO_FILE } from '#protocols/chubby/node/files.ts';
 import type { LibraryState } from '#protocols/chubby/node/state.ts';
-import type { ChubbyWords } from '#protocols/chubby/words/types.ts';
+import type { ChubbyWords } from '#protocols/chubby/strings/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
-import { clientOf, dueOf } from '#protocols/locks/judge/records.ts';
+import { clientOf, dueOf } from '#protocols/locks/verify/records.ts';
 import type { ServiceRow } from '#protocols/locks/view/service-view.ts';
 import { masterOf } from './keep-alives.ts';
 

@@ -1,10 +1,10 @@
 /** What Chubby adds to the picture: the master, and each client's session and cache. */
-import { masterIn, type CellObserved } from '#protocols/chubby/judge/observer.ts';
+import { masterIn, type CellObserved } from '#protocols/chubby/verify/observer.ts';
 import { cell } from '#protocols/chubby/node/database.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
-import type { ChubbyWords } from '#protocols/chubby/words/types.ts';
+import type { ChubbyWords } from '#protocols/chubby/strings/types.ts';
 import { titled } from '#protocols/kit/view/view.ts';
-import { serverOf, type LockRecord } from '#protocols/locks/judge/records.ts';
+import { serverOf, type LockRecord } from '#protocols/locks/verify/records.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';

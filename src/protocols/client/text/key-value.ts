@@ -1,9 +1,9 @@
 /** The commands of the key-value store as people type them. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { KeyValueCommand, ReadMode } from '#protocols/client/node/key-value.ts';
 import { KEY_VALUE_OPS, keyValueText, READ_MODES } from '#protocols/client/node/key-value.ts';
-import type { Argument } from '#protocols/client/words/en-complaints.ts';
-import { clientComplaint } from '#protocols/client/words/complaints.ts';
+import type { Argument } from '#protocols/client/strings/en-errors.ts';
+import { clientComplaint } from '#protocols/client/strings/errors.ts';
 
 /** What follows the first word; a get may also say how it wants to be read. */
 const ARGUMENTS: { readonly [op in KeyValueCommand['op']]: readonly Argument[] } = {

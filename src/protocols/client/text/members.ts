@@ -1,10 +1,10 @@
 /** The words of a replicated store together with those of its administrator. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
 import { KEY_VALUE_OPS } from '#protocols/client/node/key-value.ts';
 import { commandText, type AdminCommand } from '#protocols/client/node/members.ts';
-import { clientComplaint } from '#protocols/client/words/complaints.ts';
+import { clientComplaint } from '#protocols/client/strings/errors.ts';
 import { keyValueCommands } from './key-value.ts';
 import { withWorkload } from './workload.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the words of a language for clients. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { CommandReader } from '#protocols/client/node/service.ts';
-import { clientComplaint } from '#protocols/client/words/complaints.ts';
+import { clientComplaint } from '#protocols/client/strings/errors.ts';
 
 export function commandReader(language: CommandLanguage): CommandReader {
   return { language, queueFull: (limit) => clientComplaint((words) => words.queueFull(limit)).said };

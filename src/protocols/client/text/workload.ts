@@ -1,8 +1,8 @@
 /** The words that start and stop a client's steady load. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import { millisIn } from '#model/time-text.ts';
 import { isWorkload, type WorkloadCommand } from '#protocols/client/node/service.ts';
-import { clientComplaint } from '#protocols/client/words/complaints.ts';
+import { clientComplaint } from '#protocols/client/strings/errors.ts';
 
 /** The same language, with the words that start and stop a client's steady load. */
 export function withWorkload(language: CommandLanguage): CommandLanguage {

@@ -1,12 +1,12 @@
 /** How clients, and what they and servers say to each other, want to be seen: the same with every protocol. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import type { Field } from '#model/panels.ts';
 import type { MessageView, NodeView } from '#model/view.ts';
 import type { ClientState } from '#protocols/client/node/client.ts';
 import type { ClientMessage } from '#protocols/client/node/wire.ts';
-import type { ClientWords } from '#protocols/client/words/en.ts';
+import type { ClientWords } from '#protocols/client/strings/en.ts';
 
 /** null: down. */
 export function clientView(state: ClientState | null, language: CommandLanguage, words: ClientWords): NodeView {

@@ -1,15 +1,15 @@
 /** What Consul adds to the picture: keys, sessions, lock-delays, and who woke at a release. */
 import type { Panel } from '#model/panels.ts';
-import type { ConsulObserved } from '#protocols/consul-lock/judge/judge.ts';
+import type { ConsulObserved } from '#protocols/consul-lock/verify/checker.ts';
 import { switchedOn } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes, Key } from '#protocols/consul-lock/node/state.ts';
 import { consulLog } from '#protocols/consul-lock/node/store.ts';
-import type { ConsulWords } from '#protocols/consul-lock/words/types.ts';
+import type { ConsulWords } from '#protocols/consul-lock/strings/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
-import { grantNamed, type Ledger } from '#protocols/locks/judge/ledger.ts';
-import { clientOf, serverOf, type LockRecord, type LockWorld } from '#protocols/locks/judge/records.ts';
-import { newestCopy } from '#protocols/locks/judge/sessions.ts';
+import { grantNamed, type Ledger } from '#protocols/locks/verify/ledger.ts';
+import { clientOf, serverOf, type LockRecord, type LockWorld } from '#protocols/locks/verify/records.ts';
+import { newestCopy } from '#protocols/locks/verify/sessions.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceRow, ServiceView } from '#protocols/locks/view/service-view.ts';

@@ -3,8 +3,8 @@ import type { RulerPanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { nameOf, type Store } from '#protocols/etcd-lock/node/state.ts';
 import { queueOf } from '#protocols/etcd-lock/node/store.ts';
-import type { EtcdWords } from '#protocols/etcd-lock/words/types.ts';
-import type { Copy } from '#protocols/locks/judge/sessions.ts';
+import type { EtcdWords } from '#protocols/etcd-lock/strings/types.ts';
+import type { Copy } from '#protocols/locks/verify/sessions.ts';
 
 type Words = EtcdWords['view']['ruler'];
 

@@ -1,14 +1,14 @@
 /** What etcd adds to the picture: keys by their revisions, leases, and who watches whom. */
-import type { EtcdObserved } from '#protocols/etcd-lock/judge/judge.ts';
+import type { EtcdObserved } from '#protocols/etcd-lock/verify/checker.ts';
 import { checkpointEvery } from '#protocols/etcd-lock/node/settings.ts';
 import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
 import { etcdLog, modRevisionOf } from '#protocols/etcd-lock/node/store.ts';
-import type { EtcdWords } from '#protocols/etcd-lock/words/types.ts';
+import type { EtcdWords } from '#protocols/etcd-lock/strings/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
-import type { LockObserved } from '#protocols/locks/judge/observed.ts';
-import { clientOf, serverOf, type LockRecord, type LockWorld } from '#protocols/locks/judge/records.ts';
-import { newestCopy } from '#protocols/locks/judge/sessions.ts';
+import type { LockObserved } from '#protocols/locks/verify/observed.ts';
+import { clientOf, serverOf, type LockRecord, type LockWorld } from '#protocols/locks/verify/records.ts';
+import { newestCopy } from '#protocols/locks/verify/sessions.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';

@@ -5,19 +5,19 @@ import { replay } from '#kernel/replay.ts';
 import type { Env, Protocol } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import { claims } from '#protocols/kit/judge/laws.ts';
-import { lawsOfGroup, projectionOf, type GroupJudge } from '#protocols/kit/judge/group.ts';
+import { claims } from '#protocols/kit/verify/properties.ts';
+import { lawsOfGroup, projectionOf, type GroupJudge } from '#protocols/kit/verify/group.ts';
 import type { CommandTexts, GroupView } from '#protocols/kit/view/group.ts';
-import type { GroupWords } from '#protocols/kit/words/group.ts';
-import { multiPaxosGroupJudge } from '#protocols/multi-paxos/judge/group.ts';
+import type { GroupWords } from '#protocols/kit/strings/group.ts';
+import { multiPaxosGroupJudge } from '#protocols/multi-paxos/verify/group.ts';
 import { multiPaxosGroupView } from '#protocols/multi-paxos/view/group.ts';
-import { multiPaxosGroupWords } from '#protocols/multi-paxos/words/group.ts';
-import { raftGroupJudge } from '#protocols/raft/judge/group.ts';
+import { multiPaxosGroupWords } from '#protocols/multi-paxos/strings/group.ts';
+import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
 import { raftGroupView } from '#protocols/raft/view/group.ts';
-import { raftGroupWords } from '#protocols/raft/words/group.ts';
-import { zabGroupJudge } from '#protocols/zab/judge/group.ts';
+import { raftGroupWords } from '#protocols/raft/strings/group.ts';
+import { zabGroupJudge } from '#protocols/zab/verify/group.ts';
 import { zabGroupView } from '#protocols/zab/view/group.ts';
-import { zabGroupWords } from '#protocols/zab/words/group.ts';
+import { zabGroupWords } from '#protocols/zab/strings/group.ts';
 import { multiPaxosGroup } from '#protocols/multi-paxos/node/group.ts';
 import { raftGroup } from '#protocols/raft/node/group.ts';
 import { zabGroup } from '#protocols/zab/node/group.ts';
@@ -30,7 +30,7 @@ import {
   type BankMessage,
   type BankState,
 } from '#testing/bank.ts';
-import { errorsIn } from '#testing/judge.ts';
+import { errorsIn } from '#testing/run-and-check.ts';
 import { randomTest } from '#testing/random-run.ts';
 import { opOf } from './command.ts';
 import type { Applied, Group } from './group.ts';

@@ -1,4 +1,4 @@
-/** How a log inside another protocol is shown. Records and moments are projected ones (`kit/judge/group.ts`). */
+/** How a log inside another protocol is shown. Records and moments are projected ones (`kit/verify/group.ts`). */
 import type { LogPanel, MatrixPanel } from '#model/panels.ts';
 import type { Fact, Plain } from '#model/protocol.ts';
 import type { LegendEntry, LegendMark, MessageView, NodeView } from '#model/view.ts';

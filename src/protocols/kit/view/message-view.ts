@@ -1,9 +1,9 @@
 /** Messages as marks, from one table of a protocol's messages: those of clients look the same everywhere. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { MessageView } from '#model/view.ts';
 import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/client/node/wire.ts';
 import { clientMessageView } from '#protocols/client/view/view.ts';
-import type { ClientWords } from '#protocols/client/words/en.ts';
+import type { ClientWords } from '#protocols/client/strings/en.ts';
 import { fieldsOfMessage } from './view.ts';
 
 type Typed = { readonly type: string };

@@ -1,12 +1,12 @@
 /** How a protocol looks that says nothing about it: the fields of its states and messages as they are. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Plain, Protocol } from '#model/protocol.ts';
 import type { MessageView, View } from '#model/view.ts';
 import type { World } from '#model/world.ts';
 import { clientMessageView } from '#protocols/client/view/view.ts';
 import { isClientAnswer, isClientCall } from '#protocols/client/node/wire.ts';
-import { latestOf, memoryOf } from '#protocols/kit/judge/records.ts';
-import type { DefaultWords } from '#protocols/kit/words/en.ts';
+import { latestOf, memoryOf } from '#protocols/kit/verify/records.ts';
+import type { DefaultWords } from '#protocols/kit/strings/en.ts';
 import { downNode, fieldsOfMessage, viewOf } from './view.ts';
 
 type Kind = { readonly kind: 'server' | 'client' };

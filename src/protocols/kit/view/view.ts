@@ -1,13 +1,13 @@
 /** What all exhibits show alike: clients, servers that are down, legends, and fields under their titles. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark, NodeView, View, Vote } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
 import type { ClientState } from '#protocols/client/node/client.ts';
 import { clientView } from '#protocols/client/view/view.ts';
-import type { ClientWords } from '#protocols/client/words/en.ts';
-import { diskOf, memoryOf } from '#protocols/kit/judge/records.ts';
+import type { ClientWords } from '#protocols/client/strings/en.ts';
+import { diskOf, memoryOf } from '#protocols/kit/verify/records.ts';
 
 type Kind = { readonly kind: 'server' | 'client' };
 

@@ -2,7 +2,7 @@
 import { parsePlan } from '#model/text.ts';
 import { lockCommands } from '#protocols/locks/text/commands.ts';
 import rowLock from '#protocols/row-lock/index.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/lesson-run.ts';
+import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { CycleNotes } from './notes.ts';
 

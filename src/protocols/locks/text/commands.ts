@@ -1,11 +1,11 @@
 /** The words that every lock service understands: `cycle x`, `lock x`, `rlock x`, `unlock x`, and those of operators. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { commandReader } from '#protocols/client/text/reader.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import type { LockReader } from '#protocols/locks/node/client.ts';
 import { isOperatorCommand, type LockCommand, type OperatorCommand } from '#protocols/locks/node/commands.ts';
-import { complaint } from '#protocols/locks/words/complaints.ts';
+import { complaint } from '#protocols/locks/strings/errors.ts';
 
 const USAGE = {
   cycle: 'cycle x',

@@ -2,9 +2,9 @@
 import type { QueuePlace } from '#model/lock-chart.ts';
 import type { LockPanel, TablePanel } from '#model/panels.ts';
 import { statement } from '#protocols/kit/view/panels.ts';
-import { DISTURBANCES } from '#protocols/locks/judge/disturbances.ts';
-import { grantNamed } from '#protocols/locks/judge/ledger.ts';
-import { assumptionsOf, conditionalLaws } from '#protocols/locks/judge/promises.ts';
+import { DISTURBANCES } from '#protocols/locks/verify/disturbances.ts';
+import { grantNamed } from '#protocols/locks/verify/ledger.ts';
+import { assumptionsOf, conditionalLaws } from '#protocols/locks/verify/promises.ts';
 import { NO_ITEM } from '#protocols/locks/node/resource.ts';
 import { protectionOf } from '#protocols/locks/node/settings.ts';
 import { accessMark } from './lanes.ts';

@@ -1,10 +1,10 @@
 /** The bars over time: two for each client, the reads and writes at the resource, and the rows of the service. */
 import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { BeliefSpan } from '#protocols/locks/judge/beliefs.ts';
-import { rivals } from '#protocols/locks/judge/counts.ts';
-import type { AccessRecord, GrantRecord } from '#protocols/locks/judge/ledger.ts';
-import type { Period } from '#protocols/locks/judge/periods.ts';
+import type { BeliefSpan } from '#protocols/locks/verify/beliefs.ts';
+import { rivals } from '#protocols/locks/verify/counts.ts';
+import type { AccessRecord, GrantRecord } from '#protocols/locks/verify/ledger.ts';
+import type { Period } from '#protocols/locks/verify/periods.ts';
 import { believedUntil, colourOf, distinct, keeperOf, locksOf, marginOf, promisedUntil, type Scene } from './scene.ts';
 
 type Interval = Pick<LockBar, 'from' | 'to'>;

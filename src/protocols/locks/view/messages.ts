@@ -3,7 +3,7 @@ import type { Plain } from '#model/protocol.ts';
 import type { MessageView } from '#model/view.ts';
 import { fieldsOfMessage } from '#protocols/kit/view/view.ts';
 import { isResourceMessage, type ResourceMessage } from '#protocols/locks/node/resource.ts';
-import type { LockViewWords } from '#protocols/locks/words/en-view.ts';
+import type { LockViewWords } from '#protocols/locks/strings/en-view.ts';
 import { listText } from './nodes.ts';
 import type { MessageLook, MessageLooks, ServiceView } from './service-view.ts';
 

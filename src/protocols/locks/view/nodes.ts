@@ -2,11 +2,11 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeView } from '#model/view.ts';
 import { downNode, titled } from '#protocols/kit/view/view.ts';
-import type { LockRecord } from '#protocols/locks/judge/records.ts';
+import type { LockRecord } from '#protocols/locks/verify/records.ts';
 import type { ClientState } from '#protocols/locks/node/client-turn.ts';
 import type { ResourceDisk } from '#protocols/locks/node/resource.ts';
 import { lockCommands } from '#protocols/locks/text/commands.ts';
-import type { LockViewWords } from '#protocols/locks/words/en-view.ts';
+import type { LockViewWords } from '#protocols/locks/strings/en-view.ts';
 import type { ServiceView } from './service-view.ts';
 
 /** `log`: how its log shows a lock server; null: it has none. */

@@ -1,6 +1,6 @@
 /** What the command line and exports say of clients and the resource. */
 import type { Plain } from '#model/protocol.ts';
-import type { LockRecord } from '#protocols/locks/judge/records.ts';
+import type { LockRecord } from '#protocols/locks/verify/records.ts';
 import { lockCommands } from '#protocols/locks/text/commands.ts';
 
 export type Report = { readonly [field: string]: Plain };

@@ -1,13 +1,13 @@
 /** What all parts of the picture of locks are made from, and what they ask of it. */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import type { BeliefSpan } from '#protocols/locks/judge/beliefs.ts';
-import { isInForce, type GrantRecord } from '#protocols/locks/judge/ledger.ts';
-import type { LockObserved, ServiceJudge } from '#protocols/locks/judge/observed.ts';
-import { dueOf, type LockMoment } from '#protocols/locks/judge/records.ts';
+import type { BeliefSpan } from '#protocols/locks/verify/beliefs.ts';
+import { isInForce, type GrantRecord } from '#protocols/locks/verify/ledger.ts';
+import type { LockObserved, ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import { dueOf, type LockMoment } from '#protocols/locks/verify/records.ts';
 import { resourceOf } from '#protocols/locks/node/cluster.ts';
 import { protectionOf } from '#protocols/locks/node/settings.ts';
-import type { PictureWords } from '#protocols/locks/words/en-picture.ts';
-import type { LockWords } from '#protocols/locks/words/en.ts';
+import type { PictureWords } from '#protocols/locks/strings/en-picture.ts';
+import type { LockWords } from '#protocols/locks/strings/en.ts';
 import type { ServiceView } from './service-view.ts';
 
 export interface Scene {

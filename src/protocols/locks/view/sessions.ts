@@ -2,11 +2,11 @@
 import type { Field } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { titled } from '#protocols/kit/view/view.ts';
-import type { Cluster, LockWorld } from '#protocols/locks/judge/records.ts';
-import { sessionDeadline, type Sessions } from '#protocols/locks/judge/sessions.ts';
+import type { Cluster, LockWorld } from '#protocols/locks/verify/records.ts';
+import { sessionDeadline, type Sessions } from '#protocols/locks/verify/sessions.ts';
 import type { Forwarding } from '#protocols/locks/node/forwarding.ts';
 import type { Calls, NotLeader, SessionAnswer } from '#protocols/locks/node/leader-client.ts';
-import type { callViewEnglish } from '#protocols/locks/words/en-calls.ts';
+import type { callViewEnglish } from '#protocols/locks/strings/en-calls.ts';
 import type { MessageLook, MessageLooks, ServiceRow } from './service-view.ts';
 
 type Words = typeof callViewEnglish;

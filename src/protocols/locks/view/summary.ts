@@ -1,8 +1,8 @@
 /** The sentence above the picture: who believes to hold a lock, and to whom the service has granted it. */
 import type { Severity, Statement } from '#model/panels.ts';
 import { statement } from '#protocols/kit/view/panels.ts';
-import type { BeliefSpan } from '#protocols/locks/judge/beliefs.ts';
-import { grantNamed } from '#protocols/locks/judge/ledger.ts';
+import type { BeliefSpan } from '#protocols/locks/verify/beliefs.ts';
+import { grantNamed } from '#protocols/locks/verify/ledger.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import { conflict } from '#protocols/locks/node/commands.ts';
 import {

@@ -1,11 +1,11 @@
 /** How a lock service wants to be seen: what all have, what it adds, and its log. */
 import type { LegendEntry, LegendMark, View } from '#model/view.ts';
 import type { GroupView } from '#protocols/kit/view/group.ts';
-import type { LockObserved, ServiceJudge } from '#protocols/locks/judge/observed.ts';
+import type { LockObserved, ServiceJudge } from '#protocols/locks/verify/observed.ts';
 import { logProjection } from '#protocols/locks/log.ts';
 import { isLogMessage } from '#protocols/locks/node/replicated.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from '#protocols/locks/node/service.ts';
-import type { LockWords } from '#protocols/locks/words/en.ts';
+import type { LockWords } from '#protocols/locks/strings/en.ts';
 import { messageViews } from './messages.ts';
 import { nodeView } from './nodes.ts';
 import { lockPanel } from './panels.ts';

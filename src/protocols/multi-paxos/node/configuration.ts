@@ -8,7 +8,7 @@ import { splitList } from '#protocols/kit/node/settings.ts';
 import { amount } from './settings.ts';
 import type { Configuration, ServerState, Value } from './state.ts';
 
-/** Possible errors in the settings; their texts stand in `words/`. */
+/** Possible errors in the settings; their texts stand in `strings/`. */
 export interface SettingProblems {
   noSuchMember(odd: string, servers: readonly NodeId[]): string;
   memberTwice(text: string): string;

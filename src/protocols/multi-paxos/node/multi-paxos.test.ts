@@ -14,7 +14,7 @@ import { multiPaxos } from '#protocols/multi-paxos/multi-paxos.ts';
 import { hasLeader, VARIANTS } from './settings.ts';
 import { inSlot } from './slots.ts';
 import type { Durable, Message, ServerState, State } from './state.ts';
-import { randomPaxos } from '#protocols/multi-paxos/judge/random-tests.ts';
+import { randomPaxos } from '#protocols/multi-paxos/verify/random-tests.ts';
 import {
   commonFaults,
   faultSchedule,

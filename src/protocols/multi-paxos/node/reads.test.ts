@@ -1,7 +1,7 @@
 /** Reads that bypass the slots: what a leader may take for proof that nobody else leads. */
 import { items } from '#base/sequence.ts';
 import { NO_HISTORY, recordMoment } from '#checks/history.ts';
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
@@ -9,7 +9,7 @@ import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
-import { FIXED_LATENCY, servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 
 /** What each operation came to, who said what of leases and beats, and which laws broke. */
 function outcomes(count: number, config: Scenario['config'], until: number, plan: string) {

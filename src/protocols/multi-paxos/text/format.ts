@@ -12,7 +12,7 @@ import { isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import { knownSlots, noSlots, withSlot, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { ServerDurable, Value, Vote } from '#protocols/multi-paxos/node/state.ts';
 import { NO_OP } from '#protocols/multi-paxos/node/value-text.ts';
-import { multiPaxosComplaint } from '#protocols/multi-paxos/words/complaints.ts';
+import { multiPaxosComplaint } from '#protocols/multi-paxos/strings/errors.ts';
 import { multiPaxosCommands } from './commands.ts';
 
 /** Throws a TextError that says what is wrong with the disk and where. */

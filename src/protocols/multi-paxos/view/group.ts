@@ -1,12 +1,12 @@
 /** Multi-Paxos as the log of another protocol: all that its view imports of it. */
 import type { MatrixPanel } from '#model/panels.ts';
-import { latestOf } from '#protocols/kit/judge/records.ts';
+import { latestOf } from '#protocols/kit/verify/records.ts';
 import { legendOfGroup, slotDecided, type CommandTexts, type GroupView } from '#protocols/kit/view/group.ts';
-import type { PaxosObserved } from '#protocols/multi-paxos/judge/observer.ts';
+import type { PaxosObserved } from '#protocols/multi-paxos/verify/observer.ts';
 import type { MultiPaxosDisk, MultiPaxosMessage, MultiPaxosState } from '#protocols/multi-paxos/node/group.ts';
 import type { Value } from '#protocols/multi-paxos/node/state.ts';
 import { NO_OP, valueText } from '#protocols/multi-paxos/node/value-text.ts';
-import type { MultiPaxosGroupWords } from '#protocols/multi-paxos/words/group.ts';
+import type { MultiPaxosGroupWords } from '#protocols/multi-paxos/strings/group.ts';
 import { messageView } from './marks.ts';
 import { matrixPanel } from './panels.ts';
 import { serverView } from './view.ts';

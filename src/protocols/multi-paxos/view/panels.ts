@@ -6,19 +6,19 @@ import type { LadderPanel, MatrixCell, MatrixPanel, MatrixRow } from '#model/pan
 import type { Panel, Rung, Statement, TablePanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
-import { latestOf, memoryOf } from '#protocols/kit/judge/records.ts';
+import { latestOf, memoryOf } from '#protocols/kit/verify/records.ts';
 import { contentsText, statement, tablePanel } from '#protocols/kit/view/panels.ts';
-import type { Attempt } from '#protocols/multi-paxos/judge/shown.ts';
-import { recordAt, type PaxosObserved } from '#protocols/multi-paxos/judge/observer.ts';
-import { mostAdvanced, statesOf, topLeader } from '#protocols/multi-paxos/judge/records.ts';
-import type { PaxosMoment, PaxosWorld } from '#protocols/multi-paxos/judge/records.ts';
+import type { Attempt } from '#protocols/multi-paxos/verify/shown.ts';
+import { recordAt, type PaxosObserved } from '#protocols/multi-paxos/verify/observer.ts';
+import { mostAdvanced, statesOf, topLeader } from '#protocols/multi-paxos/verify/records.ts';
+import type { PaxosMoment, PaxosWorld } from '#protocols/multi-paxos/verify/records.ts';
 import { membersAt, membersNow } from '#protocols/multi-paxos/node/configuration.ts';
 import { windowSize, hasWindow, isPerSlot, switchedOn, VARIANTS } from '#protocols/multi-paxos/node/settings.ts';
 import type { Variant } from '#protocols/multi-paxos/node/settings.ts';
 import { inSlot, knownSlots, lastSlot, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { ServerState, Vote } from '#protocols/multi-paxos/node/state.ts';
 import { valueKey, valueText } from '#protocols/multi-paxos/node/value-text.ts';
-import type { ViewWords } from '#protocols/multi-paxos/words/types.ts';
+import type { ViewWords } from '#protocols/multi-paxos/strings/types.ts';
 import { ballotShown, promisedShown, shortText, toneOf } from './marks.ts';
 
 /** How many slots are shown, the latest. */

@@ -1,11 +1,11 @@
 /** What is shown: roles, the matrix with its arrows and reasons, the ladder, the cost, and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LadderPanel, MatrixPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { ballotOf } from '#protocols/ballots/node/ballot.ts';
-import { lessonOf } from '#testing/lesson-run.ts';
+import { lessonOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { Message } from '#protocols/multi-paxos/node/state.ts';

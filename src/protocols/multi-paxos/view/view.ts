@@ -2,17 +2,17 @@
  * How Multi-Paxos is shown: roles, promises and badges beside a node, and nodes on the command line. The texts come
  * from a catalogue.
  */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { ballotLabel, ballotText } from '#protocols/ballots/node/ballot.ts';
-import { diskOf, memoryOf } from '#protocols/kit/judge/records.ts';
+import { diskOf, memoryOf } from '#protocols/kit/verify/records.ts';
 import { withoutEmpty } from '#protocols/kit/view/panels.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
 import { serverNode, titled, viewOf } from '#protocols/kit/view/view.ts';
-import type { PaxosObserved } from '#protocols/multi-paxos/judge/observer.ts';
+import type { PaxosObserved } from '#protocols/multi-paxos/verify/observer.ts';
 import { membersNow } from '#protocols/multi-paxos/node/configuration.ts';
 import { knownLeader } from '#protocols/multi-paxos/node/leadership.ts';
 import { hasGap } from '#protocols/multi-paxos/node/replica.ts';
@@ -21,7 +21,7 @@ import { knownSlots, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, ServerDurable, ServerState, State, Vote } from '#protocols/multi-paxos/node/state.ts';
 import { valueText } from '#protocols/multi-paxos/node/value-text.ts';
 import { multiPaxosCommands } from '#protocols/multi-paxos/text/commands.ts';
-import type { MultiPaxosWords, ViewWords } from '#protocols/multi-paxos/words/types.ts';
+import type { MultiPaxosWords, ViewWords } from '#protocols/multi-paxos/strings/types.ts';
 import { votesShown, ballotShown, messageView, promisedShown, shownRole, toneOf } from './marks.ts';
 import { multiPaxosPanels } from './panels.ts';
 

@@ -7,7 +7,7 @@ import { ruleOn, type Env, type NodeId } from '#model/protocol.ts';
 import { settingErrors } from '#protocols/kit/node/setting-error.ts';
 import { amount } from './settings.ts';
 
-/** Possible errors in the settings; their texts stand in `words/`. */
+/** Possible errors in the settings; their texts stand in `strings/`. */
 export interface SettingProblems {
   notAServer(key: string, word: string, servers: readonly NodeId[]): string;
   namedTwice(key: string, text: string): string;

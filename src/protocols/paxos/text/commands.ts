@@ -1,7 +1,7 @@
 /** The commands of single-decree Paxos, as people type them. */
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { commandText } from '#protocols/paxos/node/commands.ts';
-import { paxosComplaint } from '#protocols/paxos/words/complaints.ts';
+import { paxosComplaint } from '#protocols/paxos/strings/errors.ts';
 
 export const paxosCommands = withWorkload({
   parse(text) {

@@ -6,7 +6,7 @@ import type { Env, Plain } from '#model/protocol.ts';
 import { ballotFrom, ballotText, type Ballot } from '#protocols/ballots/node/ballot.ts';
 import { fieldsOf } from '#protocols/kit/text/disk.ts';
 import type { ServerDurable } from '#protocols/paxos/node/state.ts';
-import { paxosComplaint } from '#protocols/paxos/words/complaints.ts';
+import { paxosComplaint } from '#protocols/paxos/strings/errors.ts';
 
 /** Throws a TextError that says what is wrong with the disk. */
 export function format(disk: Plain, env: Env): ServerDurable {

@@ -7,14 +7,14 @@ import type { GridPanel, LadderPanel, MatrixCell, MatrixPanel, MatrixRow } from 
 import type { Panel, Rung, Statement, TableCell, TablePanel, Tone } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
-import { latestOf, memoryOf } from '#protocols/kit/judge/records.ts';
+import { latestOf, memoryOf } from '#protocols/kit/verify/records.ts';
 import { statement, tablePanel } from '#protocols/kit/view/panels.ts';
-import { highestVote, safeValues, votersFor } from '#protocols/paxos/judge/observer.ts';
-import type { BallotRecord, PaxosObserved, PaxosMoment, PaxosWorld } from '#protocols/paxos/judge/observer.ts';
+import { highestVote, safeValues, votersFor } from '#protocols/paxos/verify/observer.ts';
+import type { BallotRecord, PaxosObserved, PaxosMoment, PaxosWorld } from '#protocols/paxos/verify/observer.ts';
 import { isQuorum, type Phase } from '#protocols/paxos/node/roles.ts';
 import { leads } from '#protocols/paxos/node/leader.ts';
 import type { ServerState, Value } from '#protocols/paxos/node/state.ts';
-import type { ViewWords } from '#protocols/paxos/words/types.ts';
+import type { ViewWords } from '#protocols/paxos/strings/types.ts';
 
 /** Only the latest ballots of a long duel are shown. */
 const COLUMNS = 40;

@@ -1,12 +1,12 @@
 /** What is shown: roles, marks, arrows, ballots, the grid, what learners know; and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { GridPanel, LadderPanel, MatrixPanel, Panel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';
-import type { LessonId } from '#protocols/paxos/lessons/lessons.ts';
+import type { LessonId } from '#protocols/paxos/scenarios/scenarios.ts';
 import type { Message } from '#protocols/paxos/node/state.ts';
 
 const view = paxos.views.en;

@@ -2,22 +2,22 @@
  * How Paxos is shown: roles, promises and votes beside a node, labels on messages, and nodes on the command line. The
  * texts come from a catalogue.
  */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import { ballotLabel, ballotText, type Ballot } from '#protocols/ballots/node/ballot.ts';
-import { diskOf, memoryOf } from '#protocols/kit/judge/records.ts';
+import { diskOf, memoryOf } from '#protocols/kit/verify/records.ts';
 import { messageViews } from '#protocols/kit/view/message-view.ts';
 import { withoutEmpty } from '#protocols/kit/view/panels.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
 import { serverNode, titled, viewOf, votesOf } from '#protocols/kit/view/view.ts';
-import type { PaxosObserved } from '#protocols/paxos/judge/observer.ts';
+import type { PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import { rolesOf } from '#protocols/paxos/node/roles.ts';
 import { switchedOn } from '#protocols/paxos/node/settings.ts';
 import { EMPTY_DISK, PHASE_TIMERS } from '#protocols/paxos/node/state.ts';
 import type { Durable, Message, PaxosTimer, ServerDurable, ServerState, State } from '#protocols/paxos/node/state.ts';
 import { paxosCommands } from '#protocols/paxos/text/commands.ts';
-import type { PaxosWords, ViewWords } from '#protocols/paxos/words/types.ts';
+import type { PaxosWords, ViewWords } from '#protocols/paxos/strings/types.ts';
 import { paxosPanels, toneOf } from './panels.ts';
 
 export function paxosView(words: PaxosWords): View<State, Message, Durable, PaxosObserved> {

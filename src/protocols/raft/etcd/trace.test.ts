@@ -7,7 +7,7 @@ import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import type { Plain } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { randomRaft } from '#protocols/raft/judge/random-tests.ts';
+import { randomRaft } from '#protocols/raft/verify/random-tests.ts';
 import { golden, type Answer } from '#testing/datadriven.ts';
 import { firstRejectedLine } from '#testing/etcd-specification.ts';
 import type { EtcdEvent } from './lines.ts';

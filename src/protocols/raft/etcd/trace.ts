@@ -4,10 +4,10 @@
  * restarts. What has no word in it is left out (pre-votes, reads, sessions) or said otherwise (a snapshot is the entries
  * that it stands for); where that is impossible the trace ends and a remark says why.
  */
-import type { OwnFormat } from '#model/exhibit.ts';
+import type { OwnFormat } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { initialConfig } from '#protocols/raft/node/configuration.ts';
-import { type RaftMoment, type RaftWorld, memoryOf } from '#protocols/raft/judge/records.ts';
+import { type RaftMoment, type RaftWorld, memoryOf } from '#protocols/raft/verify/records.ts';
 import { lineText, commentLine } from './lines.ts';
 import { Translation, IMPOSSIBLE } from './translation.ts';
 

@@ -1,7 +1,7 @@
 /** Step by step: what a server of the lab did, in the words of etcd's specification. */
 import type { NodeId } from '#model/protocol.ts';
 import { EMPTY_LOG, entryAt, lastIndex } from '#protocols/raft/node/log.ts';
-import { diskOf, latestOf, memoryOf, type RaftMoment, type RaftWorld } from '#protocols/raft/judge/records.ts';
+import { diskOf, latestOf, memoryOf, type RaftMoment, type RaftWorld } from '#protocols/raft/verify/records.ts';
 import type { NoteTerms } from '#protocols/raft/node/notes.ts';
 import type { Log, Message, MessageOf, ServerState } from '#protocols/raft/node/state.ts';
 import { message, type EtcdMessage, type EtcdRole, type Line } from './lines.ts';

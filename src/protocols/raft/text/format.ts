@@ -10,7 +10,7 @@ import { raftCommands } from './commands.ts';
 import { appended, EMPTY_LOG, lastTerm } from '#protocols/raft/node/log.ts';
 import { emptyDisk } from '#protocols/raft/node/server.ts';
 import type { Entry, ServerDurable } from '#protocols/raft/node/state.ts';
-import { raftComplaint, type raftComplaints } from '#protocols/raft/words/complaints.ts';
+import { raftComplaint, type raftComplaints } from '#protocols/raft/strings/errors.ts';
 
 type RaftComplaints = (typeof raftComplaints)['en'];
 

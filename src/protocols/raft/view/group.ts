@@ -1,12 +1,12 @@
 /** Raft as the log of another protocol: all that its view imports of Raft. */
 import type { LogPanel } from '#model/panels.ts';
 import { legendOfGroup, type CommandTexts, type GroupView } from '#protocols/kit/view/group.ts';
-import type { RaftObserved } from '#protocols/raft/judge/observer.ts';
-import type { RaftMoment, RaftRecord } from '#protocols/raft/judge/records.ts';
+import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
+import type { RaftMoment, RaftRecord } from '#protocols/raft/verify/records.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
 import { entryText, lastIndex, lastTerm } from '#protocols/raft/node/log.ts';
 import type { Claims, ServerState } from '#protocols/raft/node/state.ts';
-import type { RaftGroupWords } from '#protocols/raft/words/group.ts';
+import type { RaftGroupWords } from '#protocols/raft/strings/group.ts';
 import { entriesText, messageView } from './message-view.ts';
 import { decisionName, logsPanel } from './panels.ts';
 import { serverView } from './view.ts';

@@ -1,7 +1,7 @@
 /** The texts of notes are true of the run in which they are shown, also when their rule is off. */
 import { describe, expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import type { RaftRule } from '#protocols/raft/judge/rules.ts';
+import type { RaftRule } from '#protocols/raft/verify/rules.ts';
 import { noteText, testClaims } from '#testing/note-claims.ts';
 
 describe('a note claims only what holds in its run', () => {

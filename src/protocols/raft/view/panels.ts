@@ -4,14 +4,14 @@ import { keyValueLabel, type KeyValueCommand } from '#protocols/client/node/key-
 import { ruleOn, type NodeId } from '#model/protocol.ts';
 import type { CommandTexts } from '#protocols/kit/view/group.ts';
 import { contentsText, tablePanel } from '#protocols/kit/view/panels.ts';
-import { committedAt, type RaftObserved } from '#protocols/raft/judge/observer.ts';
-import type { RaftMoment, RaftRecord, RaftWorld } from '#protocols/raft/judge/records.ts';
-import { diskOf, memoryOf, topLeader, writtenOf } from '#protocols/raft/judge/records.ts';
+import { committedAt, type RaftObserved } from '#protocols/raft/verify/observer.ts';
+import type { RaftMoment, RaftRecord, RaftWorld } from '#protocols/raft/verify/records.ts';
+import { diskOf, memoryOf, topLeader, writtenOf } from '#protocols/raft/verify/records.ts';
 import { isVoter, quorumIndex } from '#protocols/raft/node/configuration.ts';
 import { entryText, lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteTerms } from '#protocols/raft/node/notes.ts';
 import type { Entry, ServerState } from '#protocols/raft/node/state.ts';
-import type { ViewWords } from '#protocols/raft/words/types.ts';
+import type { ViewWords } from '#protocols/raft/strings/types.ts';
 
 export function raftPanels(moment: RaftMoment, observed: RaftObserved, words: ViewWords): readonly Panel[] {
   const { world } = moment;

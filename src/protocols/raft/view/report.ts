@@ -1,8 +1,8 @@
 /** A server or client under the names of the paper, for the command line and exports. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
-import type { RaftObserved } from '#protocols/raft/judge/observer.ts';
-import { memoryOf, writtenOf } from '#protocols/raft/judge/records.ts';
+import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
+import { memoryOf, writtenOf } from '#protocols/raft/verify/records.ts';
 import { configAt } from '#protocols/raft/node/configuration.ts';
 import { configText, entryText } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, State } from '#protocols/raft/node/state.ts';

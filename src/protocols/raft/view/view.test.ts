@@ -1,12 +1,12 @@
 /** What is shown: roles, marks, the line about counting, the comparison at a refusal, and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import type { LessonId } from '#protocols/raft/lessons/lessons.ts';
+import type { LessonId } from '#protocols/raft/scenarios/scenarios.ts';
 import type { Message } from '#protocols/raft/node/state.ts';
 
 const view = raft.views.en;

@@ -3,13 +3,13 @@ import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { CommandTexts } from '#protocols/kit/view/group.ts';
 import { downNode, titled, viewOf, votesOf } from '#protocols/kit/view/view.ts';
-import type { RaftObserved } from '#protocols/raft/judge/observer.ts';
-import { memoryOf, writtenOf, type RaftRecord } from '#protocols/raft/judge/records.ts';
+import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
+import { memoryOf, writtenOf, type RaftRecord } from '#protocols/raft/verify/records.ts';
 import { votersOf } from '#protocols/raft/node/configuration.ts';
 import { configText, lastIndex } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, ServerDurable, ServerState, State } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
-import type { RaftWords, ViewWords } from '#protocols/raft/words/types.ts';
+import type { RaftWords, ViewWords } from '#protocols/raft/strings/types.ts';
 import { entriesText, messageView } from './message-view.ts';
 import { decisionName, raftPanels, shownRole, TONES } from './panels.ts';
 

@@ -3,13 +3,13 @@ import type { Panel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
-import { serverOf, type LockRecord, type LockWorld } from '#protocols/locks/judge/records.ts';
+import { serverOf, type LockRecord, type LockWorld } from '#protocols/locks/verify/records.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { isMaster, usesWallClock, type RedisLockTypes } from '#protocols/redis-lock/node/state.ts';
-import type { RedisLockWords } from '#protocols/redis-lock/words/types.ts';
-import { endOfKey, type KeySpan, type KeySpans } from '#protocols/redis/judge/keys.ts';
+import type { RedisLockWords } from '#protocols/redis-lock/strings/types.ts';
+import { endOfKey, type KeySpan, type KeySpans } from '#protocols/redis/verify/keys.ts';
 import {
   commandLooks,
   keyActs,

@@ -6,9 +6,9 @@ import { titled } from '#protocols/kit/view/view.ts';
 import type { ClientState } from '#protocols/locks/node/client-turn.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { MessageLooks, ServiceRow } from '#protocols/locks/view/service-view.ts';
-import type { KeySpan } from '#protocols/redis/judge/keys.ts';
+import type { KeySpan } from '#protocols/redis/verify/keys.ts';
 import type { Keys, LibraryState, RedisMessage } from '#protocols/redis/node/state.ts';
-import type { RedisViewWords } from '#protocols/redis/words/en-view.ts';
+import type { RedisViewWords } from '#protocols/redis/strings/en-view.ts';
 
 type Kind = { readonly kind: string };
 

@@ -2,12 +2,12 @@
 import type { Panel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
-import { isInForce } from '#protocols/locks/judge/ledger.ts';
-import { serverOf, type LockRecord } from '#protocols/locks/judge/records.ts';
+import { isInForce } from '#protocols/locks/verify/ledger.ts';
+import { serverOf, type LockRecord } from '#protocols/locks/verify/records.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceRow, ServiceView } from '#protocols/locks/view/service-view.ts';
-import { endOfKey, type KeySpan } from '#protocols/redis/judge/keys.ts';
+import { endOfKey, type KeySpan } from '#protocols/redis/verify/keys.ts';
 import { majorityOf } from '#protocols/redis/node/state.ts';
 import {
   commandLooks,
@@ -18,10 +18,10 @@ import {
   latestOf,
   libraryView,
 } from '#protocols/redis/view/view.ts';
-import { isSilent, keeps } from '#protocols/redlock/judge/laws.ts';
-import type { Observed, Seen, World } from '#protocols/redlock/judge/observer.ts';
+import { isSilent, keeps } from '#protocols/redlock/verify/properties.ts';
+import type { Observed, Seen, World } from '#protocols/redlock/verify/observer.ts';
 import { usesWallClock, type RedlockTypes } from '#protocols/redlock/node/state.ts';
-import type { RedlockWords } from '#protocols/redlock/words/types.ts';
+import type { RedlockWords } from '#protocols/redlock/strings/types.ts';
 
 type Words = RedlockWords['view'];
 

@@ -9,7 +9,7 @@ import { versionOf } from './membership.ts';
 import { clockText } from '#protocols/ring/view/report.ts';
 import { ring } from '#protocols/ring/ring.ts';
 import type { Durable, Message, Slots, State } from './state.ts';
-import { ringWords } from '#protocols/ring/words/words.ts';
+import { ringWords } from '#protocols/ring/strings/strings.ts';
 
 const folder = new URL('./testdata/steps/', import.meta.url);
 

@@ -1,7 +1,7 @@
 /** The words that a cluster understands: keys and values, with or without what the client has seen, and those of an administrator. */
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { commandText, RING_OPS, type RingCommand } from '#protocols/ring/node/commands.ts';
-import { complaint } from '#protocols/ring/words/complaints.ts';
+import { complaint } from '#protocols/ring/strings/errors.ts';
 
 /** What follows the first word. */
 const FIELDS = {

@@ -8,7 +8,7 @@ import type { Item } from '#protocols/ring/node/items.ts';
 import { emptyDisk } from '#protocols/ring/node/server.ts';
 import { conflicts } from '#protocols/ring/node/settings.ts';
 import type { ServerDurable } from '#protocols/ring/node/state.ts';
-import { complaint } from '#protocols/ring/words/complaints.ts';
+import { complaint } from '#protocols/ring/strings/errors.ts';
 
 /** The one who wrote it: nobody else numbers versions under this name. */
 const BEFORE = 'before';

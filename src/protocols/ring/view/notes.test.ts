@@ -1,6 +1,6 @@
 /** The texts of notes are true of the run in which they are shown, also when their rule is off. */
 import ring from '#protocols/ring/index.ts';
-import type { RingRule } from '#protocols/ring/judge/rules.ts';
+import type { RingRule } from '#protocols/ring/verify/rules.ts';
 import { testClaims } from '#testing/note-claims.ts';
 
 const put = { op: 'c1.1', key: 'x', value: '1' };

@@ -1,5 +1,5 @@
 /** How stale reads are: the closed form beside the published table, and the running protocol beside the closed form. */
-import { Dice } from '#base/dice.ts';
+import { Dice } from '#base/rng.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import type { Choice } from '#model/choice.ts';

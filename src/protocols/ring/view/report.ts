@@ -1,15 +1,15 @@
 /** A server or client under the names of the literature, for the command line and exports; and versions and rings as text. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
-import type { RingObserved } from '#protocols/ring/judge/observer.ts';
-import { contents, memoryOf } from '#protocols/ring/judge/records.ts';
+import type { RingObserved } from '#protocols/ring/verify/observer.ts';
+import { contents, memoryOf } from '#protocols/ring/verify/records.ts';
 import { dvvText } from '#protocols/ring/node/dvv.ts';
 import { answerOf, type Item } from '#protocols/ring/node/items.ts';
 import { statusOf, versionOf, type Membership } from '#protocols/ring/node/membership.ts';
 import type { Durable, Message, RingClientState, Slots, State } from '#protocols/ring/node/state.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
-import type { ViewWords } from '#protocols/ring/words/types.ts';
+import type { ViewWords } from '#protocols/ring/strings/types.ts';
 
 const NOTHING = { store: {}, hints: {}, ring: {} };
 

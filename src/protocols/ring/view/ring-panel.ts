@@ -3,14 +3,14 @@ import { getOwn } from '#base/own.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement, Tone } from '#model/panels.ts';
 import { statement } from '#protocols/kit/view/panels.ts';
-import type { RingObserved } from '#protocols/ring/judge/observer.ts';
-import { disksIn, memoryOf, newestRing, type RingMoment } from '#protocols/ring/judge/records.ts';
-import { holders } from '#protocols/ring/judge/causal-history.ts';
+import type { RingObserved } from '#protocols/ring/verify/observer.ts';
+import { disksIn, memoryOf, newestRing, type RingMoment } from '#protocols/ring/verify/records.ts';
+import { holders } from '#protocols/ring/verify/causal-history.ts';
 import { answerOf, sameItem } from '#protocols/ring/node/items.ts';
 import { sameRing, statusOf, versionOf } from '#protocols/ring/node/membership.ts';
 import { CIRCLE, positionOf, routesOf, type Arc } from '#protocols/ring/node/routes.ts';
 import type { ServerState } from '#protocols/ring/node/state.ts';
-import type { ViewWords } from '#protocols/ring/words/types.ts';
+import type { ViewWords } from '#protocols/ring/strings/types.ts';
 
 /** What panels ask for again and again: who has what, the newest ring, and all keys. null: nobody has a disk. */
 export function ringContents({ world }: RingMoment, observed: RingObserved) {

@@ -2,15 +2,15 @@
  * What is shown: the ring that nodes route with, the versions of each server, what is waited for, labels, and a report
  * for exports.
  */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Moment } from '#model/world.ts';
 import type { Panel } from '#model/panels.ts';
 import { expect, test } from 'vitest';
 import ring from '#protocols/ring/index.ts';
-import { LESSON_IDS, type LessonId } from '#protocols/ring/lessons/lessons.ts';
-import type { RingMoment } from '#protocols/ring/judge/records.ts';
+import { LESSON_IDS, type LessonId } from '#protocols/ring/scenarios/scenarios.ts';
+import type { RingMoment } from '#protocols/ring/verify/records.ts';
 import { CIRCLE, positionOf, routesOf } from '#protocols/ring/node/routes.ts';
 import type { Message, ServerState } from '#protocols/ring/node/state.ts';
 

@@ -2,13 +2,13 @@
 import type { Panel } from '#model/panels.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
-import { serverOf, type LockRecord } from '#protocols/locks/judge/records.ts';
+import { serverOf, type LockRecord } from '#protocols/locks/verify/records.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { hasLease } from '#protocols/row-lock/node/settings.ts';
 import { databaseOf, type DatabaseDisk, type RowTypes } from '#protocols/row-lock/node/state.ts';
-import type { RowWords } from '#protocols/row-lock/words/types.ts';
+import type { RowWords } from '#protocols/row-lock/strings/types.ts';
 
 /** In memory, or what a restart would find. */
 function rowsOf({ state, durable, unsynced }: LockRecord<RowTypes>): DatabaseDisk['rows'] {

@@ -1,6 +1,6 @@
 /**
  * Every note of the sharded store: the names of its terms, where it comes from, and the switch that turns its rule off.
- * Those of Raft come with the group that they are about (`judge/rules.ts`).
+ * Those of Raft come with the group that they are about (`verify/rules.ts`).
  */
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import { noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';

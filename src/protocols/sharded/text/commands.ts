@@ -5,7 +5,7 @@ import { keyValueLanguage } from '#protocols/client/text/key-value.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { ADMIN_USAGE, commandText } from '#protocols/sharded/node/commands.ts';
 import type { AdminCommand } from '#protocols/sharded/node/state.ts';
-import { complaint } from '#protocols/sharded/words/complaints.ts';
+import { complaint } from '#protocols/sharded/strings/errors.ts';
 import { parseTransaction, TRANSACTION_OPS } from '#protocols/transactions/text/commands.ts';
 
 function parseAdmin(text: string): AdminCommand | null {

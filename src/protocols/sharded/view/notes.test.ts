@@ -1,6 +1,6 @@
 /** The texts of notes are true of the run in which they are shown, also when their rule is off. */
 import sharded from '#protocols/sharded/index.ts';
-import type { ShardedRule } from '#protocols/sharded/judge/rules.ts';
+import type { ShardedRule } from '#protocols/sharded/verify/rules.ts';
 import { testClaims } from '#testing/note-claims.ts';
 
 const move = { group: 'g2', shard: 0, config: 1, of: 'g1', to: 'g1', keys: 2 };

@@ -1,9 +1,9 @@
 /** The panels: the live placement, groups, shards, configurations, open transactions, and the log of every group. */
 import type { LogPanel, Panel, TablePanel } from '#model/panels.ts';
 import type { Fact } from '#model/protocol.ts';
-import { latestOf } from '#protocols/kit/judge/records.ts';
+import { latestOf } from '#protocols/kit/verify/records.ts';
 import { contentsText, tablePanel } from '#protocols/kit/view/panels.ts';
-import { groupMachines, holdersOf, raftObserved, type ShardedObserved } from '#protocols/sharded/judge/observer.ts';
+import { groupMachines, holdersOf, raftObserved, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import {
   envIn,
   mostAdvancedReplica,
@@ -11,14 +11,14 @@ import {
   leadingOf,
   newestConfig,
   raftIn,
-} from '#protocols/sharded/judge/records.ts';
-import type { ShardedMoment } from '#protocols/sharded/judge/records.ts';
+} from '#protocols/sharded/verify/records.ts';
+import type { ShardedMoment } from '#protocols/sharded/verify/records.ts';
 import { statusOf } from '#protocols/sharded/node/group-log.ts';
 import { allGroups, colourOf, liveShards } from '#protocols/sharded/node/layout.ts';
 import { ownersText, shortTid } from '#protocols/sharded/node/log-text.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
 import type { GroupId, Shard } from '#protocols/sharded/node/state.ts';
-import type { ViewWords } from '#protocols/sharded/words/types.ts';
+import type { ViewWords } from '#protocols/sharded/strings/types.ts';
 import { placementPanel } from './placement-panel.ts';
 import { raftViewIn } from './raft.ts';
 

@@ -3,13 +3,13 @@ import { getOwn } from '#base/own.ts';
 import type { RingArc, RingKey, RingOwner, RingPanel, Statement } from '#model/panels.ts';
 import { crc16 } from '#placement/hashes/checksums.ts';
 import { statement } from '#protocols/kit/view/panels.ts';
-import { groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/judge/observer.ts';
-import { leaderIn, newestConfig, type ShardedWorld } from '#protocols/sharded/judge/records.ts';
+import { groupMachines, holdersOf, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import { leaderIn, newestConfig, type ShardedWorld } from '#protocols/sharded/verify/records.ts';
 import { shardOf, ringPosition } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { blockersOf } from '#protocols/sharded/node/shards.ts';
 import type { Config, Shard, ShardId } from '#protocols/sharded/node/state.ts';
-import type { ViewWords } from '#protocols/sharded/words/types.ts';
+import type { ViewWords } from '#protocols/sharded/strings/types.ts';
 
 export function placementPanel(world: ShardedWorld, observed: ShardedObserved, words: ViewWords): RingPanel {
   const config = newestConfig(world);

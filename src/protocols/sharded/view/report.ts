@@ -1,10 +1,10 @@
 /** A server or client under the names of the literature, for the command line and exports. */
 import type { Plain } from '#model/protocol.ts';
-import { memoryOf, writtenOf } from '#protocols/kit/judge/records.ts';
+import { memoryOf, writtenOf } from '#protocols/kit/verify/records.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
 import type { RaftDisk } from '#protocols/raft/node/group.ts';
 import { memberReport } from '#protocols/raft/view/group.ts';
-import type { ShardedRecord } from '#protocols/sharded/judge/records.ts';
+import type { ShardedRecord } from '#protocols/sharded/verify/records.ts';
 import { isLeader } from '#protocols/sharded/node/group-log.ts';
 import { logCommandText, ownersText } from '#protocols/sharded/node/log-text.ts';
 import type { ClientState, Machine, Replica, Shard } from '#protocols/sharded/node/state.ts';

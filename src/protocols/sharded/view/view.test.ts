@@ -1,12 +1,12 @@
 /** What is shown: the owners of shards, what is moving, the groups that a server leads, and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, RingPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
-import type { LessonId } from '#protocols/sharded/lessons/lessons.ts';
+import type { LessonId } from '#protocols/sharded/scenarios/scenarios.ts';
 import type { Message } from '#protocols/sharded/node/state.ts';
 import { sweep } from '#testing/sweep.ts';
 

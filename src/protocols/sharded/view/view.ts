@@ -7,15 +7,15 @@ import { contentsText } from '#protocols/kit/view/panels.ts';
 import { serverNode, titled, viewOf } from '#protocols/kit/view/view.ts';
 import type { RaftDisk } from '#protocols/raft/node/group.ts';
 import { briefDisk, briefMemory } from '#protocols/raft/view/group.ts';
-import type { ShardedObserved } from '#protocols/sharded/judge/observer.ts';
-import type { ShardedMoment } from '#protocols/sharded/judge/records.ts';
+import type { ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import type { ShardedMoment } from '#protocols/sharded/verify/records.ts';
 import { isLeader, statusOf } from '#protocols/sharded/node/group-log.ts';
 import { colourOf } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
 import type { ClientState, GroupId, Replica, ServerState } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
-import type { ShardedWords, ViewWords } from '#protocols/sharded/words/types.ts';
+import type { ShardedWords, ViewWords } from '#protocols/sharded/strings/types.ts';
 import { messageView } from './message-view.ts';
 import { decisionOf, shardedPanels, stateOf } from './panels.ts';
 

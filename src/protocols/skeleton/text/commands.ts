@@ -1,6 +1,6 @@
 /** What clients may ask: `say tea`. */
-import type { CommandLanguage } from '#model/exhibit.ts';
-import { skeletonComplaint } from '#protocols/skeleton/words/words.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
+import { skeletonComplaint } from '#protocols/skeleton/strings/strings.ts';
 
 export const skeletonCommands: CommandLanguage = {
   parse(text) {

@@ -46,7 +46,7 @@ export function timeoutOf(env: Env): Millis {
   return amount(env, 'timeout');
 }
 
-/** Possible errors in the settings; their texts stand in `words/`. */
+/** Possible errors in the settings; their texts stand in `strings/`. */
 export interface SettingProblems {
   tooFewVotes(commit: number, abort: number, sites: number): string;
 }

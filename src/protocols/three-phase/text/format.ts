@@ -12,7 +12,7 @@ import { numberOf } from '#protocols/transactions/node/placement.ts';
 import { parseTransaction } from '#protocols/transactions/text/commands.ts';
 import { firstRank, type Entry, type Rank, type SiteDurable } from '#protocols/three-phase/node/state.ts';
 import { withItemAt } from '#protocols/three-phase/node/turn.ts';
-import { threePhaseComplaint, type DiskProblem } from '#protocols/three-phase/words/complaints.ts';
+import { threePhaseComplaint, type DiskProblem } from '#protocols/three-phase/strings/errors.ts';
 
 /** Throws a TextError that says what is wrong, unless it is valid. `known`: the valid values. */
 function check(

@@ -8,12 +8,12 @@ import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import { statement } from '#protocols/kit/view/panels.ts';
 import { waitsFor } from '#protocols/transactions/node/locks.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
-import type { ThreePhaseObserved } from '#protocols/three-phase/judge/observer.ts';
-import { memoryOf, isOperational, writtenOf, type SiteWorld } from '#protocols/three-phase/judge/records.ts';
-import { isOver, EMPTY_LANE, wasDown, type SeenTransaction } from '#protocols/three-phase/judge/seen.ts';
+import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
+import { memoryOf, isOperational, writtenOf, type SiteWorld } from '#protocols/three-phase/verify/records.ts';
+import { isOver, EMPTY_LANE, wasDown, type SeenTransaction } from '#protocols/three-phase/verify/seen.ts';
 import { countsVotes, decidesAlone, quorumsOf } from '#protocols/three-phase/node/settings.ts';
 import type { StateLetter, ActiveTransaction, SiteState } from '#protocols/three-phase/node/state.ts';
-import type { ViewWords } from '#protocols/three-phase/words/types.ts';
+import type { ViewWords } from '#protocols/three-phase/strings/types.ts';
 
 /** How long a finished transaction is shown after its end. */
 const TAIL: Millis = 40;

@@ -3,13 +3,13 @@ import { items } from '#base/sequence.ts';
 import type { Panel, Statement, StatementsPanel, TableCell, TablePanel } from '#model/panels.ts';
 import { ruleOn, type Env, type NodeId } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
-import { latestOf, writtenOf } from '#protocols/kit/judge/records.ts';
-import { runningServers } from '#protocols/kit/judge/running.ts';
+import { latestOf, writtenOf } from '#protocols/kit/verify/records.ts';
+import { runningServers } from '#protocols/kit/verify/running.ts';
 import { contentsText, statement, tablePanel } from '#protocols/kit/view/panels.ts';
 import { colourOf } from '#protocols/transactions/node/placement.ts';
-import type { ThreePhaseObserved } from '#protocols/three-phase/judge/observer.ts';
-import { entryIn, type SiteMoment, type SiteWorld } from '#protocols/three-phase/judge/records.ts';
-import { isOver, type SeenTransaction } from '#protocols/three-phase/judge/seen.ts';
+import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
+import { entryIn, type SiteMoment, type SiteWorld } from '#protocols/three-phase/verify/records.ts';
+import { isOver, type SeenTransaction } from '#protocols/three-phase/verify/seen.ts';
 import { countsVotes, decidesAlone, quorumsOf, variantOf } from '#protocols/three-phase/node/settings.ts';
 import {
   STATE_LETTERS,
@@ -17,7 +17,7 @@ import {
   type ActiveTransaction,
   type Outcome,
 } from '#protocols/three-phase/node/state.ts';
-import type { ViewWords } from '#protocols/three-phase/words/types.ts';
+import type { ViewWords } from '#protocols/three-phase/strings/types.ts';
 import { lanesPanel } from './lanes.ts';
 
 type Rows = TablePanel['rows'];

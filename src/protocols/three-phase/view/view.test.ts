@@ -2,15 +2,15 @@
  * What is shown: roles, votes, lanes, lines that say which sites cannot decide and why, tables, and a report for
  * exports.
  */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LanesPanel, Panel, StatementsPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { lessonOf } from '#testing/lesson-run.ts';
+import { lessonOf } from '#testing/scenario-run.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { servers } from '#protocols/kit/lessons/lesson-spec.ts';
+import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { describe, expect, test } from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';
 import { colourOf, nameOf } from '#protocols/transactions/node/placement.ts';

@@ -12,8 +12,8 @@ import { messageViews } from '#protocols/kit/view/message-view.ts';
 import { contentsText } from '#protocols/kit/view/panels.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
 import { titled, viewOf, votesOf } from '#protocols/kit/view/view.ts';
-import type { ThreePhaseObserved } from '#protocols/three-phase/judge/observer.ts';
-import { memoryOf, writtenOf, type SiteRecord } from '#protocols/three-phase/judge/records.ts';
+import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
+import { memoryOf, writtenOf, type SiteRecord } from '#protocols/three-phase/verify/records.ts';
 import type {
   Durable,
   Entry,
@@ -27,7 +27,7 @@ import type {
   State,
 } from '#protocols/three-phase/node/state.ts';
 import { threePhaseCommands } from '#protocols/three-phase/text/commands.ts';
-import type { ThreePhaseWords, ViewWords } from '#protocols/three-phase/words/types.ts';
+import type { ThreePhaseWords, ViewWords } from '#protocols/three-phase/strings/types.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
 import type { Operation, Reads } from '#protocols/transactions/node/operations.ts';
 import { colourOf } from '#protocols/transactions/node/placement.ts';

@@ -5,7 +5,7 @@ import { splitList, settingsOf } from '#protocols/kit/node/settings.ts';
 import { TRANSACTION_TIMEOUTS } from '#protocols/transactions/node/service.ts';
 import { opposite, type Decision, type Nodes } from './state.ts';
 
-/** Possible errors in the settings; their texts stand in `words/`. */
+/** Possible errors in the settings; their texts stand in `strings/`. */
 export interface SettingProblems {
   namedTwice(setting: string, text: string): string;
   notAServer(setting: string, word: string, servers: Nodes): string;

@@ -1,11 +1,11 @@
 /** The commands of the cluster: transactions, and an operator's decision for a participant that is blocked. */
-import type { CommandLanguage } from '#model/exhibit.ts';
+import type { CommandLanguage } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { TRANSACTION_OPS, transactionCommands } from '#protocols/transactions/text/commands.ts';
 import { heuristicIn, isHeuristic, type HeuristicCommand } from '#protocols/two-phase/node/operator.ts';
-import { complaint } from '#protocols/two-phase/words/complaints.ts';
+import { complaint } from '#protocols/two-phase/strings/errors.ts';
 
 function parseHeuristic(text: string): HeuristicCommand | null {
   const command = heuristicIn(text);

@@ -1,5 +1,5 @@
 /** What a transaction costs, counted here from the effects alone, beside the table of the literature and what the panel says. */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
@@ -7,9 +7,9 @@ import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { describe, expect, test } from 'vitest';
 import { COORDINATOR, measuredCost, PARTICIPANT, costReasons, expectedCost } from './costs.ts';
-import { transactionOf, type TwoPhaseObserved } from '#protocols/two-phase/judge/observer.ts';
+import { transactionOf, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { FIXED_LATENCY } from '#protocols/kit/lessons/lesson-spec.ts';
+import { FIXED_LATENCY } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { PRESUMPTIONS } from '#protocols/two-phase/node/settings.ts';
 import type { Message, ServerState } from '#protocols/two-phase/node/state.ts';
 

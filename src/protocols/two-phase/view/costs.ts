@@ -3,8 +3,8 @@ import type { Env, NodeId } from '#model/protocol.ts';
 import { acceptorsIn, presumption, switchedOn } from '#protocols/two-phase/node/settings.ts';
 import type { Presumption } from '#protocols/two-phase/node/settings.ts';
 import type { Decision, Vote } from '#protocols/two-phase/node/state.ts';
-import type { KnownTransaction } from '#protocols/two-phase/judge/observer.ts';
-import type { Timeline } from '#protocols/two-phase/judge/timeline.ts';
+import type { KnownTransaction } from '#protocols/two-phase/verify/observer.ts';
+import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
 import { mustConfirm } from '#protocols/two-phase/node/settings.ts';
 
 /** Log writes, and how many of them are forced: the table of R*. */

@@ -3,17 +3,17 @@
  */
 import type { Lane, LanesPanel, Statement, Tone } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { runningServers } from '#protocols/kit/judge/running.ts';
+import { runningServers } from '#protocols/kit/verify/running.ts';
 import { statement } from '#protocols/kit/view/panels.ts';
 import { heldBy, waitOf } from '#protocols/transactions/node/locks.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
-import { isBlocked, obstacles, type Doubt, type Obstacle } from '#protocols/two-phase/judge/doubt.ts';
-import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/judge/observer.ts';
-import { memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from '#protocols/two-phase/judge/records.ts';
-import type { Timeline } from '#protocols/two-phase/judge/timeline.ts';
+import { isBlocked, obstacles, type Doubt, type Obstacle } from '#protocols/two-phase/verify/doubt.ts';
+import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
+import { memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from '#protocols/two-phase/verify/records.ts';
+import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
 import { coordinates, participantsIn, presumedDecision, switchedOn } from '#protocols/two-phase/node/settings.ts';
 import type { ServerState } from '#protocols/two-phase/node/state.ts';
-import type { TwoPhaseWords, ViewWords } from '#protocols/two-phase/words/types.ts';
+import type { TwoPhaseWords, ViewWords } from '#protocols/two-phase/strings/types.ts';
 
 /** Some time after the end, so that the last marks are not on the edge. */
 const MARGIN: Millis = 20;

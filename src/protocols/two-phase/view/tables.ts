@@ -5,17 +5,17 @@
 import type { TableCell, TablePanel } from '#model/panels.ts';
 import type { Env } from '#model/protocol.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
-import { latestOf } from '#protocols/kit/judge/records.ts';
-import { runningServers } from '#protocols/kit/judge/running.ts';
+import { latestOf } from '#protocols/kit/verify/records.ts';
+import { runningServers } from '#protocols/kit/verify/running.ts';
 import { contentsText, tablePanel } from '#protocols/kit/view/panels.ts';
 import type { LockClaim } from '#protocols/transactions/node/locks.ts';
 import { numberIn } from '#protocols/transactions/node/placement.ts';
-import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/judge/observer.ts';
-import { logOf, memoryOf, writtenOf, type TwoPhaseMoment } from '#protocols/two-phase/judge/records.ts';
-import type { Timeline } from '#protocols/two-phase/judge/timeline.ts';
+import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
+import { logOf, memoryOf, writtenOf, type TwoPhaseMoment } from '#protocols/two-phase/verify/records.ts';
+import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
 import { acceptorsIn, participantsIn, presumption, switchedOn } from '#protocols/two-phase/node/settings.ts';
 import type { LogRecord } from '#protocols/two-phase/node/state.ts';
-import type { ViewWords } from '#protocols/two-phase/words/types.ts';
+import type { ViewWords } from '#protocols/two-phase/strings/types.ts';
 import { measuredCost, costReasons, expectedCost, type Cost } from './costs.ts';
 
 type Rows = TablePanel['rows'];

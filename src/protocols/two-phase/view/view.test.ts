@@ -1,10 +1,10 @@
 /** What is shown: lanes and why a node cannot decide, measured and expected costs, labels, and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LanesPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { lessonOf } from '#testing/lesson-run.ts';
+import { lessonOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { Message } from '#protocols/two-phase/node/state.ts';

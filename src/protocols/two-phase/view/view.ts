@@ -10,8 +10,8 @@ import { downNode, titled, viewOf, votesOf } from '#protocols/kit/view/view.ts';
 import { lockHolders, waitsFor } from '#protocols/transactions/node/locks.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
 import { numberIn } from '#protocols/transactions/node/placement.ts';
-import type { TwoPhaseObserved } from '#protocols/two-phase/judge/observer.ts';
-import { logOf, memoryOf, writtenOf, type TwoPhaseRecord } from '#protocols/two-phase/judge/records.ts';
+import type { TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
+import { logOf, memoryOf, writtenOf, type TwoPhaseRecord } from '#protocols/two-phase/verify/records.ts';
 import { participationsOn } from '#protocols/two-phase/node/server.ts';
 import { acceptorsIn, coordinates, participantsIn, switchedOn } from '#protocols/two-phase/node/settings.ts';
 import { isDecided } from '#protocols/two-phase/node/state.ts';
@@ -24,7 +24,7 @@ import type {
   State,
 } from '#protocols/two-phase/node/state.ts';
 import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
-import type { TwoPhaseWords, ViewWords } from '#protocols/two-phase/words/types.ts';
+import type { TwoPhaseWords, ViewWords } from '#protocols/two-phase/strings/types.ts';
 import { lanesPanels, toneOf } from './lanes.ts';
 import { recordsText, tables } from './tables.ts';
 

@@ -1,12 +1,12 @@
 /** The answers to clients, judged by the store alone: one history in the order of zxids explains every answer. */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
-import type { RandomTest } from '#model/exhibit.ts';
+import type { RandomTest } from '#model/plugin.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import { execute, isKeyValue, mutates, type Store } from '#protocols/client/node/key-value.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { randomZab } from '#protocols/zab/judge/random-tests.ts';
+import { randomZab } from '#protocols/zab/verify/random-tests.ts';
 import { zab } from '#protocols/zab/zab.ts';
 
 interface Asked {

@@ -11,7 +11,7 @@ import { zabCommands } from './commands.ts';
 import { purgeLog } from '#protocols/zab/node/history.ts';
 import { emptyDisk, type ServerDurable } from '#protocols/zab/node/state.ts';
 import { applyTxn, prepareTxn, type Txn } from '#protocols/zab/node/txn.ts';
-import { zabComplaint } from '#protocols/zab/words/complaints.ts';
+import { zabComplaint } from '#protocols/zab/strings/errors.ts';
 import { epochOf, NO_ZXID, zxidOf, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
 
 /** Throws a TextError that says what is wrong with the disk and where. */

@@ -1,11 +1,11 @@
 /** ZAB as the log of another protocol: all that its view imports of it. */
 import type { LogPanel } from '#model/panels.ts';
 import { legendOfGroup, slotDecided, type CommandTexts, type GroupView } from '#protocols/kit/view/group.ts';
-import type { ZabObserved } from '#protocols/zab/judge/observer.ts';
+import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import type { ZabDisk, ZabMessage, ZabState } from '#protocols/zab/node/group.ts';
 import type { Txn } from '#protocols/zab/node/txn.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
-import type { ZabGroupWords } from '#protocols/zab/words/group.ts';
+import type { ZabGroupWords } from '#protocols/zab/strings/group.ts';
 import { historyPanel } from './history-panel.ts';
 import { messageView, serverView } from './view.ts';
 

@@ -1,10 +1,10 @@
 /** The grid of histories: every server's transactions with what it knows of them, and what the leader waits for. */
 import { at } from '#base/sequence.ts';
 import type { LogCell, LogPanel, LogRow } from '#model/panels.ts';
-import { firstViolation } from '#protocols/kit/judge/laws.ts';
-import { placeAfter, type CommittedTxn, type ZabObserved } from '#protocols/zab/judge/observer.ts';
-import { memoryOf, serversIn, topLeader } from '#protocols/zab/judge/records.ts';
-import type { ZabMoment, ZabServer, ZabWorld } from '#protocols/zab/judge/records.ts';
+import { firstViolation } from '#protocols/kit/verify/properties.ts';
+import { placeAfter, type CommittedTxn, type ZabObserved } from '#protocols/zab/verify/observer.ts';
+import { memoryOf, serversIn, topLeader } from '#protocols/zab/verify/records.ts';
+import type { ZabMoment, ZabServer, ZabWorld } from '#protocols/zab/verify/records.ts';
 import { countAfter, txnAt, type Log } from '#protocols/zab/node/history.ts';
 import { isSynced } from '#protocols/zab/node/leader.ts';
 import type { NoteTerms } from '#protocols/zab/node/notes.ts';
@@ -12,7 +12,7 @@ import { quorumSize } from '#protocols/zab/node/settings.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { txnLabel, txnText } from '#protocols/zab/node/txn.ts';
 import { counterOf, epochOf, NO_ZXID, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
-import type { ViewWords } from '#protocols/zab/words/types.ts';
+import type { ViewWords } from '#protocols/zab/strings/types.ts';
 import { toneOf } from './tone.ts';
 
 export function historyPanel(moment: ZabMoment, observed: ZabObserved, words: ViewWords, labelOf = txnLabel): LogPanel {

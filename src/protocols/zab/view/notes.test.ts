@@ -1,6 +1,6 @@
 /** The texts of notes are true of the run in which they are shown, also when their rule is off. */
 import zab from '#protocols/zab/index.ts';
-import type { ZabRule } from '#protocols/zab/judge/rules.ts';
+import type { ZabRule } from '#protocols/zab/verify/rules.ts';
 import { testClaims } from '#testing/note-claims.ts';
 
 const ZXID = 2 ** 32 + 1;

@@ -1,10 +1,10 @@
 /** A server or client under the names of ZooKeeper's code, for the command line and exports. */
-import type { Exhibit } from '#model/exhibit.ts';
+import type { Exhibit } from '#model/plugin.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';
-import type { ZabObserved } from '#protocols/zab/judge/observer.ts';
+import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import { lastLogged } from '#protocols/zab/node/history.ts';
-import { memoryOf, writtenOf } from '#protocols/zab/judge/records.ts';
+import { memoryOf, writtenOf } from '#protocols/zab/verify/records.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 import { txnText } from '#protocols/zab/node/txn.ts';
 import { NO_ZXID, zxidText } from '#protocols/zab/node/zxid.ts';

@@ -2,18 +2,18 @@
  * What is shown: phases and their reasons, the table of votes, histories in one grid, what a read may miss, labels,
  * reports.
  */
-import { judgeMoment, initialJudgement } from '#checks/judge.ts';
+import { judgeMoment, initialJudgement } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, Panel, PhasePanel, StatementsPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { lessonOf } from '#testing/lesson-run.ts';
+import { lessonOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { SyncReason } from '#protocols/zab/node/choose-sync.ts';
 import zab from '#protocols/zab/index.ts';
 import type { NoteTerms } from '#protocols/zab/node/notes.ts';
 import type { Message } from '#protocols/zab/node/state.ts';
-import { english } from '#protocols/zab/words/en.ts';
+import { english } from '#protocols/zab/strings/en.ts';
 import { zxidOf } from '#protocols/zab/node/zxid.ts';
 
 const view = zab.views.en;

@@ -2,8 +2,8 @@
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View, Vote as Pip } from '#model/view.ts';
 import { downNode, titled, viewOf, votesOf } from '#protocols/kit/view/view.ts';
-import type { ZabObserved } from '#protocols/zab/judge/observer.ts';
-import { memoryOf, writtenOf, type ZabRecord } from '#protocols/zab/judge/records.ts';
+import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
+import { memoryOf, writtenOf, type ZabRecord } from '#protocols/zab/verify/records.ts';
 import { countAfter, lastLogged, type Log, type Snapshot } from '#protocols/zab/node/history.ts';
 import { isObserver, votersOf } from '#protocols/zab/node/settings.ts';
 import type {
@@ -18,7 +18,7 @@ import type {
 import { spanText, txnText, type Txn } from '#protocols/zab/node/txn.ts';
 import { NO_ZXID, zxidText, epochOf } from '#protocols/zab/node/zxid.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';
-import type { ViewWords, ZabWords } from '#protocols/zab/words/types.ts';
+import type { ViewWords, ZabWords } from '#protocols/zab/strings/types.ts';
 import { zabPanels } from './panels.ts';
 import { toneOf } from './tone.ts';
 import type { Plain } from '#model/protocol.ts';

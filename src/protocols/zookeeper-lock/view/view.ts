@@ -3,12 +3,12 @@ import type { Panel } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
-import { clientOf, serverOf, type LockRecord, type LockWorld } from '#protocols/locks/judge/records.ts';
+import { clientOf, serverOf, type LockRecord, type LockWorld } from '#protocols/locks/verify/records.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
-import { endOfSession, leaderIn } from '#protocols/zookeeper-lock/judge/judge.ts';
-import type { Observed } from '#protocols/zookeeper-lock/judge/observer.ts';
+import { endOfSession, leaderIn } from '#protocols/zookeeper-lock/verify/checker.ts';
+import type { Observed } from '#protocols/zookeeper-lock/verify/observer.ts';
 import { isSameWatch, LEADER_NODE, statusOf, treeOf } from '#protocols/zookeeper-lock/node/state.ts';
 import type { ServerState, Watch, ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
 import {
@@ -21,7 +21,7 @@ import {
   type Transaction,
   type Znode,
 } from '#protocols/zookeeper-lock/node/tree.ts';
-import type { ZookeeperWords } from '#protocols/zookeeper-lock/words/types.ts';
+import type { ZookeeperWords } from '#protocols/zookeeper-lock/strings/types.ts';
 import { messageLooks } from './messages.ts';
 
 type World = LockWorld<ZookeeperTypes>;

@@ -2,10 +2,10 @@
 import { useMemo } from 'react';
 import { eventsInside } from '#app/verdict.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import { nowOf, type Operation } from '#ui/panels/now.ts';
 import { describeMoment, headline } from '#ui/panels/why/describe-moment.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import styles from './Verdict.module.css';
 
 /** As many as one reads; of a long wait the first and the very last. */

@@ -2,7 +2,7 @@
 import type { OpId, Terms } from '#model/protocol.ts';
 import type { History } from '#ui/panels/now.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { operationOf } from './operations.ts';
 import styles from './Verdict.module.css';
 

@@ -3,7 +3,7 @@ import { memo } from 'react';
 import type { LogCell, LogRow } from '#model/panels.ts';
 import { useCatalogue, useWords } from '#ui/use-lab.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import type { Mark } from './columns.ts';
 import styles from './LogGrid.module.css';
 

@@ -9,7 +9,7 @@ import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { cellAt, columnsOf, visibleRange, marksOn, placeOf, type Columns, type IndexRange } from './columns.ts';
 import { Empty, Entry, Marks, SnapshotBox } from './LogCells.tsx';
 import { LogLegend } from './LogLegend.tsx';

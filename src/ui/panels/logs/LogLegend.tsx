@@ -4,7 +4,7 @@ import type { LegendEntry } from '#model/view.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { sampleColour } from '#ui/sample-colour.ts';
 import { useCatalogue, useView, useWords } from '#ui/use-lab.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import styles from './LogGrid.module.css';
 
 const STATES: readonly string[] = ['local', 'unsynced', 'committed', 'applied', 'doomed'];

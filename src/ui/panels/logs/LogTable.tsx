@@ -1,6 +1,6 @@
 /** Logs as a table that takes the size of the text around it: for a projector and for paper. */
 import type { CSSProperties } from 'react';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { epochInk } from '#ui/theme/epochs.ts';
 import { useWords } from '#ui/use-lab.ts';

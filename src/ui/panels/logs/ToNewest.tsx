@@ -1,5 +1,5 @@
 /** The way back to the newest column after scrolling away from it. */
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './ToNewest.module.css';
 import type { Window } from './use-window.ts';

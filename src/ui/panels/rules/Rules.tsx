@@ -1,13 +1,13 @@
 /** The protocol's safety rules, each with its switch: the quickest way to learn what a rule is for is to run without it. */
 import { useId } from 'react';
-import type { Rule } from '#model/exhibit.ts';
+import type { Rule } from '#model/plugin.ts';
 import { openPartOf } from '#ui/open-part.ts';
 import { useCatalogue, useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/references/Citation.tsx';
 import { useFound } from '#ui/panels/use-found.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
-import { SearchLinks } from './SearchLinks.tsx';
+import { panelWords } from '#ui/panels/strings/strings.ts';
+import { SearchLinks } from './ExploreLinks.tsx';
 import styles from './Rules.module.css';
 import { Settings } from './Settings.tsx';
 import { switchRule } from './switch-rule.ts';

@@ -7,7 +7,7 @@ import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { valueText } from '#ui/value-text.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useFound } from '#ui/panels/use-found.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { rerun, withSetting } from './rerun.ts';
 import styles from './Rules.module.css';
 import { Toggle } from './Toggle.tsx';

@@ -7,9 +7,9 @@ import { comparisonOf } from '#app/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
-import { appWords } from '#app/words/words.ts';
-import { explain } from '#app/share/words/words.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { appWords } from '#app/strings/strings.ts';
+import { explain } from '#app/share/strings/strings.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 
 export function withRuleToggled(scenario: Scenario, rule: RuleId): Partial<Scenario> {
   const { off } = scenario;

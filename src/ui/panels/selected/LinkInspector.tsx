@@ -6,8 +6,8 @@ import { endsOf, linkId, type Link, type World } from '#model/world.ts';
 import { FaultButtons } from '#ui/faults/FaultButtons.tsx';
 import { useWords } from '#ui/use-lab.ts';
 import { useNow } from '#ui/panels/now.ts';
-import type { SelectedWords } from '#ui/panels/words/types.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import type { SelectedWords } from '#ui/panels/strings/types.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { Group, Pair, Pairs } from './Parts.tsx';
 
 export function LinkInspector({ link }: { readonly link: LinkId }) {

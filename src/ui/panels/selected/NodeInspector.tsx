@@ -1,14 +1,14 @@
 /** A node, opened: what it has on disk and in memory, what changed, what it waits for, what its clock says. */
 import { useMemo } from 'react';
-import { timerText } from '#model/exhibit.ts';
+import { timerText } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
-import { attachedWords } from '#ui/attached/words/words.ts';
+import { attachedWords } from '#ui/attach/strings/strings.ts';
 import { FaultButtons } from '#ui/faults/FaultButtons.tsx';
 import { useCatalogue, useView, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { markChanges } from './changed.ts';
 import { Fields, Group, Pair, Pairs } from './Parts.tsx';
 import styles from './Selected.module.css';

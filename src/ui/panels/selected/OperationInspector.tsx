@@ -6,9 +6,9 @@ import { verdictAt } from '#app/verdict.ts';
 import { OperationEvents } from '#ui/panels/clients/OperationEvents.tsx';
 import { operationOf } from '#ui/panels/clients/operations.ts';
 import { wrongText } from '#ui/panels/clients/wrong-text.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { Group, Pair, Pairs, ToEvent } from './Parts.tsx';
 import styles from './Selected.module.css';
 

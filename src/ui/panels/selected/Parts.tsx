@@ -2,7 +2,7 @@
 import { useId, type ReactNode } from 'react';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
 import { useLab, useWords } from '#ui/use-lab.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import type { FieldWithChange } from './changed.ts';
 import styles from './Selected.module.css';
 

@@ -9,7 +9,7 @@ import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
 import { epochColour } from '#ui/theme/epochs.ts';
 import { operationOf } from '#ui/panels/clients/operations.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { packetOf } from './fate.ts';
 import { LinkInspector } from './LinkInspector.tsx';
 import { NodeInspector } from './NodeInspector.tsx';

@@ -3,7 +3,7 @@ import type { PacketId } from '#model/ids.ts';
 import type { Packet } from '#model/world.ts';
 import { endOf } from '#ui/timeline/causes.ts';
 import type { Now } from '#ui/panels/now.ts';
-import type { LossReason } from '#ui/panels/words/why-types.ts';
+import type { LossReason } from '#ui/panels/strings/why-types.ts';
 
 export type Fate =
   | { readonly type: 'future' }

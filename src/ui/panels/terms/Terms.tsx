@@ -7,9 +7,9 @@ import { extendTracks, tracksOf } from '#ui/timeline/tracks.ts';
 import { sampleColour, useEpochs } from '#ui/sample-colour.ts';
 import { useCatalogue, useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { epochsOf, MAX_SPANS, stepsOf, type Steps, type EpochSpan } from './steps.ts';
 import styles from './Terms.module.css';
 

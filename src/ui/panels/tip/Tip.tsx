@@ -1,7 +1,7 @@
 /** One tooltip for all marks of a panel: what a mark says to a screen reader, for those who point or tab. */
 import { Tooltip } from '@base-ui/react/tooltip';
 import { DECIDED } from '#ui/panels/decided.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './Tip.module.css';
 import type { TipTarget } from './use-tip.ts';

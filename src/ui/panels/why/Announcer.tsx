@@ -5,7 +5,7 @@
 import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { headline } from './describe-moment.ts';
 import { useMomentText } from './WhyCard.tsx';
 

@@ -10,17 +10,17 @@ import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { Citation } from '#ui/references/Citation.tsx';
 import { useCatalogue, useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { causeOf, effectOf } from '#ui/timeline/causes.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import { nowOf, useNow, type Now } from '#ui/panels/now.ts';
 import { switchRule } from '#ui/panels/rules/switch-rule.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { describeMoment, type MomentText, type ExplainedNote } from './describe-moment.ts';
 import styles from './WhyCard.module.css';
 
 const ContradictedClaims = lazyPart(async () => (await import('#ui/claims/ContradictedClaims.tsx')).ContradictedClaims);
 
-const LostValue = lazyPart(async () => (await import('#ui/attached/EventDetails.tsx')).LostValue);
-const LatestInput = lazyPart(async () => (await import('#ui/attached/EventDetails.tsx')).LatestInput);
+const LostValue = lazyPart(async () => (await import('#ui/attach/EventDetails.tsx')).LostValue);
+const LatestInput = lazyPart(async () => (await import('#ui/attach/EventDetails.tsx')).LatestInput);
 
 /** Notes that are shown before the rest is asked for. */
 const FEW = 2;

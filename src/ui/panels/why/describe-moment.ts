@@ -3,17 +3,17 @@
  * the live region and the tests say the same.
  */
 import { isAttached } from '#app/branch.ts';
-import { timerText, type Catalogue, type Exhibit } from '#model/exhibit.ts';
+import { timerText, type Catalogue, type Exhibit } from '#model/plugin.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import type { View, Why } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';
 import { markChanges } from '#ui/panels/selected/changed.ts';
 import type { Now } from '#ui/panels/now.ts';
-import type { WhyWords } from '#ui/panels/words/why-types.ts';
-import { panelWords } from '#ui/panels/words/words.ts';
-import { viewOf } from '#app/exhibit-view.ts';
+import type { WhyWords } from '#ui/panels/strings/why-types.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
+import { viewOf } from '#app/plugin-view.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
-import type { ChoiceDescription } from '#app/choices/words/types.ts';
+import type { ChoiceDescription } from '#app/choices/strings/types.ts';
 import type { Language } from '#model/language.ts';
 
 /** A rule that fired or refused, and where it stands in the paper. */

@@ -3,7 +3,7 @@ import type { GridCell, GridPanel } from '#model/panels.ts';
 import { AnswerGlyph } from '#ui/panels/kinds/parts/AnswerGlyph.tsx';
 import { Lines } from '#ui/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/panels/kinds/parts/NodeName.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';

@@ -4,7 +4,7 @@ import type { LadderPanel, Rung } from '#model/panels.ts';
 import { AnswerGlyph, ANSWERS } from '#ui/panels/kinds/parts/AnswerGlyph.tsx';
 import { PanelLegend } from '#ui/panels/kinds/parts/PanelLegend.tsx';
 import { Empty, Lines } from '#ui/panels/kinds/parts/Lines.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { epochColour } from '#ui/theme/epochs.ts';

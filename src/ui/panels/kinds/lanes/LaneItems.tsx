@@ -2,8 +2,8 @@
 import type { ScaleLinear } from 'd3';
 import type { Millis } from '#model/protocol.ts';
 import type { Lane, LaneMark, Span } from '#model/panels.ts';
-import { measureWords } from '#ui/words/words.ts';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { useWords } from '#ui/use-lab.ts';
 import { LaneGlyph } from './LaneGlyph.tsx';
 import styles from './Lanes.module.css';

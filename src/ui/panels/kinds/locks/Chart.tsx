@@ -5,7 +5,7 @@ import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
 import type { LockPanel } from '#model/panels.ts';
 import { useSize } from '#ui/stage/use-size.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/words/words.ts';
+import { measureWords } from '#ui/strings/strings.ts';
 import styles from './Chart.module.css';
 import { KeepAlives, LineSample } from './KeepAlives.tsx';
 import { colourOf, Sign } from './marks.tsx';

@@ -5,7 +5,7 @@ import type { LockPanel } from '#model/panels.ts';
 import { Lines, SeverityIcon } from '#ui/panels/kinds/parts/Lines.tsx';
 import parts from '#ui/panels/kinds/parts/parts.module.css';
 import { TableView } from '#ui/panels/kinds/table/TableView.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { useWords } from '#ui/use-lab.ts';

@@ -1,7 +1,7 @@
 /** From the vote that was reported to the proposal that it forces: over the cells, each with its sentence. */
 import { useId } from 'react';
 import type { MatrixPanel } from '#model/panels.ts';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { useWords } from '#ui/use-lab.ts';
 import styles from './Matrix.module.css';
 import { curvedPath, pointOf, type Places } from './places.ts';

@@ -8,7 +8,7 @@ import { ToNewest } from '#ui/panels/logs/ToNewest.tsx';
 import { useGridCursor } from '#ui/panels/logs/use-grid-cursor.ts';
 import { useWindow } from '#ui/panels/logs/use-window.ts';
 import { Empty, Lines } from '#ui/panels/kinds/parts/Lines.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { useWords } from '#ui/use-lab.ts';

@@ -2,7 +2,7 @@
 import { memo } from 'react';
 import type { MatrixCell, MatrixColumn, MatrixRow } from '#model/panels.ts';
 import { NodeName } from '#ui/panels/kinds/parts/NodeName.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
 import { useCatalogue, useWords } from '#ui/use-lab.ts';
 import styles from './Matrix.module.css';

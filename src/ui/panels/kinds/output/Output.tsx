@@ -2,7 +2,7 @@
 import { memo } from 'react';
 import type { OutputLine, OutputPanel } from '#model/output-panel.ts';
 import { Empty } from '#ui/panels/kinds/parts/Lines.tsx';
-import { panelWords } from '#ui/panels/words/words.ts';
+import { panelWords } from '#ui/panels/strings/strings.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import styles from './Output.module.css';
 

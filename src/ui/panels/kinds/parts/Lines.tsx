@@ -4,7 +4,7 @@ import type { Severity, Statement } from '#model/panels.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/references/Citation.tsx';
 import { useLab, useWords } from '#ui/use-lab.ts';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { aroundName } from './about.ts';
 import styles from './parts.module.css';
 

@@ -2,7 +2,7 @@
 import type { Tone } from '#model/panels.ts';
 import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
 import { epochInk } from '#ui/theme/epochs.ts';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import styles from './parts.module.css';
 import { ToneGlyph } from './ToneGlyph.tsx';
 

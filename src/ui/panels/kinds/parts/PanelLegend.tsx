@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { LegendMark } from '#model/view.ts';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { sampleColour } from '#ui/sample-colour.ts';
 import { useView, useWords } from '#ui/use-lab.ts';
 import styles from './parts.module.css';

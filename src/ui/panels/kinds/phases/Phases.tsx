@@ -5,7 +5,7 @@ import type { PhasePanel, PhaseRow } from '#model/panels.ts';
 import { Lines } from '#ui/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/panels/kinds/parts/NodeName.tsx';
 import { ToneGlyph } from '#ui/panels/kinds/parts/ToneGlyph.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';

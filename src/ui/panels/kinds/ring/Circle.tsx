@@ -1,7 +1,7 @@
 /** Arcs around a circle, thin bands of their copies within, and the keys inside. */
 import { memo, useId, useMemo } from 'react';
 import type { RingArc } from '#model/panels.ts';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { useWords } from '#ui/use-lab.ts';
 import {
   arcMiddle,

@@ -1,7 +1,7 @@
 /** Slots, or ranges of keys, as boxes in a row: number, owner and how busy the owner is; the keys above. */
 import { memo, useId, useMemo } from 'react';
 import type { RingArc } from '#model/panels.ts';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { useWords } from '#ui/use-lab.ts';
 import { inBox, lineOf, BOX_HEIGHT } from './geometry.ts';
 import { Hatch, Keys, Order, type FigureProps } from './parts.tsx';

@@ -1,7 +1,7 @@
 /** All that own something: share and load as bars on one scale, and the place of each in the preference list in question. */
 import type { RingOwner, RingPanel } from '#model/panels.ts';
 import { ToneGlyph } from '#ui/panels/kinds/parts/ToneGlyph.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { memberColour } from '#ui/placement/colours.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';
 import styles from './Ring.module.css';

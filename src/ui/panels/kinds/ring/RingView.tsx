@@ -5,7 +5,7 @@
 import { useMemo, useRef, useState } from 'react';
 import type { RingOwner, RingPanel } from '#model/panels.ts';
 import { Empty, Lines } from '#ui/panels/kinds/parts/Lines.tsx';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { memberColour } from '#ui/placement/colours.ts';

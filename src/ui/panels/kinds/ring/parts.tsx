@@ -1,7 +1,7 @@
 /** What the circle and the line of boxes share: hatching, keys with their names, the numbers of copies. */
 import { memo } from 'react';
 import type { RingArc, RingKey } from '#model/panels.ts';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import { useWords } from '#ui/use-lab.ts';
 import { keyName, type KeyPlace, type Spot } from './geometry.ts';
 import { KeyGlyph } from './KeyGlyph.tsx';

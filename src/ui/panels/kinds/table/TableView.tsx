@@ -4,7 +4,7 @@ import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';
 import { Empty, SeverityIcon } from '#ui/panels/kinds/parts/Lines.tsx';
 import { useWords } from '#ui/use-lab.ts';
-import { kindWords } from '#ui/panels/kinds/words/words.ts';
+import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
 import parts from '#ui/panels/kinds/parts/parts.module.css';
 import styles from './TableView.module.css';
 

@@ -1,0 +1,157 @@
+/**
+ * Keeps a page and `lab attach` in step. Whether the run goes on is the lab's state: pausing in any page stops the bus and
+ * the programs, and every page that follows the run plays while it goes.
+ */
+import { breaksAt, firstViolation } from '#app/branch.ts';
+import { Lab } from '#app/lab.ts';
+import type { ScreenState } from '#app/state.ts';
+import { appWords } from '#app/strings/strings.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Connection } from './connection.ts';
+import { isSteerable } from './live-state.ts';
+import { showInRealTime } from './real-time.ts';
+import { RemoteRun, type Remote } from './remote-run.ts';
+import type { Update } from './wire.ts';
+import { liveWords } from './strings/strings.ts';
+
+/** A picture that plays in real time and is no further behind has caught up, ms. */
+const CAUGHT_UP = 100;
+
+export class Follower implements Remote {
+  readonly lab: Lab;
+  readonly run: RemoteRun;
+  private readonly connection: Connection;
+  /** `stop` and `go` that have been sent, until the lab has answered them. */
+  private readonly switches: ('stop' | 'go')[] = [];
+  /** The user has pressed Play: when the picture reaches the event at which the lab stands, the lab is to go on. */
+  private mayGo = false;
+  /** The event from which the run last went on while this page watched; violations before it have been passed. */
+  private resumedAt: number | null = null;
+
+  constructor(connection: Connection, exhibit: Exhibit, scenario: Scenario, screen: Partial<ScreenState>) {
+    this.connection = connection;
+    const noHost = () => Promise.reject(new Error('the nodes of a live run are elsewhere'));
+    this.lab = new Lab(noHost, exhibit, scenario, { ...screen, Kind: RemoteRun });
+    this.run = this.lab.run as RemoteRun;
+    this.run.remote = this;
+    showInRealTime(this.lab);
+    this.lab.screen.follow({
+      frame: (time, elapsed) => ({ until: this.frameEnd(time, elapsed), rushing: false }),
+      stops: (branch, seq) => breaksAt(branch, seq, null),
+    });
+    this.lab.screen.store.subscribe((now, before) => this.screenChanged(now, before));
+    this.run.store.subscribe(({ live, judgements }, before) => {
+      if (judgements !== before.judgements) this.showLateViolation();
+      if (live?.offer != null && before.live?.offer == null) this.lab.pause();
+    });
+  }
+
+  get words() {
+    return liveWords[this.lab.store.getState().language];
+  }
+
+  take(update: Update): void {
+    const { run, lab } = this;
+    const [wasGoing, head] = [run.isGoing, run.current.moments.length - 1];
+    run.take(update, isMoving(lab.screen.store.getState()));
+    if (update.status === undefined || !run.isGoing) return;
+    if (!wasGoing) this.resumedAt = this.resumedAt === null ? run.current.moments.length - 1 : head;
+    // What the lab says before a `stop` has reached it must not cancel the Play that followed the `stop`.
+    if (this.switches.at(-1) !== 'stop') this.mayGo = false;
+    if (run.state.isFollowing && this.switches.length === 0 && lab.screen.store.getState().mode === 'paused')
+      lab.play();
+  }
+
+  async send(command: string): Promise<string> {
+    const { end, rerun } = this.run.state;
+    if (end === 'closed') return this.words.exited;
+    if (rerun !== null) return this.words.rerunning;
+    return (await this.connection.send(command)) ?? this.words.noAnswer;
+  }
+
+  async command(command: string): Promise<boolean> {
+    return this.report(command, await this.send(command));
+  }
+
+  /** A command about the event on screen: at an earlier one it becomes an offer. */
+  async ask(command: string): Promise<void> {
+    this.report(command, await this.run.ask(command));
+  }
+
+  goesOn(): boolean {
+    // A frame that had to wait for a command may find a dialog open; playing goes on after that.
+    if (this.lab.screen.store.getState().dialog !== null) return true;
+    if (this.mayGo && isSteerable(this.run.state) && this.run.state.end === null) this.switchTo('go');
+    this.mayGo = false;
+    return this.switches.at(-1) === 'go';
+  }
+
+  refuse(title: string, detail: string): void {
+    this.lab.showProblem({ kind: 'choice', title, detail });
+  }
+
+  /** To the newest event, and on in real time if the run goes. */
+  toPresent(): void {
+    this.lab.setSpeed(1);
+    this.lab.timeline.setState({ follow: true });
+    this.run.showPresent();
+    if (this.run.isGoing) this.lab.play();
+    else this.lab.pause();
+  }
+
+  /** Fresh programs run up to an event. If they get there the commands are done then. */
+  async rerun(seq: number, commands: readonly string[] = []): Promise<void> {
+    this.run.change({ offer: null });
+    this.lab.pause();
+    if (!(await this.command(`rerun ${seq}`))) return;
+    if (this.run.state.divergence === null) await this.doNow(commands);
+    else this.toPresent();
+  }
+
+  async doNow(commands: readonly string[]): Promise<void> {
+    this.run.change({ offer: null });
+    this.toPresent();
+    for (const command of commands) if (!(await this.command(command))) return;
+  }
+
+  /** Some violations are found only a while after their event. The run stops for them all the same. */
+  private showLateViolation(): void {
+    const { run } = this;
+    const head = run.current.moments.length - 1;
+    const since = Math.min(head, this.resumedAt ?? 0);
+    const seq = firstViolation(run.current, since, head);
+    if (seq !== null && run.state.isFollowing) this.lab.seek(seq);
+  }
+
+  private report(command: string, refusal: string): boolean {
+    const { problems, sentence } = appWords[this.lab.store.getState().language];
+    if (refusal !== '') this.refuse(problems.choice(command), sentence(refusal));
+    return refusal === '';
+  }
+
+  private frameEnd(time: number, elapsed: number): number {
+    const { speed, branch } = this.lab.store.getState();
+    const { run } = this;
+    const isClose = run.isGoing && branch === run.current && run.present() - time < CAUGHT_UP;
+    if (speed === Infinity || (speed >= 1 && (run.state.isFollowing || isClose))) return Infinity;
+    return time + elapsed * speed;
+  }
+
+  /** While a dialog asks what is to be done the programs stand still too, so that the moment it is about stays. */
+  private screenChanged(now: ScreenState, before: ScreenState): void {
+    if (isMoving(now) === isMoving(before)) return;
+    const isGoing = this.switches.length > 0 ? this.switches.at(-1) === 'go' : this.run.isGoing;
+    this.mayGo = isMoving(now) && !isGoing;
+    if (!isMoving(now) && isGoing) this.switchTo('stop');
+  }
+
+  private switchTo(command: 'stop' | 'go'): void {
+    this.switches.push(command);
+    void this.send(command).then(() => this.switches.shift());
+  }
+}
+
+function isMoving({ mode, dialog }: ScreenState): boolean {
+  return mode === 'playing' && dialog === null;
+}

@@ -1,0 +1,230 @@
+/**
+ * A run that happens elsewhere, in `lab attach`. Its choices come from the lab's log, and the kernel in the page computes
+ * the same worlds from them. Whatever would add a moment is sent to the lab as a command.
+ */
+import { extend, firstViolation, forked, latestAt, nextBranchId, type Branch, type Stops } from '#app/branch.ts';
+import type { Outcome } from '#app/playback.ts';
+import { Run, type Advance } from '#app/run.ts';
+import type { RunState } from '#app/state.ts';
+import { apply } from '#kernel/kernel.ts';
+import { refusal } from '#kernel/permits.ts';
+import type { Choice } from '#model/choice.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
+import { parse, print } from '#model/text.ts';
+import type { Moment } from '#model/world.ts';
+import type { LiveState } from './live-state.ts';
+import type { Entry, LiveStatus, Update } from './wire.ts';
+import type { LiveWords } from './strings/types.ts';
+
+/** The picture is so far behind the lab's clock, so that it moves evenly between updates, ms. */
+const LAG = 45;
+/** For so long the way to a landmark takes steps of the programs, real ms. */
+const LONGEST_LEAP = 3_000;
+
+/** What the run needs of the page around it (`follower.ts`). */
+export interface Remote {
+  readonly words: LiveWords;
+  /** Resolves with why it was not done, or ''. */
+  send(command: string): Promise<string>;
+  /** The same, and tells the user why it was not done. */
+  command(command: string): Promise<boolean>;
+  /** The picture has reached the event at which the lab stands. False: playing ends there. */
+  goesOn(): boolean;
+  refuse(title: string, detail: string): void;
+}
+
+const CONNECTING: LiveState = {
+  isStopped: true,
+  clients: 'idle',
+  end: null,
+  generation: 0,
+  rerun: null,
+  divergence: null,
+  standing: [],
+  isConnected: true,
+  branchId: 1,
+  isFollowing: true,
+  offer: null,
+};
+
+export class RemoteRun extends Run {
+  remote!: Remote;
+  /** The lab's time in the latest status, and when that came. */
+  private clock = { now: 0, read: 0 };
+
+  get state(): LiveState {
+    return this.store.getState().live ?? CONNECTING;
+  }
+
+  /** The branch that has the programs. */
+  get current(): Branch {
+    return this.store.getState().branches.find(({ id }) => id === this.state.branchId)!;
+  }
+
+  change(change: Partial<LiveState>): void {
+    const { state } = this;
+    const isSame = Object.entries(change).every(
+      ([key, value]) => JSON.stringify(value) === JSON.stringify(state[key as keyof LiveState]),
+    );
+    if (!isSame) this.store.setState({ live: { ...state, ...change } });
+  }
+
+  // What comes from the lab
+
+  /** `isPlaying`: frames move the picture; else it is moved here. */
+  take({ entries, status }: Update, isPlaying: boolean): void {
+    const before = this.current;
+    for (const entry of entries) this.add(entry);
+    if (status === undefined) return;
+    this.note(status);
+    const { cursor, time, length, branch } = this.store.getState();
+    if (this.current.id !== before.id || (this.state.isFollowing && !isPlaying)) this.showPresent();
+    else if (!isPlaying && length !== branch.moments.length) super.show(cursor, time, 'advanced');
+  }
+
+  private add(entry: Entry): void {
+    const branch = this.current;
+    const { exhibit, scenario, moments, script } = branch;
+    const { world } = moments.at(-1)!;
+    if ('fork' in entry) {
+      if (entry.fork === world.seq) return;
+      const { branches } = this.store.getState();
+      const fork = forked(branch, nextBranchId(branches), this.remote.words.branch(entry.fork), entry.fork);
+      this.store.setState({ branches: [...branches, fork] });
+      return this.change({ branchId: fork.id, isFollowing: true, offer: null });
+    }
+    const [at, text, scripted] = entry;
+    const choice = parse(text);
+    if (scripted === 1) script.push([world.seq, at, choice]);
+    extend(branch, apply(exhibit.protocol, scenario, world, choice, at));
+  }
+
+  private note({ now, answered: _, ...status }: LiveStatus): void {
+    // The clock of a rerun is not that of any branch yet.
+    if (status.rerun === null) this.clock = { now, read: performance.now() };
+    this.change({ ...status, isConnected: true });
+  }
+
+  // Time
+
+  /** Whether the lab's clock is going. */
+  get isGoing(): boolean {
+    const { isStopped, isConnected, end } = this.state;
+    return !isStopped && isConnected && end === null;
+  }
+
+  /** The time that a picture which follows the lab shows now. */
+  present(): Millis {
+    const { now, read } = this.clock;
+    if (this.isGoing) return Math.min(now, now - LAG + performance.now() - read);
+    return Math.max(now, this.current.moments.at(-1)!.world.now);
+  }
+
+  /** The violation at which the lab has stopped, if only what programs did by themselves has come since. */
+  private stoppedAt(): number | null {
+    if (this.isGoing) return null;
+    const branch = this.current;
+    const { moments } = branch;
+    const isExit = ({ effects }: Moment) => effects.some((effect) => effect.type === 'note' && effect.note === 'exit');
+    let last = moments.length - 1;
+    while (last > 1 && (moments[last]!.choice!.type === 'say' || isExit(moments[last - 1]!))) last--;
+    return firstViolation(branch, Math.max(0, last - 1), moments.length - 1);
+  }
+
+  showPresent(): void {
+    const branch = this.current;
+    const head = branch.moments.length - 1;
+    const cursor = this.stoppedAt() ?? head;
+    const { now } = branch.moments[cursor]!.world;
+    const time = cursor === head ? Math.max(now, this.present()) : now;
+    super.show(cursor, time, 'advanced', { branch, branchId: branch.id });
+    this.change({ isFollowing: true });
+  }
+
+  override async advance(until: Millis, pace?: Advance): Promise<Outcome> {
+    const { branch, cursor, time } = this.store.getState();
+    if (branch !== this.current) return super.advance(until, pace);
+    const present = Math.max(time, this.present());
+    const target = Math.min(until, present);
+    const reached = latestAt(branch, target, cursor);
+    for (let seq = cursor + 1; seq <= reached; seq++)
+      if (pace?.stop(branch, seq) === true) return this.show(seq, branch.moments[seq]!.world.now, 'stopped');
+    super.show(reached, target, 'advanced');
+    this.change({ isFollowing: until >= present });
+    return until < present || this.isGoing || this.remote.goesOn() ? 'advanced' : 'stopped';
+  }
+
+  override async step(): Promise<Outcome> {
+    if (!this.isAtPresent()) return super.step();
+    this.change({ isFollowing: true });
+    await this.remote.command('step');
+    return 'advanced';
+  }
+
+  override async leap(direction: 1 | -1, stops: Stops): Promise<Outcome> {
+    const { branch, cursor } = this.store.getState();
+    if (direction === -1 || branch !== this.current || stops.after(branch, cursor) !== null)
+      return super.leap(direction, stops);
+    this.showPresent();
+    const deadline = performance.now() + LONGEST_LEAP;
+    while (stops.after(branch, cursor) === null && performance.now() < deadline)
+      if (!(await this.remote.command('step'))) break;
+    return 'advanced';
+  }
+
+  /** A program's second is a second: no further than the lab has come. */
+  override async reach(time: Millis): Promise<Outcome> {
+    return this.seek(latestAt(this.store.getState().branch, time), time);
+  }
+
+  // Acts
+
+  override async choose(choice: Choice, when?: Millis): Promise<Refusal | null> {
+    const { branch, cursor } = this.store.getState();
+    if (when !== undefined && when > this.clock.now) return { kind: 'stated', why: this.remote.words.future };
+    const { scenario, exhibit, moments } = branch;
+    const why = this.isAtPresent() ? null : refusal(scenario, moments[cursor]!.world, choice, exhibit.protocol);
+    if (why !== null) return why;
+    const refused = await this.ask(print(choice));
+    return refused === '' ? null : { kind: 'stated', why: refused };
+  }
+
+  /** Does it at the present; at an earlier event it becomes an offer. Resolves with why not, or ''. */
+  async ask(command: string): Promise<string> {
+    const { branch, cursor } = this.store.getState();
+    if (branch !== this.current) return this.remote.words.earlierBranch;
+    if (this.isAtPresent()) return this.remote.send(command);
+    this.change({ offer: { seq: cursor, commands: [...(this.state.offer?.commands ?? []), command] } });
+    return '';
+  }
+
+  private isAtPresent(): boolean {
+    const { branch, cursor } = this.store.getState();
+    return branch === this.current && (this.state.isFollowing || cursor === branch.moments.length - 1);
+  }
+
+  /** What programs have done cannot be taken back. */
+  protected override remember(): void {}
+
+  // Other runs in its place
+
+  override async open(): Promise<void> {
+    const { title, detail } = this.remote.words.otherRun;
+    this.remote.refuse(title, detail);
+  }
+
+  override async openShared(): Promise<null> {
+    await this.open();
+    return null;
+  }
+
+  /** Where a hand takes the picture decides whether it follows. */
+  protected override show(cursor: number, time: Millis, outcome: Outcome, change?: Partial<RunState>): Outcome {
+    super.show(cursor, time, outcome, change);
+    const { branch } = this.store.getState();
+    const isPresent = cursor === branch.moments.length - 1 || (outcome === 'stopped' && cursor === this.stoppedAt());
+    this.change({ isFollowing: branch === this.current && isPresent });
+    return outcome;
+  }
+}

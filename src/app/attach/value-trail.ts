@@ -1,0 +1,170 @@
+/**
+ * Where a lost value went: the messages that carried it towards the server that lacks it, and what became of each. The lab
+ * does not know what a program's messages mean. It takes a place in them to carry values if nothing else ever stands there.
+ */
+import type { Branch } from '#app/branch.ts';
+import { canonical } from '#base/fingerprint.ts';
+import { items } from '#base/sequence.ts';
+import type { Verdict } from '#checks/properties.ts';
+import type { Language } from '#model/language.ts';
+import type { Millis, NodeId, Plain } from '#model/protocol.ts';
+import { linkId, type Moment, type Packet } from '#model/world.ts';
+import type { Fate } from './strings/types.ts';
+import { trailWords } from './strings/strings.ts';
+
+/** `seq`: the moment that it is about; null: none. */
+export interface TrailLine {
+  readonly text: string;
+  readonly seq: number | null;
+}
+
+export interface ValueTrail {
+  readonly title: string;
+  readonly lines: readonly TrailLine[];
+}
+
+type Body = { readonly [field: string]: Plain };
+type Sent = Packet<{ readonly type: string; readonly body: Body }>;
+
+interface Journey {
+  readonly packet: Sent;
+  readonly fate: Fate;
+  /** The moment of its arrival or loss, or else of its sending. */
+  readonly seq: number;
+}
+
+/** So many messages are listed. */
+const SHOWN = 6;
+
+const OF_VALUES = ['NothingLost', 'NoRecordLost', 'NoRecordSkipped'];
+
+/** For a violation in a run of attached programs; null: nothing that can be followed is missing. */
+export function valueTrail(branch: Branch, { law, seq, terms }: Verdict, language: Language): ValueTrail | null {
+  if (!OF_VALUES.includes(law) && law !== 'CounterAddsUp') return null;
+  const words = trailWords[language];
+  const moments = branch.moments.slice(0, seq + 1);
+  const journeys = journeysIn(moments, branch.scenario.clients);
+  const listed = (some: readonly Journey[]): readonly TrailLine[] => [
+    ...some.slice(0, SHOWN).map(({ packet: { id, message, sent }, fate, seq: at }) => ({
+      text: words.message(id, message.type, sent, fate),
+      seq: at,
+    })),
+    ...(some.length > SHOWN ? [{ text: words.more(some.length - SHOWN), seq: null }] : []),
+  ];
+  const crashes = (since: (node: NodeId) => number | undefined, say: (node: NodeId, at: Millis) => string) =>
+    moments.flatMap(({ choice, world }) =>
+      choice?.type === 'crash' && world.seq > (since(choice.node) ?? Infinity)
+        ? [{ text: say(choice.node, world.now), seq: world.seq }]
+        : [],
+    );
+  const server = terms['server'] as NodeId;
+  if (law === 'CounterAddsUp') {
+    // A sum does not show which additions are in it.
+    const missed = journeys.filter(({ packet, fate }) => packet.to === server && fate.kind !== 'arrived');
+    const servers = (node: NodeId) => (branch.scenario.servers.includes(node) ? 0 : undefined);
+    const lines = [...listed(missed), ...crashes(servers, words.crashed).slice(0, SHOWN)];
+    return lines.length === 0 ? null : { title: words.missed(server), lines };
+  }
+  const operations = items(branch.histories[seq]!.operations);
+  const { command, invoked } = operations.find(({ op }) => op === terms['by'])!;
+  const value = canonical(terms['value']);
+  const added = new Map<string, number>();
+  for (const one of operations.toReversed()) {
+    const { message, element, msg } = (one.command as { readonly body: Body }).body;
+    added.set(canonical(message ?? element ?? msg), one.invoked.seq);
+  }
+  const origin = (command as { readonly server: NodeId }).server;
+  const carriers = carriersOf(journeys, value, added);
+  /** Since which moment each node has had it. */
+  const holders = new Map([[origin, invoked.seq]]);
+  for (const { packet, fate, seq: at } of carriers.toSorted((a, b) => a.seq - b.seq))
+    if (fate.kind === 'arrived' && !holders.has(packet.to)) holders.set(packet.to, at);
+  const direct = carriers.filter(({ packet }) => packet.to === server);
+  const isReached = holders.has(server);
+  const stranded = carriers.filter(({ packet }) => !holders.has(packet.to));
+  const others = [...holders.keys()].filter((node) => node !== origin);
+  return {
+    title: words.title(value),
+    lines: [
+      { text: words.origin(origin, String(terms['by']), invoked.at), seq: invoked.seq },
+      ...(direct.length > 0 ? listed(direct) : isReached ? [] : [{ text: words.notSent(server, others), seq: null }]),
+      ...(direct.length > 0 || isReached ? [] : listed(stranded)),
+      ...crashes((node) => (isReached && node !== server ? undefined : holders.get(node)), words.crashedWithIt).slice(
+        0,
+        SHOWN,
+      ),
+    ],
+  };
+}
+
+/** Of all messages between servers, in the order in which they were sent. */
+function journeysIn(moments: readonly Moment[], clients: readonly NodeId[]): readonly Journey[] {
+  const journeys: Journey[] = [];
+  /** By link, the arrivals that were sent later than all before them. */
+  const leading = new Map<string, Packet[]>();
+  for (const { packet, losses, world } of moments) {
+    const { seq, now } = world;
+    for (const loss of losses)
+      journeys.push({ packet: loss.packet as Sent, fate: { kind: 'lost', why: loss.why }, seq });
+    if (packet === null || losses.some((loss) => loss.packet === packet)) continue;
+    const link = linkId(packet.from, packet.to);
+    const arrivals = leading.get(link) ?? [];
+    leading.set(link, arrivals);
+    const overtakenBy = arrivals[arrivals.findLastIndex((other) => other.seq <= packet.seq) + 1]?.id ?? null;
+    if (overtakenBy === null) arrivals.push(packet);
+    journeys.push({ packet: packet as Sent, fate: { kind: 'arrived', after: now - packet.sent, overtakenBy }, seq });
+  }
+  const { packets, links } = moments.at(-1)!.world;
+  for (const packet of packets) {
+    const isHeld = packet.held || links[linkId(packet.from, packet.to)]?.held === true;
+    journeys.push({ packet: packet as Sent, fate: { kind: isHeld ? 'held' : 'in-flight' }, seq: packet.seq });
+  }
+  return journeys
+    .filter(({ packet }) => !clients.includes(packet.from) && !clients.includes(packet.to))
+    .sort((a, b) => a.packet.seq - b.packet.seq);
+}
+
+/** `added`: when each value was first sent by a client, by its canonical text. */
+function carriersOf(
+  journeys: readonly Journey[],
+  value: string,
+  added: ReadonlyMap<string, number>,
+): readonly Journey[] {
+  const since = added.get(value) ?? 0;
+  const otherPlaces = new Set<string>();
+  const candidates: (readonly [Journey, readonly string[]])[] = [];
+  for (const journey of journeys) {
+    const { message, seq } = journey.packet;
+    const { type: _, msg_id: __, in_reply_to: ___, ...fields } = message.body;
+    const places: string[] = [];
+    visit(fields, message.type, /^[[{]/.test(value), (place, text) => {
+      if (!(added.get(text)! < seq)) otherPlaces.add(place);
+      else if (text === value && seq > since) places.push(place);
+    });
+    if (places.length > 0) candidates.push([journey, places]);
+  }
+  const sure = candidates.filter(([, places]) => places.some((place) => !otherPlaces.has(place)));
+  // A store has values, offsets and counters in the same place of its messages.
+  return (sure.length > 0 ? sure : candidates).map(([journey]) => journey);
+}
+
+/** Calls `see` with the place and the canonical text of each value in it; of lists and maps too, if `wholes`. */
+function visit(value: Plain, place: string, wholes: boolean, see: (place: string, text: string) => void): void {
+  if (value === null || typeof value !== 'object') {
+    see(place, typeof value === 'number' ? String(value) : canonical(value));
+    // Some programs write lists into strings.
+    if (typeof value === 'string')
+      for (const [digits] of value.matchAll(/(?<![\w.])\d+(?![\w.])/g)) see(`${place}"`, digits);
+    return;
+  }
+  if (wholes) see(place, canonical(value));
+  if (Array.isArray(value)) {
+    for (const item of value as readonly Plain[]) visit(item, `${place}[]`, wholes, see);
+    return;
+  }
+  for (const [key, field] of Object.entries(value as Body)) {
+    const isNumber = /^-?\d+$/.test(key);
+    if (isNumber) see(`${place}{}`, key);
+    visit(field, `${place}.${isNumber ? '' : key}`, wholes, see);
+  }
+}

@@ -1,0 +1,70 @@
+/** What a search has found, as a run on screen and as a link. */
+import type { Exhibit } from '#model/plugin.ts';
+import { initialWorld } from '#kernel/initial-world.ts';
+import { play } from '#kernel/replay.ts';
+import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
+import type { Trace } from '#model/trace.ts';
+import { encodeLink } from '#app/share/codec.ts';
+import type { Shared } from '#app/share/shared.ts';
+import { signature } from '#app/share/signature.ts';
+import { guideOf } from '#app/guide/guide-status.ts';
+import type { Lab } from '#app/lab.ts';
+import type { Finding } from './job.ts';
+
+/** The whole run. */
+function shared({ protocol }: Exhibit, trace: Trace, position = trace.length): Shared {
+  let world = initialWorld(protocol, trace.scenario);
+  for (const moment of play(
+    protocol,
+    trace.scenario,
+    scriptScheduler(trace.script, clockScheduler(trace.scenario)),
+    trace.length,
+  ))
+    world = moment.world;
+  return { trace, position, checksum: signature(world) };
+}
+
+/** As many events as one likes to watch. */
+const WATCHED = 100;
+
+/** Plays what is open to its end, from the beginning, or the last part of a long run. */
+function playOut(lab: Lab): void {
+  const { length } = lab.store.getState();
+  lab.seek(Math.max(0, length - 1 - WATCHED));
+  lab.play();
+}
+
+/** Opens a run at its beginning, and leads through it to where the law breaks. `open`: false if it cannot be opened. */
+export async function guideThrough(lab: Lab, law: string, open: () => Promise<boolean>): Promise<boolean> {
+  const { embedded, preferences } = lab.store.getState();
+  const guide = guideOf(lab);
+  const guided = !embedded && preferences.guides;
+  guide.setState(guided ? 'coming' : null, true);
+  const opened = await open();
+  const leads = opened && guided && (await (await import('#app/guide/start.ts')).startViolation(lab, law)) !== null;
+  if (guide.getState() === 'coming') guide.setState(null, true);
+  if (opened && !leads) playOut(lab);
+  return opened;
+}
+
+/** Plays a run that was found. `law`: which breaks at its end; absent: none. */
+export async function watchFinding(
+  lab: Lab,
+  exhibit: Exhibit,
+  { trace, law }: Pick<Finding, 'trace'> & Partial<Pick<Finding, 'law'>>,
+): Promise<void> {
+  const open = async () => (await lab.openShared(exhibit, shared(exhibit, trace, 0), null)) === null;
+  if (law !== undefined) return void (await guideThrough(lab, law, open));
+  await open();
+  playOut(lab);
+}
+
+/** Opens a run that was found at its last moment, at which the law breaks. */
+export async function openAtEnd(lab: Lab, exhibit: Exhibit, { trace }: Pick<Finding, 'trace'>): Promise<void> {
+  await lab.openShared(exhibit, shared(exhibit, trace), null);
+}
+
+export async function linkOf(exhibit: Exhibit, { trace }: Finding): Promise<string> {
+  const { fragment } = await encodeLink(exhibit, shared(exhibit, trace));
+  return `${location.origin}${location.pathname}#${fragment}`;
+}

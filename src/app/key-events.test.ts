@@ -1,0 +1,108 @@
+import { expect, test } from 'vitest';
+import { CATEGORY } from '#model/choice.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { print } from '#model/text.ts';
+import { exhibits } from '#protocols/index.ts';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import { lessonBranch } from '#testing/scenario-branch.ts';
+import { sweep } from '#testing/sweep.ts';
+import type { Branch } from './branch.ts';
+import { landmarks } from './key-events.ts';
+
+function landmarksOf(branch: Branch): readonly number[] {
+  const all: number[] = [];
+  for (let seq = landmarks.after(branch, 0); seq !== null; seq = landmarks.after(branch, seq)) all.push(seq);
+  return all;
+}
+
+/** What one reads at each stop: what was done to the run, or what the acting node says of itself last. */
+function stops(exhibit: Exhibit, lesson: string, events: number): readonly string[] {
+  const branch = lessonBranch(exhibit, lesson, events);
+  return landmarksOf(branch).map((seq) => {
+    const { choice, node, effects, world } = branch.moments[seq]!;
+    if (choice !== null && CATEGORY[choice.type] !== 'step') return `${world.now} ${print(choice)}`;
+    const note = effects.findLast((effect) => effect.type === 'note');
+    return `${world.now} ${note === undefined ? `${node} has an answer` : exhibit.words.en.notes[note.note]!(note.with, node!).title}`;
+  });
+}
+
+test('Figure 8 stops at what the figure is about', () => {
+  expect(stops(raft, 'figure-8', 130)).toMatchInlineSnapshot(`
+    [
+      "1 crash n5",
+      "5 cut n1-n4",
+      "20 n1 starts an election in term 4",
+      "30 n2 votes for n1 in term 4",
+      "40 n1 leads term 4",
+      "50 n3 refuses AppendEntries from n1: entries are missing",
+      "80 n1 does not commit entry 2 yet",
+      "300 crash n1",
+      "310 restart n5",
+      "330 n5 starts an election in term 4",
+      "340 n2 refuses n5 its vote: already voted",
+      "370 n5 starts an election in term 5",
+      "390 n5 leads term 5",
+      "400 n2 refuses AppendEntries from n5: entry 2 differs",
+      "420 n2 accepts 1 entry from n5",
+      "430 n5 does not commit entry 2 yet",
+      "600 restart n1",
+      "600 n1 refuses AppendEntries from n5: entry 2 differs",
+      "610 n5 does not commit entry 2 yet",
+      "620 n1 accepts 1 entry from n5",
+    ]
+  `);
+});
+
+test('a leader of Multi-Paxos crashes, two stand, and one gives way', () => {
+  expect(stops(multiPaxos, 'leader-crash', 250)).toMatchInlineSnapshot(`
+    [
+      "20 n1 prepares ballot 1:n1 for all slots from 1 on",
+      "37 n2 promises ballot 1:n1 to n1",
+      "50 n1 leads ballot 1:n1",
+      "200 request c1>n1 put x 1",
+      "216 n1 proposes “register c1” in slot 1",
+      "231 n2 accepts “register c1” in slot 1",
+      "244 n1 opens session 1 for c1",
+      "258 c1 sends put x 1 to n1",
+      "258 n2 opens session 1 for c1",
+      "294 Slot 2 is decided: “put x 1”",
+      "306 c1 has an answer",
+      "400 crash n1",
+      "450 request c1 put y 2",
+      "537 n2 prepares ballot 1:n2 for all slots from 3 on",
+      "551 n3 refuses to promise ballot 1:n2 to n2",
+      "560 n2 gives way to ballot 1:n3",
+      "578 n3 leads ballot 1:n3",
+      "785 n3 proposes “put y 2” in slot 3",
+      "812 Slot 3 is decided: “put y 2”",
+      "831 c1 has an answer",
+      "1300 restart n1",
+    ]
+  `);
+});
+
+test('a duel that never ends is news only once', () => {
+  expect(stops(paxos, 'duel', 350).length).toBeLessThan(12);
+});
+
+sweep(exhibits)(
+  '$name: the way back has the same stops, and none is a message that nobody received',
+  async ({ load }) => {
+    const exhibit = await load();
+    for (const { id } of exhibit.lessons.slice(0, 4)) {
+      const branch = lessonBranch(exhibit, id, 150);
+      const there = landmarksOf(branch);
+      const back: number[] = [];
+      for (let seq = landmarks.before(branch, branch.moments.length); seq !== null; seq = landmarks.before(branch, seq))
+        back.unshift(seq);
+      expect(back).toEqual(there);
+      expect(there.length).toBeGreaterThan(0);
+      for (const seq of there) {
+        const { choice, node } = branch.moments[seq]!;
+        expect(choice?.type === 'deliver' && node === null, `${id} ${seq}`).toBe(false);
+      }
+    }
+  },
+);

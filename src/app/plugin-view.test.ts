@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { View } from '#model/view.ts';
+import { RESET } from '#model/world.ts';
+import { exhibits } from '#protocols/index.ts';
+import { viewOf } from './plugin-view.ts';
+
+const exhibit = await exhibits[0]!.load();
+
+/** An exhibit that knows its own messages only, and objects to all others. */
+const strict = {
+  ...exhibit,
+  views: {
+    en: {
+      ...exhibit.views.en,
+      message: (message: unknown) => {
+        if (message !== 'mine') throw new Error('not mine');
+        return { type: 'Mine' };
+      },
+    } as unknown as View,
+  },
+};
+
+test('the loss of a connection is told in words of the lab, and no exhibit is asked', () => {
+  expect(() => strict.views.en.message(RESET)).toThrow('not mine');
+  const { type, label, answer, epoch } = viewOf(strict, 'en').message(RESET);
+  expect([type, label, answer, epoch]).toEqual(['connection lost', 'connection lost', null, null]);
+});
+test('of its own messages the exhibit says what it likes', () => {
+  expect(viewOf(strict, 'en').message('mine').type).toBe('Mine');
+});
+test('the same view whenever it is asked for', () => {
+  expect(viewOf(strict, 'en')).toBe(viewOf(strict, 'en'));
+  expect(viewOf(strict, 'en')).not.toBe(viewOf(exhibit, 'en'));
+  expect(viewOf(exhibit, 'en').legend).toBe(exhibit.views.en.legend);
+});

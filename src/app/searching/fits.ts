@@ -1,3 +1,0 @@
-/** What is possible at all, before a search can be started: its bounds, and whether like servers can be exchanged. */
-export { budgetsFit } from '#checks/explore/exhibit/faults.ts';
-export { symmetricNodes } from '#checks/explore/exhibit/symmetry.ts';

@@ -1,0 +1,36 @@
+/** A search says of each law in how many situations it had something to judge: a law that was never tried holds nothing. */
+import { expect, test } from 'vitest';
+import { Search, NO_BOUNDS } from '#checks/explore/search.ts';
+import { startingBounds } from '#model/search-config.ts';
+import { exhibits } from '#protocols/index.ts';
+import raft from '#protocols/raft/index.ts';
+import { ExhibitSpace } from './space.ts';
+import { MOST_CASES } from './verdicts.ts';
+
+/** After so many states, or all. */
+function casesWith(commands: readonly string[]): ReadonlyMap<string, number> {
+  const setup = raft.search.setup(3, 1, []);
+  const bounds = { ...setup.bounds, crashes: 0, requests: commands.length };
+  const space = new ExhibitSpace(raft, { ...setup, commands, bounds });
+  const search = new Search(space, { order: 'breadth', bounds: { ...NO_BOUNDS, states: 4_000 }, all: false, seed: 1 });
+  while (search.advance(1_000));
+  return space.cases();
+}
+
+test('reads are judged where somebody reads, and nowhere else', { tags: 'slow' }, () => {
+  const [written, read] = [casesWith(['put x 1']), casesWith(['get x'])];
+  expect(written.get('ReadSafety')).toBeUndefined();
+  expect(read.get('ReadSafety')).toBeGreaterThan(0);
+  for (const cases of [written, read]) {
+    expect(cases.get('ElectionSafety')).toBeGreaterThan(0);
+    expect(cases.get('OneConfiguration')).toBeUndefined();
+    expect(Math.max(...cases.values())).toBeLessThanOrEqual(MOST_CASES);
+  }
+});
+
+test.each(exhibits)('a search of $name begins with a command and a crash', async ({ load }) => {
+  const { search } = await load();
+  const { servers, clients } = search.usual([]);
+  const { crashes, requests } = startingBounds(search.setup(servers, clients, []));
+  expect([crashes > 0, requests > 0]).toEqual([true, true]);
+});

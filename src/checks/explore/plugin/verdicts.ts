@@ -1,0 +1,213 @@
+/**
+ * What laws remember and say of a step, remembered by what they looked at: the observations, the transition, and those other
+ * nodes that they really read. Most steps concern no other node, so that few are judged again among other nodes. Laws of
+ * time are not asked: it stands still.
+ */
+import { Memo } from '#checks/explore/memo.ts';
+import { withCapacity } from '#checks/explore/pool.ts';
+import type { BrokenLaw } from '#checks/explore/space.ts';
+import { changeKind, hasCase, isAffected } from '#checks/properties.ts';
+import type { Exhibit, Law } from '#model/plugin.ts';
+import type { Terms } from '#model/protocol.ts';
+import type { Moment, NodeRecord, World } from '#model/world.ts';
+import type { Cluster } from './cluster.ts';
+import type { Steps } from './steps.ts';
+import { ValueKind } from './values.ts';
+
+/** So many cases are enough to say that a law was tried. */
+export const MOST_CASES = 1_000;
+
+/** Stands for the observations of an exhibit that has none. */
+const NOTHING = {};
+
+/** Nothing more is read: the question is answered. */
+const ANSWERED = -1;
+
+/** Words of a question: the place that is read next; once it is answered, the observations and the number of the breach (0: none). */
+const READS = 0;
+const OBSERVED = 1;
+const VERDICT = 2;
+const QUESTION = 3;
+
+export class Verdicts {
+  readonly observations: ValueKind<object>;
+  /** Laws of the kind `sometimes` that were seen. */
+  readonly sightings = new Map<string, Terms>();
+  /** How often each law that must hold had something to judge, up to `MOST_CASES`: see `hasCase`. */
+  readonly cases = new Map<string, number>();
+  /** By the number of the breach - 1. */
+  readonly breaches: BrokenLaw[] = [];
+  private readonly exhibit: Exhibit;
+  private readonly cluster: Cluster;
+  private readonly steps: Steps;
+  private readonly always: readonly Law[];
+  private sometimes: readonly Law[];
+  /** Those of `always` that are still counted. */
+  private rare: readonly Law[];
+  /** (observed, transition) -> the first question; (question, record) -> the next. */
+  private readonly roots = new Memo();
+  private readonly branches = new Memo();
+  /** A question is the place of its words here. Not in a list, which the garbage collector would read again and again. */
+  private questions: Int32Array = new Int32Array(256 * QUESTION);
+  private written = 0;
+  private readonly readNodes: ReadNodes;
+
+  constructor(exhibit: Exhibit, cluster: Cluster, steps: Steps) {
+    this.exhibit = exhibit;
+    this.cluster = cluster;
+    this.steps = steps;
+    this.observations = new ValueKind(cluster.values);
+    this.always = exhibit.laws.filter(({ kind, timed }) => kind === 'always' && timed !== true);
+    this.rare = this.always;
+    this.sometimes = exhibit.laws.filter(({ kind }) => kind === 'sometimes');
+    this.readNodes = new ReadNodes(cluster);
+  }
+
+  get bytes(): number {
+    return this.observations.bytes + this.roots.bytes + this.branches.bytes + this.questions.byteLength;
+  }
+
+  /** How many steps were judged. */
+  get size(): number {
+    return this.written / QUESTION;
+  }
+
+  /** The number of what was observed. */
+  observed(observed: unknown): number {
+    return this.observations.id((this.cluster.terms.forget?.(observed) ?? observed ?? NOTHING) as object);
+  }
+
+  private remembered(observed: number): unknown {
+    const value = this.observations.value(observed);
+    return Object.keys(value).length === 0 ? null : value;
+  }
+
+  /** What laws of safety remember of a moment. */
+  observe(observed: unknown, moment: Moment, was: World): unknown {
+    const { terms } = this.cluster;
+    return terms.observe === undefined
+      ? this.exhibit.observer.observe(observed, moment, was)
+      : terms.observe(observed, moment, was);
+  }
+
+  /** The number of the answer to: what of this transition, among these records (in the order of the nodes) and with these observations? */
+  of(observed: number, transition: number, records: Int32Array, at: number): number {
+    let question = this.roots.get(observed, transition);
+    while (question >= 0) {
+      const place = this.questions[question + READS]!;
+      if (place === ANSWERED) return question;
+      question = this.branches.get(question, records[at + place]!);
+    }
+    return this.judged(observed, transition, records, at);
+  }
+
+  observedAfter(answer: number): number {
+    return this.questions[answer + OBSERVED]!;
+  }
+
+  /** 0: all laws hold. */
+  verdict(answer: number): number {
+    return this.questions[answer + VERDICT]!;
+  }
+
+  private judged(observed: number, number: number, records: Int32Array, at: number): number {
+    const { cluster, readNodes } = this;
+    const { place, after, choice, packet, effects } = this.steps.transitions[number]!;
+    readNodes.gather(records, at, place, after);
+    const was = cluster.world(readNodes.before);
+    const world: World = { ...was, seq: 1, nodes: readNodes.after };
+    const moment: Moment = { choice, node: cluster.nodes[place]!, packet, effects, losses: [], refused: null, world };
+    const next = this.observe(this.remembered(observed), moment, was);
+    const verdict = this.judge(moment, was, next);
+    const answer = this.path(observed, number, records, at);
+    // What this looks at is no question that an answer depends on.
+    this.count(moment, was, next);
+    this.questions[answer + READS] = ANSWERED;
+    this.questions[answer + OBSERVED] = this.observed(next);
+    this.questions[answer + VERDICT] = verdict;
+    return answer;
+  }
+
+  private count(moment: Moment, was: World, observed: unknown): void {
+    for (const law of this.rare) {
+      if (!hasCase(law, moment, was, observed)) continue;
+      const count = (this.cases.get(law.name) ?? 0) + 1;
+      this.cases.set(law.name, count);
+      if (count === MOST_CASES) this.rare = this.rare.filter((other) => other !== law);
+    }
+  }
+
+  /** The questions that were asked, each put into its place. */
+  private path(observed: number, transition: number, records: Int32Array, at: number): number {
+    let question = this.roots.get(observed, transition);
+    if (question < 0) question = this.roots.set(observed, transition, this.newQuestion());
+    for (const place of this.readNodes.read) {
+      this.questions[question + READS] = place;
+      const next = this.branches.get(question, records[at + place]!);
+      question = next >= 0 ? next : this.branches.set(question, records[at + place]!, this.newQuestion());
+    }
+    return question;
+  }
+
+  private newQuestion(): number {
+    this.questions = withCapacity(this.questions, this.written + QUESTION);
+    this.written += QUESTION;
+    return this.written - QUESTION;
+  }
+
+  /** The number of the breach of the first law that is broken, in the exhibit's order. */
+  private judge(moment: Moment, was: World, observed: unknown): number {
+    const change = changeKind(moment, was);
+    for (const law of this.sometimes) {
+      if (!isAffected(law, change)) continue;
+      const terms = law.check(moment, was, observed);
+      if (terms === null) continue;
+      this.sightings.set(law.name, terms);
+      this.sometimes = this.sometimes.filter((other) => other !== law);
+    }
+    for (const law of this.always) {
+      if (!isAffected(law, change)) continue;
+      const terms = law.check(moment, was, observed);
+      if (terms !== null) return this.breaches.push({ law: law.name, terms });
+    }
+    return 0;
+  }
+}
+
+/** The nodes of two worlds, before and after a step, that notice whether anybody looks at them. */
+class ReadNodes {
+  readonly before: World['nodes'];
+  readonly after: World['nodes'];
+  /** Places other than the acting node's, in the order in which they were first looked at. */
+  readonly read: number[] = [];
+  private readonly cluster: Cluster;
+  private readonly records: number[] = [];
+  private acting = 0;
+  private next = 0;
+
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+    this.before = this.watched((place) => this.records[place]!);
+    this.after = this.watched((place) => (place === this.acting ? this.next : this.records[place]!));
+  }
+
+  gather(records: Int32Array, at: number, acting: number, next: number): void {
+    this.read.length = 0;
+    this.cluster.nodes.forEach((_, place) => {
+      this.records[place] = records[at + place]!;
+    });
+    this.acting = acting;
+    this.next = next;
+  }
+
+  private watched(recordAt: (place: number) => number): World['nodes'] {
+    const look = (place: number): NodeRecord => {
+      if (place !== this.acting && !this.read.includes(place)) this.read.push(place);
+      return this.cluster.live(recordAt(place));
+    };
+    return Object.defineProperties(
+      {},
+      Object.fromEntries(this.cluster.nodes.map((id, place) => [id, { enumerable: true, get: () => look(place) }])),
+    );
+  }
+}

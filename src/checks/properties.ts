@@ -1,0 +1,121 @@
+/** Every law, judged at every moment: a fold, so that any moment of any branch can be judged from the one before it. */
+import type { Exhibit, Guarantee, Law } from '#model/plugin.ts';
+import type { Terms } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Moment, World } from '#model/world.ts';
+
+/** Where a law was first broken (or, for a `sometimes` law, first seen), with the terms that the catalogue puts into words. */
+export interface Verdict {
+  readonly law: string;
+  readonly seq: number;
+  readonly terms: Terms;
+}
+
+/** What stands where a law does: a promise to clients (`Exhibit.guarantee`) is broken. What else is promised is a law. */
+export const PROMISES = { linearizable: 'linearizability', sequential: 'sequential-consistency' } as const satisfies {
+  readonly [promise in Exclude<Guarantee, 'convergent'>]: string;
+};
+
+/** Promises that are judged by what clients saw. */
+export type HistoryPromise = keyof typeof PROMISES;
+
+/** What is known once a moment has been judged. Shared with the moment before it where nothing changed. */
+export interface Judged {
+  readonly observed: unknown;
+  readonly broken: readonly Verdict[];
+  readonly sighted: readonly Verdict[];
+  readonly asked: Asked;
+}
+
+/** The laws that are still asked: neither broken nor, if they need only be seen once, seen. */
+interface Asked {
+  readonly all: readonly Law[];
+  /** Those that wait for something to be observed, and whether it is. */
+  readonly waiting: readonly Law[];
+  readonly ready: readonly boolean[];
+  /** Whom a moment concerns, by what happened in it. */
+  readonly of: { readonly [change in ChangeKind]: readonly Law[] };
+}
+
+export function initialJudgement(exhibit: Exhibit, scenario: Scenario): Judged {
+  const observed = exhibit.observer.initial(scenario);
+  return { observed, broken: [], sighted: [], asked: askedOf(exhibit.laws, observed) };
+}
+
+/** The judgement of `moment`, given that of the moment before it. A law that is broken stays broken and is not asked again. */
+export function judgeMoment(exhibit: Exhibit, before: Judged, moment: Moment, was: World): Judged {
+  const observed = exhibit.observer.observe(before.observed, moment, was);
+  let { broken, sighted, asked } = before;
+  if (observed !== before.observed) asked = stillAsked(asked, observed);
+  for (const law of asked.of[changeKind(moment, was)]) {
+    const terms = law.check(moment, was, observed);
+    if (terms === null) continue;
+    const verdict: Verdict = { law: law.name, seq: moment.world.seq, terms };
+    if (law.kind === 'always') broken = [...broken, verdict];
+    else sighted = [...sighted, verdict];
+    asked = askedOf(
+      asked.all.filter((other) => other !== law),
+      observed,
+    );
+  }
+  return observed === before.observed && asked === before.asked ? before : { observed, broken, sighted, asked };
+}
+
+/** Sorted beforehand, not at every moment: most moments concern few laws. */
+function askedOf(all: readonly Law[], observed: unknown): Asked {
+  const ready = all.filter((law) => law.waits?.(observed) !== false);
+  const affected = (change: ChangeKind) => ready.filter((law) => isAffected(law, change));
+  const waiting = all.filter((law) => law.waits !== undefined);
+  return {
+    all,
+    waiting,
+    ready: waiting.map((law) => ready.includes(law)),
+    of: { facts: ready, disks: affected('disks'), states: affected('states'), moments: affected('moments') },
+  };
+}
+
+/** The same, once something else is observed. */
+function stillAsked(asked: Asked, observed: unknown): Asked {
+  for (let i = 0; i < asked.waiting.length; i++)
+    if (asked.waiting[i]!.waits!(observed) !== asked.ready[i]) return askedOf(asked.all, observed);
+  return asked;
+}
+
+/** Whether a law had something to judge in this moment, so that finding no violation means that it holds. */
+export function hasCase(law: Law, moment: Moment, was: World, observed: unknown): boolean {
+  if (law.judges !== undefined) return law.judges(moment, was, observed);
+  const change = changeKind(moment, was);
+  return change !== 'moments' && isAffected(law, change);
+}
+
+/** Laws that must hold and have had nothing to judge so far, given those before the moment. */
+export function lawsWithoutCase(laws: readonly Law[], moment: Moment, was: World, observed: unknown): readonly Law[] {
+  const left = laws.filter((law) => !hasCase(law, moment, was, observed));
+  return left.length === laws.length ? laws : left;
+}
+
+/** What happened at most; laws that look at less are not asked. */
+export type ChangeKind = NonNullable<Law['of']>;
+
+export function changeKind({ effects, node, world }: Moment, was: World): ChangeKind {
+  for (const effect of effects) if (effect.type === 'fact') return 'facts';
+  const before = node === null ? undefined : was.nodes[node];
+  const after = node === null ? undefined : world.nodes[node];
+  if (before === after || before === undefined || after === undefined) return 'moments';
+  if (before.durable !== after.durable || before.unsynced !== after.unsynced) return 'disks';
+  return before.state !== after.state ? 'states' : 'moments';
+}
+
+/** False: nothing happened on which this law could change its mind. */
+export function isAffected({ of }: Law, news: ChangeKind): boolean {
+  switch (of) {
+    case 'facts':
+      return news === 'facts';
+    case 'disks':
+      return news === 'facts' || news === 'disks';
+    case 'states':
+      return news !== 'moments';
+    default:
+      return true;
+  }
+}

@@ -1,0 +1,245 @@
+/** The placement lab's figures: true of every scheme, counted once, and not computed twice. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { member } from '#placement/placement.ts';
+import { SCHEMES } from '#placement/schemes.ts';
+import { sweep } from '#testing/sweep.ts';
+import { keysOf, type KeyPlan } from './keys.ts';
+import { changed, newMembers, membersAfter, rosterOf, type Change, type Plan } from './plan.ts';
+import { Surveyor, type Survey } from './stats.ts';
+
+const plan = (parts: Partial<Plan> = {}): Plan => ({
+  members: newMembers([], 4),
+  changes: [],
+  keys: { kind: 'sequential', count: 500, seed: 1 },
+  replicas: 2,
+  apart: 'nothing',
+  panes: [{ scheme: 'ring', settings: {} }],
+  ...parts,
+});
+const surveyed = (given: Plan, at = given.changes.length, follow: string | null = null): Survey => {
+  const [survey] = new Surveyor(() => 0).survey({ plan: given, at, follow });
+  if (survey === undefined || 'id' in survey) throw new Error(`no survey: ${JSON.stringify(survey)}`);
+  return survey;
+};
+
+describe('keys', () => {
+  test('are as many as asked for, each once, the same for the same seed and others for another', () => {
+    const uniform = (seed: number): readonly string[] => keysOf({ kind: 'uniform', count: 2_000, seed }).names;
+    expect(new Set(uniform(1)).size).toBe(2_000);
+    expect(uniform(1)).toEqual(uniform(1));
+    expect(uniform(2)).not.toEqual(uniform(1));
+    expect(keysOf({ kind: 'sequential', count: 3, seed: 1 }).names).toEqual(['key-0', 'key-1', 'key-2']);
+  });
+
+  test('of Zipf: the first rank gets its share of 1 / (1 + 1/2 + …), and all requests are there', () => {
+    const { names, asked, order } = keysOf({ kind: 'zipf', count: 50_000, seed: 3, distinct: 100, exponent: 1 });
+    const harmonic = Array.from({ length: 100 }, (_, i) => 1 / (i + 1)).reduce((sum, one) => sum + one, 0);
+    const share = asked[names.indexOf('key-1')]! / 50_000;
+    // Five standard deviations of a share of 0.193 in 50,000 draws.
+    expect(Math.abs(share - 1 / harmonic)).toBeLessThan(5 * Math.sqrt((share * (1 - share)) / 50_000));
+    expect(asked.reduce((sum, one) => sum + one, 0)).toBe(50_000);
+    expect(order).toHaveLength(50_000);
+  });
+
+  test('that were pasted twice are asked for twice', () => {
+    const { names, asked, order } = keysOf({ kind: 'pasted', keys: ['a', 'b', 'a', '__proto__'] });
+    expect([names, [...asked], [...order!]]).toEqual([
+      ['a', 'b', '__proto__'],
+      [2, 1, 1],
+      [0, 1, 0, 2],
+    ]);
+  });
+});
+
+describe('a story', () => {
+  const changes: readonly Change[] = [
+    { type: 'add', member: member('x') },
+    { type: 'fail', id: 'n1' },
+    { type: 'weigh', id: 'n2', weight: 3 },
+    { type: 'move', id: 'n3', rack: 'r1', zone: 'z1' },
+    { type: 'remove', id: 'x' },
+    { type: 'restore', id: 'n1' },
+  ];
+
+  test('is told as far as is asked', () => {
+    const changedPlan = plan({ changes });
+    expect(membersAfter(changedPlan, 1).map(({ id }) => id)).toEqual(['n1', 'n2', 'n3', 'n4', 'x']);
+    expect(membersAfter(changedPlan, 4)).toEqual([
+      member('n1', { up: false }),
+      member('n2', { weight: 3 }),
+      member('n3', { rack: 'r1', zone: 'z1' }),
+      member('n4'),
+      member('x'),
+    ]);
+    expect(membersAfter(changedPlan, 6).map(({ id, up }) => [id, up])).toEqual([
+      ['n1', true],
+      ['n2', true],
+      ['n3', true],
+      ['n4', true],
+    ]);
+  });
+
+  test('names everybody who ever was a member, in the order of their coming, and a new one gets a name of nobody', () => {
+    const changedPlan = plan({ changes });
+    expect(rosterOf(changedPlan)).toEqual(['n1', 'n2', 'n3', 'n4', 'x']);
+    expect(newMembers(rosterOf(changedPlan), 2).map(({ id }) => id)).toEqual(['n5', 'n6']);
+  });
+
+  test('who is a member already is not added again', () => {
+    const members = newMembers([], 2);
+    expect(changed(members, { type: 'add', member: member('n1', { weight: 9 }) })).toBe(members);
+  });
+});
+
+const keyPlans: readonly KeyPlan[] = [
+  { kind: 'sequential', count: 300, seed: 1 },
+  { kind: 'uniform', count: 300, seed: 5 },
+  { kind: 'zipf', count: 400, seed: 2, distinct: 60, exponent: 1.2 },
+  { kind: 'pasted', keys: ['a', 'b', 'a'] },
+];
+/** Read as written it fails; that has a test of its own. */
+const working = SCHEMES.filter(({ id }) => id !== 'seed-ring');
+
+sweep(working)(
+  '$id: a survey of any plan counts every request once, at the members that its placement names',
+  ({ id: scheme }) => {
+    fc.assert(
+      fc.property(
+        fc.constantFrom(...keyPlans),
+        fc.integer({ min: 1, max: 6 }),
+        fc.array(fc.constantFrom<Change['type']>('add', 'fail', 'remove'), { maxLength: 3 }),
+        (keys, count, kinds) => {
+          const changes = kinds.map((type, i): Change =>
+            type === 'add' ? { type, member: member(`m${i}`) } : { type: type as 'fail' | 'remove', id: `n${i + 2}` },
+          );
+          const given = plan({ members: newMembers([], count), keys, changes, panes: [{ scheme, settings: {} }] });
+          const survey = surveyed(given, undefined, 'some key');
+          const { names, asked } = keysOf(keys);
+          expect(survey.balance.loads.reduce((sum, one) => sum + one, 0)).toBe(
+            survey.members.some(({ up }) => up) ? asked.reduce((sum, one) => sum + one, 0) : 0,
+          );
+          expect(survey.owners).toHaveLength(names.length);
+          expect(survey.members).toEqual(membersAfter(given, changes.length));
+          for (const owner of survey.owners) if (owner >= 0) expect(survey.places).toContain(owner);
+          if (changes.length > 0) {
+            expect(survey.moves!.moved).toBe(
+              [...survey.owners].filter((owner, i) => owner !== survey.before![i]).length,
+            );
+            expect(survey.moves!.keys).toBe(names.length);
+          } else expect(survey.moves).toBeNull();
+          const { owner, replicas } = survey.followed!;
+          expect(replicas[0] ?? -1).toBe(owner);
+          expect(new Set(replicas).size).toBe(replicas.length);
+        },
+      ),
+      { numRuns: 6 },
+    );
+  },
+);
+
+test('what is answered after other questions is what a fresh surveyor answers', () => {
+  const old = new Surveyor(() => 0);
+  const change = (i: number): Change => ({ type: 'add', member: member(`m${i}`) });
+  const panes = [
+    { scheme: 'directory', settings: {} },
+    { scheme: 'ring', settings: { points: 8 } },
+  ] as const;
+  const questions = [
+    { plan: plan({ panes: [panes[0], panes[1]], changes: [change(1)] }), at: 1 },
+    { plan: plan({ panes: [panes[0], panes[1]], changes: [change(1), change(2)] }), at: 2 },
+    { plan: plan({ panes: [panes[0], panes[1]], changes: [change(3), change(2)] }), at: 2 },
+    { plan: plan({ panes: [panes[1]], changes: [change(3)] }), at: 0 },
+    { plan: plan({ panes: [panes[1]], keys: { kind: 'pasted', keys: ['z'] }, changes: [change(3)] }), at: 1 },
+    { plan: plan({ panes: [panes[0]], members: newMembers([], 2), changes: [change(3)] }), at: 1 },
+  ];
+  for (const question of questions)
+    expect(old.survey({ ...question, follow: 'k' })).toEqual(
+      new Surveyor(() => 0).survey({ ...question, follow: 'k' }),
+    );
+});
+
+test('hash mod N stands beside every change: 4 to 5 nodes moves four fifths of all keys', () => {
+  const survey = surveyed(
+    plan({ keys: { kind: 'uniform', count: 20_000, seed: 1 }, changes: [{ type: 'add', member: member('n5') }] }),
+  );
+  expect(survey.moves!.modulo).toBeCloseTo(0.8, 1);
+  expect(survey.moves!.even).toBeCloseTo(0.2, 12);
+  expect(survey.moves!.needless).toBe(0);
+});
+
+test(
+  'what moved is never less than the fewest possible; a ring moves just that, even if the new node gets little',
+  { tags: 'slow' },
+  () => {
+    const keys: KeyPlan = { kind: 'uniform', count: 5_000, seed: 1 };
+    const joins = plan({ keys, changes: [{ type: 'add', member: member('n5') }] });
+    for (const { id: scheme } of working) {
+      const { moves } = surveyed({ ...joins, panes: [{ scheme, settings: {} }] });
+      expect(moves!.least, scheme).toBeLessThanOrEqual(moves!.share);
+    }
+    for (let points = 1; points <= 10; points += 1) {
+      const { moves } = surveyed({ ...joins, panes: [{ scheme: 'ring', settings: { points } }] });
+      expect(moves!.least).toBe(moves!.share);
+    }
+  },
+);
+
+test('the histogram counts every node that is up, and theory as many', () => {
+  const { histogram, members } = surveyed(
+    plan({
+      members: newMembers([], 50),
+      keys: { kind: 'uniform', count: 5_000, seed: 2 },
+      panes: [{ scheme: 'ring', settings: { points: 20 } }],
+    }),
+  );
+  expect(histogram.members.reduce((sum, one) => sum + one, 0)).toBe(members.length);
+  expect(histogram.expected!.members.reduce((sum, one) => sum + one, 0)).toBeCloseTo(50, 0);
+  expect(surveyed(plan({ members: newMembers([], 9), keys: keyPlans[2]! })).histogram.expected).toBeNull();
+  expect(
+    surveyed(plan({ changes: [{ type: 'fail', id: 'n1' }] })).histogram.members.reduce((sum, one) => sum + one, 0),
+  ).toBe(3);
+});
+
+test('what cannot be placed is said, and the other pane is there all the same', () => {
+  const [wrong, right] = new Surveyor(() => 0).survey({
+    plan: plan({
+      members: newMembers([], 2),
+      panes: [
+        { scheme: 'seed-ring', settings: { reading: 'written' } },
+        { scheme: 'mod', settings: {} },
+      ],
+    }),
+    at: 0,
+    follow: null,
+  });
+  expect(wrong).toMatchObject({ id: 'seed-fails' });
+  expect(right).toHaveProperty('owners');
+});
+
+test('copies keep apart: of three racks no two share one, and who is down has none', () => {
+  const given = plan({
+    members: newMembers([], 9, 3),
+    replicas: 3,
+    apart: 'rack',
+    changes: [{ type: 'fail', id: 'n4' }],
+  });
+  for (let i = 0; i < 30; i += 1) {
+    const { followed, members } = surveyed(given, 1, `key-${i}`);
+    const chosen = followed!.replicas.map((place) => members[place]!);
+    expect(new Set(chosen.map(({ rack }) => rack)).size).toBe(3);
+    expect(chosen.every(({ up }) => up)).toBe(true);
+  }
+});
+
+test('building is asked of the scheme once for each point of the story', () => {
+  let times = 0;
+  const surveyor = new Surveyor(() => (times += 1));
+  const given = plan({ changes: [{ type: 'add', member: member('x') }] });
+  surveyor.survey({ plan: given, at: 1, follow: null });
+  const before = times;
+  surveyor.survey({ plan: given, at: 0, follow: 'a' });
+  surveyor.survey({ plan: { ...given, replicas: 4 }, at: 1, follow: null });
+  expect(times).toBe(before);
+  expect(before).toBeGreaterThan(0);
+});

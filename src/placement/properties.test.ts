@@ -1,0 +1,216 @@
+/** What each scheme promises when members come and go, and what all of them promise of a lookup. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { Dice } from '#base/rng.ts';
+import { sweep } from '#testing/sweep.ts';
+import { built } from './build.ts';
+import { modMoved } from './closed-forms.ts';
+import { md5 } from './hashes/digests.ts';
+import { jump } from './jump.ts';
+import { disruptionOf } from './measures.ts';
+import { digestModulo, mod, seedMd5 } from './modulo.ts';
+import { member, PlacementError, type Member, type Placement, type Scheme, type Settings } from './placement.ts';
+import { rendezvous } from './rendezvous.ts';
+import { SCHEMES } from './schemes.ts';
+
+const nodes = (count: number): readonly Member[] => Array.from({ length: count }, (_, i) => member(`node-${i}`));
+/** Of a fixed seed, without order. */
+const STREWN = (() => {
+  const dice = new Dice(5);
+  return Array.from({ length: 20_000 }, () => `k${dice.below(2 ** 31)}`);
+})();
+
+function moved(
+  scheme: Scheme,
+  keys: readonly string[],
+  from: readonly Member[],
+  to: readonly Member[],
+  settings: Settings = {},
+) {
+  const [before, after] = [from, to].map((members) => ({
+    members,
+    owners: built(scheme, members, settings).assign(keys),
+  }));
+  return disruptionOf(before!, after!);
+}
+
+/** Four standard deviations of so many keys that each move with this probability: fails once in 16,000 seeds, and this one is fixed. */
+const near = (share: number, keys: number): number => 4 * Math.sqrt((share * (1 - share)) / keys);
+
+describe('from n members to n + 1', () => {
+  test.each([
+    { scheme: mod, n: 1 },
+    { scheme: mod, n: 4 },
+    { scheme: mod, n: 100 },
+    { scheme: seedMd5, n: 3 },
+    { scheme: seedMd5, n: 10 },
+  ])('$scheme.id moves n/(n+1) of the keys, n = $n', ({ scheme, n }) => {
+    expect(Math.abs(moved(scheme, STREWN, nodes(n), nodes(n + 1)).share - n / (n + 1))).toBeLessThan(
+      near(n / (n + 1), STREWN.length),
+    );
+  });
+
+  test(
+    'MD5 modulo n from 100 to 101 moves 99.04 % of 100,000 keys, and what else was measured of it',
+    { tags: 'slow' },
+    () => {
+      const digests = Array.from({ length: 100_000 }, (_, i) => md5(`key-${i}`));
+      for (const [from, to, share] of [
+        [100, 101, 0.9904],
+        [3, 4, 0.7494],
+        [4, 5, 0.8011],
+        [10, 11, 0.9088],
+        [4, 8, 0.5033],
+      ] as const) {
+        const changed =
+          digests.filter((digest) => digestModulo(digest, from) !== digestModulo(digest, to)).length / digests.length;
+        expect(changed.toFixed(4)).toBe(share.toFixed(4));
+        expect(Math.abs(share - modMoved(from, to))).toBeLessThan(near(modMoved(from, to), digests.length));
+      }
+    },
+  );
+
+  sweep([1, 2, 10, 100])('jump moves 1/(n+1), all to the last bucket, n = %i', (n) => {
+    const { share, pairs, least } = moved(jump, STREWN, nodes(n), nodes(n + 1));
+    expect(Math.abs(share - 1 / (n + 1))).toBeLessThan(near(1 / (n + 1), STREWN.length));
+    expect(least).toBeCloseTo(1 / (n + 1), 12);
+    expect(pairs.every(({ to }) => to === `node-${n}`)).toBe(true);
+  });
+
+  sweep([1, 2, 10, 100])('rendezvous moves 1/(n+1), n = %i', (n) => {
+    expect(Math.abs(moved(rendezvous, STREWN, nodes(n), nodes(n + 1)).share - 1 / (n + 1))).toBeLessThan(
+      near(1 / (n + 1), STREWN.length),
+    );
+  });
+});
+
+const weights = fc.constantFrom(0.5, 1, 2, 3.7);
+const weighted = fc
+  .uniqueArray(fc.record({ id: fc.string({ minLength: 1, maxLength: 6 }), weight: weights }), {
+    selector: ({ id }) => id,
+    minLength: 1,
+    maxLength: 12,
+  })
+  .map((parts) => parts.map(({ id, weight }) => member(id, { weight })));
+const few = STREWN.slice(0, 300);
+const some = few.slice(0, 20);
+
+describe('rendezvous', () => {
+  test('whoever leaves, by name or by failure, no survivor’s key moves; whoever comes takes keys to itself only', () => {
+    fc.assert(
+      fc.property(weighted, fc.nat(), (members, pick) => {
+        const gone = members[pick % members.length]!;
+        const rest = members.filter((one) => one !== gone);
+        fc.pre(rest.length > 0);
+        const failed = members.map((one) => (one === gone ? { ...one, up: false } : one));
+        for (const after of [rest, failed])
+          expect(moved(rendezvous, few, members, after)).toMatchObject({ fromSurvivors: 0 });
+        expect(moved(rendezvous, few, rest, members).pairs.every(({ to }) => to === gone.id)).toBe(true);
+      }),
+      { numRuns: 40 },
+    );
+  });
+
+  test('who gains weight only gains keys, and nobody else does', () => {
+    fc.assert(
+      fc.property(weighted, fc.nat(), (members, pick) => {
+        const heavier = members.map((one, i) =>
+          i === pick % members.length ? { ...one, weight: one.weight * 1.5 } : one,
+        );
+        expect(
+          moved(rendezvous, few, members, heavier).pairs.every(({ to }) => to === members[pick % members.length]!.id),
+        ).toBe(true);
+      }),
+      { numRuns: 40 },
+    );
+  });
+
+  test('in whatever order members are listed, a key has the same owner', () => {
+    fc.assert(
+      fc.property(weighted, (members) => {
+        const back = members.toReversed();
+        const [one, other] = [members, back].map((list) =>
+          [...built(rendezvous, list).assign(few)].map((owner) => list[owner]!.id),
+        );
+        expect(other).toEqual(one);
+      }),
+      { numRuns: 20 },
+    );
+  });
+
+  test('members get what their weights say: 1, 2 and 3 of 6', () => {
+    const members = [1, 2, 3].map((weight) => member(`node-${weight}`, { weight }));
+    const owners = built(rendezvous, members).assign(STREWN);
+    for (const index of [0, 1, 2]) {
+      const share = owners.filter((owner) => owner === index).length / STREWN.length;
+      expect(Math.abs(share - (index + 1) / 6)).toBeLessThan(near((index + 1) / 6, STREWN.length));
+    }
+  });
+});
+
+describe.each(SCHEMES.map((scheme) => [scheme.id, scheme] as const))('%s', (_, scheme) => {
+  const built7 = (parts: (index: number) => Partial<Member> = () => ({})): Placement =>
+    built(
+      scheme,
+      nodes(7).map((one, i) => ({ ...one, ...parts(i) })),
+      scheme.id === 'range' ? { most: 20, least: 5 } : {},
+      { keys: few, before: null },
+    );
+
+  test('a walk names every member once; the owner is the first of it that is up, and the lookup’s last step names it', () => {
+    for (const placement of [built7(), built7((i) => ({ up: i % 3 !== 1 })), built7((i) => ({ up: i === 4 }))]) {
+      // Schemes that look at the load place a key by those before it: those are asked of one key alone.
+      const owners =
+        scheme.id === 'bounded' ? Int32Array.from(some, (key) => placement.assign([key])[0]!) : placement.assign(some);
+      const found = some.map((key) => [...placement.walk(key)]);
+      expect(found.map((walk) => walk.toSorted((a, b) => a - b))).toEqual(some.map(() => [0, 1, 2, 3, 4, 5, 6]));
+      expect([...owners]).toEqual(found.map((walk) => walk.find((index) => placement.members[index]!.up)));
+      expect(some.map((key) => placement.lookup(key).at(-1))).toMatchObject(
+        [...owners].map((owner) => ({ step: 'owner', with: { member: placement.members[owner]!.id } })),
+      );
+    }
+  });
+
+  test('if nobody is up, nobody owns a key, and the lookup says so', () => {
+    const placement = built7(() => ({ up: false }));
+    expect([...placement.assign(few.slice(0, 3))]).toEqual([-1, -1, -1]);
+    expect(placement.lookup('key').at(-1)).toMatchObject({ step: 'nobody' });
+  });
+
+  test('a key stands in the figure where its steps look', () => {
+    const placement = built7();
+    const { figure } = placement;
+    const end = figure.shape === 'slots' || figure.shape === 'ranges' ? figure.owners.length : 1;
+    for (const key of some) {
+      const at = placement.position(key);
+      const steps = placement.lookup(key);
+      expect(
+        [at, ...steps.flatMap(({ at: looked }) => looked ?? [])].every(
+          (place) => place >= 0 && place < (figure.shape === 'scores' ? 7 : end),
+        ),
+      ).toBe(true);
+      if (figure.shape === 'slots' || figure.shape === 'ranges')
+        expect(placement.members[figure.owners[at]!]!.id).toBe(steps.at(-1)!.with['member']);
+    }
+    expect(placement.bytes).toBeGreaterThanOrEqual(0);
+    expect(placement.probes(few)).toBeGreaterThan(0);
+  });
+
+  test('one member has everything; names of any kind are names', () => {
+    for (const id of ['__proto__', '10.0.1.1:11211', '数', ' ']) {
+      const placement = built(scheme, [member(id)], {}, { keys: some, before: null });
+      expect(new Set(placement.assign(some))).toEqual(new Set([0]));
+    }
+  });
+
+  test('no members, two of one name, and weights that are none are refused', () => {
+    for (const members of [
+      [],
+      [member('a'), member('a')],
+      [member('a', { weight: 0 })],
+      [member('a', { weight: Number.NaN })],
+    ]) {
+      expect(() => built(scheme, members)).toThrow(PlacementError);
+    }
+  });
+});

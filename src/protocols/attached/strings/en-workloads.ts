@@ -1,0 +1,152 @@
+/** English for workloads. */
+import type { Plain } from '#model/protocol.ts';
+import type { LawTerms } from '#protocols/attached/verify/calls.ts';
+import { printJson } from '#protocols/attached/node/json.ts';
+import type { Shape } from '#protocols/attached/node/replies.ts';
+import type { FieldKind } from '#protocols/attached/node/requests.ts';
+import type { NoteTerms } from '#protocols/attached/node/state.ts';
+import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { lawTexts } from '#protocols/kit/strings/texts.ts';
+import type { WorkloadWords } from './workload-types.ts';
+
+const LONGEST = 200;
+const shortened = (text: string) => (text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text);
+const shown = (value: Plain) => shortened(printJson(value));
+
+const FIELDS: { readonly [kind in FieldKind]: string } = {
+  any: 'any value',
+  integer: 'an integer',
+  natural: 'an integer from 0',
+  key: 'a string',
+  keys: 'one or more keys',
+  offsets: 'pairs of a key and an integer',
+  appends: 'steps "r KEY" and "append KEY VALUE"',
+  writes: 'steps "r KEY" and "w KEY VALUE"',
+};
+
+const SHAPES: { readonly [shape in Shape]: string } = {
+  any: '',
+  integer: ' that is an integer of at most 53 bits',
+  list: ' that is a list',
+  offsets: ' that maps keys to integers',
+  records: ' that maps keys to lists of [offset, message]',
+  transaction: ' that repeats the steps of the request, with what was read filled in',
+};
+
+export const malformedReply = ({ from, op, field, expected, reply }: NoteTerms['malformed-reply']) =>
+  `The reply of ${from} to ${op} needs ${field === 'type' ? `the type “${expected}”` : `a field “${field}”${SHAPES[expected as Shape]}`}: ${reply}`;
+
+export const workloadLaws = lawTexts<LawTerms>(
+  {
+    EchoMatches: `The same comes back
+      The reply to an echo holds what the client has sent.`,
+    UniqueIds: `No id twice
+      No two requests get the same id, on one server or on several.`,
+    NothingLost: `Nothing is lost
+      The final read of each server has every value that was acknowledged before it.`,
+    NothingInvented: `Nothing is invented
+      A read has only values that a client has sent.`,
+    CounterAddsUp: `The counter adds up
+      The final read of each server is the sum of all acknowledged additions, with or without each one whose outcome is unknown.`,
+    UniqueOffsets: `Offsets are unique
+      Each offset of a key holds one message, and a message that was sent once has one offset.`,
+    OffsetsRise: `Offsets rise
+      The offsets in a poll rise, from the one that was asked for. So do those that one server gives to one client’s sends to a key.`,
+    NoRecordSkipped: `No record is skipped
+      A poll may end early, but it leaves out no record between the offset that was asked for and the last that it returns.`,
+    NoRecordLost: `No record is lost
+      Every acknowledged record is returned by the final polls of at least one server.`,
+    NoRecordInvented: `No record is invented
+      A poll returns only messages that a client has sent to that key, and none whose send has failed.`,
+    CommittedOffsets: `Committed offsets skip nothing
+      A consumer that begins at a listed offset misses no record that nobody has committed.`,
+    Isolation: `Isolation
+      The transactions show no anomaly that the consistency model of the run rules out.`,
+    Availability: `Servers are available
+      The required share of operations succeeds, during faults too.`,
+    KeepsRunning: `Programs keep running
+      No process ends by itself.`,
+  },
+  {
+    EchoMatches: ({ op, server, sent, returned }) =>
+      `${server} answered the echo of ${shown(sent)} (${op}) with ${shown(returned)}.`,
+    UniqueIds: ({ op, server, id, first, firstServer }) =>
+      `${server} gave the id ${shown(id)} to ${op}; ${firstServer} had given it to ${first}.`,
+    NothingLost: ({ op, server, value, by, more }) =>
+      `The final read of ${server} (${op}) lacks ${shown(value)}, which was acknowledged to ${by}${more === 0 ? '' : `, and ${quantity(more, 'other value')}`}.`,
+    NothingInvented: ({ op, server, value }) =>
+      `A read of ${server} (${op}) has ${shown(value)}, which no client has sent.`,
+    CounterAddsUp: ({ op, server, value, sum, uncertain }) =>
+      `The final read of ${server} (${op}) is ${value}, but the acknowledged additions make ${sum}${uncertain === 0 ? '' : `, and the ${quantity(uncertain, 'addition')} of unknown outcome cannot explain the difference`}.`,
+    UniqueOffsets: ({ op, server, key, offset, value, by, newOffset, newValue }) =>
+      `${server} answered ${op} that ${shown(newValue)} is at offset ${newOffset} of key ${shown(key)}, but ${by} was answered that ${shown(value)} is at offset ${offset}.`,
+    OffsetsRise: ({ op, server, key, offset, after, where }) =>
+      ({
+        poll: `A poll of ${server} (${op}) has offset ${offset} of key ${shown(key)} after offset ${after}.`,
+        start: `A poll of ${server} (${op}) asked for key ${shown(key)} from offset ${after}, and got offset ${offset}.`,
+        send: `${server} gave offset ${offset} of key ${shown(key)} to ${op}, after it had given offset ${after} to the same client.`,
+      })[where],
+    NoRecordSkipped: ({ op, server, key, offset, value, by, next }) =>
+      `A poll of ${server} (${op}) returned offset ${next} of key ${shown(key)} and left out offset ${offset}, which holds ${shown(value)} (${by}).`,
+    NoRecordLost: ({ op, key, offset, value, by }) =>
+      `${shown(value)} was acknowledged to ${by} at offset ${offset} of key ${shown(key)}, but the final polls of all servers end before it (the last is ${op}).`,
+    NoRecordInvented: ({ op, server, key, offset, value, refused }) =>
+      refused === op
+        ? `${server} answered that ${op} has failed, but a poll has returned its message ${shown(value)} at offset ${offset} of key ${shown(key)}.`
+        : `A poll of ${server} (${op}) has ${shown(value)} at offset ${offset} of key ${shown(key)}, ${refused === null ? 'to which no client has sent it' : `although its send (${refused}) has failed`}.`,
+    CommittedOffsets: ({ op, server, key, listed, offset, committed }) =>
+      `${server} lists offset ${listed} of key ${shown(key)} as committed (${op}), but clients have committed ${committed === null ? 'nothing' : `at most ${committed}`}. A consumer that begins there misses offset ${offset}.`,
+    Isolation: ({ anomaly, title, transactions, reasons }) =>
+      `${anomaly}: ${title}. ${transactions.map(([name, op, steps]) => `${name} is ${op} (${steps})`).join('; ')}. ${capitalised(reasons.join('; '))}.`,
+    Availability: ({ op, server, ok, of, required }) =>
+      required === 100
+        ? `${op}, a request to ${server}, did not succeed; all must.`
+        : `${ok} of ${quantity(of, 'operation')} succeeded; ${required} % must. The first that did not is ${op}, a request to ${server}.`,
+    KeepsRunning: ({ node, how, lastLines }) =>
+      `The process of ${node} ended by itself, with ${how}.${lastLines.length === 0 ? '' : ` Its last lines: ${lastLines.map(shortened).join(' | ')}`}`,
+  },
+);
+
+export const workloadEnglish: WorkloadWords = {
+  requests: {
+    unknown: (type, workload, examples) =>
+      `${type === '' ? 'the request is missing' : `the workload ${workload} has no request "${type}"`}; write one such as ${examples.map((example) => `"${example}"`).join(', ')}, or a message body as JSON`,
+    misused: (type, fields, example) =>
+      fields.length === 0
+        ? `${type} takes nothing after it`
+        : `${type} takes ${list(fields.map(([field, kind]) => `${field} (${FIELDS[kind]})`))}, as in "${example}"`,
+    notJson: (word) => `${shortened(word)} is not valid JSON`,
+    notABody: (example) => `a message body is a JSON object with a "type", as in ${example}`,
+  },
+  isolation: (model) => `Isolation: ${model}`,
+  figures: {
+    title: 'Figures',
+    empty: 'No operation has begun.',
+    columns: ['figure', 'value'],
+    names: {
+      operations: 'operations',
+      messages: 'messages between servers',
+      latency: 'latency',
+      stableLatency: 'stable latency',
+    },
+    operations: (begun, ok, fail, unknown) => {
+      const open = begun - ok - fail - unknown;
+      return `${begun} (${ok} ok, ${fail} failed, ${unknown} unknown${open === 0 ? '' : `, ${open} open`})`;
+    },
+    messages: (count, perOperation) => `${count} (${perOperation} per operation)`,
+    spread: (median, max) => `median ${median} ms, maximum ${max} ms`,
+  },
+  lacking: {
+    title: 'What servers lack',
+    empty: 'Nothing has been acknowledged.',
+    server: 'server',
+    columns: ['last read', 'acknowledged before it, and missing'],
+    pollColumns: ['acknowledged, and beyond what its polls have returned'],
+    notRead: 'none yet',
+    read: (op, at) => `${op} at ${at} ms`,
+    nothing: 'nothing',
+    values: (values, more) => `${values.map(shortened).join(', ')}${more === 0 ? '' : ` and ${more} more`}`,
+    record: (key, offset) => `key ${key} up to offset ${offset}`,
+    counter: (value, sum) => `it read ${value}; the sum was ${sum}`,
+  },
+};

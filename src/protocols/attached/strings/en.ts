@@ -1,0 +1,64 @@
+/** English for attached programs. */
+import { CONSISTENCY_MODELS, TOPOLOGIES, WORKLOADS, type NoteTerms } from '#protocols/attached/node/state.ts';
+import { asTyped, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { viewEnglish } from './en-view.ts';
+import { malformedReply, workloadEnglish, workloadLaws } from './en-workloads.ts';
+import type { AttachedWords } from './types.ts';
+
+export const attachedEnglish: AttachedWords = {
+  name: 'Attached programs',
+  epoch: 'epoch',
+  epochText: String,
+  promise: 'Your own programs run as processes, with the lab’s network between them.',
+  survives: [],
+  fails: [],
+  ...workloadEnglish,
+  noDisks: 'the disk of an attached program is its own, and cannot be given',
+  noRandomTests: 'attached programs are tested by `lab attach --test`',
+  view: viewEnglish,
+  rules: {},
+  laws: workloadLaws,
+  lessons: {},
+  notes: noteTexts<NoteTerms>({
+    log: ({ text }, node) => `${node} writes to standard error
+      ${text}`,
+    exit: ({ text }, node) => `The process of ${node} has ended
+      It ended by itself, with ${text}.`,
+    'not-a-message': ({ text }, node) => `${node} writes a line that is not a message
+      Not a message on standard output: ${text}
+      A message is one line of JSON with “dest” and “body”. Logs belong on standard error.`,
+    'too-long': ({ text }, node) => `${node} writes a line that is too long
+      A line may have ${text} characters. This one is left out.`,
+    throttled: ({ text }, node) => `${node} writes too fast
+      The lab reads ${text} lines a second from each program. ${node} waits until its lines are read.`,
+    'log-skipped': ({ text }, node) => `${node} logs too much
+      Lines of standard error left out of the run: ${text}.
+      With --logs FOLDER all of them are written to a file.`,
+    'unknown-destination': ({ dest }, node) => `${node} writes to an unknown node
+      There is no node “${dest}”, so the message is not sent.`,
+    'late-reply': ({ from, op }, node) => `${node} ignores a reply
+      ${from} answers ${op}, which has already ended.`,
+    'not-a-reply': ({ from }, node) => `${node} ignores a message
+      The message of ${from} has no “in_reply_to” that names a request of ${node}.`,
+    'malformed-reply': (terms, node) => `${node} gets a malformed reply
+      ${malformedReply(terms)}`,
+    'timed-out': ({ op, to, outcome }, node) => `${node} stops waiting
+      No reply to ${op} has come from ${to}. ${outcome === 'fail' ? 'It only reads, so it counts as failed.' : 'It may have taken effect, or may still do so.'}`,
+  }),
+  settings: titledTexts({
+    workload: `Workload
+      What clients ask, and by which laws the replies are judged.`,
+    program: `Program
+      The name of the file that was attached.`,
+    topology: `Topology
+      The neighbours that the broadcast workload suggests to each server.`,
+    clientTimeout: `Client timeout
+      How long a client waits for a reply.`,
+    consistencyModel: `Consistency model
+      What the transactions of the two transactional workloads must keep.`,
+    availability: `Availability
+      The share of operations that must succeed.`,
+  }),
+  values: asTyped(...WORKLOADS, ...TOPOLOGIES, ...CONSISTENCY_MODELS),
+  timers: { timeout: 'timeout' },
+};

@@ -1,0 +1,184 @@
+/** What is remembered of a run of attached programs. The judge of its workload finds violations; the laws report them. */
+import { withKey, withoutKey, type Table } from '#base/table.ts';
+import type { Observer } from '#model/plugin.ts';
+import type { NodeId, Terms } from '#model/protocol.ts';
+import type { Moment } from '#model/world.ts';
+import { isProgram } from '#protocols/attached/node/names.ts';
+import { formOf, type Request } from '#protocols/attached/node/requests.ts';
+import {
+  workloadOf,
+  type Durable,
+  type Message,
+  type NoteTerms,
+  type State,
+  type WorkloadName,
+} from '#protocols/attached/node/state.ts';
+import type { Call, LawName, Report, Return, WorkloadJudge } from './calls.ts';
+import { counterJudge } from './counter.ts';
+import { latencyOf, NO_TALLY, spreadOf, tallied, type Counts, type Spread, type Tally } from './figures.ts';
+import { kafkaJudge } from './kafka.ts';
+import { setJudge, stableLatencies, type SetMemory } from './set.ts';
+import { echoJudge, idJudge } from './single-replies.ts';
+
+export interface Observed {
+  readonly workload: WorkloadName;
+  readonly programs: readonly NodeId[];
+  readonly clients: readonly NodeId[];
+  /** The share of operations that must succeed, per cent. */
+  readonly availability: number;
+  /** null: the monitor or the judge of transactions decides. */
+  readonly judge: WorkloadJudge<unknown> | null;
+  /** The judge's. */
+  readonly memory: unknown;
+  /** By operation. */
+  readonly open: Table<Call>;
+  readonly tally: Tally;
+  /** By program, what its process has written last that was no message. */
+  readonly lastLines: Table<readonly string[]>;
+  /** How many replies were malformed, and the first of them. */
+  readonly malformed: { readonly count: number; readonly first: NoteTerms['malformed-reply'] } | null;
+  /** The first of each law. */
+  readonly violations: { readonly [law in LawName]?: Terms };
+}
+
+const LAST_LINES = 5;
+
+function judgeOf(workload: WorkloadName, programs: readonly NodeId[]): Observed['judge'] {
+  switch (workload) {
+    case 'echo':
+      return echoJudge;
+    case 'unique-ids':
+      return idJudge;
+    case 'broadcast':
+    case 'g-set':
+      return setJudge;
+    case 'g-counter':
+    case 'pn-counter':
+      return counterJudge;
+    case 'kafka':
+      return kafkaJudge(programs);
+    default:
+      return null;
+  }
+}
+
+type AttachedMoment = Moment<State, Message, Durable>;
+
+export const attachedObserver: Observer<State, Message, Durable, Observed> = {
+  initial({ config, servers, clients }) {
+    const workload = workloadOf(config);
+    const programs = servers.filter(isProgram);
+    const judge = judgeOf(workload, programs);
+    return {
+      workload,
+      programs,
+      clients,
+      availability: Number(config['availability'] ?? 0),
+      judge,
+      memory: judge?.initial ?? null,
+      open: {},
+      tally: NO_TALLY,
+      lastLines: {},
+      malformed: null,
+      violations: {},
+    };
+  },
+  observe(was, moment) {
+    let [observed, { violations }] = [was, was];
+    const report: Report = (law, terms) => void (violations = { [law]: terms, ...violations });
+    const { seq, now: at } = moment.world;
+    if (moment.choice?.type === 'crash')
+      observed = { ...was, lastLines: withoutKey(was.lastLines, moment.choice.node) };
+    for (const effect of moment.effects) {
+      if (effect.type === 'invoke') {
+        const request = effect.command as Request & { readonly server: NodeId };
+        observed = begun(observed, { ...request, op: effect.op, client: moment.node!, seq, at }, report);
+      } else if (effect.type === 'reply' && observed.open[effect.op] !== undefined)
+        observed = ended(observed, observed.open[effect.op]!, { ...effect, seq, at }, report);
+      else if (effect.type === 'note') observed = noted(observed, moment.node!, effect.note, effect.with, report);
+      else if (effect.type === 'send' && isCounted(observed, moment, effect.to, effect.message))
+        observed = { ...observed, tally: { ...observed.tally, messages: observed.tally.messages + 1 } };
+    }
+    return violations === was.violations ? observed : { ...observed, violations };
+  },
+};
+
+function begun(observed: Observed, call: Call, report: Report): Observed {
+  if (formOf(observed.workload, call.body) === undefined) return observed;
+  const { judge, memory, open, tally } = observed;
+  if (call.closing !== undefined) checkAvailability(observed, report);
+  return {
+    ...observed,
+    memory: judge?.begin(memory, call) ?? null,
+    open: withKey(open, call.op, call),
+    tally: tallied(tally, call, null),
+  };
+}
+
+function ended(was: Observed, call: Call, end: Return, report: Report): Observed {
+  const observed = {
+    ...was,
+    memory: was.judge?.end(was.memory, call, end, report) ?? null,
+    open: withoutKey(was.open, call.op),
+    tally: tallied(was.tally, call, end),
+  };
+  if (observed.availability === 100) checkAvailability(observed, report);
+  return observed;
+}
+
+/** Total availability is broken at once; a share only when the workload is over. */
+function checkAvailability({ availability: required, tally }: Observed, report: Report): void {
+  const { ok, fail, unknown, unsuccessful } = tally;
+  const of = ok + fail + unknown;
+  if (unsuccessful !== null && ok * 100 < required * of)
+    report('Availability', { op: unsuccessful.op, server: unsuccessful.server, ok, of, required });
+}
+
+function noted(observed: Observed, node: NodeId, note: string, terms: Terms, report: Report): Observed {
+  const { malformed, lastLines } = observed;
+  if (note === 'malformed-reply') {
+    const first = malformed?.first ?? (terms as NoteTerms['malformed-reply']);
+    return { ...observed, malformed: { count: (malformed?.count ?? 0) + 1, first } };
+  }
+  const lines = lastLines[node] ?? [];
+  if (note === 'exit') report('KeepsRunning', { node, how: terms['text'] as string, lastLines: lines });
+  if (note !== 'log' && note !== 'not-a-message') return observed;
+  return { ...observed, lastLines: withKey(lastLines, node, [...lines, terms['text'] as string].slice(-LAST_LINES)) };
+}
+
+/** Not what a server sends while it works on a probe or a final read, nor the replies to that. */
+function isCounted({ clients, open }: Observed, { node }: AttachedMoment, to: NodeId, { body }: Message): boolean {
+  if (clients.includes(node!) || clients.includes(to)) return false;
+  const asker = body['in_reply_to'] === undefined ? node : to;
+  for (const op in open) if (open[op]!.closing !== undefined && open[op]!.server === asker) return false;
+  return true;
+}
+
+/** The programs whose probes and final reads have not yet shown all that the laws need. */
+export function unreadPrograms({ judge, memory, programs }: Observed): readonly NodeId[] {
+  return programs.filter((program) => judge?.isRead?.(memory, program) === false);
+}
+
+export interface Figures {
+  readonly operations: Counts;
+  /** Between servers. */
+  readonly messages: number;
+  /** To two decimals; null: there was no operation. */
+  readonly messagesPerOperation: number | null;
+  /** Of operations that succeeded, from call to return. */
+  readonly latency: Spread | null;
+  /** Of broadcast and g-set: from the acknowledgement of a value to the last read that lacked it. */
+  readonly stableLatency: Spread | null;
+}
+
+export function figuresOf({ tally, judge, memory }: Observed): Figures {
+  const { begun: all, ok, fail, unknown, messages } = tally;
+  const stable = judge === setJudge ? stableLatencies(memory as SetMemory) : [];
+  return {
+    operations: { begun: all, ok, fail, unknown },
+    messages,
+    messagesPerOperation: all === 0 ? null : Math.round((100 * messages) / all) / 100,
+    latency: latencyOf(tally),
+    stableLatency: spreadOf(stable.map((millis) => [millis, 1])),
+  };
+}

@@ -1,0 +1,72 @@
+/** Runs of Consul's lock that are worth showing. */
+import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonLessons, holderGone, leaderOutOfReach } from '#protocols/locks/scenarios/scenarios.ts';
+
+/** The holder's last renewal comes 300 ms before it is gone. */
+const common = commonLessons(4_200, true);
+
+const operatorEnds = (at: string) => lesson(3_000)`
+  500ms request c1 lock x
+  600ms request c2 lock x
+  ${at} request n1 end-session c1`;
+
+const falseAlarm = lesson(4_200, { config: { nodeCheck: true, work: 900 } })`
+  500ms request c1 cycle x
+  650ms cut c1-n1,c1-n2,c1-n3
+  700ms request c2 cycle x`;
+
+const SPECS = {
+  ...common,
+  'all-wake': lesson(1_500, { clients: ['c1', 'c2', 'c3', 'c4'] })`
+    500ms request c1 lock x
+    600ms request c2 lock x
+    700ms request c3 lock x
+    800ms request c4 lock x
+    900ms slow c2>n1 30ms
+    1100ms request c1 unlock x`,
+  'through-a-follower': leaderOutOfReach(4_200),
+  'acquire-overwrites': without(
+    'acquire-if-free',
+    'OneHolder',
+    lesson(900)`
+      500ms request c1 lock x
+      503ms request c2 lock x`,
+  ),
+  'short-pause': { plan: `${holderGone('pause c1')}\n2650ms resume c1`, until: 3_400 },
+  'operator-ends-session': operatorEnds('800ms'),
+  'check-removed': lesson(3_000, { config: { nodeCheck: true } })`
+    500ms request c1 lock x blue
+    600ms request c2 lock x green
+    800ms request n1 remove-check c1`,
+  'holder-not-told': without('watch-own-lock', 'HolderTold', operatorEnds('1100ms')),
+  'dead-session-holds': without('invalidate-releases', 'HolderExists', common['holder-crashes']),
+  'false-alarm': falseAlarm,
+  'no-lock-delay': without('lock-delay', 'DelayHeld', falseAlarm),
+  'delay-forgotten': lesson(2_600, { config: { snapshotEvery: 1 } })`
+    500ms request c1 lock x
+    600ms request c2 lock x
+    800ms request n1 end-session c1
+    900ms crash n2
+    950ms restart n2
+    1000ms crash n3
+    1050ms restart n3
+    1150ms crash n1`,
+  'delay-in-the-log': without(
+    'delay-at-the-leader',
+    'SameKeys',
+    lesson(3_200)`
+      500ms request c1 lock x
+      600ms request c2 lock x
+      750ms crash n3
+      800ms request n1 end-session c1
+      2000ms restart n3`,
+  ),
+};
+
+export type LessonId = keyof typeof SPECS;
+
+export const CONSUL_LESSONS = lessonsOf(
+  { protocol: 'consul-lock', servers: servers(4), clients: ['c1', 'c2'], network: FIXED_LATENCY, seed: 3 },
+  SPECS,
+);

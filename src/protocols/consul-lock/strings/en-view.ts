@@ -1,0 +1,56 @@
+/** English for what stands beside Consul's servers, on messages and in its tables. */
+import type { NodeId } from '#model/protocol.ts';
+import { callViewEnglish } from '#protocols/locks/strings/en-calls.ts';
+
+export const englishView = {
+  none: '–',
+  calls: callViewEnglish,
+  time: (millis: number) => `${millis} ms`,
+  until: (lock: string, clock: number) => `${lock} until its clock reads ${clock} ms`,
+  fields: { keys: 'keys', sessions: 'sessions', delays: 'lock-delays', blocked: 'blocking reads' },
+  labels: {
+    create: 'create a session',
+    renew: (session: number) => `renew ${session}`,
+    read: (lock: string) => `get ${lock}`,
+    block: (lock: string) => `get ${lock} on change`,
+    consistent: (lock: string) => `get ${lock} on change, consistent`,
+    holder: (session: number | null) => (session === null ? 'free' : `session ${session}`),
+    acquire: (lock: string) => `acquire ${lock}`,
+    acquired: 'acquired',
+    refused: 'refused',
+    release: (lock: string) => `release ${lock}`,
+    done: 'done',
+    probe: 'probe',
+    alive: 'alive',
+  },
+  sessionBar: {
+    row: 'session',
+    renewed: (at: number) => `The leader renewed the session at ${at} ms.`,
+    label: (session: number) => `session ${session}`,
+    text: (session: number, client: NodeId, ended: boolean) =>
+      `Session ${session} of ${client}, ${ended ? 'until it was invalidated' : 'until the leader’s deadline for it, if there is one'}.`,
+  },
+  delayBar: {
+    row: (lock: string) => `lock-delay of ${lock}`,
+    label: 'lock-delay',
+    text: (lock: string, node: NodeId) => `The lock-delay of ${lock}, as the leader ${node} keeps it in memory.`,
+  },
+  panels: {
+    keys: { title: 'Keys', empty: 'No running server has a key.' },
+    sessions: { title: 'Sessions', empty: 'There is no session.' },
+    wakeups: { title: 'Who woke, and who won', empty: 'No waiting client has been woken yet.' },
+  },
+  columns: {
+    key: 'key',
+    value: 'value',
+    session: 'session',
+    lockIndex: 'lock index',
+    modifyIndex: 'modify index',
+    client: 'client',
+    renewed: 'last renewal',
+    ends: 'deadline',
+    holder: 'holder before',
+    woken: 'woken',
+    next: 'next holder',
+  },
+};

@@ -1,0 +1,85 @@
+/** What the observer must know of Consul's lock: when a session ends, when a lock-delay runs, and what Consul promises. */
+import type { Millis, NodeId } from '#model/protocol.ts';
+import { amount, switchedOn, TTL_MULTIPLIER } from '#protocols/consul-lock/node/settings.ts';
+import type { ConsulTypes } from '#protocols/consul-lock/node/state.ts';
+import { consulLog } from '#protocols/consul-lock/node/store.ts';
+import { endedGrants } from '#protocols/locks/verify/breaches.ts';
+import { MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
+import type { LockObserved, ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import { dueOf, remember, serverOf, trueTimeOf, type LockMoment } from '#protocols/locks/verify/records.ts';
+import {
+  expiredWithin,
+  NO_SESSIONS,
+  sessionDeadline,
+  sessionOf,
+  withSessions,
+  type Sessions,
+} from '#protocols/locks/verify/sessions.ts';
+import { sessionOfPlace } from '#protocols/locks/node/raft-leader.ts';
+import { lastIndex, type RaftState } from '#protocols/raft/node/group.ts';
+
+/** A lock-delay as the leader keeps it. `to` may be in the future. */
+export type DelaySpan = { readonly lock: string; readonly node: NodeId; readonly from: Millis; readonly to: Millis };
+
+export interface ConsulObserved extends Sessions {
+  readonly delays: readonly DelaySpan[];
+  /** The latest of each lock. `proposed`: the end of the leader's log then; what it had accepted before is not refused. */
+  readonly invalidations: {
+    readonly [lock: string]: { readonly at: Millis; readonly epoch: number; readonly proposed: number };
+  };
+}
+
+/** The answer to a renewal may be old, or come from a leader that was deposed while it was paused. */
+const LATE_ANSWERS: readonly DisturbanceKind[] = ['delay', 'server-pause'];
+
+export const consulJudge: ServiceJudge<ConsulTypes, ConsulObserved> = {
+  without: ['OneEntry', 'OneWake', 'InLine'],
+  assumes: {
+    // A failed check ends a session at once, and tells its client nothing.
+    BeliefInside: (cluster) => [...LATE_ANSWERS, ...(switchedOn(cluster, 'nodeCheck') ? ['client-cut' as const] : [])],
+    LeaseInside: LATE_ANSWERS,
+    EndsRightly: ['clock-rate'],
+  },
+  handOver: (cluster) =>
+    Math.max(TTL_MULTIPLIER * amount(cluster, 'ttl') + amount(cluster, 'lockDelay'), amount(cluster, 'blockFor')) +
+    amount(cluster, 'acquireAgain') +
+    8 * MOST_LATENCY,
+  deadline: (world, { id }, { own }) => sessionDeadline(world, own, sessionOfPlace(id)),
+  willWake: (world, client) => (dueOf(world, client, 'call:lock') ?? dueOf(world, client, 'acquire')) !== null,
+  /** Consul promises one TTL, although it waits for two. */
+  expiredEarly: (grant, _moment, { own, cluster }) => expiredWithin(sessionOf(own, grant), amount(cluster, 'ttl')),
+  observer: {
+    initial: () => ({ ...NO_SESSIONS, delays: [], invalidations: {} }),
+    observe: (observed, moment) =>
+      withDelays(withInvalidations(withSessions(consulLog, observed.own, moment), observed, moment), moment),
+  },
+};
+
+type Moment = LockMoment<ConsulTypes>;
+
+function withInvalidations(own: ConsulObserved, observed: LockObserved, { node, world }: Moment): ConsulObserved {
+  const ended = endedGrants(observed).filter(({ end }) => end!.why !== 'released');
+  const raft = ended.length === 0 ? undefined : (serverOf(world.nodes[node!])?.log as RaftState | undefined);
+  if (raft === undefined) return own;
+  const record = { at: world.now, epoch: consulLog.status(raft).epoch, proposed: lastIndex(raft.log) };
+  const fresh = Object.fromEntries(ended.map(({ lock }) => [lock, record]));
+  return { ...own, invalidations: { ...own.invalidations, ...fresh } };
+}
+
+/** Only the leader's count. */
+function withDelays(own: ConsulObserved, { node, world: { nodes, now } }: Moment): ConsulObserved {
+  const state = node === null || node !== own.leader?.node ? null : serverOf(nodes[node]);
+  if (state === null || !consulLog.status(state.log).ready) return own;
+  const kept = Object.entries(state.local.delays)
+    .map(([lock, reading]) => {
+      const to = Math.min(trueTimeOf(nodes[node!]!, reading), dueOf({ nodes }, node!, `delay:${lock}`) ?? now);
+      return { lock, node: node!, from: now, to };
+    })
+    .filter(({ to }) => to > now);
+  const same = (a: DelaySpan) => (b: DelaySpan) => a.lock === b.lock && a.node === b.node && a.to === b.to;
+  const isOver = (span: DelaySpan) => span.to > now && !kept.some(same(span));
+  const fresh = kept.filter((span) => !own.delays.some(same(span)));
+  if (fresh.length === 0 && !own.delays.some(isOver)) return own;
+  const earlier: readonly DelaySpan[] = own.delays.map((span) => (isOver(span) ? { ...span, to: now } : span));
+  return { ...own, delays: fresh.reduce((all, span) => remember(all, span), earlier) };
+}

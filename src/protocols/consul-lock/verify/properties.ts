@@ -1,0 +1,68 @@
+/** The laws that Consul has beside those of all locks. */
+import { CLIENT, SERVER, SESSIONS } from '#protocols/consul-lock/node/notes.ts';
+import { amount, switchedOn } from '#protocols/consul-lock/node/settings.ts';
+import type { ConsulTypes } from '#protocols/consul-lock/node/state.ts';
+import { consulLog, keyOf } from '#protocols/consul-lock/node/store.ts';
+import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { isSure } from '#protocols/locks/verify/beliefs.ts';
+import { begunGrants } from '#protocols/locks/verify/breaches.ts';
+import { DISTURBANCES, MOST_DRIFT, MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
+import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { grantNamed } from '#protocols/locks/verify/ledger.ts';
+import type { Cluster } from '#protocols/locks/verify/records.ts';
+import { forwards } from '#protocols/locks/node/forwarding.ts';
+import { allCopies, changedCopy, copyAt, wentThrough } from '#protocols/locks/verify/sessions.ts';
+import type { ConsulObserved } from './checker.ts';
+
+const { always, timed } = serviceLawMakers<ConsulTypes, ConsulObserved>();
+
+/** At worst the answer to an acquire, the holder's read and its answer follow one another; through a follower each takes two messages, and a round of heartbeats two more. */
+const toldWithin = (cluster: Cluster) =>
+  ((forwards(cluster) ? 8 : 4) + (switchedOn(cluster, 'consistentReads') ? 2 : 0)) * MOST_LATENCY;
+
+const FAULTS = DISTURBANCES.filter((kind) => kind !== 'operator');
+
+const LAWS = {
+  HolderExists: always(SESSIONS, (moment, was) => {
+    const copy = changedCopy(consulLog, moment, was);
+    return firstViolation(Object.entries(copy?.store.keys ?? {}), ([lock, { session }]) =>
+      session === null || session in copy!.store.sessions ? null : { node: copy!.node, lock, session },
+    );
+  }),
+
+  SameKeys: always(SERVER, (moment, was) => {
+    const copy = changedCopy(consulLog, moment, was);
+    if (copy === null) return null;
+    const { node, store, status } = copy;
+    return firstViolation(allCopies(consulLog, moment.world), (other) => {
+      if (other.status.applied !== status.applied) return null;
+      const lock = Object.keys({ ...store.keys, ...other.store.keys }).find(
+        (one) => keyOf(store, one).modifyIndex !== keyOf(other.store, one).modifyIndex,
+      );
+      return lock === undefined ? null : { node, other: other.node, lock, index: status.applied };
+    });
+  }),
+
+  DelayHeld: timed(SESSIONS, ({ node, world }, _was, observed) =>
+    firstViolation(begunGrants(observed), ({ lock, client }) => {
+      const { own, ledger, cluster } = observed;
+      const last = own.invalidations[lock];
+      if (last === undefined || last.epoch !== copyAt(consulLog, world, node)?.status.epoch) return null;
+      const [after, delay] = [world.now - last.at, amount(cluster, 'lockDelay')];
+      const early = after < delay * (1 - 2 * MOST_DRIFT) && ledger.index > last.proposed;
+      return early && !wentThrough(observed, 'clock-rate', 'clock-jump') ? { client, lock, after, delay } : null;
+    }),
+  ),
+
+  HolderTold: timed(CLIENT, ({ world: { now } }, _was, observed) =>
+    firstViolation(observed.beliefs, (belief) => {
+      const ended = isSure(belief) ? grantNamed(observed.ledger, belief.grant)?.end?.at : undefined;
+      if (ended === undefined || now - ended <= toldWithin(observed.cluster) || wentThrough(observed, ...FAULTS))
+        return null;
+      return { client: belief.client, lock: belief.lock, after: now - ended };
+    }),
+  ),
+};
+
+export const CONSUL_LAWS = lawsFromTable(LAWS);
+export type LawTerms = LawTermsOf<typeof LAWS>;

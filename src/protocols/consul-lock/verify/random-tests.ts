@@ -1,0 +1,43 @@
+/** Random tests of Consul's lock. */
+import { PROTECTIONS, TTL_MULTIPLIER } from '#protocols/consul-lock/node/settings.ts';
+import { pauseUntilRestart, raftCluster, withoutTornSnapshots } from '#protocols/locks/verify/raft-tests.ts';
+import { lockTests } from '#protocols/locks/verify/random-tests.ts';
+import { protectionFor } from '#protocols/locks/verify/rules.ts';
+
+export const randomConsulLock = withoutTornSnapshots(
+  lockTests({
+    protocol: 'consul-lock',
+    protections: PROTECTIONS,
+    cluster(dice, off) {
+      const { servers, config } = raftCluster(dice);
+      const ttl = dice.pick([1_000, 1_000, 1_500]);
+      const own = {
+        ttl,
+        lockDelay: dice.pick(off.length > 0 ? [300, 1_500] : [0, 300, 1_500]),
+        behavior: dice.once(4) ? 'delete' : 'release',
+        nodeCheck: dice.once(4),
+        consistentReads: !dice.once(4),
+        forwarding: !dice.once(4),
+        blockFor: dice.pick([400, 1_500]),
+        acquireAgain: 50 + dice.below(500),
+      };
+      // A pause lasts up to four terms. The resource's rules matter only if it outlasts the session and the lock-delay.
+      const term = protectionFor(off) === undefined ? ttl : TTL_MULTIPLIER * ttl + own.lockDelay;
+      return { servers, config: { ...config, ...own }, term };
+    },
+    faults: {
+      pauseUntilRestart,
+      deregister: ({ dice, clients }) => [
+        [`request leader ${dice.pick(['remove-check', 'remove-node'])} ${dice.pick(clients)}`],
+        [],
+      ],
+    },
+    byRule: {
+      'persist-highest': ['pauseUntilRestart'],
+      'lock-delay': ['endSession', 'crashClient'],
+      'delay-at-the-leader': ['endSession', 'pauseServer'],
+      'invalidate-releases': ['endSession', 'crashClient'],
+      'watch-own-lock': ['endSession'],
+    },
+  }),
+);

@@ -1,0 +1,15 @@
+/** The rules of Consul's lock that a scenario can switch off, with the laws that guard them. */
+import { CLIENT, SERVER, SESSIONS, type ConsulRule } from '#protocols/consul-lock/node/notes.ts';
+import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
+import type { LockLaw } from '#protocols/locks/verify/observed.ts';
+import type { LawTerms } from './properties.ts';
+
+const RULES: RuleTable<ConsulRule, LockLaw | keyof LawTerms> = {
+  'acquire-if-free': guarded(SESSIONS, 'OneHolder'),
+  'lock-delay': guarded(SESSIONS, 'DelayHeld'),
+  'delay-at-the-leader': guarded(SERVER, 'SameKeys'),
+  'invalidate-releases': guarded(SESSIONS, 'HolderExists', 'HandedOn'),
+  'watch-own-lock': guarded(CLIENT, 'HolderTold'),
+};
+
+export const CONSUL_RULES = rulesIn(RULES);

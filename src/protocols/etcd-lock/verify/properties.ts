@@ -1,0 +1,66 @@
+/** The laws that etcd has beside those of all locks. */
+import { API, LESSOR, MUTEX } from '#protocols/etcd-lock/node/notes.ts';
+import { ttlOf } from '#protocols/etcd-lock/node/settings.ts';
+import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
+import { etcdLog } from '#protocols/etcd-lock/node/store.ts';
+import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { allCopies, changedCopy, copyAt, expiredWithin, wentThrough } from '#protocols/locks/verify/sessions.ts';
+import { clientOf } from '#protocols/locks/verify/records.ts';
+import { sessionOfPlace } from '#protocols/locks/node/raft-leader.ts';
+import type { EtcdObserved } from './checker.ts';
+
+const { always, timed } = serviceLawMakers<EtcdTypes, EtcdObserved>();
+
+const LAWS = {
+  LeaseKeys: always(API, (moment, was) => {
+    const copy = changedCopy(etcdLog, moment, was);
+    const orphan = copy?.store.keys.find(({ lease }) => !(lease in copy.store.leases));
+    return orphan === undefined ? null : { node: copy!.node, key: nameOf(orphan), lease: orphan.lease };
+  }),
+
+  RevisionRises: always(API, (moment, was) => {
+    const copy = changedCopy(etcdLog, moment, was);
+    if (copy === null) return null;
+    const { node, store, status } = copy;
+    const wrong = (other: typeof copy) => ({
+      node,
+      index: status.applied,
+      revision: store.revision,
+      other: other.node,
+      otherIndex: other.status.applied,
+      otherRevision: other.store.revision,
+    });
+    const before = copyAt(etcdLog, was, node);
+    if (before !== null) {
+      const [rise, entries] = [store.revision - before.store.revision, status.applied - before.status.applied];
+      const sameKeys = JSON.stringify(store.keys) === JSON.stringify(before.store.keys);
+      if (rise > entries || rise < Number(!sameKeys)) return wrong(before);
+    }
+    return firstViolation(allCopies(etcdLog, moment.world), (other) =>
+      other.status.applied === status.applied && other.store.revision !== store.revision ? wrong(other) : null,
+    );
+  }),
+
+  KeptAliveLives: timed(LESSOR, ({ world: { now } }, _was, observed) => {
+    const ttl = ttlOf(observed.cluster);
+    const early = observed.own.sessions.find((span) => span.end?.at === now && expiredWithin(span, ttl));
+    if (early === undefined || wentThrough(observed, 'clock-rate')) return null;
+    return { lease: early.session, client: early.client, after: now - early.renewed, ttl };
+  }),
+
+  /** The grant may have ended while the answer travelled. */
+  TakenWithKey: always(MUTEX, ({ node, world }, was, { own }) => {
+    const [state, before] = [world, was].map(({ nodes }) => (node === null ? null : clientOf(nodes[node])));
+    if (state == null || state.beliefs === before?.beliefs) return null;
+    return firstViolation(Object.entries(state.beliefs), ([lock, { grant }]) => {
+      const isNew = before?.beliefs[lock] === undefined;
+      return isNew && own.passedOver.includes(grant.id)
+        ? { client: node!, lock, lease: sessionOfPlace(grant.id) }
+        : null;
+    });
+  }),
+};
+
+export const ETCD_LAWS = lawsFromTable(LAWS);
+export type LawTerms = LawTermsOf<typeof LAWS>;

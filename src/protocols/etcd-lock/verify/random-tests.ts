@@ -1,0 +1,43 @@
+/** Random tests of etcd's lock. */
+import { PROTECTIONS } from '#protocols/etcd-lock/node/settings.ts';
+import { pauseUntilRestart, raftCluster, withoutTornSnapshots } from '#protocols/locks/verify/raft-tests.ts';
+import { lockTests } from '#protocols/locks/verify/random-tests.ts';
+
+export const randomEtcdLock = withoutTornSnapshots(
+  lockTests({
+    protocol: 'etcd-lock',
+    protections: PROTECTIONS,
+    cluster(dice, off) {
+      const { servers, config } = raftCluster(dice);
+      const ttl = dice.pick([600, 1_000, 1_500]);
+      const protection = off.includes('guard-writes') ? { protection: 'transaction' } : {};
+      const own = {
+        ttl,
+        confirmRevocations: !dice.once(4),
+        forwarding: !dice.once(4),
+        checkpointEvery: dice.pick([0, 0, ttl / 4, ttl / 2]),
+        headerTokens: dice.once(4) ? 'c1 c2 c3 c4' : '',
+      };
+      return { servers, config: { ...config, ...own, ...protection }, term: ttl };
+    },
+    faults: {
+      pauseUntilRestart,
+      /** Keep-alives that arrive about when their lease runs out. */
+      lateKeepAlives({ dice, clients, lockServers, term }) {
+        const client = dice.pick(clients);
+        const links = lockServers.map((server) => `${client}>${server}`).join();
+        return [[`slow ${links} ${Math.round(term * 0.6) + dice.below(term / 5)}ms`], [`slow ${links} off`]];
+      },
+    },
+    byRule: {
+      'revoke-by-log': ['crashClient'],
+      'revoke-only-as-leader': ['pauseServer'],
+      'extend-on-promotion': ['crashServer'],
+      'expired-is-expired': ['lateKeepAlives'],
+      'create-once': ['cutLink', 'crashServer'],
+      'check-key-after-wait': ['isolateClient'],
+      'persist-highest': ['pauseUntilRestart'],
+      'guard-writes': ['pauseClient'],
+    },
+  }),
+);

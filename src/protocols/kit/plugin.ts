@@ -1,0 +1,106 @@
+/**
+ * Makes an exhibit of what is particular about a protocol. Whatever is not given has a default: its looks, what is
+ * searched, random tests, the report, what clients are promised, and most words.
+ */
+import {
+  exhibit,
+  type Catalogue,
+  type CommandLanguage,
+  type Exhibit,
+  type Lesson,
+  type Rule,
+  type RandomTests,
+} from '#model/plugin.ts';
+import { inEachLanguage, type Language } from '#model/language.ts';
+import type { Protocol } from '#model/protocol.ts';
+import type { SearchTerms } from '#model/search-config.ts';
+import { DEFAULT_NETWORK } from '#model/trace.ts';
+import { CLIENT_TIMERS } from '#protocols/client/node/client.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
+import { latestOf } from './verify/records.ts';
+import { setupOf } from './verify/search.ts';
+import { FAULT_NAMES, withFaults } from './verify/faults.ts';
+import { servers } from './scenarios/scenario-spec.ts';
+import { ownFields, plainView } from '#protocols/kit/view/plain-view.ts';
+import { defaultWords } from './strings/strings.ts';
+
+type Kind = { readonly kind: 'server' | 'client' };
+
+/** The words that no default can guess; the others may be given too. */
+export type RequiredWords = Pick<Catalogue, 'name' | 'rules' | 'laws' | 'lessons'> & Partial<Catalogue>;
+
+interface Parts<S, M, D, G> extends Partial<Omit<Exhibit<S, M, D, G>, 'protocol' | 'words'>> {
+  readonly protocol: Protocol<S, M, D>;
+  readonly words: { readonly [language in Language]: RequiredWords };
+  readonly laws: Exhibit<S, M, D, G>['laws'];
+  readonly rules: readonly Rule[];
+  readonly commands: CommandLanguage;
+  readonly lessons: readonly Lesson[];
+}
+
+export function exhibitWithDefaults<S extends Kind, M extends { readonly type: string }, D extends Kind, G = null>(
+  parts: Parts<S, M, D, G>,
+): Exhibit {
+  const { protocol, commands, spec = null } = parts;
+  return exhibit<S, M, D, G>({
+    views: inEachLanguage((language) => plainView(protocol, commands, defaultWords[language])),
+    notes: clientNotes({ source: protocol.name, rule: null }),
+    observer: { initial: () => null as G, observe: (observed) => observed },
+    spec,
+    timers: CLIENT_TIMERS,
+    guarantee: () => (spec === null ? null : 'linearizable'),
+    randomTests: async () => usualTest(protocol.name, commands),
+    search: usualSearch(protocol.name, commands),
+    report: (record) => ({ status: record.status, ...ownFields(latestOf(record)) }),
+    ...parts,
+    words: inEachLanguage((language) => catalogueOf(parts.words[language], language)),
+  });
+}
+
+function catalogueOf(few: RequiredWords, language: Language): Catalogue {
+  const { client, epoch } = defaultWords[language];
+  return {
+    epoch,
+    epochText: String,
+    promise: '',
+    survives: [],
+    fails: [],
+    settings: client.settings,
+    values: {},
+    ...few,
+    notes: { ...few.notes, ...(client.notes as Catalogue['notes']) },
+    timers: { ...few.timers, ...client.timers },
+  };
+}
+
+/** Three servers, two clients, and all the usual faults. */
+function usualTest(protocol: string, { examples }: CommandLanguage): RandomTests {
+  const cluster = { protocol, servers: servers(3), clients: ['c1', 'c2'], network: DEFAULT_NETWORK };
+  return (seed, off) => ({
+    scenario: withFaults({ ...cluster, seed, off, config: {}, disks: {}, plan: [] }, seed, {
+      faults: FAULT_NAMES,
+      every: 60,
+      until: 2_000,
+      commands: examples,
+    }),
+    until: 3_000,
+    tears: seed % 3 === 0 ? 60 : 0,
+  });
+}
+
+/** The first two commands, sent to any server, and a crash. */
+function usualSearch(protocol: string, { examples }: CommandLanguage): SearchTerms<never, never, never, never> {
+  return {
+    usual: () => ({ servers: 3, clients: 1 }),
+    setup: (count, clients, off) =>
+      setupOf(protocol, count, clients, off, {
+        commands: examples.slice(0, 2),
+        asks: servers(count),
+        bounds: { crashes: 1, duplicates: 1, requests: 1 },
+      }),
+    symmetric: () => [],
+    sets: [],
+    epochs: [],
+    epochOf: () => 0,
+  };
+}

@@ -1,0 +1,69 @@
+/**
+ * All that must be said about an exhibit, in every language. The keys are unions taken from its code, so a rule, law, note,
+ * lesson or setting without words does not compile, and neither do words that ask a note for a term that it has not.
+ */
+import type { Catalogue, Exhibit, Explanation } from '#model/plugin.ts';
+import { inEachLanguage, type Language } from '#model/language.ts';
+import type { RuleId, Setting, Terms } from '#model/protocol.ts';
+import type { ClientWords } from '#protocols/client/strings/en.ts';
+
+export interface Titled {
+  readonly title: string;
+  readonly text: string;
+}
+
+/** What an exhibit's words are about. `laws`, `notes`: their terms by name; `view`: what stands beside nodes and in panels. */
+export interface CatalogueTerms {
+  readonly rules: RuleId;
+  readonly laws: object;
+  readonly notes: object;
+  readonly lessons: string;
+  readonly settings: string;
+  readonly values: string;
+  readonly timers: string;
+  readonly view: object;
+}
+
+/** What settings may be, and their units where these are no symbols: all that needs words besides the settings themselves. */
+export type ValueOf<L extends readonly Setting[]> = Chosen<L[number]> | Exclude<Unit<L[number]>, '' | '%' | '×' | 'ms'>;
+type Chosen<S> = S extends { readonly options: readonly (infer O extends string)[] } ? O : never;
+type Unit<S> = S extends { readonly unit: infer U extends string } ? U : never;
+
+export interface WordsOf<A extends CatalogueTerms> {
+  readonly name: string;
+  readonly epoch: string;
+  epochText(epoch: number): string;
+  slotText?(slot: number): string;
+  readonly promise: string;
+  readonly survives: readonly string[];
+  readonly fails: readonly string[];
+  readonly rules: { readonly [R in A['rules']]: Titled };
+  readonly laws: { readonly [L in keyof A['laws']]: Titled & { violation(terms: A['laws'][L]): string } };
+  readonly notes: { readonly [N in keyof A['notes']]: Explanation<A['notes'][N]>['say'] };
+  readonly lessons: { readonly [L in A['lessons']]: { readonly title: string; readonly watch: string } };
+  readonly settings: { readonly [S in A['settings']]: Titled };
+  readonly values: { readonly [V in A['values']]: string };
+  readonly timers: { readonly [T in A['timers']]: string };
+  readonly client: ClientWords;
+  readonly view: A['view'];
+}
+
+/** An exhibit's looks and words in each language. */
+export function wordsAndViews<A extends CatalogueTerms, V>(
+  words: { readonly [language in Language]: WordsOf<A> },
+  view: (words: WordsOf<A>) => V,
+): { readonly views: { readonly [language in Language]: V }; readonly words: Exhibit['words'] } {
+  return {
+    views: inEachLanguage((language) => view(words[language])),
+    words: inEachLanguage((language) => catalogueOf(words[language])),
+  };
+}
+
+/** The words that the lab asks every exhibit for: those of its servers together with those of the clients. */
+function catalogueOf<A extends CatalogueTerms>({ client, view: _, ...words }: WordsOf<A>): Catalogue {
+  return {
+    ...words,
+    notes: { ...(words.notes as { [note: string]: Explanation<Terms>['say'] }), ...client.notes },
+    timers: { ...words.timers, ...client.timers },
+  } as unknown as Catalogue;
+}

@@ -1,0 +1,39 @@
+/** Laws that ask the same of each of several things in a moment (claims, votes, proposals): the law is what it asks of one. */
+import type { NodeId, OpId, Terms } from '#model/protocol.ts';
+import type { Moment, World } from '#model/world.ts';
+import { lawMakers, type LawEntry } from './properties.ts';
+
+/**
+ * `const onVote = lawsOfEach<State, Message, Durable, Observed>()((moment) => votesIn(moment))` makes laws for a table:
+ * `OneVote: onVote.always('Voting.tla', (vote, node, observed) => …terms of the violation, or null…)`. `node`: who acted.
+ */
+export function lawsOfEach<S, M, D, G>() {
+  type On = Moment<S, M, D>;
+  const { always, sometimes, where } = lawMakers<S, M, D, G>();
+  return <E>(list: (moment: On, was: World<S, M, D>) => readonly E[]) => {
+    const written =
+      (law: typeof always) =>
+      <const T extends Terms>(
+        source: string,
+        ask: (one: E, node: NodeId, observed: G, moment: On) => T | null,
+      ): LawEntry<S, M, D, G, T> =>
+        where(
+          (moment, was) => list(moment, was).length > 0,
+          // A loop, for laws run at every moment.
+          law(source, (moment, was, observed) => {
+            for (const one of list(moment, was)) {
+              const said = ask(one, moment.node!, observed, moment);
+              if (said !== null) return said;
+            }
+            return null;
+          }),
+        );
+    return { always: written(always), sometimes: written(sometimes) };
+  };
+}
+
+/** What most runs are for: an operation of a client that ended well. */
+export function clientAnswered({ effects }: Pick<Moment, 'effects'>): { readonly op: OpId } | null {
+  for (const effect of effects) if (effect.type === 'reply' && effect.outcome === 'ok') return { op: effect.op };
+  return null;
+}

@@ -1,0 +1,103 @@
+/** What terms of search have in common. */
+import type { RuleId } from '#model/protocol.ts';
+import { NO_FAULTS, type Bounds, type SearchTerms, type Setup } from '#model/search-config.ts';
+import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
+
+/** What of a setup differs; of the settings and bounds, only what differs in them. */
+export interface SetupChange extends Partial<Omit<Setup, 'bounds' | 'scenario'>> {
+  readonly servers?: number;
+  readonly clients?: number;
+  readonly config?: Scenario['config'];
+  readonly bounds?: Partial<Bounds>;
+}
+
+/** What it takes to miss these rules, where the usual setup does not do; `whole`: all rules are on, and the search is to come to its end in seconds. */
+export type SetupsByRule<R extends RuleId> = { readonly [rule in R | 'whole']?: SetupChange };
+
+/** The smallest cluster for these rules. */
+export function usualSize(
+  usual: { readonly servers: number; readonly clients: number },
+  specials: SetupsByRule<RuleId>,
+  off: readonly RuleId[],
+): { readonly servers: number; readonly clients: number } {
+  const { servers = usual.servers, clients = usual.clients } = together(specials, off);
+  return { servers, clients };
+}
+
+/** n1, n2, … and c1, c2, …, on the usual network; clients ask leaders, no timer fires, unless `usual` or what is special about the rules says so. */
+export function setupOf(
+  protocol: string,
+  servers: number,
+  clients: number,
+  off: readonly RuleId[],
+  usual: SetupChange,
+  specials: SetupsByRule<RuleId> = {},
+): Setup {
+  const names = (letter: string, count: number) => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
+  const {
+    servers: _,
+    clients: __,
+    config,
+    bounds,
+    asks = 'leaders',
+    ...parts
+  } = merged(usual, together(specials, off));
+  const nodes = names('n', servers);
+  return {
+    scenario: {
+      protocol,
+      servers: nodes,
+      clients: names('c', clients),
+      config: config ?? {},
+      off,
+      seed: 1,
+      network: DEFAULT_NETWORK,
+      plan: [],
+      disks: {},
+    },
+    commands: [],
+    asks: asks === 'leaders' ? asks : asks.filter((id) => nodes.includes(id)),
+    timers: [],
+    freeTimers: [],
+    clientTimers: [],
+    ...parts,
+    bounds: { ...NO_FAULTS, ...bounds },
+  };
+}
+
+/** What is searched; `sized`: what depends on the size of the cluster; `variants`: what else deserves a search. */
+export function setupsOf(
+  protocol: string,
+  usual: SetupChange & { readonly servers: number; readonly clients: number },
+  specials: SetupsByRule<RuleId> = {},
+  sized: (servers: number) => SetupChange = () => ({}),
+  variants: readonly (SetupChange & Pick<Scenario, 'config'>)[] = [],
+): Pick<SearchTerms, 'usual' | 'setup' | 'variants'> {
+  const chosen = (variant?: number) => ({ ...usual, ...merged(usual, variants[variant ?? -1] ?? {}) });
+  return {
+    variants: variants.map(({ config }) => config),
+    usual: (off, variant) => usualSize(chosen(variant), specials, off),
+    setup: (servers, clients, off, variant) =>
+      setupOf(protocol, servers, clients, off, merged(chosen(variant), sized(servers)), specials),
+  };
+}
+
+function together(specials: SetupsByRule<RuleId>, off: readonly RuleId[]): SetupChange {
+  return off.reduce<SetupChange>(
+    (all, rule) => merged(all, specials[rule] ?? {}),
+    off.length === 0 ? (specials['whole'] ?? {}) : {},
+  );
+}
+
+function merged(a: SetupChange, b: SetupChange): SetupChange {
+  return { ...a, ...b, config: { ...a.config, ...b.config }, bounds: { ...a.bounds, ...b.bounds } };
+}
+
+/** A client that is told which server to ask, and never retries by itself, does not need to remember one. */
+export function withoutOwnServer<S extends { readonly kind: string }>(state: S, { clientTimers }: Setup): S {
+  return state.kind === 'client' &&
+    clientTimers.length === 0 &&
+    (state as { readonly server?: unknown }).server !== null
+    ? { ...state, server: null }
+    : state;
+}

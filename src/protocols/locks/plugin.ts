@@ -1,0 +1,135 @@
+/** Makes an exhibit of a lock service: its own parts, those that all services share, and those of its log. */
+import { exhibit, type Catalogue, type Exhibit, type GlossaryEntry, type Rule } from '#model/plugin.ts';
+import { inEachLanguage, type Language } from '#model/language.ts';
+import { lawsOfGroup } from '#protocols/kit/verify/group.ts';
+import { lockLaws, type ServiceLaw } from './verify/properties.ts';
+import type { LockObserved, ServiceJudge } from './verify/observed.ts';
+import { lockObserver } from './verify/observer.ts';
+import type { LockRecord } from './verify/records.ts';
+import { resourceRules } from './verify/rules.ts';
+import { lockSearch, type ServiceSearch } from './verify/search.ts';
+import { cycleSpec } from './verify/spec.ts';
+import { logProjection, type ServiceLog } from './log.ts';
+import { CYCLE_TIMERS } from './node/client-turn.ts';
+import { CYCLE_NOTES, OPERATOR_NOTES, RESOURCE_NOTES } from './node/notes.ts';
+import type { ServiceTypes } from './node/service.ts';
+import { hasTokens } from './node/settings.ts';
+import type { LockProtocol } from './protocol.ts';
+import { lockCommands } from './text/commands.ts';
+import { lockReport, type Report } from './view/report.ts';
+import type { ServiceView } from './view/service-view.ts';
+import { lockView } from './view/view.ts';
+import { lockWords } from './strings/strings.ts';
+
+type Shared = 'notes' | 'rules' | 'lessons' | 'timers' | 'randomTests';
+
+/** `W`: its words, a `ServiceWords`. Its names of notes, timers, laws and settings are not those of its log. */
+export interface ServiceParts<T extends ServiceTypes, O, W>
+  extends Pick<Exhibit, Shared>, Partial<Pick<Exhibit, 'commands' | 'guides' | 'glossary' | 'guarantee' | 'epochKey'>> {
+  readonly protocol: LockProtocol<T>;
+  readonly judge: ServiceJudge<T, O>;
+  /** Beside the laws of locks. */
+  readonly laws: readonly ServiceLaw<T, O>[];
+  readonly search: ServiceSearch;
+  readonly words: { readonly [language in Language]: W };
+  readonly view: (words: W) => ServiceView<T, O>;
+  /** Of a lock server; it has a `role`. */
+  readonly report: (record: LockRecord<T>) => Report;
+  readonly log?: ServiceLog;
+}
+
+type OwnWords = Omit<Catalogue, 'epoch' | 'epochText'>;
+
+export function lockExhibit<T extends ServiceTypes, O, W extends Pick<Catalogue, 'name'>>(
+  parts: ServiceParts<T, O, W>,
+): Exhibit {
+  const { judge, view, words, log, report, search, ...own } = parts as unknown as ServiceParts<
+    ServiceTypes,
+    unknown,
+    OwnWords
+  >;
+  const { protocol } = own;
+  const tokens = hasTokens(protocol.settings);
+  const rules = [...own.rules, ...resourceRules(tokens)];
+  const notes = Object.entries({
+    ...log?.judge.notes,
+    ...CYCLE_NOTES,
+    ...RESOURCE_NOTES,
+    ...OPERATOR_NOTES,
+    ...own.notes,
+  });
+  const logLaws = log === undefined ? [] : lawsOfGroup(log.judge, logProjection, (seen: LockObserved) => seen.log);
+  const observer = lockObserver(judge, protocol.settings, log);
+  return exhibit({
+    guarantee: () => 'linearizable',
+    commands: lockCommands,
+    ...own,
+    rules,
+    // A service without tokens has no rule about them to point to.
+    notes: Object.fromEntries(
+      notes.map(([name, note]) => [name, rules.some(({ id }) => id === note.rule) ? note : { ...note, rule: null }]),
+    ),
+    laws: [...lockLaws(judge), ...own.laws, ...logLaws].toSorted(
+      (a, b) => Number(a.kind === 'sometimes') - Number(b.kind === 'sometimes'),
+    ),
+    observer,
+    async guides() {
+      const { commonGuides } = await import('./strings/guides.ts');
+      const written = await own.guides?.();
+      return inEachLanguage((language) => ({
+        ...commonGuides[language](protocol.name, tokens),
+        ...written?.[language],
+      }));
+    },
+    async glossary() {
+      const [first, second] = [await own.glossary?.(), await log?.glossary()];
+      return inEachLanguage((language) => joinedGlossary(first?.[language] ?? [], second?.[language] ?? []));
+    },
+    spec: cycleSpec,
+    timers: [...(log?.judge.timers ?? []), ...own.timers, ...CYCLE_TIMERS],
+    search: lockSearch(protocol.name, judge, search, log),
+    report: (record) => lockReport(record, report),
+    words: inEachLanguage((language) => catalogueOf(words[language], rules, log, language)),
+    views: inEachLanguage((language) =>
+      lockView(view(words[language]), judge, log?.view(language), lockWords[language]),
+    ),
+  });
+}
+
+function catalogueOf(
+  own: OwnWords,
+  rules: readonly Rule[],
+  log: ServiceLog | undefined,
+  language: Language,
+): Catalogue {
+  const shared = lockWords[language] as unknown as Catalogue;
+  const ofLog = log?.words[language];
+  const { name, promise, survives, fails, lessons } = own;
+  const joined = <K extends 'laws' | 'notes' | 'settings' | 'values' | 'timers'>(table: K): Catalogue[K] => ({
+    ...ofLog?.[table],
+    ...shared[table],
+    ...own[table],
+  });
+  return {
+    name,
+    promise,
+    survives,
+    fails,
+    lessons,
+    epoch: ofLog?.epoch ?? shared.epoch,
+    epochText: ofLog?.epochText ?? String,
+    ...(ofLog?.slotText && { slotText: ofLog.slotText }),
+    rules: Object.fromEntries(rules.map(({ id }) => [id, own.rules[id] ?? shared.rules[id]!])),
+    laws: joined('laws'),
+    notes: joined('notes'),
+    settings: joined('settings'),
+    values: joined('values'),
+    timers: joined('timers'),
+  };
+}
+
+/** A word that the service explains, such as a lease or a session, means something else in its log. */
+function joinedGlossary(own: readonly GlossaryEntry[], ofLog: readonly GlossaryEntry[]): readonly GlossaryEntry[] {
+  const taken = new Set(own.flatMap(({ forms }) => forms.map((form) => form.toLowerCase())));
+  return [...own, ...ofLog.filter(({ forms }) => forms.every((form) => !taken.has(form.toLowerCase())))];
+}

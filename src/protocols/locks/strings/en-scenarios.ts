@@ -1,0 +1,14 @@
+/** English for the scenarios that every lock service has. */
+import { lessonTexts } from '#protocols/kit/strings/texts.ts';
+import type { CommonLesson } from '#protocols/locks/scenarios/scenarios.ts';
+
+export const commonLessonsEnglish = lessonTexts<CommonLesson>({
+  'two-clients': `Two clients, one lock
+    Each client locks, reads a list, appends its name, writes the list and unlocks. c2 has to wait for c1.`,
+  'paused-holder': `The holder is paused
+    c1 is paused while it works, and c2 gets the lock. c1 wakes up and writes; only the resource can refuse that.`,
+  'paused-holder-unprotected': `The holder is paused, and the resource checks nothing
+    The lock service does everything right. The late write of c1 erases the update of c2 all the same.`,
+  'holder-crashes': `The holder crashes
+    c1 never unlocks. Watch how long c2 has to wait.`,
+});

@@ -1,0 +1,157 @@
+/** For each law of locks, the terms of its breach in this moment, or null; whether it is promised is asked elsewhere. */
+import type { Terms } from '#model/protocol.ts';
+import { firstViolation } from '#protocols/kit/verify/properties.ts';
+import { conflict } from '#protocols/locks/node/commands.ts';
+import { protectionOf } from '#protocols/locks/node/settings.ts';
+import { sureAmong } from './beliefs.ts';
+import { MOST_LATENCY } from './disturbances.ts';
+import { grantNamed, isInForce, type AccessRecord, type GrantRecord } from './ledger.ts';
+import type { LockLaw, LockObserved, ServiceJudge } from './observed.ts';
+import { dueOf, type LockMoment } from './records.ts';
+
+export type Breach<T> = (observed: LockObserved, moment: LockMoment, judge: ServiceJudge) => T | null;
+
+/** Messages of a grant, an election and a client's retry may come on top of what a service needs. */
+export const HAND_OVER_ALLOWANCE = 1_500;
+
+/** What came to the resource in this moment. */
+export function accessOf({ ledger, before }: LockObserved): AccessRecord | null {
+  return before === null || before.accesses === ledger.accesses ? null : ledger.accesses.at(-1)!;
+}
+
+const NO_GRANTS: readonly GrantRecord[] = [];
+
+/** The grants that began in this moment. */
+export function begunGrants({ ledger, before }: LockObserved): readonly GrantRecord[] {
+  if (before === null || before.grants === ledger.grants) return NO_GRANTS;
+  const last = before.grants.at(-1)?.serial ?? 0;
+  return ledger.grants.slice(ledger.grants.findLastIndex(({ serial }) => serial <= last) + 1);
+}
+
+/** Those that ended in it. A grant that is unchanged stood at the same place before, or at a later one. */
+export function endedGrants({ ledger, before }: LockObserved): readonly GrantRecord[] {
+  if (before === null || before.grants === ledger.grants) return NO_GRANTS;
+  const known = before.grants;
+  return ledger.grants.filter(
+    (grant, place) => grant !== known[place] && !isInForce(grant) && !known.includes(grant, place),
+  );
+}
+
+/** Whether the resource can tell which of two grants is the later one. */
+export const knowsOrder = ({ cluster }: LockObserved) => ['token', 'transaction'].includes(protectionOf(cluster));
+
+const clashes = (a: GrantRecord, b: GrantRecord) => a.lock === b.lock && conflict(a.mode, b.mode);
+
+export const BREACHES = {
+  NoLostUpdate(observed) {
+    const access = accessOf(observed);
+    if (access === null || access.overwritten.length === 0) return null;
+    return { client: access.client, lock: access.lock, overwritten: access.overwritten };
+  },
+
+  NoStaleWrite(observed) {
+    const write = accessOf(observed);
+    if (write?.kind !== 'write' || !write.accepted || !knowsOrder(observed)) return null;
+    const later = observed.ledger.accesses.findLast(
+      ({ lock, accepted, serial }) => lock === write.lock && accepted && (serial ?? 0) > (write.serial ?? Infinity),
+    );
+    if (later === undefined) return null;
+    return { client: write.client, lock: write.lock, token: write.token, other: later.client, later: later.token };
+  },
+
+  ResourceExclusive(observed) {
+    const access = accessOf(observed);
+    if (access === null) return null;
+    const { accesses } = observed.ledger;
+    const last = accesses.findLast((one) => one !== access && one.lock === access.lock);
+    if (last === undefined || last.grant === access.grant) return null;
+    const first = accesses.find((one) => one !== access && one.grant === access.grant && one.lock === access.lock);
+    return first === undefined
+      ? null
+      : { client: access.client, lock: access.lock, other: last.client, lasted: access.at - first.at };
+  },
+
+  /** A step may apply several entries, so a grant can begin and end before a later one of the same moment. */
+  OneHolder: (observed) =>
+    firstViolation(begunGrants(observed), (grant) => {
+      const other = observed.ledger.grants.find(
+        (one) => one.serial < grant.serial && isInForce(one) && clashes(one, grant),
+      );
+      return other === undefined ? null : { client: grant.client, lock: grant.lock, other: other.client };
+    }),
+
+  /** A client and a server may end a lease in the same millisecond, in either order. */
+  BeliefInside: ({ beliefs, ledger }, { world: { now } }) =>
+    firstViolation(sureAmong(beliefs), (belief) => {
+      const { client, lock } = belief;
+      const grant = grantNamed(ledger, belief.grant);
+      const ended = grant === undefined ? null : (grant.end?.at ?? Infinity);
+      return (ended ?? -Infinity) < now ? { client, lock, ended } : null;
+    }),
+
+  LeaseInside: (observed, { world }, judge) =>
+    firstViolation(sureAmong(observed.beliefs), (belief) => {
+      if (belief.timer === null) return null;
+      const { client, lock } = belief;
+      const grant = grantNamed(observed.ledger, belief.grant);
+      const believed = dueOf(world, client, belief.timer);
+      const promised = grant?.end === null ? judge.deadline(world, grant, observed) : null;
+      if (believed === null || promised === null) return null;
+      return believed > Math.max(promised, world.now) ? { client, lock, believed, promised } : null;
+    }),
+
+  /** Readers who hold together may have any order among themselves. */
+  TokensRise: (observed) =>
+    firstViolation(begunGrants(observed), (grant) => {
+      const { client, lock, token } = grant;
+      const earlier = observed.ledger.grants.findLast(
+        (one) => one.serial < grant.serial && clashes(one, grant) && (one.token ?? -1) >= (token ?? Infinity),
+      );
+      return earlier === undefined ? null : { client, lock, token, other: earlier.client, earlier: earlier.token };
+    }),
+
+  EndsRightly: (observed) =>
+    firstViolation(endedGrants(observed), (grant) => {
+      const { why, by } = grant.end!;
+      const early = observed.expiredEarly === grant.id;
+      return early || why === 'removed' || why === 'lost' ? { client: grant.client, lock: grant.lock, why, by } : null;
+    }),
+
+  OneEntry: ({ ledger: { queue }, before }) =>
+    firstViolation(before === null ? [] : queue, (place) =>
+      queue.some((other) => other !== place && other.attempt === place.attempt)
+        ? { client: place.client, lock: place.lock }
+        : null,
+    ),
+
+  /** A moment without a watch is no harm; a round trip without one is. */
+  Watched: ({ unwatched, asking }, { world: { now } }) =>
+    firstViolation(Object.keys(asking), (client) =>
+      now - (unwatched[client] ?? now) > 2 * MOST_LATENCY ? { client, since: unwatched[client]! } : null,
+    ),
+
+  OneWake({ ledger, before }) {
+    if (before === null || before.wakeups === ledger.wakeups) return null;
+    const { lock, clients } = ledger.wakeups.at(-1)!;
+    const writers = clients.filter(({ mode }) => mode === 'exclusive').map(({ client }) => client);
+    return writers.length > 1 ? { lock, clients: writers } : null;
+  },
+
+  InLine: (observed) =>
+    firstViolation(begunGrants(observed), ({ id, lock, client, mode }) => {
+      const { queue } = observed.ledger;
+      const own = queue.findIndex((place) => place.id === id);
+      const passed = queue.find((one, i) => i < own && one.lock === lock && !one.granted && conflict(one.mode, mode));
+      return passed === undefined ? null : { client, lock, other: passed.client };
+    }),
+
+  HandedOn: (observed, { world: { now } }, judge) =>
+    firstViolation(Object.keys(observed.asking), (client) => {
+      const waited = now - (observed.stalled[client] ?? now);
+      return waited > 0 && waited > judge.handOver(observed.cluster, observed) + HAND_OVER_ALLOWANCE
+        ? { client, waited }
+        : null;
+    }),
+} satisfies { readonly [law in LockLaw]: Breach<Terms> };
+
+export type BreachTerms = { readonly [law in LockLaw]: NonNullable<ReturnType<(typeof BREACHES)[law]>> };

@@ -1,0 +1,119 @@
+/** The observer of a lock service: the ledger, the clients' beliefs, the disturbances, and what follows from them. */
+import type { Observer } from '#model/plugin.ts';
+import { shallowEqual, type Draft, type Setting } from '#model/protocol.ts';
+import { logProjection, type ServiceLog } from '#protocols/locks/log.ts';
+import { lockServers } from '#protocols/locks/node/cluster.ts';
+import type { DiskOf, MessageOf, ServiceTypes, StateOf } from '#protocols/locks/node/service.ts';
+import { withBeliefs } from './beliefs.ts';
+import { BREACHES, endedGrants } from './breaches.ts';
+import { NO_COUNTS, withCounts } from './counts.ts';
+import { earlyTimers, ofNetwork, withDisturbances, type IsEarly } from './disturbances.ts';
+import { EMPTY_LEDGER, withChanges, withClaims } from './ledger.ts';
+import type { LockLaw, LockObserved, ServiceJudge, Unpromised } from './observed.ts';
+import { withPeriods } from './periods.ts';
+import { conditionalLaws, excuseFor } from './promises.ts';
+import type { LockMoment, LockWorld } from './records.ts';
+import { waitingIn } from './waiting.ts';
+
+type Types = ServiceTypes;
+
+export function lockObserver(
+  judge: ServiceJudge,
+  settings: readonly Setting[],
+  log: ServiceLog | undefined,
+): Observer<StateOf<Types>, MessageOf<Types>, DiskOf<Types>, LockObserved> {
+  const conditional = conditionalLaws(judge);
+  const isEarly = earlyTimers('run', judge.timedBy);
+  return {
+    initial({ servers, clients, off, config: given, network }) {
+      const config = Object.fromEntries(settings.map(({ key, value }) => [key, given[key] ?? value]));
+      const cluster = { servers, clients, off, config };
+      return {
+        cluster,
+        ledger: EMPTY_LEDGER,
+        before: null,
+        beliefs: [],
+        periods: [],
+        expiredEarly: null,
+        disturbances: ofNetwork(network).map((kind) => ({ kind, node: null, at: 0 })),
+        unpromised: [],
+        stalled: {},
+        unwatched: {},
+        asking: {},
+        counts: NO_COUNTS,
+        own: judge.observer?.initial(cluster) ?? null,
+        log: log?.judge.initial(lockServers(cluster)) ?? null,
+      };
+    },
+    observe(observed, moment, was) {
+      const next: Draft<LockObserved> = observeLedger(judge, log, isEarly, observed, moment, was);
+      next.beliefs = withBeliefs(observed.beliefs, moment, was);
+      for (const grant of endedGrants(next))
+        if (grant.end!.why === 'expired' && judge.expiredEarly?.(grant, moment, next)) next.expiredEarly = grant.id;
+      next.counts = withCounts(observed, next, moment);
+      const { asking, stalled, unwatched } = waitingIn(moment.world, next, judge);
+      next.asking = asking;
+      next.stalled = stalled;
+      next.unwatched = unwatched;
+      next.periods = withPeriods(observed.periods, moment, was);
+      if (next.disturbances.length > 0) next.unpromised = withUnpromised(judge, conditional, next, moment);
+      return shallowEqual(observed, next) ? observed : next;
+    },
+  };
+}
+
+/** All that the laws of safety need: a search keeps no more. */
+export function observeLedger(
+  judge: ServiceJudge,
+  log: ServiceLog | undefined,
+  isEarly: IsEarly,
+  observed: LockObserved,
+  moment: LockMoment,
+  was: LockWorld,
+): LockObserved {
+  const next = draftOf(observed);
+  if (log !== undefined)
+    next.log = log.judge.observe(observed.log, logProjection.moment(moment), logProjection.world(was));
+  next.disturbances = withDisturbances(observed.disturbances, observed.cluster, moment, was, isEarly);
+  next.ledger = withClaims(observed.ledger, moment);
+  if (judge.changes !== undefined)
+    next.ledger = withChanges(next.ledger, judge.changes(moment, was, next), moment.world.now);
+  next.before = next.ledger === observed.ledger ? null : observed.ledger;
+  if (judge.observer !== undefined) next.own = judge.observer.observe(next, moment, was);
+  return next;
+}
+
+/** Spelled out: one is made at every moment, and a spread takes several times as long. */
+function draftOf(observed: LockObserved): Draft<LockObserved> {
+  return {
+    cluster: observed.cluster,
+    ledger: observed.ledger,
+    before: observed.before,
+    beliefs: observed.beliefs,
+    periods: observed.periods,
+    expiredEarly: observed.expiredEarly,
+    disturbances: observed.disturbances,
+    unpromised: observed.unpromised,
+    stalled: observed.stalled,
+    unwatched: observed.unwatched,
+    asking: observed.asking,
+    counts: observed.counts,
+    own: observed.own,
+    log: observed.log,
+  };
+}
+
+function withUnpromised(
+  judge: ServiceJudge,
+  laws: readonly LockLaw[],
+  observed: LockObserved,
+  moment: LockMoment,
+): readonly Unpromised[] {
+  let { unpromised } = observed;
+  for (const law of laws) {
+    const terms = unpromised.some((one) => one.law === law) ? null : BREACHES[law](observed, moment, judge);
+    const because = terms === null ? null : excuseFor(judge, law, terms, observed);
+    if (terms !== null && because !== null) unpromised = [...unpromised, { law, terms, at: moment.world.now, because }];
+  }
+  return unpromised;
+}

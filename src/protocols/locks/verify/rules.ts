@@ -1,0 +1,31 @@
+/** The rules of the protected resource, which every lock service has behind its own. */
+import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
+import { KLEPPMANN, OPTIMISTIC, SANFILIPPO, type ResourceRule } from '#protocols/locks/node/notes.ts';
+import type { Protection } from '#protocols/locks/node/settings.ts';
+import type { LockLaw } from './observed.ts';
+
+const RULES: RuleTable<ResourceRule, LockLaw> = {
+  'fence-writes': guarded(`${KLEPPMANN}; Chubby paper §2.4`, 'NoStaleWrite', 'NoLostUpdate'),
+  'fence-reads': guarded(KLEPPMANN, 'NoLostUpdate', 'NoStaleWrite'),
+  'persist-highest': guarded(KLEPPMANN, 'NoStaleWrite', 'NoLostUpdate'),
+  'owner-check': guarded(SANFILIPPO, 'NoLostUpdate'),
+  'version-check': guarded(OPTIMISTIC, 'NoLostUpdate'),
+};
+
+/** The value of the setting `protection` under which each rule is in use. */
+export const PROTECTION_OF: { readonly [rule in ResourceRule]: Protection } = {
+  'fence-writes': 'token',
+  'fence-reads': 'token',
+  'persist-highest': 'token',
+  'owner-check': 'owner',
+  'version-check': 'version',
+};
+
+export function resourceRules(tokens: boolean) {
+  return rulesIn(RULES).filter(({ id }) => tokens || PROTECTION_OF[id] !== 'token');
+}
+
+/** The protection that one of these rules belongs to; undefined: none is the resource's. */
+export function protectionFor(off: readonly string[]): Protection | undefined {
+  return Object.entries(PROTECTION_OF).find(([rule]) => off.includes(rule))?.[1];
+}

@@ -1,0 +1,60 @@
+/** A lock service to be searched: one lock server, so that what is searched is the service and not its log again. */
+import type { RuleId } from '#model/protocol.ts';
+import type { SearchTerms } from '#model/search-config.ts';
+import { setupsOf, type SetupChange, type SetupsByRule } from '#protocols/kit/verify/search.ts';
+import type { ServiceLog } from '#protocols/locks/log.ts';
+import type { ReplicaState } from '#protocols/locks/node/replicated.ts';
+import type { DiskOf, MessageOf, ServiceTypes, StateOf } from '#protocols/locks/node/service.ts';
+import { earlyTimers } from './disturbances.ts';
+import type { LockObserved, ServiceJudge } from './observed.ts';
+import { observeLedger } from './observer.ts';
+import { PROTECTION_OF } from './rules.ts';
+
+/** `usual`: the timers that must fire for anything to happen, above all. `byRule`: what it takes to miss a rule. */
+export interface ServiceSearch {
+  readonly usual: SetupChange;
+  readonly byRule?: SetupsByRule<RuleId>;
+  /** See `SearchTerms.epochs`. */
+  readonly epochs?: readonly string[];
+}
+
+const USUAL = { servers: 2, clients: 2, commands: ['cycle x', 'cycle x'], asks: ['n1'] };
+
+const BY_RULE = Object.fromEntries(
+  Object.entries(PROTECTION_OF).map(([rule, protection]) => [
+    rule,
+    { config: { protection }, bounds: { crashes: Number(rule === 'persist-highest') } },
+  ]),
+);
+
+type Types = ServiceTypes;
+
+export function lockSearch(
+  name: string,
+  judge: ServiceJudge,
+  { usual, byRule, epochs = [] }: ServiceSearch,
+  log: ServiceLog | undefined,
+): SearchTerms<StateOf<Types>, MessageOf<Types>, DiskOf<Types>, LockObserved> {
+  const isEarly = earlyTimers('search', judge.timedBy);
+  const whole = {
+    ...USUAL,
+    ...usual,
+    clientTimers: ['work', 'write', ...(usual.clientTimers ?? [])],
+    bounds: { requests: 2, timeouts: 5, ...usual.bounds },
+  };
+  return {
+    ...setupsOf(name, whole, { ...BY_RULE, ...byRule }),
+    symmetric: () => [],
+    sets: [],
+    epochs,
+    goals: ['Granted'],
+    epochOf: (state) => (state.kind === 'server' ? (log?.judge.epochOf((state as ReplicaState<unknown>).log) ?? 0) : 0),
+    observe: (observed, moment, was) => observeLedger(judge, log, isEarly, observed, moment, was),
+    forget: (observed) => ({
+      ...observed,
+      before: null,
+      ledger: { ...observed.ledger, renewals: [] },
+      own: judge.observer?.forget?.(observed.own) ?? observed.own,
+    }),
+  };
+}

@@ -1,0 +1,42 @@
+/** The ladder and the best-known bugs as prose: commands, what the why card said meanwhile, and the slots at the end. */
+import type { Moment } from '#model/world.ts';
+import type { MatrixPanel } from '#model/panels.ts';
+import { golden } from '#testing/datadriven.ts';
+import { lessonPlayer } from '#testing/scenario-player.ts';
+import { readdirSync } from 'node:fs';
+import { test } from 'vitest';
+import multiPaxos from '#protocols/multi-paxos/index.ts';
+
+const FOLDER = new URL('./testdata/scenarios/', import.meta.url);
+
+/** Left out, because they would hide the rest: notes that only report success. */
+const QUIET = [
+  'promised',
+  'promise-counted',
+  'accepted',
+  'ack-not-needed',
+  'learned',
+  'restarted',
+  'client-registers',
+  'client-sends',
+  'session-opened',
+];
+
+/** The matrix as text: what is chosen, and each server's cells. */
+function slots(moment: Moment, observed: unknown): string {
+  const [panel] = multiPaxos.views.en.panels(moment, observed);
+  const { columns, rows, lines } = panel as MatrixPanel;
+  const head = `chosen: ${columns.map(({ label, chosen }) => `${label} ${chosen?.label ?? '–'}`).join(' | ')}`;
+  return [
+    head,
+    ...rows.map(
+      ({ node, promised, cells }) =>
+        `${node} promised ${promised?.label ?? '–'}: ${cells.map(({ column, label, state }) => `${column} ${label} ${state}`).join(' | ')}`,
+    ),
+    ...lines.map(({ text }) => text),
+  ].join('\n');
+}
+
+test.each(readdirSync(FOLDER))('%s', async (name) => {
+  await golden(new URL(name, FOLDER), lessonPlayer(multiPaxos, { quiet: QUIET, shows: { slots } }));
+});

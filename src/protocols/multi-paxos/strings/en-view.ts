@@ -1,0 +1,168 @@
+/** English for what stands beside nodes, on messages, in panels and in the legend. */
+import { list } from '#protocols/kit/strings/en-phrases.ts';
+import { asTyped } from '#protocols/kit/strings/texts.ts';
+import { slots } from './en-sentences.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { LegendMark } from '#model/view.ts';
+
+type Nodes = readonly NodeId[];
+
+export const englishView = {
+  none: '–',
+  roles: {
+    follower: 'follower',
+    preparing: 'preparing',
+    leading: 'leader',
+    proposing: 'proposer',
+    nonMember: 'learner',
+    down: 'down',
+  },
+  badges: {
+    reads: (count: number) => (count === 1 ? '1 waiting read' : `${count} waiting reads`),
+    queue: (count: number) => (count === 1 ? '1 waiting command' : `${count} waiting commands`),
+    hole: (slot: number) => `waits for slot ${slot}`,
+    backsOff: (failures: number) => (failures === 1 ? 'backs off' : `backs off (${failures}×)`),
+    catchesUp: 'catches up',
+  },
+  fields: {
+    ...asTyped(
+      'promised',
+      'accepted',
+      'snapshot',
+      'role',
+      'ballot',
+      'leader',
+      'commitUpTo',
+      'applied',
+      'nextSlot',
+      'proposals',
+      'reported',
+      'members',
+    ),
+    round: 'highest own ballot',
+    promises: 'promised for single slots',
+    decided: 'decided out of order',
+    prepared: 'promised by',
+    queue: 'waiting commands',
+    own: 'proposed for clients',
+    store: 'state machine',
+    reads: 'waiting reads',
+    lease: 'lease from',
+    heardAt: 'last heard from a leader at',
+  },
+  labels: {
+    Prepare: 'prepare',
+    PrepareReply: 'promise',
+    Accept: 'accept',
+    AcceptReply: 'accepted',
+    Nack: 'refused',
+    Commit: 'decided',
+    Heartbeat: 'heartbeat',
+    HeartbeatReply: 'heartbeat',
+    CatchUp: 'catch up',
+    Entries: 'entries',
+    InstallSnapshot: 'snapshot',
+  },
+  panels: {
+    matrix: { title: 'Slots', empty: 'No value is proposed yet.' },
+    ladder: { title: 'Ballots', empty: 'No ballot is prepared yet.' },
+    leader: { title: 'Open proposals', empty: 'No proposal is open.' },
+    sessions: { title: 'Sessions', empty: 'No client has a session yet.' },
+    stores: { title: 'State machines', empty: 'No command is executed yet.' },
+    cost: { title: 'Cost', empty: 'No server is up.' },
+  },
+  columns: {
+    ...asTyped('slot', 'value', 'ballot', 'session', 'client', 'server', 'contents', 'messages'),
+    acks: 'promised or accepted by',
+    lastSeq: 'last command',
+    result: 'answer',
+    applied: 'executed',
+    rung: 'for each command',
+    roundTrips: 'round trips',
+    forcedWrites: 'forced writes',
+    answer: 'until the client is answered',
+  },
+  cells: {
+    noop: '∅',
+    config: 'C±',
+    register: '+',
+    vote: (slot: number, ballot: string, value: string) => `slot ${slot}: accepted “${value}” in ballot ${ballot}`,
+    known: (slot: number, value: string) => `slot ${slot}: “${value}” is decided`,
+  },
+  snapshot: (upTo: number) => `snapshot up to slot ${upTo}`,
+  matrix: {
+    corner: 'slot',
+    chosen: (slot: number, ballot: string, value: string, voters: Nodes) =>
+      `slot ${slot}: “${value}” is chosen, accepted by ${list(voters)} in ballot ${ballot}`,
+    promised: (ballot: string) => `promised ballot ${ballot}`,
+    promisedSlot: (ballot: string) => `promised ballot ${ballot} for the latest slot; each slot has its own promise`,
+    forced: (slot: number, from: NodeId, ballot: string, leader: NodeId) =>
+      `the vote of ${from} in ballot ${ballot} was reported to ${leader} for slot ${slot}`,
+    configuration: (members: Nodes, from: number, until: number | null) =>
+      `${list(members)} decide slots ${until === null ? `from ${from} on` : `${from} to ${until}`}`,
+    next: (members: Nodes, from: number) => `${list(members)} decide slots from ${from} on`,
+    window: (node: NodeId, used: number, window: number, first: number) =>
+      used === 0
+        ? `${node} has no slot open; the next is slot ${first}`
+        : `${node} has ${used} of at most ${window} ${window === 1 ? 'slot' : 'slots'} open, from slot ${first} on`,
+    stuck: (node: NodeId, hole: number, decided: readonly number[]) =>
+      `${node} knows ${slots(decided)} as decided, but slot ${hole} is still open`,
+    behind: (node: NodeId, knows: number, decided: number) =>
+      `${node} knows the slots up to ${knows} as decided, others those up to ${decided}`,
+  },
+  ladder: {
+    rung: (by: NodeId, ballot: string, slot: number | null) =>
+      slot === null ? `${by} with ballot ${ballot}, for all slots` : `${by} with ballot ${ballot}, for slot ${slot}`,
+    marks: { promised: 'promised', accepted: 'accepted', refused: 'refused', silent: 'has not answered' },
+    anyValue: 'any value',
+    onlyValue: (value: string) => `only ${value}`,
+    forced: (numbers: readonly number[]) =>
+      numbers.length > 4
+        ? `the reported values in ${numbers.length} slots`
+        : `the reported values in ${slots(numbers)}`,
+    leads: (node: NodeId, ballot: string) => `${node} leads ballot ${ballot}`,
+    nobody: 'no server leads',
+    perSlot: 'every slot has its own ballots',
+  },
+  cost: {
+    measured: (commands: number) =>
+      commands === 0
+        ? 'in this run: nothing decided yet'
+        : `in this run: ${commands} ${commands === 1 ? 'command' : 'commands'}`,
+    theory: (rung: string, current: boolean, thrifty: boolean) =>
+      `${current ? 'theory of this variant' : 'theory'}: ${rung}${thrifty ? ', thrifty' : ''}`,
+    variants: {
+      basic: 'basic, one Paxos for each slot',
+      leader: 'leader, the same without duels',
+      multi: 'multi, phase 1 once for all slots',
+      pipelined: 'pipelined, several slots at once',
+      full: 'full, decisions piggybacked',
+    },
+    upkeep: 'in this run, in addition: heartbeats and catching up',
+    trips: (count: number) => `${count} round trips`,
+    millis: (value: string) => `${value} ms`,
+  },
+  legend: {
+    leading: 'leader',
+    following: 'follower',
+    seeking: 'prepares a ballot, or proposes',
+    learning: 'learner: not a member, learns decisions only',
+    timer: 'time left until its election timeout or the end of its back-off',
+    votes: 'promises: received, refused, waiting',
+    promised: 'highest ballot that the server has promised',
+    force: 'a vote that was reported to a proposer for its slot',
+    accepted: 'accepted by this server',
+    chosen: 'chosen by a quorum, not known to this server',
+    learned: 'decided, and known to this server',
+    applied: 'decided, and executed by this server',
+    doomed: 'accepted or learned, but another value is chosen',
+    refused: 'refused',
+    silent: 'has not answered',
+    request: 'request',
+    reply: 'reply',
+    heartbeat: 'heartbeat',
+    heartbeatReply: 'reply to a heartbeat',
+    client: 'between client and server',
+    snapshot: 'snapshot',
+  } satisfies { readonly [M in LegendMark]?: string },
+};

@@ -1,0 +1,42 @@
+/** Multi-Paxos as the log of another protocol: all that its observer and laws import of it. */
+import { roundOf } from '#protocols/ballots/node/ballot.ts';
+import { lawsNamed, notesOfGroup, type GroupJudge } from '#protocols/kit/verify/group.ts';
+import type { MultiPaxosDisk, MultiPaxosMessage, MultiPaxosState } from '#protocols/multi-paxos/node/group.ts';
+import { SERVER_NOTES } from '#protocols/multi-paxos/node/notes.ts';
+import { MULTI_PAXOS_LAWS } from './properties.ts';
+import { initial, observeSlots, type PaxosObserved } from './observer.ts';
+
+export const multiPaxosGroupJudge: GroupJudge<MultiPaxosState, MultiPaxosMessage, MultiPaxosDisk, PaxosObserved> = {
+  notes: notesOfGroup(SERVER_NOTES, [
+    'claims-lead',
+    'abandons',
+    'tries-again',
+    'proposes-elsewhere',
+    'asks-new-members',
+    'waits-for-members',
+    'steps-down-removed',
+    'reconfigures',
+    'configuration-in-force',
+    'reconfiguration-refused',
+    'redirected',
+    'already-asked',
+    'session-opened',
+    'session-evicted',
+    'session-unknown',
+    'duplicate-answered',
+    'duplicate-skipped',
+    'duplicate-executed',
+    'read-waits-for-own-ballot',
+    'read-round-began',
+    'read-confirmed',
+    'read-unconfirmed',
+    'read-by-lease',
+    'lease-expired',
+    'read-local',
+  ]),
+  timers: ['election', 'heartbeat'],
+  epochOf: ({ seen, promised, ballot }) => roundOf(Math.max(seen, promised, ballot)),
+  initial: (servers) => initial({ servers, config: {} }),
+  observe: observeSlots,
+  laws: lawsNamed(MULTI_PAXOS_LAWS, ['Agreement', 'LogAgreement', 'PrefixExec', 'CommittedOnQuorum']),
+};

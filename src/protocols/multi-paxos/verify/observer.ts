@@ -1,0 +1,208 @@
+/**
+ * What the observer remembers, for the laws: every proposal and vote, hence what was chosen, and what replicas have
+ * learned. Folded from the messages and claims of servers; small, and shared between moments.
+ */
+import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
+import { withoutKey } from '#base/table.ts';
+import type { Observer } from '#model/plugin.ts';
+import { shallowEqual, type Draft, type NodeId, type OpId } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Ballot } from '#protocols/ballots/node/ballot.ts';
+import { readMode } from '#protocols/client/node/key-value.ts';
+import { splitList } from '#protocols/kit/node/settings.ts';
+import type { Claims, NamedValue, ProposedValue } from '#protocols/multi-paxos/node/notes.ts';
+import { MULTI_PAXOS_SETTINGS } from '#protocols/multi-paxos/node/settings.ts';
+import { knownSlots } from '#protocols/multi-paxos/node/slots.ts';
+import type { Durable, Message, State } from '#protocols/multi-paxos/node/state.ts';
+import { namedValue } from '#protocols/multi-paxos/node/value-text.ts';
+import { INITIAL_LIVENESS, isTrueQuorumOf, observeLiveness, type PaxosMoment } from './records.ts';
+import { NO_COST, observeAttempts, observeCost, type Attempt, type Cost } from './shown.ts';
+
+export type Votes = NamedValue & Readonly<{ voters: readonly NodeId[] }>;
+export type FirstProposal = NamedValue & Readonly<{ by: NodeId }>;
+
+/** Who prepared each ballot first, and in which of its lives. */
+type Prepares = { readonly [ballot: Ballot]: number };
+
+/** One slot, as the observer sees it. */
+export type SlotRecord = Readonly<typeof BLANK>;
+
+const BLANK = {
+  /** Who voted for what in each ballot: there should be one value only. */
+  votes: {} as { readonly [ballot: Ballot]: readonly Votes[] },
+  /** The first proposal of each ballot. */
+  proposals: {} as { readonly [ballot: Ballot]: FirstProposal },
+  /** Of phase 1 for this slot alone. */
+  prepares: {} as Prepares,
+  /** The first value that a true quorum accepted in one ballot. */
+  chosen: null as (Votes & { readonly ballot: Ballot }) | null,
+  /** The members among which a proposer first counted a value as chosen. */
+  countedAmong: null as readonly NodeId[] | null,
+  /** The first value that a replica learned, and the first that one executed. */
+  learned: null as FirstProposal | null,
+  applied: null as FirstProposal | null,
+};
+
+export type PaxosObserved = Readonly<ReturnType<typeof initial>>;
+
+export function initial({ config, servers }: Pick<Scenario, 'config' | 'servers'>) {
+  const setting = (key: string) => config[key] ?? MULTI_PAXOS_SETTINGS.find((one) => one.key === key)!.value;
+  const members = splitList(setting('members'));
+  return {
+    servers,
+    window: setting('window') as number,
+    /** At index slot - 1. */
+    slots: sequence<SlotRecord>(),
+    /** Of phase 1 for all slots. */
+    prepares: {} as Prepares,
+    /** Every slot up to this one was learned by some server. */
+    decidedUpTo: 0,
+    /** Decided configurations, and their slots (0: the initial one). */
+    configs: [{ slot: 0, members: members.length > 0 ? members : servers }] as readonly Config[],
+    /** Reads that clients wait for, and how much was decided when they asked. */
+    reads: {} as { readonly [op: OpId]: number },
+    /** By client, at index seq - 1: the slot in which the command was first executed; 0: none. */
+    executed: {} as { readonly [client: NodeId]: Sequence<number> },
+    attempts: [] as readonly Attempt[],
+    cost: NO_COST as Cost,
+    liveness: INITIAL_LIVENESS,
+  };
+}
+
+type Config = { readonly slot: number; readonly members: readonly NodeId[] };
+
+export const paxosObserver: Observer<State, Message, Durable, PaxosObserved> = {
+  initial,
+  observe(observed, moment, was) {
+    const next: Next = { ...observeSlots(observed, moment) };
+    next.attempts = observeAttempts(observed.attempts, moment);
+    next.cost = observeCost(observed.cost, moment, was);
+    next.liveness = observeLiveness(observed.liveness, moment, was);
+    return shallowEqual(observed, next) ? observed : next;
+  },
+};
+
+type Next = Draft<PaxosObserved>;
+
+/** Everything that the safety laws need; leaves out liveness and what only panels show. */
+export function observeSlots(observed: PaxosObserved, moment: PaxosMoment): PaxosObserved {
+  const next: Next = { ...observed };
+  const { node, world } = moment;
+  const config = node === null ? {} : (world.nodes[node]?.state?.env.config ?? {});
+  for (const effect of moment.effects) {
+    if (effect.type === 'send') observeSend(next, moment, effect.message);
+    else if (effect.type === 'fact' && effect.fact.type === 'claims')
+      OBSERVERS[effect.fact.claim as keyof Claims]?.(next, moment, effect.fact.with as never);
+    else if (effect.type === 'invoke' && readMode(effect.command, config) !== null)
+      next.reads = { ...next.reads, [effect.op]: next.decidedUpTo };
+    else if (effect.type === 'reply') next.reads = withoutKey(next.reads, effect.op);
+  }
+  observeDisk(next, moment);
+  return shallowEqual(observed, next) ? observed : next;
+}
+
+/** Proposals are counted when they are sent: a step may be torn before it claims them. */
+function observeSend(next: Next, moment: PaxosMoment, message: Message): void {
+  if (message.type === 'Prepare') withPrepare(next, moment, message);
+  if (message.type !== 'Accept') return;
+  const { slot, ballot, value } = message;
+  withProposal(next, moment, { slot, ballot, ...namedValue(value) });
+}
+
+/** What each claim adds to what is known. */
+const OBSERVERS: { readonly [C in keyof Claims]?: (next: Next, moment: PaxosMoment, terms: Claims[C]) => void } = {
+  prepares: withPrepare,
+  proposes: withProposal,
+  votes: withVote,
+  chosen: (next, _moment, { slot, members }) =>
+    change(next, slot, ({ countedAmong }) => (countedAmong === null ? { countedAmong: members } : null)),
+  learns: withLearned,
+  applies: withApplied,
+};
+
+function withPrepare(next: Next, { node, world }: PaxosMoment, prepare: Omit<Claims['prepares'], 'fromSlot'>): void {
+  const { ballot, toSlot } = prepare;
+  const more = ({ prepares }: { readonly prepares: Prepares }) =>
+    prepares[ballot] === undefined ? { prepares: { ...prepares, [ballot]: world.nodes[node!]!.boots } } : null;
+  if (toSlot === null) Object.assign(next, more(next));
+  else change(next, toSlot, more);
+}
+
+function withProposal(next: Next, { node }: PaxosMoment, { slot, ballot, key, value }: ProposedValue): void {
+  change(next, slot, ({ proposals }) =>
+    proposals[ballot] === undefined ? { proposals: { ...proposals, [ballot]: { key, value, by: node! } } } : null,
+  );
+}
+
+function withVote(next: Next, { node }: PaxosMoment, { slot, ballot, key, value }: ProposedValue): void {
+  change(next, slot, (record) => {
+    const known = votersFor(record, ballot, key);
+    if (known.includes(node!)) return null;
+    const voters = [...known, node!];
+    const others = (record.votes[ballot] ?? []).filter((some) => some.key !== key);
+    const isFirst = record.chosen === null && isTrueQuorumOf(membersOf(next, slot), voters);
+    return {
+      votes: { ...record.votes, [ballot]: [...others, { key, value, voters }] },
+      chosen: isFirst ? { key, value, ballot, voters } : record.chosen,
+    };
+  });
+}
+
+function withLearned(next: Next, { node }: PaxosMoment, { slot, key, value }: Claims['learns']): void {
+  if (recordAt(next, slot).learned !== null) return;
+  change(next, slot, () => ({ learned: { key, value, by: node! } }));
+  while (recordAt(next, next.decidedUpTo + 1).learned !== null) next.decidedUpTo += 1;
+  const members = /^members (\S+)$/.exec(value)?.[1]?.split(',');
+  if (members !== undefined) next.configs = [...next.configs, { slot, members }].toSorted((a, b) => a.slot - b.slot);
+}
+
+function withApplied(next: Next, { node }: PaxosMoment, terms: Claims['applies']): void {
+  const { slot, key, value, client, session, seq, executed } = terms;
+  change(next, slot, ({ applied }) => (applied === null ? { applied: { key, value, by: node! } } : null));
+  if (!executed || session === null || client === null || seq < 1 || executedIn(next, client, seq) !== 0) return;
+  let own = next.executed[client] ?? sequence<number>();
+  while (own.length < seq) own = append(own, 0);
+  next.executed = { ...next.executed, [client]: replace(own, seq - 1, slot) };
+}
+
+/** The slot in which a client's command was first executed; 0: in none. */
+export function executedIn({ executed }: PaxosObserved, client: NodeId, seq: number): number {
+  const own = executed[client];
+  return own === undefined ? 0 : (at(own, seq - 1) ?? 0);
+}
+
+/** Votes on starting disks were cast before the run. */
+function observeDisk(next: Next, moment: PaxosMoment): void {
+  const { choice, node, world } = moment;
+  const { boots, durable } = (choice?.type === 'restart' && node !== null ? world.nodes[node] : null) ?? {};
+  if (boots !== 1 || durable?.kind !== 'server') return;
+  for (const [slot, { ballot, value }] of knownSlots(durable.accepted)) {
+    const terms = { slot, ballot, ...namedValue(value) };
+    withProposal(next, moment, terms);
+    withVote(next, moment, terms);
+  }
+}
+
+/** Who voted for that value in that ballot. */
+export function votersFor({ votes }: SlotRecord, ballot: Ballot, key: string): readonly NodeId[] {
+  return votes[ballot]?.find((some) => some.key === key)?.voters ?? [];
+}
+
+/** What is known of a slot; empty where nothing has happened. */
+export function recordAt({ slots }: Pick<PaxosObserved, 'slots'>, slot: number): SlotRecord {
+  return at(slots, slot - 1) ?? BLANK;
+}
+
+/** null: nothing changes. */
+function change(next: Next, slot: number, made: (record: SlotRecord) => Partial<SlotRecord> | null): void {
+  const record = recordAt(next, slot);
+  const more = made(record);
+  if (more === null) return;
+  while (next.slots.length < slot) next.slots = append(next.slots, BLANK);
+  next.slots = replace(next.slots, slot - 1, { ...record, ...more });
+}
+
+/** The members of a slot, worked out from the decisions up to a window before it: laws do not trust the servers. */
+export function membersOf({ configs, window }: PaxosObserved, slot: number): readonly NodeId[] {
+  return (configs.findLast((config) => config.slot + window <= slot) ?? configs[0]!).members;
+}

@@ -1,0 +1,312 @@
+/** All laws of Multi-Paxos; those that concern most runs come first. */
+import type { NodeId } from '#model/protocol.ts';
+import { proposerOf, type Ballot } from '#protocols/ballots/node/ballot.ts';
+import { changedServer } from '#protocols/kit/verify/changed.ts';
+import { clientAnswered, lawsOfEach } from '#protocols/kit/verify/each.ts';
+import {
+  begunEpoch,
+  firstViolation,
+  lawMakers,
+  lawsFromTable,
+  type LawTermsOf,
+} from '#protocols/kit/verify/properties.ts';
+import { timedLaws } from '#protocols/kit/verify/liveness.ts';
+import { recordChange, diskOf, latestOf, memoryOf } from '#protocols/kit/verify/records.ts';
+import { promisedAt } from '#protocols/multi-paxos/node/acceptor.ts';
+import type { Claims, NamedValue, ProposedValue } from '#protocols/multi-paxos/node/notes.ts';
+import { amount, isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
+import { inSlot, lastSlot } from '#protocols/multi-paxos/node/slots.ts';
+import type { Durable, Message, ServerDurable, State } from '#protocols/multi-paxos/node/state.ts';
+import { namedValue, valueKey } from '#protocols/multi-paxos/node/value-text.ts';
+import { executedIn, membersOf, recordAt, votersFor, type FirstProposal, type PaxosObserved } from './observer.ts';
+import { claimed, isTrueQuorumOf, leadersOf, type PaxosMoment, type PaxosWorld } from './records.ts';
+
+const { always, sometimes } = lawMakers<State, Message, Durable, PaxosObserved>();
+const inTime = timedLaws<State, Message, Durable, PaxosObserved>();
+const lawsOn = lawsOfEach<State, Message, Durable, PaxosObserved>();
+const onClaim = <C extends keyof Claims>(claim: C) => lawsOn((moment) => claimed(moment, claim));
+const onProposal = lawsOn(proposalsIn);
+const onEffect = lawsOn(({ effects }) => effects);
+
+/** This many timeouts without a leader, and heartbeats or pauses without a decision, are not chance. */
+const ELECTIONS = 30;
+const DECISIONS = 100;
+
+const LAWS = {
+  /** Quorums never accept two values in a slot: the property that Paxos exists for. Counted by the observer. */
+  Agreement: onClaim('votes').always('PMS §2.1; PMMC', ({ slot, ballot, key, value }, _node, observed) => {
+    const record = recordAt(observed, slot);
+    const { chosen } = record;
+    if (chosen === null || chosen.key === key) return null;
+    if (!isTrueQuorumOf(membersOf(observed, slot), votersFor(record, ballot, key))) return null;
+    return { slot, first: chosen.value, firstBallot: chosen.ballot, second: value, secondBallot: ballot };
+  }),
+
+  /** Replicas never learn different values for a slot. */
+  LogAgreement: onClaim('learns').always('PMMC, invariants of replicas', (terms, node, observed) =>
+    unlike(recordAt(observed, terms.slot).learned!, node, terms),
+  ),
+
+  /** The sequences of executed slots are prefixes of one another. */
+  PrefixExec: onClaim('applies').always('PMMC, invariants of replicas', (terms, node, observed) =>
+    unlike(recordAt(observed, terms.slot).applied!, node, terms),
+  ),
+
+  /** A command with a session is executed in one slot only, however often it is decided. */
+  ExactlyOnce: onClaim('applies').always('PMMC, replica: perform', (terms, node, observed) => {
+    const { client, session, seq, slot, executed, value } = terms;
+    if (!executed || session === null || client === null || seq < 1) return null;
+    const first = executedIn(observed, client, seq);
+    if (first === 0 || first === slot) return null;
+    return { node, client, seq, first: Math.min(first, slot), again: Math.max(first, slot), value };
+  }),
+
+  /** A read reflects everything that was decided when it was asked. Local reads promise nothing, and break this. */
+  ReadSafety: onClaim('reads').always('PML §5.2', ({ op, slot }, node, { reads }) => {
+    const decided = reads[op];
+    return decided !== undefined && slot < decided ? { op, node, slot, decided } : null;
+  }),
+
+  /** A server that answers by lease is the leader of the highest ballot at that moment. */
+  Lease: onClaim('reads').always('PML §5.2', ({ mode, ballot }, node, _observed, { world }) => {
+    const newer = mode === 'lease' ? leadersOf(world).find((leader) => leader.ballot > ballot) : undefined;
+    return newer === undefined ? null : { node, ballot, leader: newer.env.self, leaderBallot: newer.ballot };
+  }),
+
+  SlotValue: onProposal.always('PMS §2.2, P2, one value a ballot and slot', (proposed, node, observed) => {
+    const { slot, ballot, key, value } = proposed;
+    const first = recordAt(observed, slot).proposals[ballot];
+    return first === undefined || first.key === key ? null : { slot, ballot, first: first.value, second: value, node };
+  }),
+
+  /** M3: a proposal repeats the value that was chosen in its slot in a smaller ballot. */
+  PrepareComplete: onProposal.always('PMMC, invariants of commanders', (proposed, node, observed) => {
+    const { slot, ballot, key, value } = proposed;
+    const { chosen } = recordAt(observed, slot);
+    if (chosen === null || chosen.ballot >= ballot || chosen.key === key) return null;
+    return { node, slot, ballot, value, chosen: chosen.value, chosenBallot: chosen.ballot };
+  }),
+
+  /** P2c: no other value was, or can still be, chosen in a smaller ballot. */
+  VotesSafe: onProposal.always('PMS §2.2, P2c', ({ slot, ballot, key, value }, node, observed, { world }) => {
+    const record = recordAt(observed, slot);
+    const members = membersOf(observed, slot);
+    return firstViolation(Object.entries(record.proposals), ([lower, other]) => {
+      const otherBallot = Number(lower);
+      if (otherBallot >= ballot || other.key === key) return null;
+      const voters = votersFor(record, otherBallot, other.key);
+      const could = members.filter((id) => voters.includes(id) || mayVote(world, id, slot, otherBallot));
+      return isTrueQuorumOf(members, could)
+        ? { node, slot, ballot, value, other: other.value, otherBallot, could }
+        : null;
+    });
+  }),
+
+  /** P2a: a proposal rests on the promises of a quorum, which are on disk. */
+  PromisedByQuorum: onProposal.always('PMS §2.2, phase 2a', ({ slot, ballot }, node, observed, { world }) => {
+    const members = membersOf(observed, slot);
+    const promised = members.filter((id) => {
+      const disk = diskOf(world.nodes[id]);
+      return disk !== null && (promisedAt(disk, slot) >= ballot || slot <= disk.accepted.base);
+    });
+    return isTrueQuorumOf(members, promised) ? null : { node, slot, ballot, promised, members };
+  }),
+
+  /** Counted from the disks, not taken from the proposer. */
+  CommittedOnQuorum: onClaim('chosen').always('PMS §2.3', (proposed, _node, observed, { world }) => {
+    const { slot, ballot, key, value } = proposed;
+    const members = membersOf(observed, slot);
+    const holders = members.filter((id) => {
+      const disk = diskOf(world.nodes[id]);
+      const vote = disk === null ? null : inSlot(disk.accepted, slot);
+      return vote === null ? slot <= (disk?.accepted.base ?? 0) : vote.ballot >= ballot && valueKey(vote.value) === key;
+    });
+    return isTrueQuorumOf(members, holders) ? null : { slot, ballot, value, holders, members };
+  }),
+
+  /** PMMC, replica: WINDOW: the members of slot s are those that the slots up to s - WINDOW name. */
+  ConfigWindow: always('PMMC, replica: WINDOW', (moment, _was, observed) => {
+    const wrong = firstViolation(claimed(moment, 'chosen'), ({ slot, members }) => misplaced(observed, slot, members));
+    if (wrong !== null) return wrong;
+    return firstViolation(claimed(moment, 'learns'), ({ slot, value }) => {
+      if (!value.startsWith('members ') || recordAt(observed, slot).learned?.by !== moment.node) return null;
+      for (let later = slot + observed.window; later <= observed.slots.length; later += 1) {
+        const found = misplaced(observed, later, recordAt(observed, later).countedAmong);
+        if (found !== null) return found;
+      }
+      return null;
+    });
+  }),
+
+  /** Slots are executed in order. */
+  NoGapApply: always('PMMC, replica: perform', ({ node, effects }, was) => {
+    let after = node === null ? null : (memoryOf(was.nodes[node])?.applied ?? null);
+    if (after === null) return null;
+    for (const effect of effects) {
+      if (effect.type !== 'fact' || effect.fact.type !== 'claims') continue;
+      const { claim, with: terms } = effect.fact;
+      const slot = terms['slot'] as number;
+      if (claim === 'applies' && slot !== after + 1) return { node: node!, slot, after };
+      if (claim === 'applies' || claim === 'installs') after = slot;
+    }
+    return null;
+  }),
+
+  /** A ballot belongs to one server and one of its lives: after a restart it needs a new one. */
+  BallotOwner: onEffect.always('PMS §2.4, §2.5', (effect, node, observed, { world }) => {
+    if (effect.type !== 'send' || effect.message.type !== 'Prepare') return null;
+    const { ballot, toSlot: slot } = effect.message;
+    const first = (slot === null ? observed : recordAt(observed, slot)).prepares[ballot];
+    const owner = proposerOf(ballot, observed.servers);
+    const again = first !== undefined && first !== world.nodes[node]!.boots;
+    return owner !== node || again ? { ballot, slot, node, first: owner ?? '', again } : null;
+  }),
+
+  /** Also across crashes. Lists that are the same object need no comparison: most moments change neither. */
+  PromiseMonotone: always('PMS §2.5', (moment, was) => {
+    const { id: node, before: old = null, after: now = null } = changedServer(moment, was) ?? {};
+    if (node === undefined || old === null || now === null) return null;
+    if (now.promised < old.promised)
+      return { node, what: 'promise', slot: null, before: old.promised, after: now.promised };
+    const promises = old.promises === now.promises ? 0 : lastSlot(old.promises);
+    for (let slot = now.promises.base + 1; slot <= promises; slot += 1) {
+      const before = promisedAt(old, slot);
+      const after = promisedAt(now, slot);
+      if (after < before) return { node, what: 'promise', slot, before, after };
+    }
+    const votes = old.accepted === now.accepted ? 0 : lastSlot(old.accepted);
+    for (let slot = now.accepted.base + 1; slot <= votes; slot += 1) {
+      const vote = inSlot(old.accepted, slot);
+      const after = votedAt(now, slot);
+      if (vote !== null && after < vote.ballot) return { node, what: 'vote', slot, before: vote.ballot, after };
+    }
+    return null;
+  }),
+
+  /** Accepting in a ballot is also a promise: nothing smaller is accepted afterwards. */
+  VoteIsPromise: onClaim('votes').always('PMS §2.2, phase 2b', ({ slot, ballot: vote }, node, _observed, { world }) => {
+    const kept = latestOf(world.nodes[node]);
+    const promised = kept === null || slot <= kept.accepted.base ? vote : promisedAt(kept, slot);
+    return promised < vote ? { node, slot, vote, promised } : null;
+  }),
+
+  /** A ballot, promise or vote is on disk before any message mentions it. */
+  MessageOnDisk: always('PMS §2.5', ({ node, effects }, was) => {
+    if (node === null || effects.length === 0) return null;
+    let disk: ServerDurable | null = diskOf(was.nodes[node]);
+    for (const effect of effects) {
+      if (effect.type === 'persist') disk = effect.durable.kind === 'server' ? effect.durable : null;
+      if (effect.type !== 'send') continue;
+      const { to, message } = effect;
+      const spoken = unbacked(message, disk);
+      if (spoken !== null) return { node, to, message: message.type, ...spoken };
+    }
+    return null;
+  }),
+
+  /** Every slot below a leader's next one is decided or in progress: a gap would block all later slots. */
+  HolesFilled: always('PMS §3; PML §4.2', (moment, was) => {
+    const state = memoryOf(recordChange(moment, was)?.after);
+    if (state?.role !== 'leading' || isPerSlot(state.env)) return null;
+    const { env, ballot, commitUpTo, nextSlot, proposals, decided } = state;
+    for (let slot = commitUpTo + 1; slot < nextSlot; slot += 1)
+      if (proposals[slot] === undefined && inSlot(decided, slot) === null)
+        return { node: env.self, ballot, slot, nextSlot };
+    return null;
+  }),
+
+  /** Liveness: servers that can elect a leader do so before long, because random timeouts separate rivals. */
+  LeaderInTime: inTime(
+    'PMS §2.4; PMMC',
+    ({ liveness }) => liveness.orphanedSince != null,
+    ({ liveness }) => liveness.orphanedSince,
+    ({ env }) => ELECTIONS * amount(env, 'electionTimeout'),
+    (_state, since, { liveness: { group } }) => ({ group, since }),
+  ),
+
+  /** Liveness: a proposal that can be decided is decided before long. */
+  DecidedInTime: inTime(
+    'PMS §2.4; PMMC, liveness',
+    ({ liveness }) => Object.keys(liveness.stuck).length > 0,
+    ({ liveness }, node) => liveness.stuck[node]?.since,
+    ({ env }) => DECISIONS * Math.max(amount(env, 'heartbeat'), amount(env, 'backOff')),
+    ({ env: { self: node } }, since, { liveness }) => ({ node, slot: liveness.stuck[node]!.slot, since }),
+  ),
+
+  Elected: sometimes('PMMC, leader: adopted', (moment) => {
+    const ballot = begunEpoch(moment);
+    return ballot === null ? null : { leader: moment.node!, ballot };
+  }),
+
+  /** A client's command was decided and executed. */
+  Decided: onClaim('applies').sometimes('PMMC, replica: perform', ({ slot, value, seq }, node) =>
+    seq > 0 ? { node, slot, value } : null,
+  ),
+
+  Answered: sometimes('PMMC, clients', clientAnswered),
+};
+
+export type LawTerms = LawTermsOf<typeof LAWS>;
+export type PaxosLaw = keyof LawTerms;
+
+export const MULTI_PAXOS_LAWS = lawsFromTable(LAWS);
+
+function unlike(first: FirstProposal, node: NodeId, { slot, key, value }: NamedValue & { readonly slot: number }) {
+  return first.key === key ? null : { node, slot, value, first: first.by, firstValue: first.value };
+}
+
+const NOTHING: readonly ProposedValue[] = [];
+
+/** The proposals of this moment: as sent, or as claimed where there was no receiver. */
+function proposalsIn({ effects }: PaxosMoment): readonly ProposedValue[] {
+  let found: ProposedValue[] | null = null;
+  for (const effect of effects) {
+    let proposed: ProposedValue | null = null;
+    if (effect.type === 'send' && effect.message.type === 'Accept') {
+      const { slot, ballot } = effect.message;
+      const { key, value } = namedValue(effect.message.value);
+      proposed = { slot, ballot, key, value };
+    } else if (effect.type === 'fact' && effect.fact.type === 'claims' && effect.fact.claim === 'proposes')
+      proposed = effect.fact.with as unknown as ProposedValue;
+    if (proposed === null) continue;
+    const { slot, ballot, key } = proposed;
+    if (!(found ?? NOTHING).some((one) => one.slot === slot && one.ballot === ballot && one.key === key))
+      (found ??= []).push(proposed);
+  }
+  return found ?? NOTHING;
+}
+
+/** By its disk: it has promised nothing larger, and has not compacted the slot. */
+function mayVote(world: PaxosWorld, id: NodeId, slot: number, ballot: Ballot): boolean {
+  const disk = diskOf(world.nodes[id]);
+  return disk === null || (promisedAt(disk, slot) <= ballot && slot > disk.accepted.base);
+}
+
+/** null: the members are not known, or they are the right ones. */
+function misplaced(observed: PaxosObserved, slot: number, members: readonly NodeId[] | null) {
+  const expected = membersOf(observed, slot);
+  if (members === null || (expected.length === members.length && expected.every((id) => members.includes(id))))
+    return null;
+  const config = observed.configs.findLast((known) => known.slot + observed.window <= slot)?.slot ?? 0;
+  return { slot, members, expected, config };
+}
+
+function votedAt({ accepted }: Pick<ServerDurable, 'accepted'>, slot: number): Ballot {
+  return inSlot(accepted, slot)?.ballot ?? 0;
+}
+
+/** The ballot that a message mentions, where the disk has only a smaller one. Slots in the snapshot count as stored. */
+function unbacked(message: Message, disk: ServerDurable | null) {
+  if (message.type !== 'Prepare' && message.type !== 'PrepareReply' && message.type !== 'AcceptReply') return null;
+  const { type, ballot } = message;
+  const slot = type === 'AcceptReply' ? message.slot : message.toSlot;
+  if (disk !== null && slot !== null && slot <= disk.accepted.base) return null;
+  const known = type === 'AcceptReply' ? votedAt : slot === null ? largest : promisedAt;
+  const onDisk = disk === null ? 0 : Math.max(known(disk, slot!), type === 'Prepare' && slot === null ? disk.round : 0);
+  return onDisk < ballot ? { slot, ballot, disk: onDisk } : null;
+}
+
+/** The largest ballot that is promised for any slot. */
+function largest({ promised, promises }: ServerDurable): Ballot {
+  return promises.items.reduce<number>((most, ballot) => Math.max(most, ballot ?? 0), promised);
+}

@@ -1,0 +1,113 @@
+/**
+ * What the observer sees of servers; and since when a leader or a decision is missing, among servers that can reach
+ * each other: Paxos promises progress only to those.
+ */
+import { withoutKey } from '#base/table.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
+import type { Moment, World } from '#model/world.ts';
+import { changesTiming } from '#protocols/kit/interference.ts';
+import { claimsOf } from '#protocols/kit/verify/claims.ts';
+import { connectivityChanged, connectedGroup, isMajority, isFastEnough } from '#protocols/kit/verify/connectivity.ts';
+import { memoryOf } from '#protocols/kit/verify/records.ts';
+import { membersNow } from '#protocols/multi-paxos/node/configuration.ts';
+import type { Claims } from '#protocols/multi-paxos/node/notes.ts';
+import { amount, hasLeader } from '#protocols/multi-paxos/node/settings.ts';
+import type { Durable, Message, ServerState, State } from '#protocols/multi-paxos/node/state.ts';
+
+export type PaxosWorld = World<State, Message, Durable>;
+export type PaxosMoment = Moment<State, Message, Durable>;
+
+export const claimed = claimsOf<Claims>();
+
+/** The memory of every server that is up. */
+export function statesOf({ nodes }: Pick<PaxosWorld, 'nodes'>): readonly ServerState[] {
+  const states: ServerState[] = [];
+  for (const id in nodes) {
+    const state = memoryOf(nodes[id]);
+    if (state !== null) states.push(state);
+  }
+  return states;
+}
+
+/** Every server that believes to lead. */
+export function leadersOf(world: PaxosWorld): readonly ServerState[] {
+  return statesOf(world).filter(({ role }) => role === 'leading');
+}
+
+/** The leader of the highest ballot; null: no server believes to lead. */
+export function topLeader(world: PaxosWorld): ServerState | null {
+  return first(leadersOf(world), 'ballot');
+}
+
+/** The running server that knows the most decided slots; null: none is up. */
+export function mostAdvanced(world: PaxosWorld): ServerState | null {
+  return first(statesOf(world), 'commitUpTo');
+}
+
+function first(states: readonly ServerState[], by: 'ballot' | 'commitUpTo'): ServerState | null {
+  return states.reduce<ServerState | null>((top, state) => (top !== null && top[by] >= state[by] ? top : state), null);
+}
+
+/** True for more than half of the members, whatever rules are switched off. */
+export function isTrueQuorumOf(members: readonly NodeId[], agree: readonly NodeId[]): boolean {
+  return isMajority(members, (id) => agree.includes(id));
+}
+
+/** Missing progress: no leader though one could be elected, or an open proposal though a quorum could decide it. */
+export interface Liveness {
+  /** Servers that are up, have correct clocks, and can all reach each other. */
+  readonly group: readonly NodeId[];
+  /** Since when there is no leader although the group could elect one; null: there is one, or it could not. */
+  readonly orphanedSince: Millis | null;
+  /** Proposers of the group with open proposals: the slot, and since when it has not changed. */
+  readonly stuck: { readonly [node: NodeId]: { readonly slot: number; readonly since: Millis } };
+}
+
+export const INITIAL_LIVENESS: Liveness = { group: [], orphanedSince: null, stuck: {} };
+
+export function observeLiveness(known: Liveness, moment: PaxosMoment, was: PaxosWorld): Liveness {
+  if (changesTiming(moment, was)) return { ...known, orphanedSince: null, stuck: {} };
+  const group = connectivityChanged(moment, was) ? groupIn(moment.world) : known.group;
+  const same = group === known.group || group.join() === known.group.join();
+  return observeStuck(observeOrphans(same ? known : { ...INITIAL_LIVENESS, group }, moment, was), moment);
+}
+
+/** Empty on a network that is too slow for the timeouts. */
+function groupIn(world: PaxosWorld): readonly NodeId[] {
+  const states = statesOf(world);
+  const env = states[0]?.env;
+  if (env === undefined || world.network.latency[1] * 2 >= amount(env, 'backOff')) return [];
+  if (!isFastEnough(world, amount(env, 'heartbeat'), amount(env, 'electionTimeout'))) return [];
+  const servers = states.map((state) => state.env.self);
+  return connectedGroup(world, servers);
+}
+
+function observeOrphans(liveness: Liveness, { node, world }: PaxosMoment, was: PaxosWorld): Liveness {
+  const after = node === null ? null : memoryOf(world.nodes[node]);
+  const before = node === null ? null : memoryOf(was.nodes[node]);
+  const known = liveness.orphanedSince !== null;
+  const same = known ? after?.role === before?.role && after?.commitUpTo === before?.commitUpTo : after === before;
+  const orphaned = same ? known : isOrphaned(liveness.group, world);
+  return orphaned === known ? liveness : { ...liveness, orphanedSince: orphaned ? world.now : null };
+}
+
+function isOrphaned(group: readonly NodeId[], world: PaxosWorld): boolean {
+  if (group.length === 0 || leadersOf(world).length > 0) return false;
+  const state = mostAdvanced(world);
+  if (state === null || !hasLeader(state.env) || !group.includes(state.env.self)) return false;
+  return isTrueQuorumOf(membersNow(state), group);
+}
+
+function observeStuck(liveness: Liveness, { node, world }: PaxosMoment): Liveness {
+  const state = node === null ? null : memoryOf(world.nodes[node]);
+  if (state === null) return liveness;
+  const { group, stuck } = liveness;
+  const { env, role, proposals, queue, commitUpTo } = state;
+  const known = stuck[env.self];
+  const open = Object.keys(proposals).length > 0 || queue.length > 0;
+  const mayPropose = !hasLeader(env) || role === 'leading';
+  if (!open || !mayPropose || !group.includes(env.self) || !isTrueQuorumOf(membersNow(state), group))
+    return known === undefined ? liveness : { ...liveness, stuck: withoutKey(stuck, env.self) };
+  const slot = commitUpTo + 1;
+  return known?.slot === slot ? liveness : { ...liveness, stuck: { ...stuck, [env.self]: { slot, since: world.now } } };
+}

@@ -1,0 +1,295 @@
+/**
+ * What the observer remembers, for the laws: who promised, proposed and voted in each ballot, hence what was chosen,
+ * and since when proposers have waited. Folded from what servers claim and what is on their disks.
+ */
+import { append, at, items, replace, sequence } from '#base/sequence.ts';
+import { withoutKey } from '#base/table.ts';
+import { nodeOf } from '#model/choice-nodes.ts';
+import type { Observer } from '#model/plugin.ts';
+import { ruleOn, shallowEqual, type Draft, type Fact, type Millis, type NodeId, type OpId } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Moment, World } from '#model/world.ts';
+import { proposerOf, type Ballot } from '#protocols/ballots/node/ballot.ts';
+import { changesTiming, isInterference } from '#protocols/kit/interference.ts';
+import { claimsOf } from '#protocols/kit/verify/claims.ts';
+import { isHealthy, isLinkHealthy } from '#protocols/kit/verify/connectivity.ts';
+import { recordChange, diskOf, latestOf, memoryOf } from '#protocols/kit/verify/records.ts';
+import { isQuorum, type Roles } from '#protocols/paxos/node/roles.ts';
+import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
+import type { Claims } from '#protocols/paxos/node/notes.ts';
+import { amount } from '#protocols/paxos/node/settings.ts';
+import type { Proposal, Durable, Message, ServerState, State, Value } from '#protocols/paxos/node/state.ts';
+
+export type PaxosWorld = World<State, Message, Durable>;
+export type PaxosMoment = Moment<State, Message, Durable>;
+
+export const claimed = claimsOf<Claims>();
+
+/** All events of one ballot. */
+export type BallotRecord = Readonly<typeof BLANK>;
+
+const BLANK = {
+  ballot: 0,
+  owner: null as NodeId | null,
+  promises: [] as readonly PromiseRecord[],
+  proposals: [] as readonly Omit<Claims['proposes'], 'ballot'>[],
+  votes: [] as readonly { readonly node: NodeId; readonly value: Value }[],
+  refusals: [] as readonly NodeId[],
+  /** By a quorum. */
+  chosen: null as Value | null,
+};
+
+export type PromiseRecord = { readonly node: NodeId } & Omit<Claims['promises'], 'ballot'>;
+
+/** Waiting proposers: since when, and in which ballot they were then. */
+type Waiting = { readonly [proposer: NodeId]: { readonly since: Millis; readonly ballot: Ballot } };
+
+export type PaxosObserved = Readonly<ReturnType<typeof initial>>;
+
+function initial({ servers }: Pick<Scenario, 'servers'>) {
+  return {
+    /** null: no server has started yet. */
+    roles: null as Roles | null,
+    servers,
+    /** Ascending. */
+    ballots: sequence<BallotRecord>(),
+    /** Values that clients proposed or that starting disks contain. */
+    wanted: sequence<Value>(),
+    /** The first value that was chosen. */
+    chosen: null as Proposal | null,
+    /** Reads that clients wait for, and whether a value was chosen when they asked. */
+    reads: {} as { readonly [op: OpId]: boolean },
+    waiting: {} as Waiting,
+  };
+}
+
+type Next = Draft<PaxosObserved>;
+
+export const paxosObserver: Observer<State, Message, Durable, PaxosObserved> = {
+  initial,
+  observe(observed, moment, was) {
+    const next = observeVotes(observed, moment, was);
+    const waiting = observeWaiting(observed.waiting, moment, was);
+    return waiting === next.waiting ? next : { ...next, waiting };
+  },
+};
+
+/** Everything that the safety laws need; leaves out the waiting proposers. */
+export function observeVotes(observed: PaxosObserved, moment: PaxosMoment, was: PaxosWorld): PaxosObserved {
+  const next: Next = { ...observed };
+  observeBoot(next, moment, was);
+  for (const effect of moment.effects) {
+    if (effect.type === 'fact') observeFact(next, moment.node!, effect.fact);
+    else if (effect.type === 'reply') next.reads = withoutKey(next.reads, effect.op);
+    else if (effect.type !== 'invoke' || !isPaxosCommand(effect.command)) continue;
+    else if (effect.command.op === 'propose') next.wanted = append(next.wanted, effect.command.value);
+    else next.reads = { ...next.reads, [effect.op]: next.chosen !== null };
+  }
+  const torn = tornVote(moment, was);
+  if (torn !== null) withVote(next, torn.node, torn);
+  return shallowEqual(observed, next) ? observed : next;
+}
+
+/** A vote on a starting disk counts as cast, and its value as proposed, before the run. */
+function observeBoot(next: Next, { node, world }: PaxosMoment, was: PaxosWorld): void {
+  const record = node === null ? undefined : world.nodes[node];
+  const state = memoryOf(record);
+  if (state === null || memoryOf(was.nodes[node!]) !== null) return;
+  next.roles ??= state.roles;
+  const { vBal, vVal = null } = (record!.boots === 1 ? diskOf(was.nodes[node!]) : null) ?? {};
+  if (vVal === null) return;
+  next.wanted = append(next.wanted, vVal);
+  withVote(next, node!, { ballot: vBal!, value: vVal });
+}
+
+function observeFact(next: Next, node: NodeId, fact: Fact): void {
+  if (fact.type !== 'claims') return;
+  const terms = fact.with as never;
+  if (fact.claim === 'votes') withVote(next, node, terms);
+  const added = ADDED[fact.claim as keyof Claims];
+  if (added !== undefined) change(next, fact.with['ballot'] as Ballot, (record) => added(record, node, terms));
+}
+
+type Added = Partial<BallotRecord> | null;
+
+/** What a claim adds to the record of its ballot; null: nothing new. */
+const ADDED: { readonly [C in keyof Claims]?: (record: BallotRecord, node: NodeId, terms: Claims[C]) => Added } = {
+  promises({ promises }, node, { vBal, vVal }) {
+    if (promises.some((one) => one.node === node && one.vBal === vBal && one.vVal === vVal)) return null;
+    return { promises: [...promises, { node, vBal, vVal }] };
+  },
+  proposes: ({ proposals }, _node, { ballot: _, ...proposal }) => ({ proposals: [...proposals, proposal] }),
+  refuses: ({ refusals }, node) => (refusals.includes(node) ? null : { refusals: [...refusals, node] }),
+};
+
+type NewVote = Proposal & { readonly node: NodeId };
+
+/** A vote counts as soon as it is on disk: the step may be torn before the acceptor sends anything. */
+function tornVote(moment: PaxosMoment, was: PaxosWorld): NewVote | null {
+  if (moment.choice === null || !('cut' in moment.choice)) return null;
+  const change = recordChange(moment, was);
+  const env = memoryOf(change?.before)?.env;
+  if (change === null || env === undefined || !ruleOn(env, 'separate-ballot-variables')) return null;
+  const before = diskOf(change.before);
+  const after = diskOf(change.after);
+  if (after === null || after.vVal === null || (after.vBal === before?.vBal && after.vVal === before.vVal)) return null;
+  return { node: change.id, ballot: after.vBal, value: after.vVal };
+}
+
+const NONE: readonly never[] = [];
+
+/** Votes that were cast in this moment, including those of a torn step. */
+export function newVotes(moment: PaxosMoment, was: PaxosWorld): readonly NewVote[] {
+  const said = claimed(moment, 'votes');
+  if (said.length > 0) return said.map((vote) => ({ ...vote, node: moment.node! }));
+  const torn = tornVote(moment, was);
+  return torn === null ? NONE : [torn];
+}
+
+function withVote(next: Next, node: NodeId, { ballot, value }: Proposal): void {
+  change(next, ballot, (record) => {
+    if (record.votes.some((vote) => vote.node === node && vote.value === value)) return null;
+    const votes = [...record.votes, { node, value }];
+    if (record.chosen !== null || !isChosenBy(next, votersFor({ votes }, value))) return { votes };
+    next.chosen ??= { ballot, value };
+    return { votes, chosen: value };
+  });
+}
+
+/** Counted by the observer. */
+export function isChosenBy({ roles }: PaxosObserved, voters: readonly NodeId[]): boolean {
+  return roles !== null && isQuorum(roles, 2, (id) => voters.includes(id));
+}
+
+/** Who voted for that value. */
+export function votersFor(record: Pick<BallotRecord, 'votes'> | null, value: Value | null): readonly NodeId[] {
+  return (record?.votes ?? []).filter((vote) => vote.value === value).map(({ node }) => node);
+}
+
+/** The vote in the highest ballot that these promises report; null: they report none. */
+export function highestVote(promises: readonly PromiseRecord[]): PromiseRecord | null {
+  const votes = promises.filter(({ vVal }) => vVal !== null).toSorted((a, b) => b.vBal - a.vBal);
+  return votes[0] ?? null;
+}
+
+/** The index of a ballot in the ordered list, or where it would be inserted; usually near the end. */
+export function positionOf({ ballots }: PaxosObserved, ballot: Ballot): number {
+  let place = ballots.length;
+  while (place > 0 && at(ballots, place - 1)!.ballot >= ballot) place -= 1;
+  return place;
+}
+
+/** null: no event of that ballot is known. */
+export function recordOf(observed: PaxosObserved, ballot: Ballot): BallotRecord | null {
+  const record = at(observed.ballots, positionOf(observed, ballot));
+  return record?.ballot === ballot ? record : null;
+}
+
+function change(next: Next, ballot: Ballot, made: (record: BallotRecord) => Added): void {
+  const { ballots, servers } = next;
+  const place = positionOf(next, ballot);
+  const known = recordOf(next, ballot);
+  const record = known ?? { ...BLANK, ballot, owner: proposerOf(ballot, servers) };
+  const added = made(record);
+  if (added === null) return;
+  const more = { ...record, ...added };
+  if (known !== null) next.ballots = replace(ballots, place, more);
+  else if (place === ballots.length) next.ballots = append(ballots, more);
+  // A ballot below one that is known already: rare, so the list is made anew.
+  else
+    next.ballots = items(ballots)
+      .toSpliced(place, 0, more)
+      .reduce((all, one) => append(all, one), sequence<BallotRecord>());
+}
+
+/**
+ * Since when a proposer has had all that it needs: a waiting client, quorums for both phases within reach, and no
+ * faults. Paxos does not guarantee progress (FLP), but with back-off a value is chosen soon.
+ */
+function observeWaiting(waiting: Waiting, moment: PaxosMoment, was: PaxosWorld): Waiting {
+  if (disturbs(moment, was)) return Object.keys(waiting).length === 0 ? waiting : {};
+  const { node, world } = moment;
+  const state = node === null ? null : memoryOf(world.nodes[node]);
+  if (state === null) return waiting;
+  if (state.chosen !== null || state.requests.length === 0) return withoutKey(waiting, node!);
+  if (waiting[node!] !== undefined || !isAble(world, state)) return waiting;
+  return { ...waiting, [node!]: { since: world.now, ballot: state.ballot } };
+}
+
+/** All that were waiting start again from now. */
+function disturbs(moment: PaxosMoment, was: PaxosWorld): boolean {
+  const { choice, world, node } = moment;
+  if (world.links !== was.links || world.network !== was.network || changesTiming(moment, was)) return true;
+  // A torn step, or an exception in the node's code.
+  const fell = node !== null && was.nodes[node]?.status !== world.nodes[node]?.status;
+  return fell || (isInterference(choice) && nodeOf(choice!) !== null);
+}
+
+/** Quorums for both phases are up and answer within a timeout. */
+function isAble(world: PaxosWorld, { env, roles }: ServerState): boolean {
+  const { loss, latency } = world.network;
+  if (loss > 0 || latency[1] * 4 > amount(env, 'phaseTimeout')) return false;
+  const answers = (id: NodeId) => isHealthy(world, id) && (id === env.self || isLinkHealthy(world, env.self, id));
+  return answers(env.self) && isQuorum(roles, 1, answers) && isQuorum(roles, 2, answers);
+}
+
+/**
+ * Why a value is not safe at a ballot (Voting.tla, SafeAt): another one was, or can still be, chosen in a lower ballot.
+ * The observer sees all votes and promises; a proposer has to ask a quorum.
+ */
+export type UnsafeReason = Readonly<{ below: Ballot; rivals: readonly NodeId[] }>;
+
+/**
+ * null: it is safe. Searches down to the last ballot in which the value got a vote: by induction it was safe there. Of
+ * the ballots without events only the highest matters, because it is the hardest to rule out. `value` null: a value
+ * without votes.
+ */
+export function unsafeAt(
+  world: PaxosWorld,
+  observed: PaxosObserved,
+  ballot: Ballot,
+  value: Value | null,
+): UnsafeReason | null {
+  let next = ballot - 1;
+  let unheard: UnsafeReason | null = null;
+  for (let place = positionOf(observed, ballot) - 1; next > 0; place -= 1) {
+    const record = place < 0 ? undefined : at(observed.ballots, place);
+    const between = record?.ballot === next ? null : rivalsIn(world, observed, next, value);
+    if (between !== null) unheard ??= { below: next, rivals: between };
+    if (record === undefined) return unheard;
+    const rivals = rivalsIn(world, observed, record.ballot, value);
+    if (rivals !== null) return { below: record.ballot, rivals };
+    if (record.votes.some((vote) => vote.value === value)) return unheard;
+    next = record.ballot - 1;
+  }
+  return unheard;
+}
+
+/** A quorum that voted for another value in that ballot, or still can; null: there is none. */
+function rivalsIn(
+  world: PaxosWorld,
+  observed: PaxosObserved,
+  ballot: Ballot,
+  value: Value | null,
+): readonly NodeId[] | null {
+  const { roles } = observed;
+  if (roles === null) return null;
+  const votes = recordOf(observed, ballot)?.votes ?? [];
+  const isRival = (id: NodeId) => {
+    const own = votes.find((vote) => vote.node === id);
+    return own === undefined ? (latestOf(world.nodes[id])?.promised ?? 0) <= ballot : own.value !== value;
+  };
+  return isQuorum(roles, 2, isRival) ? roles.acceptors.filter(isRival) : null;
+}
+
+/**
+ * The values that are safe to propose in a ballot: any, or those listed. Empty: none is certain while lower ballots are
+ * open.
+ */
+export function safeValues(world: PaxosWorld, observed: PaxosObserved, ballot: Ballot): 'any' | readonly Value[] {
+  if (unsafeAt(world, observed, ballot, null) === null) return 'any';
+  const values = new Set<Value>();
+  for (let place = positionOf(observed, ballot) - 1; place >= 0; place -= 1)
+    for (const { value } of at(observed.ballots, place)!.votes) values.add(value);
+  return [...values].filter((value) => unsafeAt(world, observed, ballot, value) === null);
+}

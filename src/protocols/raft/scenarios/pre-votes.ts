@@ -1,0 +1,64 @@
+/** Elections that real systems had trouble with: one rule about pre-votes or the election timer is off in each. */
+import { DEFAULT_NETWORK } from '#model/trace.ts';
+import { FIXED_LATENCY, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { RaftLaw } from '#protocols/raft/verify/properties.ts';
+import type { RaftRule } from '#protocols/raft/verify/rules.ts';
+
+export const PRE_VOTE_SPECS = {
+  /** n2 lacks an entry, and messages are slow: the seed lets it stand whenever n3 is about to win. */
+  'pre-vote-log-behind': {
+    seed: 216,
+    servers: servers(3),
+    clients: [],
+    network: { ...DEFAULT_NETWORK, latency: [45, 45] },
+    disks: {
+      n1: { currentTerm: 1, log: [1, 1] },
+      n2: { currentTerm: 1, log: [1] },
+      n3: { currentTerm: 1, log: [1, 1] },
+    },
+    off: ['pre-vote-checks-log'],
+    plan: '5ms crash n1',
+    until: 5_000,
+    breaks: 'LeaderInTime',
+  },
+  /** n3 does not know that it is a voter by now, so it never stands itself; n1 needs its vote. */
+  'pre-vote-last-leader': {
+    servers: servers(3),
+    config: { voters: 'n1,n2', sessions: false },
+    network: FIXED_LATENCY,
+    off: ['pre-vote-for-last-leader'],
+    plan: `
+      20ms  fire n1 election
+      200ms request c1>n1 put x 1
+      300ms request c1>n1 add n3
+      345ms cut n1>n3
+      400ms crash n2
+      900ms mend n1>n3`,
+    until: 6_000,
+    breaks: 'LeaderInTime',
+  },
+  /** What n3 answers never arrives, so it is asked for the same entry again and again. */
+  'refused-append': {
+    servers: servers(3),
+    clients: [],
+    config: { heartbeat: 100 },
+    network: FIXED_LATENCY,
+    disks: { n1: { currentTerm: 1, log: [1, 1] }, n2: { currentTerm: 1, log: [1, 1] } },
+    off: ['refused-append-counts'],
+    plan: `
+      5ms  cut n3>n1
+      20ms fire n1 election`,
+    until: 1_500,
+    breaks: 'TimeoutSinceLeader',
+  },
+  'leader-leaves-in-vain': {
+    off: ['transfer-skips-pre-vote'],
+    plan: `
+      20ms  fire n1 election
+      200ms request c1>n1 put x 1
+      580ms request n1 stop
+      600ms request c1 put y 2`,
+    until: 1_400,
+    breaks: 'TransferInTime',
+  },
+} satisfies { readonly [id: string]: LessonSpec<RaftRule, RaftLaw> };

@@ -1,0 +1,125 @@
+/** English for the laws: what each promises, and how its violation reads with the nodes, terms and indices of the moment. */
+import { list } from '#protocols/kit/strings/en-phrases.ts';
+import { lawTexts } from '#protocols/kit/strings/texts.ts';
+import type { LawTerms } from '#protocols/raft/verify/properties.ts';
+
+const CHANGED = {
+  term: 'The term',
+  vote: 'The vote',
+  commitIndex: 'The commit index',
+  matchIndex: 'The match index',
+} as const;
+
+/** What a log has at an index. */
+function holds(term: number | null): string {
+  return term === null ? 'no entry there' : `an entry of term ${term} there`;
+}
+
+const held = (value: string | number) => (typeof value === 'number' ? `an entry of term ${value}` : value);
+
+export const englishLaws = lawTexts<LawTerms>(
+  {
+    ElectionSafety: `At most one leader per term
+      Two servers never lead in the same term.`,
+    VoteOnce: `At most one vote per term
+      A server never votes for two candidates in the same term, even after a restart.`,
+    LogMatching: `Logs that share an entry are equal up to it
+      If two logs have an entry with the same index and term, all entries before it are equal, too.`,
+    LeaderAppendOnly: `Leaders only append to their logs
+      A leader never deletes or overwrites an entry of its own log.`,
+    LeaderCompleteness: `New leaders have every committed entry
+      Once an entry is committed, the leader of every later term has it.`,
+    StateMachineSafety: `All servers apply the same entries
+      No two servers commit or apply different entries at the same index.`,
+    CommitInLog: `Snapshot ≤ applied ≤ committed ≤ last index
+      On each server the snapshot, the last applied, the last committed and the last entry of the log are in this order.`,
+    CommittedOnQuorum: `Committed entries are on a majority of disks
+      A committed entry is on the disks of a majority of the voters.`,
+    Electable: `Electable servers have every committed entry
+      No server that lacks a committed entry could win an election with what is on the disks now.`,
+    Monotone: `Terms and votes never go back
+      Terms, commit indices and match indices never decrease, and a vote does not change within a term.`,
+    MatchTruth: `Confirmed entries are on the follower’s disk
+      A follower’s disk has every entry up to the match index that the leader keeps for it.`,
+    MessageOnDisk: `Term and vote are on disk before they are sent
+      A server sends no term and no vote that is not on its disk.`,
+    OneConfiguration: `One configuration change at a time
+      Each configuration is committed before the next one begins, and the majorities of two consecutive ones share a server.`,
+    ReadSafety: `Reads are never stale
+      A read reflects every entry that was committed when the client sent it.`,
+    Lease: `Only the newest leader reads by lease
+      A server that answers a read by lease is the newest leader at that moment. This needs clocks within the drift bound, and no election timer that is fired early by hand.`,
+    ExactlyOnce: `Each command is executed once
+      A command of a session is executed once, even if it is sent several times.`,
+    NoNeedlessElection: `No election while a majority hears the leader
+      A leader that reaches a majority without interruption remains leader.`,
+    TimeoutSinceLeader: `Followers wait for an election timeout
+      After a message from its leader, a follower waits a whole election timeout before it starts an election.`,
+    LeaderInReach: `A leader without a majority steps down
+      A leader that can reach no majority steps down within a few election timeouts.`,
+    LeaderInTime: `A connected majority elects a leader
+      Servers that can elect a leader do so within a limited time.`,
+    TransferInTime: `A leadership transfer succeeds
+      In a working cluster, the target of a transfer becomes leader within two election timeouts.`,
+    OwnTermCommits: `A leader commits an entry of its own term
+      A leader that reaches a majority without interruption commits an entry of its own term within a few election timeouts.`,
+    Elected: `A leader was elected
+      A server won an election.`,
+    Committed: `A command was committed
+      A client’s command was committed and applied.`,
+    Answered: `A client was answered
+      An operation of a client succeeded.`,
+  },
+  {
+    ElectionSafety: ({ term, first, second }) => `${first} and ${second} both lead term ${term}.`,
+    VoteOnce: ({ node, term, first, second }) =>
+      `${node} voted for ${first} in term ${term}, and now for ${second} in the same term.`,
+    LogMatching: ({ node, other, index, term, differs, value, otherValue }) =>
+      `${node} and ${other} both have an entry of term ${term} at index ${index}, but at index ${differs} ${node} has “${held(value)}” and ${other} has “${held(otherValue)}”.`,
+    LeaderAppendOnly: ({ leader, term, index, was, now }) =>
+      `${leader}, the leader of term ${term}, had an entry of term ${was} at index ${index}; now it has ${holds(now)}.`,
+    LeaderCompleteness: ({ leader, term, index, entryTerm, commitTerm, found }) =>
+      `Entry ${index} of term ${entryTerm} was committed in term ${commitTerm}, but ${leader}, the leader of term ${term}, has ${holds(found)}.`,
+    StateMachineSafety: ({ node, index, term, value, first, firstTerm, firstValue }) =>
+      `At index ${index} ${node} has ${value === null ? 'a snapshot' : `“${value}”`} of term ${term} as committed, but ${first} had committed “${firstValue}” of term ${firstTerm}.`,
+    CommitInLog: ({ node, snapshotIndex, lastApplied, commitIndex, lastIndex }) =>
+      `On ${node} the snapshot ends at index ${snapshotIndex}, the last applied entry is ${lastApplied}, the last committed one ${commitIndex}, and the last one in the log ${lastIndex}.`,
+    CommittedOnQuorum: ({ index, term, leader, holders, voters }) =>
+      `Entry ${index} of term ${term} is committed${leader === null ? '' : ` by ${leader}`}, but of the voters ${list(voters)} ${holders.length === 0 ? 'none' : `only ${list(holders)}`} ${holders.length > 1 ? 'have' : 'has'} it on disk.`,
+    Electable: ({ node, index, term, found, voters }) =>
+      `${list(voters)} would elect ${node}, but entry ${index} of term ${term} is committed, and ${node} has ${holds(found)}.`,
+    Monotone: ({ node, what, before, after, of }) =>
+      `${CHANGED[what]} of ${node}${of === null ? '' : ` for ${of}`} changed from ${before} to ${after}.`,
+    MatchTruth: ({ leader, follower, index, leaderTerm, followerTerm }) =>
+      `Leader ${leader} has match index ${index} for ${follower}. Its own log has ${holds(leaderTerm)}, but ${follower}’s disk has ${holds(followerTerm)}.`,
+    MessageOnDisk: ({ node, to, message, term, diskTerm, diskVote }) =>
+      `${node} sends ${message} of term ${term} to ${to}, but its disk has term ${diskTerm} and ${diskVote === null ? 'no vote' : `a vote for ${diskVote}`}.`,
+    OneConfiguration: ({ node, index, voters, other, otherVoters, why }) => {
+      if (why === 'pending')
+        return `${node} begins configuration {${voters.join(', ')}} at entry ${index} before configuration {${otherVoters.join(', ')}} of entry ${other} is committed.`;
+      if (why === 'apart')
+        return `At entry ${index} ${node} goes from configuration {${otherVoters.join(', ')}} to {${voters.join(', ')}}. Majorities of the two may share no server.`;
+      return `The snapshot of ${node} up to entry ${index} has configuration {${voters.join(', ')}}, but {${otherVoters.join(', ')}} was committed at entry ${other}.`;
+    },
+    ReadSafety: ({ op, node, index, committed }) =>
+      `When the client sent ${op}, entries up to ${committed} were committed; ${node} answers with its state at entry ${index}.`,
+    Lease: ({ node, term, leader, leaderTerm }) =>
+      `${node} answers a read by its lease of term ${term}, but ${leader} already leads term ${leaderTerm}.`,
+    ExactlyOnce: ({ node, client, seq, first, again, value }) =>
+      `${node} executes command ${seq} of ${client}, “${value}”, at indices ${first} and ${again}.`,
+    NoNeedlessElection: ({ leader, term, node, newTerm, since }) =>
+      `${leader} has led term ${term} and reached a majority for ${since} ms, but ${node} moves to term ${newTerm}.`,
+    TimeoutSinceLeader: ({ node, leader, term, left, timeout }) =>
+      `${node} has just heard from ${leader}, the leader of term ${term}, but will start an election in ${left} ms; the shortest election timeout is ${timeout} ms.`,
+    LeaderInReach: ({ leader, term, since }) =>
+      `${leader} still leads term ${term}, although it has not been able to reach a majority for ${since} ms.`,
+    LeaderInTime: ({ group, since }) => `${list(group)} can reach each other, but have had no leader for ${since} ms.`,
+    TransferInTime: ({ leader, to, term, since }) =>
+      `${leader}, the leader of term ${term}, told ${to} to take over ${since} ms ago, but no server leads a later term.`,
+    OwnTermCommits: ({ leader, term, since, commitIndex }) =>
+      `${leader} has led term ${term} and reached a majority for ${since} ms, but has committed no entry of that term; its commit index is ${commitIndex}.`,
+    Elected: ({ leader, term }) => `${leader} leads term ${term}.`,
+    Committed: ({ node, index, value }) => `${node} applied “${value}”, entry ${index}.`,
+    Answered: ({ op }) => `Operation ${op} succeeded.`,
+  },
+);

@@ -1,0 +1,104 @@
+/** English for what stands beside nodes, on messages, in panels and in the legend. */
+import type { NodeId } from '#model/protocol.ts';
+import type { LegendMark } from '#model/view.ts';
+import { asTyped } from '#protocols/kit/strings/texts.ts';
+import type { Configuration } from '#protocols/raft/node/state.ts';
+import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+
+/** The voters, both halves of a joint configuration. */
+export const voters = (now: readonly NodeId[], old: readonly NodeId[] | null) =>
+  old === null ? `{${now.join(', ')}}` : `{${old.join(', ')}} and {${now.join(', ')}} jointly`;
+
+export const englishView = {
+  none: '–',
+  roles: {
+    ...asTyped('follower', 'candidate', 'leader', 'learner', 'down'),
+    preCandidate: 'pre-candidate',
+    nonVoter: 'not a member',
+  },
+  badges: {
+    transfer: (to: NodeId) => `transfers to ${to}`,
+    catchUp: (nodes: readonly NodeId[], round: number) => `${list(nodes)} catching up, round ${round}`,
+    reads: (count: number) => `${quantity(count, 'read')} waiting`,
+    unsynced: (count: number) => `${count} not on disk`,
+  },
+  fields: {
+    ...asTyped('currentTerm', 'votedFor', 'log', 'snapshot', 'role', 'commitIndex', 'lastApplied', 'votes', 'round'),
+    leaderId: 'leader',
+    synced: 'forced to disk up to',
+    config: 'voters',
+    termStart: 'first index of its term',
+    lease: 'lease from',
+    reads: 'waiting reads',
+    store: 'state machine',
+    heardAt: 'last heard from leader at',
+  },
+  labels: {
+    PreVote: 'pre-vote',
+    PreVoteResponse: 'pre-vote',
+    RequestVote: 'vote',
+    RequestVoteResponse: 'vote',
+    AppendEntries: 'append',
+    AppendEntriesResponse: 'append',
+    InstallSnapshot: 'snapshot',
+    TimeoutNow: 'take over',
+    ReadIndex: 'read index?',
+    ReadIndexResponse: 'read index',
+  },
+  heartbeat: 'heartbeat',
+  panels: {
+    logs: { title: 'Logs', empty: 'No entries yet.' },
+    progress: { title: 'Followers', empty: 'There is no leader.' },
+    sessions: { title: 'Sessions', empty: 'No client has a session yet.' },
+    stores: { title: 'State machines', empty: 'No entry is applied yet.' },
+  },
+  columns: {
+    ...asTyped('follower', 'mode', 'server', 'session', 'client', 'applied', 'contents'),
+    nextIndex: 'next',
+    matchIndex: 'match',
+    active: 'answered',
+    lastSeq: 'last command',
+    result: 'answer',
+  },
+  modes: { probe: 'probing', replicate: 'streaming', snapshot: 'snapshot' },
+  cells: {
+    noop: '∅',
+    config: 'C±',
+    register: '+',
+    cell: (index: number, term: number, command: string) => `entry ${index}, term ${term}: ${command}`,
+  },
+  log: {
+    snapshot: (index: number, term: number) => `snapshot up to entry ${index} of term ${term}`,
+    mayCommit: (index: number) => `enough servers have entry ${index}: it will be committed`,
+    mayNotCommit: (index: number, entryTerm: number, currentTerm: number) =>
+      `enough servers have entry ${index}, but it is of term ${entryTerm}, not of the current term ${currentTerm}: not committed yet`,
+    nothingToCommit: (index: number) => (index === 0 ? 'no entry is committed yet' : `committed up to entry ${index}`),
+    tooShort: (prevLogIndex: number, lastIndex: number) =>
+      `the new entries follow entry ${prevLogIndex}; this log ends at ${lastIndex}`,
+    conflict: (prevLogIndex: number, prevLogTerm: number, ownTerm: number) =>
+      `the leader’s entry ${prevLogIndex} is of term ${prevLogTerm}; in this log it is of term ${ownTerm}`,
+    config: ({ voters: now, old, learners }: Configuration, index: number, committed: boolean) =>
+      `configuration${index === 0 ? '' : ` of entry ${index}${committed ? '' : ' (not committed)'}`}: ${voters(now, old)}${learners.length === 0 ? '' : `, learners ${list(learners)}`}`,
+  },
+  legend: {
+    leading: 'leader',
+    following: 'follower',
+    seeking: 'candidate or pre-candidate',
+    learning: 'learner: receives the log but does not vote',
+    timer: 'time left until the election timeout; the emptiest ring ends first',
+    votes: 'votes: yes, no, no answer yet',
+    match: 'match: equals the leader’s log up to here',
+    next: 'next: the entry to send next',
+    local: 'in the log, not committed',
+    unsynced: 'not on disk yet',
+    committed: 'committed',
+    applied: 'committed and applied',
+    doomed: 'another entry is committed at this index',
+    request: 'request',
+    reply: 'reply',
+    heartbeat: 'heartbeat',
+    heartbeatReply: 'reply to a heartbeat',
+    client: 'between client and server',
+    snapshot: 'snapshot',
+  } satisfies { readonly [M in LegendMark]?: string },
+};

@@ -1,0 +1,36 @@
+/** Raft as the log of another protocol: all that its observer and laws import of Raft. */
+import type { Plain } from '#model/protocol.ts';
+import { lawsNamed, notesOfGroup, type GroupJudge } from '#protocols/kit/verify/group.ts';
+import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
+import { entryAt } from '#protocols/raft/node/log.ts';
+import { GROUP_NOTES } from '#protocols/raft/node/notes.ts';
+import { RAFT_TIMERS, type ServerState } from '#protocols/raft/node/state.ts';
+import { RAFT_LAWS } from './properties.ts';
+import { NOTHING, observeClaims, type RaftObserved } from './observer.ts';
+
+export type { RaftObserved };
+
+const judge: GroupJudge<ServerState, RaftMessage, RaftDisk, RaftObserved> = {
+  notes: notesOfGroup(GROUP_NOTES),
+  timers: RAFT_TIMERS,
+  epochOf: ({ currentTerm }) => currentTerm,
+  initial: () => NOTHING,
+  observe: observeClaims,
+  laws: lawsNamed(RAFT_LAWS, ['ElectionSafety', 'LogMatching', 'LeaderCompleteness', 'StateMachineSafety']),
+};
+
+export const raftGroupJudge: GroupJudge<RaftState, RaftMessage, RaftDisk, RaftObserved> = judge;
+
+/** The entries after `after` that a member has applied and still has. `command` is null where an entry is Raft's own. */
+export function appliedEntries(
+  member: RaftState,
+  after: number,
+): readonly { readonly index: number; readonly command: Plain | null }[] {
+  const { log, lastApplied } = member as ServerState;
+  const entries = [];
+  for (let index = after + 1; index <= lastApplied; index += 1) {
+    const entry = entryAt(log, index);
+    if (entry !== null) entries.push({ index, command: entry.kind === 'command' ? entry.command : null });
+  }
+  return entries;
+}

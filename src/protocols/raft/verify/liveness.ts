@@ -1,0 +1,177 @@
+/**
+ * Since when something lasts that Raft promises to end, or to keep: a leader with an undisturbed quorum, a leader without
+ * one, a quorum without a leader. The promises are made to servers that can work together, and to nobody else.
+ */
+import type { Millis, NodeId } from '#model/protocol.ts';
+import { linkId } from '#model/world.ts';
+import { changesTiming, firesEarly } from '#protocols/kit/interference.ts';
+import { connectivityChanged, connectedGroup, isFastEnough, isHealthy } from '#protocols/kit/verify/connectivity.ts';
+import {
+  updateSince,
+  overdue,
+  stillConnected,
+  type ConnectedGroup,
+  type Since,
+} from '#protocols/kit/verify/liveness.ts';
+import { mayCampaign, votersOf } from '#protocols/raft/node/configuration.ts';
+import { amount, switchedOn } from '#protocols/raft/node/settings.ts';
+import type { ServerState } from '#protocols/raft/node/state.ts';
+import {
+  isBehind,
+  isTrueQuorum,
+  latestOf,
+  leadersOf,
+  memoryOf,
+  topLeader,
+  type RaftMoment,
+  type RaftWorld,
+} from './records.ts';
+
+/** A leader and a quorum that it could reach all the time, with no server ahead of its term when that began. */
+export interface StableLeader extends ConnectedGroup {
+  readonly leader: NodeId;
+  readonly term: number;
+  /** When the leader last learned that a follower holds more, before it has committed anything of its term: it may have much to send first. */
+  readonly caughtUp: Millis;
+  /** Who ended it with a term that nobody needed, in this very moment. */
+  readonly ended: { readonly node: NodeId; readonly term: number } | null;
+}
+
+export interface Liveness {
+  readonly stable: StableLeader | null;
+  /** Leaders without a quorum in reach. */
+  readonly isolated: Since;
+  /** Servers that could elect a leader and have none. */
+  readonly leaderless: ConnectedGroup | null;
+}
+
+/** How many election timeouts it takes until messages from before a stable period have surely arrived. */
+export const SETTLING_TIMEOUTS = 3;
+
+/** False for most moments: who can work together, and who leads, is as it was, and nothing came early or late. */
+export function changesLeadership(moment: RaftMoment, was: RaftWorld): boolean {
+  return leadershipChanged(moment, was) || changesTiming(moment, was);
+}
+
+/** All that there is to observe while nothing changes the standing. */
+export function observeProgress<G extends Liveness>(observed: G, moment: RaftMoment, was: RaftWorld): G {
+  if (observed.stable === null) return observed;
+  const stable = observed.stable.ended === null ? observeCatchUp(observed.stable, moment, was) : null;
+  return stable === observed.stable ? observed : { ...observed, stable };
+}
+
+export function observeLiveness<G extends Liveness>(observed: G, moment: RaftMoment, was: RaftWorld): G {
+  const { world } = moment;
+  const changed = leadershipChanged(moment, was);
+  const early = firesEarly(moment, was);
+  const stable = observeCatchUp(observeStable(observed.stable, moment, was, changed), moment, was);
+  const isolated =
+    changed && !early ? updateSince(observed.isolated, leadersWithoutMajority(world), world.now) : observed.isolated;
+  const leaderless = early ? null : changed ? electableGroup(world, observed.leaderless) : observed.leaderless;
+  const same = stable === observed.stable && isolated === observed.isolated && leaderless === observed.leaderless;
+  return same ? observed : { ...observed, stable, isolated, leaderless };
+}
+
+/** True if this moment may have changed which servers reach each other, or who leads. */
+function leadershipChanged(moment: RaftMoment, was: RaftWorld): boolean {
+  if (connectivityChanged(moment, was)) return true;
+  const before = memoryOf(was.nodes[moment.node ?? '']);
+  const after = memoryOf(moment.world.nodes[moment.node ?? '']);
+  return (
+    before?.role !== after?.role ||
+    before?.currentTerm !== after?.currentTerm ||
+    before?.config !== after?.config ||
+    before?.leading?.transfer !== after?.leading?.transfer
+  );
+}
+
+/** A leader is stable from the time when it has a whole quorum, until something changes that. */
+function observeStable(
+  known: StableLeader | null,
+  moment: RaftMoment,
+  was: RaftWorld,
+  changed: boolean,
+): StableLeader | null {
+  const { world, node } = moment;
+  const last = known?.ended === null ? known : null;
+  if (last !== null && changesTiming(moment, was)) return null;
+  if (!changed) return last;
+  const state = memoryOf(world.nodes[node ?? '']);
+  if (last !== null && state !== null && last.group.includes(node!) && state.currentTerm > last.term) {
+    const settled = overdue(world.now, SETTLING_TIMEOUTS * amount(state.env, 'electionTimeout'), last.since) !== null;
+    if (settled) return { ...last, ended: { node: node!, term: state.currentTerm } };
+  }
+  return stableLeaderIn(world, last);
+}
+
+function stableLeaderIn(world: RaftWorld, last: StableLeader | null): StableLeader | null {
+  const state = topLeader(world);
+  if (state === null || !keepsLeaders(world, state) || state.leading?.transfer != null) return null;
+  const { leader, term } = { leader: state.env.self, term: state.currentTerm };
+  const { group, enough } = quorumAround(world, state);
+  const stayed = stillConnected(last?.leader === leader && last.term === term ? last : null, group, enough);
+  if (stayed !== null || !enough(group)) return stayed;
+  // Who is ahead now may rightly depose this leader; who runs ahead later does so needlessly.
+  const overtaken = Object.values(world.nodes).some((record) => (latestOf(record)?.currentTerm ?? 0) > term);
+  return overtaken ? null : { leader, term, group, since: world.now, caughtUp: world.now, ended: null };
+}
+
+function observeCatchUp(stable: StableLeader | null, { world, node }: RaftMoment, was: RaftWorld): StableLeader | null {
+  if (stable === null || node !== stable.leader) return stable;
+  const { leading = null, commitIndex = 0 } = memoryOf(world.nodes[node]) ?? {};
+  if (leading === null || commitIndex >= leading.termStart) return stable;
+  const known = memoryOf(was.nodes[node])?.leading?.peers;
+  if (leading.peers === known) return stable;
+  const grown = Object.entries(leading.peers).some(([id, peer]) => peer.matchIndex > (known?.[id]?.matchIndex ?? 0));
+  return grown ? { ...stable, caughtUp: world.now } : stable;
+}
+
+/** Pre-vote and check-quorum together keep a leader on a fast network; a scenario may switch them off. */
+function keepsLeaders(world: RaftWorld, { env }: ServerState): boolean {
+  return switchedOn(env, 'preVote') && switchedOn(env, 'checkQuorum') && isPromptFor(world, env);
+}
+
+function isPromptFor(world: RaftWorld, env: ServerState['env']): boolean {
+  return isFastEnough(world, amount(env, 'heartbeat'), amount(env, 'electionTimeout'));
+}
+
+/** The voters that a server can reach, and whether some of them are a quorum with it. */
+function quorumAround(world: RaftWorld, { config, env: { self } }: ServerState) {
+  return {
+    group: connectedGroup(world, [self, ...votersOf(config)]),
+    enough: (some: readonly NodeId[]) => some.includes(self) && isTrueQuorum(config, (id) => some.includes(id)),
+  };
+}
+
+/** Leaders whose word can reach no majority and come back. */
+function leadersWithoutMajority(world: RaftWorld): readonly NodeId[] {
+  const { links, nodes } = world;
+  const open = (from: NodeId, to: NodeId) => links[linkId(from, to)]?.cut !== true;
+  const isolated = [...leadersOf(world)].filter(({ env, config }) => {
+    const { self } = env;
+    const mayHear = (id: NodeId) => nodes[id]?.status !== 'down' && open(self, id) && open(id, self);
+    return (
+      isPromptFor(world, env) && isHealthy(world, self) && !isTrueQuorum(config, (id) => id === self || mayHear(id))
+    );
+  });
+  return isolated.map(({ env }) => env.self);
+}
+
+/**
+ * Servers without a leader that can elect one: one of them can reach a quorum whose logs are not ahead of its own
+ * (§3.6.1).
+ */
+function electableGroup(world: RaftWorld, known: ConnectedGroup | null): ConnectedGroup | null {
+  if (topLeader(world) !== null) return null;
+  let found: ConnectedGroup | null = null;
+  for (const id in world.nodes) {
+    const state = memoryOf(world.nodes[id]);
+    if (state === null || !mayCampaign(state) || !keepsLeaders(world, state)) continue;
+    const { group, enough } = quorumAround(world, state);
+    const voting = group.filter((voter) => voter === id || isBehind(memoryOf(world.nodes[voter])?.log, state.log));
+    const stayed = stillConnected(known, voting, enough);
+    if (stayed !== null) return stayed;
+    if (enough(voting)) found ??= { group: voting, since: world.now };
+  }
+  return found;
+}

@@ -1,0 +1,130 @@
+/**
+ * What laws remember of the past and no server may know: who led, who voted for whom, what was committed, what clients
+ * were waiting for. A fold over moments, from the facts that servers claim; small, immutable, shared between moments.
+ */
+import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
+import { withoutKey } from '#base/table.ts';
+import type { Observer } from '#model/plugin.ts';
+import type { NodeId, OpId } from '#model/protocol.ts';
+import { readMode } from '#protocols/client/node/key-value.ts';
+import type { Claims, Configuration, Durable, Message, State } from '#protocols/raft/node/state.ts';
+import { observeTransfer, type ObservedTransfer } from './transfer.ts';
+import { changesLeadership, observeLiveness, observeProgress, type Liveness } from './liveness.ts';
+import { memoryOf, type RaftMoment } from './records.ts';
+
+/** `commitTerm`: the term of the leader that found it committed, which is what later leaders must know of (not the entry's). */
+export interface CommittedEntry {
+  readonly term: number;
+  readonly commitTerm: number;
+  readonly value: string;
+  readonly by: NodeId;
+}
+
+export interface RaftObserved extends Liveness {
+  /** The first leader of each term. */
+  readonly leaders: { readonly [term: number]: NodeId };
+  /** The first vote of each server in each term. */
+  readonly votes: { readonly [node: NodeId]: { readonly [term: number]: NodeId } };
+  /** In the place index - 1; null where only a snapshot knows. */
+  readonly committed: Sequence<CommittedEntry | null>;
+  /** Configurations that are committed, the initial one (index 0) first. */
+  readonly configs: readonly { readonly index: number; readonly config: Configuration }[];
+  /** Reads that clients wait for: how much was committed when they asked. */
+  readonly reads: { readonly [op: OpId]: number };
+  /** In the place seq - 1 of each client: the index at which the command was first executed; 0 if it was not. */
+  readonly executed: { readonly [client: NodeId]: Sequence<number> };
+  readonly handover: ObservedTransfer | null;
+}
+
+export const NOTHING: RaftObserved = {
+  leaders: {},
+  votes: {},
+  committed: sequence(),
+  configs: [],
+  reads: {},
+  executed: {},
+  stable: null,
+  isolated: {},
+  leaderless: null,
+  handover: null,
+};
+
+export const raftObserver: Observer<State, Message, Durable, RaftObserved> = {
+  initial: () => NOTHING,
+  observe(observed, moment, was) {
+    const claims = observeClaims(observed, moment);
+    if (observed.handover === null && !changesLeadership(moment, was)) return observeProgress(claims, moment, was);
+    const next = observeLiveness(claims, moment, was);
+    const handover = observeTransfer(observed.handover, observed.stable, moment, was);
+    return handover === next.handover ? next : { ...next, handover };
+  },
+};
+
+/** Everything that the safety laws need; leaves out what is about time. */
+export function observeClaims(observed: RaftObserved, moment: RaftMoment): RaftObserved {
+  const node = moment.node!;
+  let next = observed;
+  for (const effect of moment.effects) {
+    if (effect.type === 'fact') {
+      const { fact } = effect;
+      if (fact.type === 'claims')
+        next = REMEMBERED[fact.claim as keyof Claims]?.(next, fact.with as never, node) ?? next;
+      else if (fact.type === 'leads' && next.leaders[fact.epoch] === undefined)
+        next = { ...next, leaders: { ...next.leaders, [fact.epoch]: node } };
+    } else if (effect.type === 'invoke') {
+      const { config } = moment.world.nodes[node]?.state?.env ?? { config: {} };
+      if (readMode(effect.command, config) !== null)
+        next = { ...next, reads: { ...next.reads, [effect.op]: next.committed.length } };
+    } else if (effect.type === 'reply' && next.reads[effect.op] !== undefined) {
+      next = { ...next, reads: withoutKey(next.reads, effect.op) };
+    }
+  }
+  return observeSnapshot(next, moment);
+}
+
+/** What is remembered of each claim: the first of its kind. */
+const REMEMBERED: {
+  readonly [C in keyof Claims]?: (observed: RaftObserved, claim: Claims[C], node: NodeId) => RaftObserved;
+} = {
+  votes(observed, { term, for: candidate }, node) {
+    const own = observed.votes[node] ?? {};
+    if (own[term] !== undefined) return observed;
+    return { ...observed, votes: { ...observed.votes, [node]: { ...own, [term]: candidate } } };
+  },
+  commits(observed, { index, entryTerm: term, commitTerm, value, config }, by) {
+    if (index <= observed.committed.length) return observed;
+    const committed = append(padded(observed.committed, index - 1, null), { term, commitTerm, value, by });
+    const configs = config === null ? observed.configs : [...observed.configs, { index, config }];
+    return { ...observed, committed, configs };
+  },
+  applies(observed, { client, session, seq, index, executed }) {
+    if (!executed || session === null || client == null || seq < 1) return observed;
+    const own = padded(observed.executed[client] ?? sequence<number>(), seq, 0);
+    if (at(own, seq - 1) !== 0) return observed;
+    return { ...observed, executed: { ...observed.executed, [client]: replace(own, seq - 1, index) } };
+  },
+};
+
+/** A starting disk may begin with a snapshot: the entries that it covers were committed before the run. */
+function observeSnapshot(observed: RaftObserved, { node, world }: RaftMoment): RaftObserved {
+  const snapshot = memoryOf(world.nodes[node ?? ''])?.snapshot;
+  if (snapshot === undefined) return observed;
+  const { lastIndex: index, config } = snapshot;
+  if (observed.configs.length > 0 && index <= observed.committed.length) return observed;
+  return {
+    ...observed,
+    configs: [...observed.configs, { index, config }],
+    committed: padded(observed.committed, index, null),
+  };
+}
+
+function padded<T>(list: Sequence<T>, length: number, filler: T): Sequence<T> {
+  let longer = list;
+  while (longer.length < length) longer = append(longer, filler);
+  return longer;
+}
+
+/** The committed entry at an index; null where none is known. */
+export function committedAt(observed: RaftObserved, index: number): CommittedEntry | null {
+  return at(observed.committed, index - 1) ?? null;
+}

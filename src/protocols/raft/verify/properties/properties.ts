@@ -1,0 +1,110 @@
+/** The five properties that Raft guarantees at all times (figure 3.2). */
+import { canonical } from '#base/fingerprint.ts';
+import { changedServer } from '#protocols/kit/verify/changed.ts';
+import { begunEpoch, firstViolation } from '#protocols/kit/verify/properties.ts';
+import { committedAt, type RaftObserved } from '#protocols/raft/verify/observer.ts';
+import { latestOf, leadersOf, memoryOf } from '#protocols/raft/verify/records.ts';
+import { entryAt, entryText, lastIndex, termAt } from '#protocols/raft/node/log.ts';
+import type { Log, ServerState } from '#protocols/raft/node/state.ts';
+import { always, claimed, firstNewIndex, memoryChange, where } from './property.ts';
+
+export const PROPERTIES = {
+  ElectionSafety: where(
+    (moment) => begunEpoch(moment) !== null,
+    always('Raft §3.4, Election Safety', 'facts', (moment, _was, observed) => {
+      const term = begunEpoch(moment);
+      const first = term === null ? undefined : observed.leaders[term];
+      return term === null || first === undefined || first === moment.node
+        ? null
+        : { term, first, second: moment.node! };
+    }),
+  ),
+
+  /**
+   * Said locally: where two logs have an entry of the same term, the entries are equal and so are the terms before them.
+   * For all indices together that is the law; and a moment can break it only where it wrote.
+   */
+  LogMatching: always('Raft §3.5, Log Matching', 'states', (moment, was) => {
+    const change = changedServer(moment, was);
+    const log = change?.after?.log;
+    if (log === undefined || log === change?.before?.log) return null;
+    const from = firstNewIndex(change?.before?.log, log);
+    if (from > lastIndex(log)) return null;
+    return firstViolation(Object.keys(moment.world.nodes), (other) => {
+      const theirs = other === change!.id ? undefined : latestOf(moment.world.nodes[other])?.log;
+      const mismatch = theirs === undefined ? null : firstMismatch(log, theirs, from);
+      return mismatch === null ? null : { node: change!.id, other, ...mismatch };
+    });
+  }),
+
+  /** A leader has every entry that was committed in an earlier term: asked when it begins to lead, and when one is committed. */
+  LeaderCompleteness: where(
+    (moment, _was, { committed }) =>
+      committed.length > 0 && (begunEpoch(moment) !== null || claimed(moment, 'commits').length > 0),
+    always('Raft §3.6.3, Leader Completeness', 'facts', (moment, _was, observed) => {
+      const begun = begunEpoch(moment) === null ? null : memoryOf(moment.world.nodes[moment.node!]);
+      for (let index = (begun?.log.base ?? Infinity) + 1; index <= observed.committed.length; index += 1) {
+        const missing = missed(observed, begun!, index);
+        if (missing !== null) return missing;
+      }
+      return firstViolation(claimed(moment, 'commits'), ({ index }) =>
+        firstViolation(leadersOf(moment.world), (state) =>
+          state.env.self === moment.node ? null : missed(observed, state, index),
+        ),
+      );
+    }),
+  ),
+
+  /** No two servers take different entries for committed, or apply them, in the same place. */
+  StateMachineSafety: where(
+    (moment) => (['commits', 'applies', 'installs'] as const).some((claim) => claimed(moment, claim).length > 0),
+    always('Raft §3.6.3, State Machine Safety', 'facts', (moment, _was, observed) => {
+      const taken = [
+        ...claimed(moment, 'commits').map(({ index, entryTerm, value }) => ({ index, term: entryTerm, value })),
+        ...claimed(moment, 'applies'),
+        ...claimed(moment, 'installs').map((snapshot) => ({ ...snapshot, value: null })),
+      ];
+      return firstViolation(taken, ({ index, term, value }) => {
+        const first = committedAt(observed, index);
+        if (first === null || (first.term === term && (value === null || first.value === value))) return null;
+        const { by, term: firstTerm, value: firstValue } = first;
+        return { node: moment.node!, index, term, value, first: by, firstTerm, firstValue };
+      });
+    }),
+  ),
+
+  LeaderAppendOnly: always('Raft §3.5, Leader Append-Only', 'states', (moment, was) => {
+    const { node: leader, before, after } = memoryChange(moment, was) ?? {};
+    if (before == null || after === undefined || before.log === after.log) return null;
+    if (before.role !== 'leader' || after.role !== 'leader' || before.currentTerm !== after.currentTerm) return null;
+    for (let index = Math.max(before.log.base, after.log.base) + 1; index <= lastIndex(before.log); index += 1) {
+      const old = termAt(before.log, index)!;
+      const now = termAt(after.log, index);
+      if (old !== now) return { leader: leader!, term: after.currentTerm, index, was: old, now };
+    }
+    return null;
+  }),
+};
+
+function firstMismatch(log: Log, theirs: Log, from: number) {
+  const end = Math.min(lastIndex(log), lastIndex(theirs));
+  for (let index = Math.max(from, theirs.base + 1); index <= end; index += 1) {
+    const [a, b] = [entryAt(log, index)!, entryAt(theirs, index)!];
+    if (a === b || a.term !== b.term) continue;
+    if (canonical(a) !== canonical(b))
+      return { index, term: a.term, differs: index, value: entryText(a), otherValue: entryText(b) };
+    const [value, otherValue] = [termAt(log, index - 1), termAt(theirs, index - 1)];
+    if (value !== null && otherValue !== null && value !== otherValue)
+      return { index, term: a.term, differs: index - 1, value, otherValue };
+  }
+  return null;
+}
+
+/** `commitTerm` counts, not the entry's own: an old entry may be committed late, while a stale leader still sits in between. */
+function missed(observed: RaftObserved, { env, currentTerm, log }: ServerState, index: number) {
+  const entry = committedAt(observed, index);
+  if (entry === null || entry.commitTerm >= currentTerm || index <= log.base) return null;
+  const { term: entryTerm, commitTerm } = entry;
+  const found = termAt(log, index);
+  return found === entryTerm ? null : { leader: env.self, term: currentTerm, index, entryTerm, commitTerm, found };
+}

@@ -1,0 +1,189 @@
+/** All laws hold under random faults; and runs in it do what clusters are for. */
+import { canonical } from '#base/fingerprint.ts';
+import { Dice } from '#base/rng.ts';
+import { withTornSteps } from '#checks/fuzz/torn.ts';
+import { play } from '#kernel/replay.ts';
+import { parsePlan } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import { errorsIn, judge } from '#testing/run-and-check.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import raft from '#protocols/raft/index.ts';
+import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { sweep } from '#testing/sweep.ts';
+import { raftTests, randomRaft } from './random-tests.ts';
+
+const RUNS = 120;
+
+test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
+  const seen = new Map<string, number>();
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
+      const randomTest = randomRaft(seed);
+      const { broken, sighted, world } = judge(raft, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
+      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+    }),
+    { numRuns: RUNS, seed: 1 },
+  );
+  expect(seen.get('Elected')).toBeGreaterThan(RUNS * 0.95);
+  expect(seen.get('Committed')).toBeGreaterThan(RUNS * 0.7);
+  expect(seen.get('Answered')).toBeGreaterThan(RUNS * 0.7);
+});
+
+test('servers that an operator stops, leaders above all, and starts again break no law', { tags: 'slow' }, () => {
+  let handedOver = 0;
+  for (let seed = 1; seed <= 24; seed++) {
+    const { scenario, until, ...randomTest } = raftTests(seed, []);
+    const dice = new Dice(seed);
+    const plan = [...scenario.plan];
+    for (let at = 600; at < until; at += 300 + dice.below(900)) {
+      const node = dice.once(2) ? 'leader' : dice.pick(scenario.servers);
+      plan.push([at, { type: 'request', node, command: 'stop' }]);
+      for (const id of scenario.servers) plan.push([at + 250 + dice.below(300), { type: 'restart', node: id }]);
+    }
+    const stopped = { ...scenario, plan: plan.toSorted(([one], [other]) => one - other) };
+    const scheduler = () => withTornSteps({ ...randomTest, until, scenario: stopped });
+    const { broken, world } = judge(raft, stopped, until, scheduler());
+    expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+    for (const { effects } of play(raft.protocol, stopped, scheduler(), 4_000))
+      handedOver += effects.filter(
+        (effect) => effect.type === 'note' && effect.note === 'stopped' && effect.with['leader'] !== null,
+      ).length;
+  }
+  expect(handedOver).toBeGreaterThan(5);
+});
+
+test('no timer fires before its time where clients read by lease', () => {
+  const firing = Array.from({ length: 60 }, (_, i) => randomRaft(101 + i).scenario).filter(({ plan }) =>
+    plan.some(([, { type }]) => type === 'fire'),
+  );
+  expect(new Set(firing.map(({ config }) => config['reads']))).toEqual(new Set(['log', 'read-index']));
+});
+
+/** Voters keep still as long as they may have promised to. */
+const LEASES: { readonly [survives: string]: readonly [count: number, plan: string] } = {
+  'voters that crash and restart': [
+    5,
+    `20ms   fire n1 election
+    850ms  cut n1-n2
+    985ms  cut n1>n3,n1>n4
+    1005ms crash n3
+    1005ms crash n4
+    1008ms restart n3
+    1008ms restart n4
+    1009ms fire n2 election
+    1055ms request c1>n1 get x`,
+  ],
+  // n2 has answered n1 again when n3's refusal of its old pre-vote brings it into the term in which n3 wants its vote.
+  'a voter that is in the candidate’s term already': [
+    3,
+    `20ms  fire n1 election
+    565ms cut n1-n2,n1-n3
+    712ms fire n3 election
+    720ms slow n2>n3 90ms
+    725ms fire n2 election
+    735ms mend n1-n2
+    800ms slow n3>n2 30ms
+    813ms slow n2>n3 off
+    813ms slow n3>n2 off
+    830ms cut n1-n2
+    880ms request c1>n1 get x`,
+  ],
+};
+
+test.each(Object.entries(LEASES))('a lease survives %s', (_, [count, plan]) => {
+  const scenario: Scenario = {
+    protocol: 'raft',
+    servers: servers(count),
+    clients: ['c1'],
+    config: { reads: 'lease' },
+    off: [],
+    seed: 1,
+    network: FIXED_LATENCY,
+    plan: parsePlan(plan),
+    disks: {},
+  };
+  const { broken, sighted } = judge(raft, scenario, 1_500);
+  expect(broken).toEqual([]);
+  expect(sighted.map(({ law }) => law)).toContain('Answered');
+});
+
+test.each([1, 3])(
+  '%i servers that restart without a snapshot find out by and by that a thousand entries are committed',
+  (count) => {
+    const names = servers(count);
+    const scenario: Scenario = {
+      protocol: 'raft',
+      servers: names,
+      clients: ['c1'],
+      config: { snapshotEvery: 0, reads: 'read-index' },
+      off: [],
+      seed: 1,
+      network: FIXED_LATENCY,
+      plan: parsePlan('20ms fire n1 election\n100ms request c1 get x'),
+      disks: Object.fromEntries(names.map((id) => [id, { currentTerm: 1, log: Array(1_000).fill(1) }])),
+    };
+    const { broken, sighted, world } = judge(raft, scenario, 2_000);
+    expect([...broken, ...errorsIn(world)]).toEqual([]);
+    expect(sighted.map(({ law }) => law)).toContain('Answered');
+    for (const id of names) expect(world.nodes[id]!.state).toMatchObject({ commitIndex: 1_001, lastApplied: 1_001 });
+  },
+);
+
+test('the same scenario leads to the same world', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
+      const randomTest = randomRaft(seed);
+      const [first, second] = [0, 1].map(
+        () => [...play(raft.protocol, randomTest.scenario, withTornSteps(randomTest), 400)].at(-1)!.world,
+      );
+      expect(canonical(first)).toBe(canonical(second));
+    }),
+    { numRuns: 10, seed: 2 },
+  );
+});
+
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
+  const said = new Set<string>();
+  const notes = raft.words.en.notes;
+  for (let seed = 1; seed <= 12; seed++) {
+    const randomTest = randomRaft(seed);
+    for (const { effects, node } of play(raft.protocol, randomTest.scenario, withTornSteps(randomTest), 3_000)) {
+      for (const effect of effects) {
+        if (effect.type !== 'note') continue;
+        const { title, text, then } = notes[effect.note]!(effect.with, node!);
+        expect(`${title} ${text} ${then ?? ''}`, effect.note).not.toMatch(/undefined|NaN|\[object|null/);
+        expect(raft.notes[effect.note]?.source).toMatch(/^Raft /);
+        said.add(effect.note);
+      }
+    }
+  }
+  expect(said.size).toBeGreaterThan(45);
+});
+
+/** The first seed whose random test shows that the rule is gone. */
+const OWN_TESTS = [
+  ['timer-reset-only-on-grant', 'LeaderInTime', 1],
+  ['lease-ends-on-transfer', 'Lease', 83],
+  ['stickiness-across-terms', 'Lease', 327],
+  ['timer-for-new-voters', 'LeaderInTime', 22],
+] as const;
+
+sweep(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, law, seed) => {
+  const randomTest = raftTests(seed, [rule]);
+  const broken = judge(
+    raft,
+    randomTest.scenario,
+    randomTest.until,
+    withTornSteps(randomTest),
+    (now) => now.broken.length > 0,
+  ).broken;
+  expect(broken.map((verdict) => verdict.law)).toContain(law);
+  for (let other = seed; other < seed + 8; other += 1) {
+    const { scenario, ...rest } = raftTests(other, [rule]);
+    const calm = { ...rest, scenario: { ...scenario, off: [] } };
+    const judged = judge(raft, calm.scenario, calm.until, withTornSteps(calm));
+    expect([...judged.broken, ...errorsIn(judged.world)], `seed ${other}`).toEqual([]);
+  }
+});

@@ -1,0 +1,27 @@
+/** English for what stands beside master and replicas, on their messages and in their table. */
+import type { NodeId } from '#model/protocol.ts';
+import { quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { redisViewEnglish } from '#protocols/redis/strings/en-view.ts';
+
+export const englishView = {
+  ...redisViewEnglish,
+  roles: { master: 'master', replica: 'replica', down: 'down' },
+  fields: { master: 'master', stream: 'replication ID', offset: 'offset' },
+  replication: {
+    change: (lock: string, holder: NodeId | null) => (holder === null ? `delete ${lock}` : `${lock}: ${holder}`),
+    ping: (offset: number) => `offset ${offset}`,
+    sync: 'send all keys',
+    fullSync: 'all keys',
+  },
+  /** null: its offset counts in another stream than the master's. */
+  behind: (changes: number | null) =>
+    changes === null ? 'needs all keys' : changes === 0 ? 'up to date' : quantity(changes, 'change'),
+  panels: { keys: { title: 'Master and replicas', empty: 'No server has started yet.' } },
+  columns: { server: 'server', role: 'role', keys: 'keys', offset: 'offset', behind: 'behind its master' },
+  legend: {
+    request: 'change, from master to replica',
+    reply: 'replica asks for all keys',
+    snapshot: 'all keys of the master',
+    heartbeat: 'extension of a lock, or ping of the master',
+  },
+};

@@ -1,0 +1,92 @@
+/** English for a lock on one Redis master. */
+import { list } from '#protocols/kit/strings/en-phrases.ts';
+import { lessonTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { commonLessonsEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import type { ReplicationNotes } from '#protocols/redis-lock/node/notes.ts';
+import { redisWords } from '#protocols/redis/strings/strings.ts';
+import { englishView } from './en-view.ts';
+import type { RedisLockWords } from './types.ts';
+
+const keysNamed = (locks: readonly string[]) =>
+  locks.length === 0 ? 'no key' : `the ${locks.length === 1 ? 'key' : 'keys'} ${list(locks)}`;
+
+const notes = noteTexts<ReplicationNotes>({
+  'change-copied': ({ lock, holder, offset }, node) => `${node} copies change ${offset} of its master
+    ${holder === null ? `It deletes the key ${lock}.` : `It has the key ${lock} of ${holder}.`} The master has not waited for this.`,
+  'asks-for-sync': ({ master }, node) => `${node} asks ${master} for all keys
+    It has missed a change, or ${master} has restarted or been promoted since.`,
+  'keys-copied': ({ master, locks }, node) => `${node} replaces its keys by those of ${master}
+    Now it has ${keysNamed(locks)}.`,
+  'read-only': ({ master }, node) => `${node} refuses to write
+    It is a replica, and knows ${master} as its master.`,
+  promoted: ({ locks }, node) => `${node} becomes master
+    It has ${keysNamed(locks)}. It does not check whether the former master had more.`,
+  'already-master': (_, node) => `${node} cannot be promoted
+    It is a master already.`,
+  'follows-master': ({ master, wasMaster }, node) => `${node} follows ${master}
+    It has heard that ${master} was promoted${wasMaster ? ', and stops accepting writes' : ''}.`,
+});
+
+export const english: RedisLockWords = {
+  name: 'Redis lock',
+  promise:
+    'A lock is a key with a TTL on one Redis master, taken in one round trip. Replicas get it later, so a failover can give it to a second client.',
+  survives: [
+    'a holder that crashes: its key expires after the TTL',
+    'a restart of the master without a power failure, if it keeps an append-only file, as here',
+    'a failover, if the replica has all changes',
+  ],
+  fails: [
+    'a holder that is paused beyond the TTL: only the resource can refuse its write, and there is no fencing token',
+    'a failover to a replica that is behind, or a power failure of the master: two clients can hold the lock',
+    'a wall clock that jumps on the master: keys expire early or late',
+    'fairness: waiting clients poll, and any of them may win',
+  ],
+  rules: titledTexts({
+    'set-if-absent': `Set the key only if it is absent
+      SET with NX checks and sets in one step. Without the rule SET overwrites the key of another client.`,
+    'expiry-with-set': `Set value and expiry together
+      SET with PX gives the key its TTL in the same step. Without the rule a second command does that, and may never come.`,
+    'random-value': `A value of its own for each try
+      No two tries use the same value, so the value tells whose key it is. Real clients draw a random string; here it is the name of the try.`,
+    'compare-and-delete': `Delete only the own key
+      A script deletes the key only if it still has the client’s value. Without the rule the client sends a plain DEL.`,
+    'work-within-validity': `Stop when the validity is over
+      A client that could not extend its lock stops relying on it before the key can expire.`,
+  }),
+  laws: {},
+  notes: { ...redisWords.en.notes, ...notes },
+  lessons: {
+    ...commonLessonsEnglish,
+    ...lessonTexts({
+      'failover-keeps-lock': `A failover that keeps the lock
+        The replica has the key when it is promoted. c2 is refused, and c1 extends its lock at the new master.`,
+      'failover-hole': `A failover that loses the lock
+        The master answers c1 and crashes before its replica has the key. The promoted replica gives the lock to c2 as well.`,
+      'power-failure': `The master loses power
+        Redis forces its append-only file to disk once a second. The key of c1 is not there yet, and c2 gets the lock as well.`,
+      'clock-jump': `The master’s clock jumps
+        Redis compares a key’s expiry with its wall clock. After the jump the key of c1 is gone, while c1 still works.`,
+      'plain-set': `SET without a condition
+        c2 overwrites the key of c1, and both hold the lock.`,
+      'expiry-set-later': `SETNX, then EXPIRE
+        c1 crashes between the two commands. Its key never expires, and c2 waits in vain.`,
+      'plain-del': `Unlocking with a plain DEL
+        c1 wakes up after its key has expired, and deletes that of c2. c3 gets the lock while c2 relies on it.`,
+      'same-value': `All clients use the same value
+        The unlock compares the value, but that of c2 is the same as that of c1. c1 deletes the key of c2.`,
+      'beyond-validity': `A holder that ignores the time
+        c1 is cut off and cannot extend its lock. It goes on relying on it after the key has expired.`,
+    }),
+  },
+  settings: {
+    ...redisWords.en.settings,
+    ...titledTexts({
+      wallClock: `Expiry by the wall clock
+        On, as in Redis: a key ends when the master’s wall clock reaches its stamp. Off: it ends by a timer, which no jump of the clock moves.`,
+    }),
+  },
+  values: {},
+  timers: { ...redisWords.en.timers, ping: 'ping to the replicas' },
+  view: englishView,
+};

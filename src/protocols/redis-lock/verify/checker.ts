@@ -1,0 +1,77 @@
+/** What the observer must know of a lock on one Redis master: when a grant ends, and what is promised. */
+import type { Millis } from '#model/protocol.ts';
+import { MOST_DRIFT, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
+import { isInForce, type GrantRecord } from '#protocols/locks/verify/ledger.ts';
+import type { ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import { serverOf, type Cluster, type LockWorld } from '#protocols/locks/verify/records.ts';
+import type { LockChange } from '#protocols/locks/node/claims.ts';
+import { lockServers } from '#protocols/locks/node/cluster.ts';
+import { isMaster, usesWallClock, type RedisLockTypes } from '#protocols/redis-lock/node/state.ts';
+import { endOfKey, handOver, willAskAgain, withKeySpans, type KeySpans } from '#protocols/redis/verify/keys.ts';
+import { amount } from '#protocols/redis/node/settings.ts';
+
+type World = LockWorld<RedisLockTypes>;
+
+/** After these a master may lack a key, or an extension of it, that a client was promised. */
+const FORGETFUL: readonly DisturbanceKind[] = ['promotion', 'lost-write'];
+
+const ofServerClock = (cluster: Cluster): readonly DisturbanceKind[] => (usesWallClock(cluster) ? ['clock-jump'] : []);
+
+/** A client measures the time of its request on its wall clock. */
+const ofBelief = (cluster: Cluster): readonly DisturbanceKind[] => [
+  ...FORGETFUL,
+  'client-clock-back',
+  ...ofServerClock(cluster),
+];
+
+/** The master in whose memory the key of that grant is. */
+function keeperOf(world: World, { lock, id }: GrantRecord, cluster: Cluster) {
+  return lockServers(cluster)
+    .map((node) => serverOf(world.nodes[node]))
+    .find((state) => state !== null && isMaster(state) && state.keys[lock]?.grant === id);
+}
+
+const promisedEnd = ({ renewed }: GrantRecord, cluster: Cluster): Millis => renewed + amount(cluster, 'ttl');
+
+export const redisLockJudge: ServiceJudge<RedisLockTypes, KeySpans> = {
+  without: ['NoStaleWrite', 'TokensRise', 'OneEntry', 'OneWake', 'InLine'],
+  assumes: {
+    OneHolder: FORGETFUL,
+    EndsRightly: (cluster) => [...FORGETFUL, 'clock-rate', ...ofServerClock(cluster)],
+    BeliefInside: ofBelief,
+    LeaseInside: ofBelief,
+    // A key's end is a clock reading: it moves away if the clock is set back, or was ahead on the master before.
+    HandedOn: (cluster) => (usesWallClock(cluster) ? ['clock-jump', 'clock-rate'] : []),
+  },
+  handOver,
+  deadline(world, grant, { cluster }) {
+    const keeper = keeperOf(world, grant, cluster);
+    if (keeper == null) return promisedEnd(grant, cluster);
+    return endOfKey(world, keeper.env.self, grant.lock, keeper.keys[grant.lock]!, usesWallClock(cluster));
+  },
+  willWake: willAskAgain,
+  expiredEarly: ({ renewed }, { world }, { cluster }) =>
+    world.now - renewed < amount(cluster, 'ttl') * (1 - 2 * MOST_DRIFT),
+  /** A grant whose key no running master has lasts as long as was promised: whoever gets the key meanwhile is a second holder. */
+  changes: ({ world }, was, { cluster, ledger }) =>
+    ledger.grants
+      .filter(
+        (grant) =>
+          isInForce(grant) && world.now >= promisedEnd(grant, cluster) && keeperOf(world, grant, cluster) == null,
+      )
+      .map((grant): LockChange => ({
+        type: 'ended',
+        lock: grant.lock,
+        id: grant.id,
+        why: 'expired',
+        at: Math.max(was.now, promisedEnd(grant, cluster)),
+      })),
+  observer: {
+    initial: () => ({}),
+    observe({ own }, { node, world }, was) {
+      if (node === null) return own;
+      const keys = serverOf(world.nodes[node])?.keys;
+      return keys === serverOf(was.nodes[node])?.keys ? own : withKeySpans(own, node, keys, world.now);
+    },
+  },
+};

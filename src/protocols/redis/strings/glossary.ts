@@ -1,0 +1,18 @@
+/** Terms that both locks on Redis use, explained. */
+import { commonEnglish, type GlossaryTexts } from '#protocols/kit/strings/glossary.ts';
+import { lockGlossaryEnglish, withoutLogEnglish } from '#protocols/locks/strings/glossary.ts';
+
+export const redisGlossaryEnglish: GlossaryTexts = {
+  ...lockGlossaryEnglish,
+  ...withoutLogEnglish,
+  ...commonEnglish.disks,
+  'master, masters': 'A Redis server that accepts writes.',
+  TTL: 'Time to live: how long a key lasts after it is set or extended.',
+  validity:
+    'How long a client relies on a lock: the TTL, less the time that its request took and an allowance for drift.',
+  drift: 'The difference that grows between two clocks that do not run equally fast.',
+  'wall clock': 'The clock that tells the time of day. An operator or time synchronisation can make it jump.',
+  'monotonic clock, monotonic':
+    'A clock that only counts elapsed time. It never jumps, but it can run too fast or too slow.',
+  'expiry stamp': 'What the master’s wall clock will read one TTL after the key was set or extended.',
+};

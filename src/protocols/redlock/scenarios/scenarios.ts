@@ -1,0 +1,93 @@
+/** Runs of Redlock that are worth showing: its rules, and one for each question of the debate between Kleppmann and Sanfilippo. */
+import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonLessons } from '#protocols/locks/scenarios/scenarios.ts';
+
+/** c1 reaches n1 to n3, and c2 reaches n3 to n5: n3 alone stands between them. */
+const ONE_IN_COMMON = '400ms cut c1-n4,c1-n5,c2-n1,c2-n2';
+
+const NEAREST = { c1: ['n1', 'n2'], c2: ['n3', 'n4'], c3: ['n5'] };
+
+/** Three clients ask at once, and each reaches its nearest masters first. */
+const splitVote = (until: number) => ({
+  until,
+  clients: Object.keys(NEAREST),
+  plan: Object.entries(NEAREST)
+    .flatMap(([client, near]) => [
+      ...servers(5).flatMap((server) => (near.includes(server) ? [] : [`0ms slow ${client}>${server} 20ms`])),
+      `500ms request ${client} cycle x`,
+    ])
+    .join('\n'),
+});
+
+/** The answers reach c1 at 520 ms; it checks its lock at 840 ms, and writes at 841 ms. */
+const paused = (from: number, to: number) => ({
+  until: 2_500,
+  plan: `500ms request c1 cycle x\n${from}ms pause c1\n1600ms request c2 cycle x\n${to}ms resume c1`,
+});
+
+const SPECS = {
+  ...commonLessons(1_300, false),
+  'two-masters-down': lesson(2_000)`
+    500ms request c1 cycle x
+    600ms crash n1
+    650ms crash n2
+    700ms request c2 cycle x`,
+  'masters-in-turn': lesson(1_300, { config: { inTurn: true } })`
+    400ms crash n2
+    500ms request c1 cycle x`,
+  'two-of-five': without(
+    'majority',
+    'OneHolder',
+    lesson(1_300)`
+      400ms cut c1-n3,c1-n4,c1-n5
+      500ms request c1 cycle x
+      600ms request c2 cycle x`,
+  ),
+  'split-vote': without('unlock-everywhere', 'NoKeyLeft', splitVote(2_400)),
+  'equal-retry-delays': without('random-retry', 'HandedOn', splitVote(3_800)),
+  'restart-without-fsync': without(
+    'fsync-or-wait',
+    'OneHolder',
+    lesson(1_200)`
+      ${ONE_IN_COMMON}
+      500ms request c1 lock x
+      600ms crash n3 lose 1
+      620ms restart n3
+      650ms request c2 lock x`,
+  ),
+  'extended-on-a-minority': without(
+    'extend-on-majority',
+    'BeliefInside',
+    lesson(2_000)`
+      500ms request c1 lock x
+      650ms cut c1-n3,c1-n4,c1-n5
+      1600ms request c2 lock x`,
+  ),
+  'token-or-owner': paused(841, 1_800),
+  'pause-before-the-look': without('second-clock-look', 'OneHolder', paused(515, 1_800)),
+  'pause-after-the-look': without('owner-check', 'NoLostUpdate', paused(841, 2_126)),
+  'clock-jump': without(
+    'monotonic-expiry',
+    'OneHolder',
+    lesson(1_200)`
+      ${ONE_IN_COMMON}
+      500ms request c1 lock x
+      600ms clock n3 jump 10s
+      650ms request c2 lock x`,
+  ),
+  'slow-links': lesson(2_400, { config: { answerTimeout: 500 } })`
+    ${ONE_IN_COMMON}
+    400ms slow n1>c1 300ms
+    400ms slow n2>c1 300ms
+    400ms slow n3>c1 300ms
+    500ms request c1 cycle x
+    900ms request c2 cycle x`,
+};
+
+export type LessonId = keyof typeof SPECS;
+
+export const LESSONS = lessonsOf(
+  { protocol: 'redlock', servers: servers(6), clients: ['c1', 'c2'], network: FIXED_LATENCY },
+  SPECS,
+);

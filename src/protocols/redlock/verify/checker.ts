@@ -1,0 +1,65 @@
+/**
+ * What Redlock promises. A grant lasts from a client's acquisition until it unlocks, or until the TTL has truly passed since it
+ * asked. A server that drops a key earlier does not end the grant: it makes a second holder possible.
+ */
+import type { DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
+import { inForceAmong } from '#protocols/locks/verify/ledger.ts';
+import type { ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { LockChange } from '#protocols/locks/node/claims.ts';
+import { handOver, willAskAgain } from '#protocols/redis/verify/keys.ts';
+import type { RedlockTypes } from '#protocols/redlock/node/state.ts';
+import {
+  acquisitionIn,
+  extensionIn,
+  NOTHING_SEEN,
+  observe,
+  promisedEnd,
+  trueTtl,
+  type Moment,
+  type Observed,
+  type Seen,
+} from './observer.ts';
+
+/** After these a server may drop a key before its time. */
+export const EARLY_ENDS: readonly DisturbanceKind[] = ['clock-rate', 'operator'];
+
+export const redlockJudge: ServiceJudge<RedlockTypes, Seen> = {
+  // EndsRightly holds by the definition of a grant; MajorityAlive asks the same of the keys.
+  without: ['NoStaleWrite', 'TokensRise', 'EndsRightly', 'OneEntry', 'OneWake', 'InLine'],
+  // A client measures the time of its request on its wall clock.
+  assumes: {
+    OneHolder: [...EARLY_ENDS, 'client-clock-back'],
+    BeliefInside: ['client-clock-back'],
+    LeaseInside: ['client-clock-back'],
+  },
+  timedBy: ['expire', 'silence'],
+  handOver,
+  deadline: (_world, grant, observed) => promisedEnd(grant, observed),
+  willWake: willAskAgain,
+  changes: (moment, _was, observed) => [...ofGrants(moment, observed), ...ofAcquisition(moment, observed)],
+  observer: { initial: () => NOTHING_SEEN, observe },
+};
+
+function ofGrants(moment: Moment, observed: Observed): readonly LockChange[] {
+  return inForceAmong(observed.ledger.grants).flatMap((grant): readonly LockChange[] => {
+    const { lock, id, client } = grant;
+    const at = promisedEnd(grant, observed);
+    if (at <= moment.world.now) return [{ type: 'ended', lock, id, why: 'expired', at }];
+    if (unlocks(moment, id)) return [{ type: 'ended', lock, id, why: 'released' }];
+    return extensionIn(moment, observed)?.grant === id ? [{ type: 'renewed', client, id }] : [];
+  });
+}
+
+function unlocks({ effects }: Moment, grant: string): boolean {
+  return effects.some((one) => one.type === 'send' && one.message.type === 'Unlock' && one.message.grant === grant);
+}
+
+/** A lock that is acquired after its TTL is over at once, and so is one for which an `unlock` was waiting. */
+function ofAcquisition(moment: Moment, observed: Observed): readonly LockChange[] {
+  const round = acquisitionIn(moment, observed);
+  if (round === null) return [];
+  const { lock, grant: id, from } = round;
+  const granted = { type: 'granted', lock, id, client: moment.node!, mode: 'exclusive', token: null } as const;
+  if (from + trueTtl(observed) <= moment.world.now) return [granted, { type: 'ended', lock, id, why: 'expired' }];
+  return unlocks(moment, id) ? [granted, { type: 'ended', lock, id, why: 'released' }] : [granted];
+}

@@ -1,0 +1,69 @@
+/** The laws that Redlock has of its own: about the keys behind a grant, and behind a try that has failed. */
+import type { NodeId } from '#model/protocol.ts';
+import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
+import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { inForceAmong, type GrantRecord } from '#protocols/locks/verify/ledger.ts';
+import { serverOf, type Cluster } from '#protocols/locks/verify/records.ts';
+import { lockServers } from '#protocols/locks/node/cluster.ts';
+import { endOfKey } from '#protocols/redis/verify/keys.ts';
+import { REDIS_LOCKS } from '#protocols/redis/node/notes.ts';
+import { majorityOf } from '#protocols/redis/node/state.ts';
+import { usesWallClock, type RedlockTypes } from '#protocols/redlock/node/state.ts';
+import { EARLY_ENDS } from './checker.ts';
+import { noteIn, type Observed, type Seen, type World } from './observer.ts';
+
+const { timed, where } = serviceLawMakers<RedlockTypes, Seen>();
+
+/** After these an unlock may come late, or never. */
+const LOST_UNLOCKS: readonly DisturbanceKind[] = ['delay', 'client-cut', 'server-pause', 'server-crash'];
+
+const isAfter = ({ disturbances }: Observed, kinds: readonly DisturbanceKind[]) =>
+  disturbances.some(({ kind }) => kinds.includes(kind));
+
+/** The server has the key of that grant, and would refuse it to others. */
+export function keeps(
+  world: World,
+  node: NodeId,
+  { lock, id }: Pick<GrantRecord, 'lock' | 'id'>,
+  cluster: Cluster,
+): boolean {
+  const key = serverOf(world.nodes[node])?.keys[lock];
+  return key?.grant === id && endOfKey(world, node, lock, key, usesWallClock(cluster))! >= world.now;
+}
+
+/** It is down, or waits after a restart: it gives the key to nobody. */
+export const isSilent = (world: World, node: NodeId): boolean => serverOf(world.nodes[node])?.silent ?? true;
+
+const TABLE = {
+  MajorityAlive: where(
+    (_moment, _was, { ledger }) => inForceAmong(ledger.grants).length > 0,
+    timed(REDIS_LOCKS, ({ world }, _was, observed) => {
+      if (isAfter(observed, EARLY_ENDS)) return null;
+      const { cluster, ledger } = observed;
+      const servers = lockServers(cluster);
+      return firstViolation(inForceAmong(ledger.grants), (grant) => {
+        const kept = servers.filter((node) => isSilent(world, node) || keeps(world, node, grant, cluster)).length;
+        return kept >= majorityOf(servers.length)
+          ? null
+          : { client: grant.client, lock: grant.lock, kept, of: servers.length };
+      });
+    }),
+  ),
+
+  NoKeyLeft: where(
+    (moment) => noteIn(moment, 'key-exists') !== null,
+    timed(REDIS_LOCKS, (moment, _was, observed) => {
+      const refusal = noteIn(moment, 'key-exists');
+      if (refusal === null || isAfter(observed, LOST_UNLOCKS)) return null;
+      const { client, lock, holder, grant } = refusal;
+      const round = observed.own.rounds[holder]?.find((one) => one.grant === grant && one.of === 'Set' && one.failed);
+      const ago = round === undefined ? 0 : moment.world.now - round.to!;
+      return ago > MOST_LATENCY ? { server: moment.node!, client, lock, other: holder, ago } : null;
+    }),
+  ),
+};
+
+export type LawTerms = LawTermsOf<typeof TABLE>;
+
+export const LAWS = lawsFromTable(TABLE);

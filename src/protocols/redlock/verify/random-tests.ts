@@ -1,0 +1,59 @@
+/** Random tests of Redlock on three to five masters. */
+import { lockTests, type Fault } from '#protocols/locks/verify/random-tests.ts';
+import { randomTimes } from '#protocols/redis/verify/random-cluster.ts';
+import { PROTECTIONS } from '#protocols/redis/node/settings.ts';
+
+/** Each master is nearest to one client, and all clients go on at the same time: none reaches a majority first. */
+const splitVote: Fault = ({ clients, lockServers }) => [
+  clients.flatMap((client, c) => [
+    ...lockServers.map((server, s) => `slow ${client}>${server} ${s % clients.length === c ? 10 : 20}ms`),
+    ...lockServers.map((server) => `slow ${server}>${client} 10ms`),
+    `pause ${client}`,
+  ]),
+  clients.map((client) => `resume ${client}`),
+];
+
+/** Each client reaches a bare majority, so that one master can decide between two of them. */
+const bareMajorities: Fault = ({ dice, clients, lockServers }) => {
+  const links = clients.flatMap((client) => {
+    const first = dice.below(lockServers.length);
+    return [...lockServers, ...lockServers]
+      .slice(first, first + Math.floor((lockServers.length - 1) / 2))
+      .map((server) => `${client}-${server}`);
+  });
+  return [['heal', `cut ${links.join()}`], []];
+};
+
+export const randomRedlock = lockTests({
+  protocol: 'redlock',
+  protections: PROTECTIONS,
+  leaderless: true,
+  cluster(dice, off) {
+    const config = { ...randomTimes(dice), recovery: dice.pick(['wait', 'fsync']) };
+    // Five round trips need a TTL that is long beside them.
+    const inTurn = off.length === 0 && config.ttl === 3_000;
+    return { servers: dice.pick([3, 3, 4, 5, 5]), config: { ...config, inTurn }, term: config.ttl };
+  },
+  faults: {
+    splitVote,
+    bareMajorities,
+    fastMaster(draw) {
+      const server = draw.dice.pick(draw.lockServers);
+      return [[...bareMajorities(draw)[0], `clock ${server} rate 10`], [`clock ${server} rate 1`]];
+    },
+    // Back at once, while the keys that it has lost still count.
+    reboot({ dice, lockServers }) {
+      const server = dice.pick(lockServers);
+      return [[`crash ${server} lose ${1 + dice.below(3)}`, `restart ${server}`], []];
+    },
+  },
+  byRule: {
+    majority: ['partition'],
+    'second-clock-look': ['pauseClient'],
+    'unlock-everywhere': ['splitVote'],
+    'random-retry': ['splitVote'],
+    'fsync-or-wait': ['bareMajorities', 'reboot'],
+    'monotonic-expiry': ['bareMajorities', 'clockJump'],
+    'extend-on-majority': ['partition'],
+  },
+});

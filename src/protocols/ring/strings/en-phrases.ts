@@ -1,0 +1,22 @@
+/** Parts of sentences that the English catalogues share. */
+
+import { list } from '#protocols/kit/strings/en-phrases.ts';
+
+export const hasOrHave = (items: readonly unknown[]) => (items.length > 1 ? 'have' : 'has');
+
+export const itOrThem = (items: readonly unknown[]) => (items.length === 1 ? 'it' : 'them');
+
+export const percent = (share: number) => `${Math.round(share * 1_000) / 10}%`;
+
+/** What a write puts under its key. */
+export const writtenValue = (value: string | null) => (value === null ? 'a deletion' : `“${value}”`);
+
+/** `c1.3@n2` is the version that operation c1.3 wrote, carried out by n2. */
+export const operation = (id: string) => id.split('@')[0]!;
+
+/** `version c1.3 and version c2.1`. Values on a scenario’s disk have ids such as `before.x=1`. */
+export const versions = (ids: readonly string[]) =>
+  list(
+    ids.map((id) => (id.startsWith('before.') ? 'the initial version' : `version ${operation(id)}`)),
+    'no version',
+  );

@@ -1,0 +1,88 @@
+/** English for the laws: what each promises, and how its violation reads with the nodes and versions of the moment. */
+import { lawTexts } from '#protocols/kit/strings/texts.ts';
+import type { LawTerms } from '#protocols/ring/verify/properties.ts';
+import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { hasOrHave, operation, versions, writtenValue } from './en-phrases.ts';
+
+export const englishLaws = lawTexts<LawTerms>(
+  {
+    Fresh: `Overlapping quorums read the latest write
+      If R + W > N, quorums are strict and the ring does not change, a read that begins after a write was acknowledged returns this write or one that replaced it. Under last-writer-wins it returns a write with at least the same timestamp.`,
+    Resurrection: `Deleted values do not return
+      Under the same conditions, a read that begins after a delete was acknowledged returns no value that it deleted.`,
+    Genuine: `Reads return only written values
+      A read returns only values that were written under its key.`,
+    ExactSiblings: `Siblings are exactly the concurrent writes
+      Two versions are siblings if neither writer had read the other. A version is removed only if the writer of a later one had read it.`,
+    WriteQuorum: `An acknowledged write has W copies
+      When a write is acknowledged, W servers have it on disk. With a sloppy quorum copies that are stored for other servers count.`,
+    AckOnDisk: `Copies are on disk before they are acknowledged
+      A server that confirms a copy has forced it to disk.`,
+    Durable: `Acknowledged writes are durable
+      An acknowledged write, or one that replaced it, is on some disk. This is not judged for writes from before a server was removed permanently.`,
+    GreatestStamp: `The greatest timestamp wins
+      Under last-writer-wins a copy is replaced only by one with a greater timestamp.`,
+    RingForward: `Ring versions never go back
+      A server never replaces its version of the ring by an older one, not even in a crash.`,
+    PreferenceList: `Requests go to the preference list
+      A coordinator asks the servers to which the key belongs by its ring: the next N clockwise, each once, in different racks if possible.`,
+    QuorumMoved: `A write quorum survives membership changes
+      When a server has joined or left, W of the servers that now store a key have every acknowledged write. This needs strict quorums.`,
+    HintsHome: `Hints are delivered
+      When there are no more faults, every hint reaches its server within a limited time.`,
+    TreesEqual: `Replicas converge
+      When there are no more faults and no writes, all replicas of a key become equal within a limited time.`,
+    ReadRepaired: `Read repair updates stale replicas
+      When there are no faults, a replica that a read found to be old is updated within a limited time.`,
+    Written: `A write was acknowledged
+      A client’s write was acknowledged.`,
+    Siblings: `Siblings were read
+      A read returned several concurrent values.`,
+    Stale: `A read was stale
+      A read did not return a write that was acknowledged before the read began.`,
+    NewThenOld: `A newer value was read before an older one
+      A read returned a value, and a later read did not: the store is not linearizable.`,
+    HintDelivered: `A hint was delivered
+      A server received the writes that another one had stored for it.`,
+    AcknowledgedLost: `An acknowledged write was lost to clock skew
+      Under last-writer-wins a write was acknowledged but dropped, because an older one has a greater timestamp.`,
+  },
+  {
+    Fresh: ({ op, key, version, value, found }) =>
+      `The read ${op} of ${key} began after ${operation(version)} (${writtenValue(value)}) was acknowledged, but returns ${versions(found)}.`,
+    Resurrection: ({ op, key, version, back }) =>
+      `The read ${op} of ${key} returns ${versions([back])}, which ${operation(version)} had deleted.`,
+    Genuine: ({ op, key, value }) => `The read ${op} of ${key} returns ${value}, which was never written.`,
+    ExactSiblings: ({ node, key, why, version, other, found }) =>
+      why === 'lost'
+        ? `${node} no longer has ${versions([version])} of ${key}, although no writer of ${versions(found)} had read it.`
+        : `${node} keeps ${versions([version])} of ${key} as a sibling of ${versions([other ?? ''])}, whose writer had read it.`,
+    WriteQuorum: ({ node, key, version, value, holders, needs }) =>
+      `${node} acknowledges ${operation(version)} of ${key} (${writtenValue(value)}), but only ${holders.length} of ${needs} needed disks ${holders.length === 1 ? 'has' : 'have'} it${holders.length === 0 ? '' : `: ${list(holders)}`}.`,
+    AckOnDisk: ({ node, key, to }) => `${node} confirms ${key} to ${to}, but has not forced it to disk.`,
+    Durable: ({ node, key, version, value }) =>
+      `${operation(version)} of ${key} (${writtenValue(value)}) was acknowledged, but is on no disk since ${node} has lost it.`,
+    GreatestStamp: ({ node, key, was, is }) =>
+      `${node} replaces ${key} with timestamp ${was} by ${is === null ? 'nothing' : `a version with timestamp ${is}`}.`,
+    RingForward: ({ node, was, is }) => `${node} had ring version ${was}, and goes back to version ${is}.`,
+    PreferenceList: ({ node, key, said, right }) =>
+      `${node} asks ${list(said)} for ${key}, but by its ring the key belongs to ${list(right)}.`,
+    QuorumMoved: ({ node, key, version, value, holders, list: all, needs }) =>
+      `After ${node} has joined or left, ${key} belongs to ${list(all)}, but ${holders.length === 0 ? 'none of them has' : `only ${list(holders)} ${hasOrHave(holders)}`} ${operation(version)} (${writtenValue(value)}); ${needs} should.`,
+    HintsHome: ({ node, home, key, since }) =>
+      `${node} has kept ${key} for ${home} for ${since} ms, although there are no faults.`,
+    TreesEqual: ({ key, node, other, since }) =>
+      `${node} and ${other} have different copies of ${key}, although there have been no faults and no writes for ${since} ms.`,
+    ReadRepaired: ({ node, home, key, since }) =>
+      `A read at ${node} found an old copy of ${key} on ${home}, and ${since} ms later it is still there.`,
+    Written: ({ op, key }) => `${op} has written ${key}.`,
+    Siblings: ({ op, key, values }) => `${op} returns ${quantity(values.length, 'value')} of ${key}: ${list(values)}.`,
+    Stale: ({ op, key, version, value }) =>
+      `${op} of ${key} does not return ${operation(version)} (${writtenValue(value)}).`,
+    NewThenOld: ({ op, key, shown }) =>
+      `${op} of ${key} does not return ${versions([shown])}, which another read had returned before.`,
+    HintDelivered: ({ node, home, key }) => `${node} has delivered ${key} to ${home}.`,
+    AcknowledgedLost: ({ node, key, version, value, kept }) =>
+      `${node} acknowledges ${operation(version)} of ${key} (${writtenValue(value)}) but keeps ${writtenValue(kept)}, which has a greater timestamp.`,
+  },
+);

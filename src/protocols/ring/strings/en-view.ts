@@ -1,0 +1,151 @@
+/** English for what the view says beside nodes, on messages and in the panels. */
+import type { RingKey } from '#model/panels.ts';
+import { commandText } from '#protocols/ring/node/commands.ts';
+import { answerOf, type Item } from '#protocols/ring/node/items.ts';
+import { versionOf } from '#protocols/ring/node/membership.ts';
+import type { MessageOf, Request } from '#protocols/ring/node/state.ts';
+import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { percent } from './en-phrases.ts';
+
+type Nodes = readonly string[];
+
+/** As a read would return it. */
+const value = (item: Item | null) => [answerOf(item) ?? '–'].flat().join(' | ');
+
+const ago = (ms: number) => (ms < 1_000 ? `${ms} ms` : `${Math.round(ms / 100) / 10} s`);
+
+export const englishView = {
+  statuses: { joining: 'joining', normal: 'on the ring', leaving: 'leaving', gone: 'not on the ring' },
+  down: 'down',
+  none: '–',
+  tabs: { ring: 'Ring', copies: 'Copies', requests: 'Quorums', repair: 'Repair' },
+  badges: {
+    waits: (kind: Request['kind'], key: string, heard: number, needs: number) => `${kind} ${key}: ${heard} of ${needs}`,
+    hints: (home: string, keys: number) => `${quantity(keys, 'hint')} for ${home}`,
+    suspects: (nodes: Nodes) => `suspects ${list(nodes)}`,
+    arcs: (count: number) => `${quantity(count, 'range')} received`,
+  },
+  fields: {
+    store: 'store',
+    hints: 'hints for others',
+    ring: 'ring',
+    names: 'former server names',
+    coordinates: 'coordinates',
+    suspects: 'suspects',
+    handed: 'handing over',
+    fetched: 'ranges received',
+    contexts: 'versions read',
+    knows: 'known ring version',
+  },
+  /** On messages, by their type. */
+  labels: {
+    Forward: ({ request }: MessageOf<'Forward'>) => commandText(request.command),
+    Put: ({ key, item, home }: MessageOf<'Put'>) => (home === null ? `${key}←${value(item)}` : `${key} for ${home}`),
+    PutOk: 'stored',
+    Get: ({ key }: MessageOf<'Get'>) => `${key}?`,
+    GetOk: ({ item }: MessageOf<'GetOk'>) => `= ${value(item)}`,
+    Repair: ({ key }: MessageOf<'Repair'>) => `repair ${key}`,
+    Handoff: ({ key, why }: MessageOf<'Handoff'>) => (why === 'hint' ? `hint: ${key}` : `take over ${key}`),
+    HandoffOk: ({ key }: MessageOf<'HandoffOk'>) => `has ${key}`,
+    Fetch: ({ arcs }: MessageOf<'Fetch'>) => `fetch ${quantity(arcs.length, 'range')}`,
+    Stream: ({ items }: MessageOf<'Stream'>) => quantity(items.length, 'key'),
+    Compare: ({ nodes }: MessageOf<'Compare'>) => quantity(nodes.length, 'hash', 'hashes'),
+    Exchange: ({ items }: MessageOf<'Exchange'>) => quantity(items.length, 'key'),
+    Gossip: ({ ring }: MessageOf<'Gossip'>) => `ring ${versionOf(ring)}`,
+    Ping: 'ping',
+    Pong: 'pong',
+  },
+  ring: {
+    title: 'The ring',
+    empty: 'No server is on the ring.',
+    owner: (node: string, status: string, share: number, keys: number) =>
+      `${node}, ${status}: first for ${percent(share)} of the ring; ${quantity(keys, 'key')} on its disk`,
+    arc: (share: number, natural: Nodes, future: Nodes | null, others: Nodes) =>
+      `${percent(share)} of the ring, stored by ${list(natural)}${future === null ? '' : `; soon by ${list(future)}`}${others.length === 0 ? '' : `; ${list(others)} ${others.length === 1 ? 'does' : 'do'} not know this yet`}`,
+    key: (key: string, state: RingKey['state'], servers: Nodes, hinted: Nodes) =>
+      `${key}, stored by ${list(servers)}: ${
+        {
+          agreed: 'the copies are equal',
+          differs: 'the copies differ',
+          siblings: 'several concurrent values',
+          hinted: `${list(hinted)} ${hinted.length === 1 ? 'keeps' : 'keep'} it for another server`,
+          lost: 'an acknowledged write is lost',
+        }[state]
+      }`,
+    version: (version: number) => `Ring version ${version}: each key belongs to the next N servers clockwise.`,
+    moving: (node: string, status: string) => `${node} is ${status}: its ranges are being transferred.`,
+    behind: (node: string, version: number) => `${node} still has ring version ${version}.`,
+  },
+  copies: {
+    title: 'Copies of each key',
+    empty: 'There are no keys yet.',
+    key: 'key',
+    agreement: 'copies',
+    nothing: '–',
+    /** First, second, … of the preference list. */
+    places: ['①', '②', '③', '④', '⑤', '⑥', '⑦', '⑧', '⑨'],
+    states: { agreed: 'equal', differs: 'differ', siblings: 'siblings', hinted: 'hinted', lost: 'lost' },
+    hint: (home: string, text: string) => `for ${home}: ${text}`,
+  },
+  requests: {
+    title: 'Pending operations',
+    empty: 'No operation is pending.',
+    line: (node: string, { op, kind, key, asked, heard, answered }: Request, needs: number) => {
+      const silent = Object.keys(asked).filter((server) => !(server in heard));
+      const missing = list(
+        silent.map((server) => (asked[server] == null ? server : `${server} (for ${asked[server]})`)),
+      );
+      const quorum = kind === 'put' ? `W = ${needs}` : `R = ${needs}`;
+      return `${node}, ${op} ${kind} ${key}: ${list(Object.keys(heard))} answered, ${quorum}${answered ? ', the client has its answer' : ''}${silent.length === 0 ? '' : `; no answer from ${missing} yet`}.`;
+    },
+  },
+  repair: {
+    title: 'Hints, repairs and hash trees',
+    empty: 'There are no hints and no repairs, and no hash trees have been compared.',
+    hint: (node: string, home: string, key: string, since: number) =>
+      `${node} has kept ${key} for ${home} for ${ago(since)}.`,
+    repair: (node: string, home: string, key: string, since: number) =>
+      `A read at ${node} found an old copy of ${key} on ${home} ${ago(since)} ago.`,
+    compared: (pair: Nodes, past: number, equal: boolean, compared: readonly number[], keys: Nodes) =>
+      `${list(pair)}, ${ago(past)} ago: ${quantity(
+        compared.reduce((sum, count) => sum + count, 0),
+        'hash',
+        'hashes',
+      )} compared${compared.length > 1 ? ` (${compared.join(' + ')}, level by level)` : ''}, ${equal ? 'none differs' : keys.length === 0 ? 'some differ' : `different keys exchanged: ${list(keys)}`}.`,
+  },
+  staleness: {
+    title: 'Staleness of reads',
+    empty: 'Nothing has been read yet.',
+    measured: (reads: number, stale: number) =>
+      `${stale} of ${quantity(reads, 'read')} missed a write that was acknowledged before the read began: ${percent(stale / reads)}.`,
+    within: (k: number, count: number, reads: number, theory: number) =>
+      `${percent(count / reads)} of the reads returned ${k === 1 ? 'the latest version' : `one of the latest ${k} versions`}; if writes reached only W random servers: ${percent(theory)}.`,
+    strict: (n: number, r: number, w: number, sloppy: boolean) =>
+      `R + W = ${r} + ${w} is more than N = ${n}: any R and any W of the N servers share one.${sloppy ? ' With sloppy quorums other servers count, too, so a read may still miss a write.' : ''}`,
+    partial: (n: number, r: number, w: number) =>
+      `R + W = ${r} + ${w} is not more than N = ${n}: a read may miss a write. Writes reach the remaining servers later, so fewer reads are stale than with exactly W copies.`,
+  },
+  legend: {
+    following: 'on the ring',
+    seeking: 'leaving',
+    learning: 'joining',
+    blocked: 'an operation has too few answers',
+    timer: 'time left until a coordinator stops waiting',
+    votes: 'answers received',
+    request: 'request between servers',
+    reply: 'reply',
+    heartbeat: 'gossip about the ring, or a ping',
+    heartbeatReply: 'reply to a ping',
+    client: 'between client and server',
+    snapshot: 'data of a range',
+    arc: 'a range and its preference list',
+    settled: 'all servers agree on the owners',
+    moving: 'being transferred',
+    stale: 'not all servers know the owners',
+    agreed: 'the copies are equal',
+    differs: 'the copies differ',
+    siblings: 'several concurrent values',
+    hinted: 'stored for another server',
+    lost: 'an acknowledged write is lost',
+  },
+};

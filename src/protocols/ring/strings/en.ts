@@ -1,0 +1,56 @@
+/** English for the ring. */
+import type { ClientNoteTerms } from '#protocols/client/node/client.ts';
+import { asTyped, noteTexts } from '#protocols/kit/strings/texts.ts';
+import { clientEnglish } from '#protocols/client/strings/en.ts';
+import { englishLaws } from './en-properties.ts';
+import { englishNotes } from './en-notes.ts';
+import { englishLessons, englishRules, englishSettings } from './en-texts.ts';
+import { englishView } from './en-view.ts';
+import type { RingWords } from './types.ts';
+
+export const english: RingWords = {
+  name: 'Hash ring (Dynamo)',
+  epoch: 'ring version',
+  epochText: String,
+  promise:
+    'Every key is stored by N servers of a ring, and none of them leads. Whichever servers can be reached accept writes, and the copies converge.',
+  survives: [
+    'servers that crash or are cut off: other servers accept their writes and deliver them later',
+    'partitions: with sloppy quorums both sides accept writes, and no acknowledged write is lost',
+    'messages that are lost, duplicated, delayed or reordered',
+    'servers that join and leave while clients read and write',
+  ],
+  fails: [
+    'it is not linearizable: even with R + W > N one read may return the new value and a later one the old',
+    'with sloppy quorums, or R + W ≤ N, a read may miss a write that was acknowledged before',
+    'concurrent writes are kept as siblings until a client merges them; with last-writer-wins clocks decide which one is dropped',
+    'data that is only on servers that are lost permanently',
+  ],
+  rules: englishRules,
+  laws: englishLaws,
+  notes: englishNotes,
+  lessons: englishLessons,
+  settings: englishSettings,
+  values: asTyped('siblings', 'last-writer-wins'),
+  timers: {
+    request: 'reply timeout',
+    gossip: 'gossip',
+    sync: 'anti-entropy',
+    probe: 'probe',
+    stream: 'fetch ranges again',
+  },
+  client: {
+    ...clientEnglish,
+    statuses: { ...clientEnglish.statuses, redirect: 'ask another server' },
+    notes: {
+      ...clientEnglish.notes,
+      ...noteTexts<Pick<ClientNoteTerms, 'client-follows' | 'client-pauses'>>({
+        'client-follows': ({ to, seq }, node) => `${node} is redirected to ${to}
+          A server itself must be asked to join or leave, so operation ${seq} goes to ${to}.`,
+        'client-pauses': ({ from, seq }, node) => `${node} waits before it asks again
+          ${from} has received too few answers for operation ${seq}.`,
+      }),
+    },
+  },
+  view: englishView,
+};

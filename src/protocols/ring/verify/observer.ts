@@ -1,0 +1,249 @@
+/**
+ * What the observer remembers, for laws and panels: every version with its causal history, the answers to clients and
+ * their times, since when all servers agree on the ring, and how long hints and repairs have waited. Folded from the
+ * moments.
+ */
+import { getOwn } from '#base/own.ts';
+import { canonical } from '#base/fingerprint.ts';
+import type { Observer } from '#model/plugin.ts';
+import { withKey, withoutKey } from '#base/table.ts';
+import { shallowEqual, type Draft, type Effect, type NodeId, type OpId, type Plain } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import { observeFaultFree, type FaultFreeSince } from '#protocols/kit/verify/liveness.ts';
+import { keyOf, isWrite } from '#protocols/ring/node/commands.ts';
+import type { Context } from '#protocols/ring/node/dvv.ts';
+import { memberInTransit, sameRing, statusOf } from '#protocols/ring/node/membership.ts';
+import type { ClaimTerms } from '#protocols/ring/node/notes.ts';
+import { allReplicasOf, positionOf, routesOf } from '#protocols/ring/node/routes.ts';
+import { RING_SETTINGS } from '#protocols/ring/node/settings.ts';
+import type { Durable, Message, ServerDurable, State } from '#protocols/ring/node/state.ts';
+import { changed, contents, type Changed, disksIn, type RingMoment, type RingWorld } from './records.ts';
+import { isRepaired, withComparison, withHints, type Comparison, type PendingRepair } from './repairs.ts';
+import { idsOn, containsVersion, type KnownVersion, type CausalHistory } from './causal-history.ts';
+
+type Texts = readonly string[];
+type ByKey<T> = { readonly [key: string]: T };
+
+/** A read that a client has begun: what had been acknowledged, and what others had been shown, by then. */
+interface Begun {
+  readonly key: string;
+  readonly must: Texts;
+  readonly shown: Texts;
+  readonly era: number | null;
+}
+
+/** A read that was answered in this moment. `missed`: writes acknowledged before it began, and not in the answer. */
+interface Delivered {
+  readonly op: OpId;
+  readonly key: string;
+  readonly ids: Texts;
+  readonly missed: readonly KnownVersion[];
+  /** Shown to another reader before it began, and not in the answer. */
+  readonly unseen: Texts;
+  /** The ring stayed the same from the beginning of this read to its end: since then; null: it did not. */
+  readonly era: number | null;
+}
+
+/** So much is remembered of each key; what is oldest is forgotten first. */
+export const MOST_VERSIONS = 40;
+const MOST_READS = 20;
+const FAR_BEHIND = 5;
+
+function initial({ config, servers, disks }: Scenario) {
+  return {
+    /** With the defaults filled in. */
+    config: { ...Object.fromEntries(RING_SETTINGS.map(({ key, value }) => [key, value])), ...config },
+    servers,
+    versions: {} as CausalHistory['versions'],
+    /** Reads that coordinators have answered. */
+    answered: {} as ByKey<readonly { readonly op: OpId; readonly ids: Texts; readonly context: string }[]>,
+    begun: {} as { readonly [op: OpId]: Begun },
+    /**
+     * What the latest read of a client returned of a key, by `c1 x`: the versions, and all that their writers had seen.
+     */
+    contexts: {} as { readonly [clientAndKey: string]: Texts },
+    /** Writes that clients have begun, the latest: in which era, and what their client had seen by then. */
+    writing: [] as readonly (readonly [op: OpId, era: number | null, seen: Texts])[],
+    /** What completed reads have shown. */
+    shown: {} as ByKey<Texts>,
+    delivered: null as Delivered | null,
+    acks: 0,
+    /** Counts the times in which the ring is the same everywhere and nobody moves; null: not now. */
+    era: Object.keys(disks).length === 0 ? 1 : (null as number | null),
+    eras: 1,
+    /** Servers that arrived or left since the ring was last settled. */
+    moved: [] as readonly NodeId[],
+    /** How far behind reads were: `behind[k]` of them had missed k acknowledged writes; the last counts all that missed more. */
+    staleness: { reads: 0, behind: Array.from({ length: FAR_BEHIND + 1 }, () => 0) },
+    waiting: [] as readonly PendingRepair[],
+    comparisons: [] as readonly Comparison[],
+    faultFreeSince: 0 as FaultFreeSince,
+    /** When some copy last changed. */
+    changed: 0,
+  };
+}
+
+export interface RingObserved extends Readonly<ReturnType<typeof initial>> {}
+
+/** A copy of the record that is written, one moment long: fields are assigned, what lies below them is replaced. */
+type Written = Draft<RingObserved>;
+
+export const ringObserver: Observer<State, Message, Durable, RingObserved> = {
+  initial,
+  observe(observed, moment, was) {
+    const next: Written = { ...observed, delivered: null };
+    for (const effect of moment.effects) observeEffect(next, moment, effect);
+    const change = changed(moment, was);
+    if (change !== null) observeDisk(next, moment.world, change);
+    next.faultFreeSince = observeFaultFree(next.faultFreeSince, moment, was, { prompt: 30, drift: 1.1 });
+    return shallowEqual(observed, next) ? observed : next;
+  },
+};
+
+function observeEffect(observed: Written, moment: RingMoment, effect: Effect<Message, Durable>): void {
+  if (effect.type === 'invoke') begun(observed, moment.node!, effect.op, effect.command);
+  if (effect.type === 'reply') {
+    const read = observed.begun[effect.op];
+    observed.begun = withoutKey(observed.begun, effect.op);
+    if (effect.outcome !== 'ok') return;
+    if (read === undefined) acknowledged(observed, effect.op);
+    else delivered(observed, moment, effect.op, read);
+  }
+  if (effect.type !== 'fact' || effect.fact.type !== 'claims') return;
+  const { claim, with: terms } = effect.fact;
+  CLAIMS[claim as keyof ClaimTerms]?.(observed, terms as never, moment);
+}
+
+const CLAIMS: {
+  readonly [C in keyof ClaimTerms]?: (observed: Written, terms: ClaimTerms[C], moment: RingMoment) => void;
+} = {
+  /** A step that was torn before its write has made no version: its number will be given again. */
+  writes(observed, { id, op, key, value, at, dot, seen }, { node, world }) {
+    const disk = contents(world.nodes[node!]);
+    const known = getOwn(observed.versions, key) ?? [];
+    const made = dot === null || (disk !== null && idsOn(disk, key, true).includes(id));
+    if (!made || known.some((version) => version.id === id)) return;
+    const [, era = null, past = []] = observed.writing.find(([other]) => other === op) ?? [op];
+    const about = { past: seen === null ? [] : past, acked: null, era, excused: false };
+    const versions = [...known, { id, op, key, value, at, dot, ...about }];
+    observed.versions = withKey(observed.versions, key, versions.slice(-MOST_VERSIONS));
+  },
+  answers(observed, { op, key, ids, context }) {
+    const answered = [...(getOwn(observed.answered, key) ?? []), { op, ids, context: canonical(context) }];
+    observed.answered = withKey(observed.answered, key, answered.slice(-MOST_READS));
+  },
+  'finds-stale'(observed, { key, nodes, ids }, { node, world }) {
+    const repairs = nodes.map((home): PendingRepair => ({
+      what: 'repair',
+      node: node!,
+      home,
+      key,
+      ids,
+      since: world.now,
+    }));
+    const open = repairs.filter((repair) => !isRepaired(observed, contents(world.nodes[repair.home]), repair));
+    observed.waiting = [...observed.waiting, ...open];
+  },
+  compared(observed, { peer, compared, differ, depth }, { node, world }) {
+    const round = { begins: depth === 0, equal: depth === 0 && differ === 0, compared: [compared] };
+    observed.comparisons = withComparison(observed.comparisons, [node!, peer], world.now, round);
+  },
+  exchanged(observed, { peer, keys }, { node, world }) {
+    observed.comparisons = withComparison(observed.comparisons, [node!, peer], world.now, { keys });
+  },
+};
+
+function begun(observed: Written, client: NodeId, op: OpId, command: Plain): void {
+  const key = keyOf(command);
+  if (key === null) return;
+  const { era } = observed;
+  if (isWrite(command)) {
+    const write = [op, era, observed.contexts[`${client} ${key}`] ?? []] as const;
+    observed.writing = [...observed.writing, write].slice(-MOST_VERSIONS);
+  } else {
+    const must = (getOwn(observed.versions, key) ?? []).filter(({ acked }) => acked !== null).map(({ id }) => id);
+    observed.begun = withKey(observed.begun, op, { key, must, shown: getOwn(observed.shown, key) ?? [], era });
+  }
+}
+
+function acknowledged(observed: Written, op: OpId): void {
+  observed.acks += 1;
+  const key = Object.keys(observed.versions).find((name) =>
+    observed.versions[name]!.some((version) => version.op === op),
+  );
+  if (key === undefined) return;
+  const acked = observed.versions[key]!.map((version) =>
+    version.op === op ? { ...version, acked: observed.acks } : version,
+  );
+  observed.versions = withKey(observed.versions, key, acked);
+}
+
+function delivered(observed: Written, { node, packet }: RingMoment, op: OpId, { key, must, shown, era }: Begun): void {
+  const context = canonical((packet?.message as { readonly context?: Context } | undefined)?.context ?? []);
+  const ids = getOwn(observed.answered, key)?.find((answer) => answer.op === op && answer.context === context)?.ids;
+  if (ids === undefined) return;
+  const known = getOwn(observed.versions, key) ?? [];
+  const included = containsVersion(observed, key, ids);
+  const lacking = known.filter((version) => !included(version));
+  const missed = lacking.filter(({ id }) => must.includes(id));
+  const unseen = shown.filter((id) => lacking.some((version) => version.id === id));
+  observed.delivered = { op, key, ids, missed, unseen, era: era === observed.era ? era : null };
+  const past = new Set([...ids, ...known.flatMap((version) => (ids.includes(version.id) ? version.past : []))]);
+  const seen = known.flatMap(({ id }) => (past.has(id) ? [id] : []));
+  observed.contexts = withKey(observed.contexts, `${node} ${key}`, seen);
+  const all = [...new Set([...(getOwn(observed.shown, key) ?? []), ...ids])];
+  observed.shown = withKey(observed.shown, key, all.slice(-MOST_VERSIONS));
+  const { reads, behind } = observed.staleness;
+  const far = Math.min(missed.length, FAR_BEHIND);
+  observed.staleness = { reads: reads + 1, behind: behind.with(far, behind[far]! + 1) };
+}
+
+/**
+ * What a step has changed on a server's disk: how old its hints are, whether all servers agree on the ring, and what is
+ * lost for good.
+ */
+function observeDisk(observed: Written, world: RingWorld, { id: node, before, after }: Changed): void {
+  if (after === null) return;
+  if (before?.hints !== after.hints) observed.waiting = withHints(observed.waiting, node, after, world.now);
+  const storeChanged = before?.store !== after.store;
+  if (storeChanged) {
+    observed.changed = world.now;
+    const isDone = (waits: PendingRepair) =>
+      waits.what === 'repair' && waits.home === node && isRepaired(observed, after, waits);
+    observed.waiting = observed.waiting.filter((waits) => !isDone(waits));
+  }
+  const ringChanged = before !== null && before.ring !== after.ring;
+  if (ringChanged) ringMoved(observed, node, before, after);
+  if (!ringChanged && (observed.era !== null || !storeChanged)) return;
+  const tidy = isSettled(observed, [...disksIn(world)]);
+  if (tidy === (observed.era !== null)) return;
+  observed.era = tidy ? observed.eras + 1 : null;
+  if (!tidy) return;
+  observed.eras += 1;
+  observed.moved = [];
+}
+
+function ringMoved(observed: Written, node: NodeId, before: ServerDurable, after: ServerDurable): void {
+  const change = (id: NodeId) => `${statusOf(before.ring, id)} ${statusOf(after.ring, id)}`;
+  if (['joining normal', 'gone normal', 'leaving gone'].includes(change(node)))
+    observed.moved = [...observed.moved, node];
+  const others = Object.keys(after.ring).filter((other) => other !== node);
+  // A server was removed: what only that one had is lost.
+  if (others.some((other) => ['joining gone', 'normal gone'].includes(change(other))))
+    for (const key in observed.versions)
+      observed.versions = withKey(
+        observed.versions,
+        key,
+        observed.versions[key]!.map((version) => ({ ...version, excused: true })),
+      );
+}
+
+/** Everybody has the same ring, nobody moves, and every key lies where it belongs. */
+function isSettled(observed: RingObserved, disks: readonly (readonly [NodeId, ServerDurable])[]): boolean {
+  const ring = disks[0]?.[1].ring;
+  if (ring === undefined || memberInTransit(ring) !== null) return false;
+  const keepers = (key: string) => allReplicasOf(routesOf(observed, ring).at(positionOf(key)));
+  return disks.every(
+    ([id, disk]) => sameRing(disk.ring, ring) && Object.keys(disk.store).every((key) => keepers(key).includes(id)),
+  );
+}

@@ -1,0 +1,357 @@
+/** All laws of the ring, those first that most runs are about, and what should be seen in a run that is meant to show something. Judged at every moment. */
+import { getOwn } from '#base/own.ts';
+import type { Env, Millis, NodeId } from '#model/protocol.ts';
+import { claimsOf, lawsOnClaims } from '#protocols/kit/verify/claims.ts';
+import { firstViolation, lawMakers, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { overdue } from '#protocols/kit/verify/liveness.ts';
+import { covers, join } from '#protocols/ring/node/dvv.ts';
+import { cellsOf, idsOf, mergedItem, sameItem, type Item } from '#protocols/ring/node/items.ts';
+import { isForward, statusOf, versionOf, type Membership, type Status } from '#protocols/ring/node/membership.ts';
+import type { ClaimTerms } from '#protocols/ring/node/notes.ts';
+import { CIRCLE, allReplicasOf, positionOf, routesOf, tokensOf } from '#protocols/ring/node/routes.ts';
+import { amount, conflicts, overlaps, quorumOf, racksIn, switchedOn } from '#protocols/ring/node/settings.ts';
+import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
+import { MOST_VERSIONS, type RingObserved } from './observer.ts';
+import { changed, diskOf, disksIn, memoryOf, type Disk } from './records.ts';
+import { holders, idsOn, containsVersion, acknowledgedVersions, versionNamed } from './causal-history.ts';
+
+const { always, timed, converges, sometimes, where } = lawMakers<State, Message, Durable, RingObserved>();
+const claims = claimsOf<ClaimTerms>();
+const onClaims = lawsOnClaims<State, Message, Durable, RingObserved, ClaimTerms>();
+
+/** What is lost on the way is sent again by the probe timer, each time to all. */
+const HINT_ROUNDS = 8;
+const SLACK: Millis = 600;
+
+const LAWS = {
+  // Answers to clients, and the disks
+
+  /**
+   * With R + W > N: a read that begins after a write was acknowledged returns that version, alone or beside others, or
+   * one whose writer had seen it. Under last-writer-wins: one with at least its timestamp, which may be an older write.
+   * Writes in progress, or without an acknowledgement, are not covered: two reads may see the new value and then the
+   * old one.
+   */
+  Fresh: where(
+    (_moment, _was, observed) => promisedRead(observed) !== null,
+    always('Gifford 1979 §2; Dynamo §4.5', (_moment, _was, observed) => {
+      const read = promisedRead(observed);
+      const missed = read?.missed.find(({ value, era }) => value !== null && era === read.era);
+      return read === null || missed === undefined
+        ? null
+        : { op: read.op, key: read.key, version: missed.id, value: missed.value, found: read.ids };
+    }),
+  ),
+
+  /** The same of a delete: what it deleted does not come back. */
+  Resurrection: where(
+    (_moment, _was, observed) => {
+      const read = promisedRead(observed);
+      return (
+        read !== null &&
+        (getOwn(observed.versions, read.key) ?? []).some(({ value, acked }) => value === null && acked !== null)
+      );
+    },
+    always('Demers et al. 1987 §2 (death certificates)', (_moment, _was, observed) => {
+      const read = promisedRead(observed);
+      if (read === null) return null;
+      const { op, key, era, ids } = read;
+      return firstViolation(read.missed, ({ id: version, value, at, past, era: since }) => {
+        if (value !== null || since !== era) return null;
+        const isOlder = (id: string) => {
+          const known = versionNamed(observed, key, id);
+          return known?.dot === null && known.at < at;
+        };
+        const back = ids.find((id) => past.includes(id) || isOlder(id));
+        return back === undefined ? null : { op, key, version, value, back };
+      });
+    }),
+  ),
+
+  /** An answer contains only values that were written. Values so old that they are forgotten are not checked. */
+  Genuine: onClaims('Lamport 1986, safe registers', 'answers', ({ op, key, ids }, _node, observed) => {
+    if ((getOwn(observed.versions, key) ?? []).length >= MOST_VERSIONS) return null;
+    const value = ids.find((id) => !id.startsWith('before.') && versionNamed(observed, key, id) === undefined);
+    return value === undefined ? null : { op, key, value };
+  }),
+
+  /**
+   * An acknowledged write is on some disk, or a later one whose writer had seen it (or, under last-writer-wins, one
+   * with a greater timestamp).
+   */
+  Durable: where(
+    (moment, was, observed) =>
+      changed(moment, was) !== null &&
+      Object.keys(observed.versions).some((key) => acknowledgedVersions(observed, key).length > 0),
+    always('Dynamo §2.1: "always writeable", and nothing lost', (moment, was, observed) => {
+      const change = changed(moment, was);
+      if (change === null) return null;
+      const gone = new Set([...itemsNotIn(change.after, change.before)].map(([key]) => key));
+      return firstViolation(gone, (key) => {
+        const left = [...disksIn(moment.world)].flatMap(([, disk]) => idsOn(disk, key, true));
+        const kept = containsVersion(observed, key, left);
+        const lost = acknowledgedVersions(observed, key).find((version) => !kept(version));
+        return lost === undefined ? null : { node: change.id, key, version: lost.id, value: lost.value };
+      });
+    }),
+  ),
+
+  /**
+   * Clocks agree exactly with the causal histories: a version that a server has dropped was seen by the writer of one
+   * that it has (nothing is lost), and of two that stand side by side neither writer had seen the other (no false
+   * conflict).
+   */
+  ExactSiblings: where(
+    (moment, was, observed) => conflicts(observed) === 'siblings' && changed(moment, was) !== null,
+    always('Almeida et al. 2014, dotted version vector sets', (moment, was, observed) => {
+      const change = changed(moment, was);
+      if (change === null || conflicts(observed) !== 'siblings') return null;
+      return firstViolation(itemsNotIn(change.before, change.after), ([key, item]) => {
+        const wrong = siblingError(observed, key, item);
+        return wrong && { node: change.id, key, ...wrong };
+      });
+    }),
+  ),
+
+  /**
+   * When a write is acknowledged, W servers have forced it to disk; with a sloppy quorum, servers that keep it for
+   * others count.
+   */
+  WriteQuorum: onClaims('Dynamo §4.5', 'acknowledges', ({ key, id }, node, observed, world) => {
+    const version = versionNamed(observed, key, id);
+    if (version === undefined || version.value === null) return null;
+    const having = holders(observed, disksIn(world, diskOf), version, switchedOn(observed, 'sloppy'));
+    const needs = quorumOf(observed, 'put');
+    return having.length >= needs ? null : { node, key, version: id, value: version.value, holders: having, needs };
+  }),
+
+  /** Who confirms a copy has it on its disk, forced. */
+  AckOnDisk: where(
+    ({ packet }) => (packet?.message as Message | undefined)?.type === 'Put',
+    always('Dynamo §4.5: "written to the local store"', ({ effects, node, packet, world }) => {
+      const message = packet?.message as Message | undefined;
+      if (node === null || message?.type !== 'Put' || message.item === null) return null;
+      const confirms = effects.some((effect) => effect.type === 'send' && effect.message.type === 'PutOk');
+      const env = memoryOf(world.nodes[node])?.env;
+      if (!confirms || env === undefined) return null;
+      const { key, home, item } = message;
+      const disk = diskOf(world.nodes[node]);
+      const there = getOwn(home === null || home === node ? disk?.store : disk?.hints[home], key)?.item;
+      const kept = there !== undefined && sameItem(there, mergedItem(env, there, item));
+      return kept ? null : { node, key, to: packet!.from };
+    }),
+  ),
+
+  /** Under last-writer-wins a copy is only ever replaced by one with a greater timestamp. */
+  GreatestStamp: where(
+    (moment, was, observed) => conflicts(observed) === 'last-writer-wins' && changed(moment, was) !== null,
+    always('Cassandra, cell timestamps; Thomas 1979', (moment, was, observed) => {
+      const type = moment.choice?.type;
+      if (conflicts(observed) !== 'last-writer-wins' || (type !== 'deliver' && type !== 'fire')) return null;
+      const change = changed(moment, was);
+      const after = change?.after?.store;
+      return firstViolation(Object.entries(change?.before?.store ?? {}), ([key, { item }]) => {
+        const next = getOwn(after, key)?.item;
+        if (next === undefined || next === item) return null;
+        const [[old], [fresh]] = [cellsOf(item), cellsOf(next)];
+        if (old === undefined || (fresh?.at ?? -Infinity) >= old.at) return null;
+        return { node: change!.id, key, was: old.at, is: fresh?.at ?? null };
+      });
+    }),
+  ),
+
+  // The ring, and what time repairs
+
+  /** A coordinator asks those whom its ring names. */
+  PreferenceList: onClaims('Dynamo §4.3', 'routes', ({ key, natural, future }, node, observed, { nodes }) => {
+    const ring = memoryOf(nodes[node])?.disk.ring;
+    if (ring === undefined) return null;
+    const now = { said: natural, right: expectedPreferenceList(observed, ring, key, ['normal', 'leaving']) };
+    const then = { said: future, right: expectedPreferenceList(observed, ring, key, ['normal', 'joining']) };
+    const wrong = [now, then].find(({ said, right }) => said.join() !== right.join());
+    return wrong === undefined ? null : { node, key, ...wrong };
+  }),
+
+  /** A server never takes an older ring for a newer one, not even over a crash. */
+  RingForward: where(
+    (moment, was) => {
+      const change = changed(moment, was);
+      return change?.before != null && change.after != null && change.before.ring !== change.after.ring;
+    },
+    always('Dynamo §4.8.1: membership change histories are reconciled', (moment, was) => {
+      const change = changed(moment, was);
+      const [before, after] = [change?.before?.ring, change?.after?.ring];
+      if (before === undefined || after === undefined || before === after || isForward(before, after)) return null;
+      return { node: change!.id, was: versionOf(before), is: versionOf(after) };
+    }),
+  ),
+
+  /** When a server has joined or left, W of the servers that now own a key have every acknowledged write to it. */
+  QuorumMoved: where(
+    (_moment, _was, { moved }) => moved.length === 1,
+    always('CASSANDRA-2434, consistent range movement', (moment, was, observed) => {
+      const [node] = observed.moved;
+      if (node === undefined || observed.moved.length > 1 || switchedOn(observed, 'sloppy')) return null;
+      const change = changed(moment, was);
+      const ring = memoryOf(moment.world.nodes[node])?.disk.ring;
+      if (change?.id !== node || ring === undefined || ring === change.before?.ring) return null;
+      const needs = quorumOf(observed, 'put');
+      return firstViolation(Object.keys(observed.versions), (key) => {
+        const list = routesOf(observed, ring).at(positionOf(key)).natural;
+        return firstViolation(acknowledgedVersions(observed, key), (version) => {
+          const having = holders(observed, disksIn(moment.world), version, false).filter((id) => list.includes(id));
+          if (having.length >= needs) return null;
+          return { node, key, version: version.id, value: version.value, holders: having, list, needs };
+        });
+      });
+    }),
+  ),
+
+  /** A hint for a server that is there reaches it, and is let go. */
+  HintsHome: timed('Dynamo §4.6', ({ world }, _was, observed) =>
+    firstViolation(observed.waiting, ({ what, node, home, key, since: from }) => {
+      const since = overdue(
+        world.now,
+        HINT_ROUNDS * amount(observed, 'probeEvery') + SLACK,
+        observed.faultFreeSince,
+        from,
+      );
+      const ring = memoryOf(world.nodes[node])?.disk.ring;
+      const awaited = what === 'hint' && ring !== undefined && statusOf(ring, home) !== 'gone';
+      return awaited && since !== null ? { node, home, key, since } : null;
+    }),
+  ),
+
+  /** When nobody writes and nothing goes wrong, every replica of a key has the same, because every pair of them compares all that both keep; and nobody else has it. */
+  TreesEqual: converges('Dynamo §4.7', ({ choice, world }, _was, observed) => {
+    const every = amount(observed, 'syncEvery');
+    if (every === 0 || choice?.type !== 'fire' || choice.timer !== 'gossip') return null;
+    const since = overdue(
+      world.now,
+      2.5 * observed.servers.length * every + SLACK,
+      observed.faultFreeSince,
+      observed.changed,
+    );
+    if (since === null) return null;
+    const disks = new Map(disksIn(world));
+    return firstViolation(disks, ([node, { store, ring }]) =>
+      firstViolation(Object.keys(store), (key) => {
+        const replicas = routesOf(observed, ring).at(positionOf(key));
+        const other = allReplicasOf(replicas).includes(node)
+          ? replicas.natural.find((id) => !sameItem(getOwn(disks.get(id)?.store, key)?.item ?? null, store[key]!.item))
+          : (replicas.natural[0] ?? node);
+        return other === undefined ? null : { key, node, other, since };
+      }),
+    );
+  }),
+
+  /**
+   * A server that a read found to be behind is repaired soon. One message, sent at once: if neither it nor any later
+   * one was lost, it has arrived.
+   */
+  ReadRepaired: timed('Dynamo §5, read repair', ({ world }, _was, { faultFreeSince, waiting }) =>
+    firstViolation(waiting, ({ what, node, home, key, since: from }) => {
+      const since = overdue(world.now, SLACK / 2, from);
+      return what === 'repair' && faultFreeSince !== null && faultFreeSince <= from && since !== null
+        ? { node, home, key, since }
+        : null;
+    }),
+  ),
+
+  // What should be seen
+
+  Written: sometimes('Dynamo §4.5', 'facts', (moment) =>
+    firstViolation(claims(moment, 'acknowledges'), ({ op, key }) => ({ op, key })),
+  ),
+  Siblings: sometimes('Dynamo §4.4', ({ effects }, _was, { delivered }) =>
+    firstViolation(effects, (effect) =>
+      effect.type === 'reply' && effect.outcome === 'ok' && Array.isArray(effect.result)
+        ? { op: effect.op, key: delivered?.key ?? '', values: effect.result as readonly string[] }
+        : null,
+    ),
+  ),
+  Stale: sometimes('Bailis et al. 2012, PBS', (_moment, _was, { delivered }) => {
+    const missed = delivered?.missed[0];
+    if (missed === undefined) return null;
+    return { op: delivered!.op, key: delivered!.key, version: missed.id, value: missed.value };
+  }),
+  NewThenOld: sometimes('Lamport 1986: regular, not atomic', (_moment, _was, { delivered }) => {
+    const shown = delivered?.unseen[0];
+    return shown === undefined ? null : { op: delivered!.op, key: delivered!.key, shown };
+  }),
+  HintDelivered: sometimes('Dynamo §4.6', 'facts', (moment) =>
+    firstViolation(claims(moment, 'hint-delivered'), (done) => ({ node: moment.node!, ...done })),
+  ),
+  /** Last-writer-wins: an acknowledged write is lost, because an older one has a greater timestamp. */
+  AcknowledgedLost: sometimes('Kingsbury 2013', 'facts', (moment, _was, observed) => {
+    if (conflicts(observed) !== 'last-writer-wins') return null;
+    return firstViolation(claims(moment, 'acknowledges'), ({ key, id }) => {
+      const own = getOwn(memoryOf(moment.world.nodes[moment.node!])?.disk.store, key)?.item ?? null;
+      const version = versionNamed(observed, key, id);
+      const [kept] = cellsOf(own);
+      if (version === undefined || kept === undefined || idsOf(own).includes(id) || kept.at <= version.at) return null;
+      if (versionNamed(observed, key, kept.id)?.acked == null) return null;
+      return { node: moment.node!, key, version: id, value: version.value, kept: kept.value };
+    });
+  }),
+};
+
+export type LawTerms = LawTermsOf<typeof LAWS>;
+export type RingLaw = keyof LawTerms;
+
+export const RING_LAWS = lawsFromTable(LAWS);
+
+/**
+ * The read that has just been answered, if any R and any W servers share one, all coordinators ask the preference list
+ * only, and that list was the same all the time.
+ */
+function promisedRead(observed: RingObserved): RingObserved['delivered'] {
+  const { delivered } = observed;
+  return delivered?.era != null && overlaps(observed) && !switchedOn(observed, 'sloppy') ? delivered : null;
+}
+
+/** What the second disk has under a key, in its store or as a hint, that the first has not, or not the same. */
+function* itemsNotIn(first: Disk, second: Disk): Generator<readonly [key: string, item: Item]> {
+  if (second === null) return;
+  const { store, hints } = second;
+  if (first?.store !== store)
+    for (const key in store) if (getOwn(first?.store, key) !== getOwn(store, key)) yield [key, store[key]!.item];
+  if (first?.hints === hints) return;
+  for (const home in hints)
+    for (const key in hints[home])
+      if (getOwn(first?.hints[home], key) !== getOwn(hints[home]!, key)) yield [key, hints[home]![key]!.item];
+}
+
+function siblingError(observed: RingObserved, key: string, item: Item) {
+  const found = idsOf(item);
+  const list = getOwn(observed.versions, key) ?? [];
+  const standing = list.filter(({ id }) => found.includes(id));
+  if (standing.length < found.length) return null;
+  const seen = join(item);
+  return firstViolation(list, ({ id: version, dot }) => {
+    if (dot === null || !covers(seen, dot)) return null;
+    const other = standing.find(({ past }) => past.includes(version))?.id;
+    if (!found.includes(version))
+      return other === undefined ? ({ why: 'lost', version, other: null, found } as const) : null;
+    return other === undefined ? null : ({ why: 'false-conflict', version, other, found } as const);
+  });
+}
+
+/** The preference list by the book: every token measured against the key, the nearest clockwise first. */
+function expectedPreferenceList(
+  env: Pick<Env, 'config' | 'servers'>,
+  ring: Membership,
+  key: string,
+  statuses: readonly Status[],
+): readonly NodeId[] {
+  const racks = racksIn(env);
+  const from = positionOf(key);
+  const tokens = Object.keys(ring)
+    .filter((node) => statuses.includes(ring[node]!.status))
+    .flatMap((node) => tokensOf(env, node).map((token) => ({ node, distance: (token - from + CIRCLE) % CIRCLE })));
+  const order = [...new Set(tokens.toSorted((a, b) => a.distance - b.distance).map(({ node }) => node))];
+  const sharesRack = (node: NodeId, i: number) =>
+    racks.has(node) && order.slice(0, i).some((before) => racks.get(before) === racks.get(node));
+  const other = order.filter((node, i) => !sharesRack(node, i));
+  return [...other, ...order.filter((node) => !other.includes(node))].slice(0, amount(env, 'copies'));
+}

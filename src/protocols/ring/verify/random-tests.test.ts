@@ -1,0 +1,111 @@
+/** All laws hold under random faults; and runs in it do what clusters are for. */
+import { canonical } from '#base/fingerprint.ts';
+import { withTornSteps } from '#checks/fuzz/torn.ts';
+import { play } from '#kernel/replay.ts';
+import { errorsIn, judge } from '#testing/run-and-check.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { World } from '#model/world.ts';
+import type { RingObserved } from './observer.ts';
+import ring from '#protocols/ring/index.ts';
+import type { ServerState, State } from '#protocols/ring/node/state.ts';
+import { ringTests, randomRing } from './random-tests.ts';
+
+const RUNS = 10;
+
+/** Who is not done with something, when all has long been well. */
+function restless({ nodes }: World): readonly string[] {
+  return Object.entries(nodes).flatMap(([id, { state }]) => {
+    const node = state as State;
+    if (node.kind === 'client')
+      return [node.current, ...node.queue].flatMap((operation) =>
+        operation === null ? [] : [`${id} ${JSON.stringify(operation.command)}`],
+      );
+    return [
+      ...Object.keys((node as ServerState).requests),
+      ...Object.keys((node as ServerState).handed),
+      ...Object.keys((node as ServerState).disk.hints),
+    ].map((what) => `${id} ${what}`);
+  });
+}
+
+test(
+  'no law breaks, nothing throws, and in the end nobody waits, no hint is left, and every key lies where one ring has it',
+  { tags: 'slow' },
+  () => {
+    const seen = new Map<string, number>();
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
+        const randomTest = randomRing(seed);
+        const { broken, sighted, world, observed } = judge(
+          ring,
+          randomTest.scenario,
+          randomTest.until,
+          withTornSteps(randomTest),
+        );
+        expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+        expect([restless(world), (observed as RingObserved).era === null], `seed ${seed}`).toEqual([[], false]);
+        for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+      }),
+      { numRuns: RUNS, seed: 1 },
+    );
+    expect(seen.get('Written')).toBe(RUNS);
+    expect(seen.get('HintDelivered')).toBeGreaterThan(RUNS * 0.6);
+    expect(seen.get('Siblings')).toBeGreaterThan(RUNS * 0.3);
+  },
+);
+
+test('the same where a server is removed, which may come back and join again', { tags: 'slow' }, () => {
+  const removed: unknown[] = [];
+  for (let seed = 1; seed <= 36; seed += 5) {
+    const randomTest = ringTests(seed);
+    const { broken, world, observed } = judge(ring, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
+    expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+    expect([restless(world), (observed as RingObserved).era === null], `seed ${seed}`).toEqual([[], false]);
+    removed.push(
+      ...randomTest.scenario.plan.filter(([, line]) => line.type === 'request' && line.command.startsWith('remove')),
+    );
+  }
+  expect(removed.length).toBeGreaterThan(3);
+});
+
+test('a key that has become its own again is handed to nobody', () => {
+  const randomTest = randomRing(10_084);
+  expect(restless(judge(ring, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).world)).toEqual([]);
+});
+
+test.each([
+  [78, 'a step that is torn before its write makes no version'],
+  [20_673, 'nor has a delete that is torn'],
+  [2001, 'who keeps a key itself stands in for nobody else'],
+  [18, 'a replica that has heard meanwhile need not be repaired'],
+])('seed %i: %s', (seed) => {
+  const randomTest = randomRing(seed);
+  expect(judge(ring, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).broken).toEqual([]);
+});
+
+test('the same scenario leads to the same world', () => {
+  const randomTest = randomRing(33);
+  const [first, second] = [0, 1].map(
+    () => [...play(ring.protocol, randomTest.scenario, withTornSteps(randomTest), 400)].at(-1)!.world,
+  );
+  expect(canonical(first)).toBe(canonical(second));
+});
+
+test('every note of a random test has words that say something', { tags: 'slow' }, () => {
+  const said = new Set<string>();
+  const notes = ring.words.en.notes;
+  for (let seed = 1; seed <= 8; seed++) {
+    const randomTest = randomRing(seed);
+    for (const { effects, node } of play(ring.protocol, randomTest.scenario, withTornSteps(randomTest), 900)) {
+      for (const effect of effects) {
+        if (effect.type !== 'note') continue;
+        const { title, text, then } = notes[effect.note]!(effect.with, node!);
+        expect(`${title} ${text} ${then ?? ''}`, effect.note).not.toMatch(/undefined|NaN|\[object|null/);
+        expect(ring.notes[effect.note]?.source).toMatch(/\S/);
+        said.add(effect.note);
+      }
+    }
+  }
+  expect(said.size).toBeGreaterThan(40);
+});

@@ -1,0 +1,38 @@
+/** The safety rules that a scenario may switch off, and the laws that notice. */
+import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
+import type { RingLaw } from './properties.ts';
+
+/** In the order of the screen; the most significant law comes first. */
+const RULES = {
+  'write-quorum': guarded('Dynamo §4.5', 'WriteQuorum', 'Fresh'),
+  'read-quorum': guarded('Dynamo §4.5', 'Fresh'),
+  'persist-before-ack': guarded('Dynamo §4.5; Cassandra commitlog_sync', 'AckOnDisk', 'WriteQuorum', 'Durable'),
+  'hints-do-not-count': guarded(
+    'Cassandra, hinted handoff: a hint does not count towards the consistency level',
+    'WriteQuorum',
+    'Fresh',
+  ),
+  'hinted-handoff': guarded('Dynamo §4.6', 'HintsHome'),
+  'hint-until-delivered': guarded('Dynamo §4.6', 'Durable'),
+  'read-repair': guarded('Dynamo §5', 'ReadRepaired'),
+  'anti-entropy': guarded('Dynamo §4.7; Demers et al. 1987', 'TreesEqual'),
+  'hash-versions': guarded('Dynamo §4.7; Merkle 1987', 'TreesEqual'),
+  dots: guarded('Preguiça et al. 2010; Almeida et al. 2014', 'ExactSiblings'),
+  'client-context': guarded('Dynamo §4.4', 'ExactSiblings'),
+  'fresh-names': guarded('basho/riak_kv#679, Riak 2.1: per-key actor epochs', 'ExactSiblings', 'Durable'),
+  tombstones: guarded('Demers et al. 1987 §2; Cassandra, tombstones', 'Resurrection', 'ExactSiblings'),
+  'greatest-timestamp': guarded(
+    'Thomas 1979; Cassandra, cell timestamps',
+    'GreatestStamp',
+    'WriteQuorum',
+    'TreesEqual',
+  ),
+  'stream-before-serve': guarded('Cassandra, bootstrap; Dynamo §4.9', 'QuorumMoved'),
+  'write-to-joining': guarded('CASSANDRA-833', 'QuorumMoved'),
+  'keep-until-handed-over': guarded('Dynamo §4.9; Riak, ownership handoff', 'Durable'),
+  'newer-ring': guarded('Dynamo §4.8.1', 'RingForward'),
+} satisfies RuleTable<string, RingLaw>;
+
+export type RingRule = keyof typeof RULES;
+
+export const RING_RULES = rulesIn(RULES);

@@ -1,0 +1,47 @@
+/** The ring to be searched: three servers, one key, a write or two and a read. */
+import type { SearchTerms } from '#model/search-config.ts';
+import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/kit/verify/search.ts';
+import { ringObserver, type RingObserved } from './observer.ts';
+import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
+import type { RingRule } from './rules.ts';
+
+/** Strict quorums, so that something is promised of reads; no beats: time stands still. */
+const USUAL = {
+  servers: 3,
+  clients: 1,
+  config: { sloppy: false, readRepair: false },
+  commands: ['put x 1', 'get x'],
+  asks: ['n1', 'n2', 'n3'],
+  timers: ['request'],
+  bounds: { epochs: 1, timeouts: 0, crashes: 0, requests: 2 },
+};
+
+const SPECIALS: SetupsByRule<RingRule> = {
+  'write-quorum': { bounds: { requests: 1 } },
+  'persist-before-ack': { bounds: { requests: 1 } },
+  'read-quorum': { commands: ['put x 1', 'get x'] },
+  'hints-do-not-count': { commands: ['put x 1'], bounds: { requests: 1, timeouts: 2 } },
+  dots: { clients: 2, commands: ['put x 1', 'put x 2 blind'] },
+  'client-context': { clients: 2, commands: ['put x 1', 'put x 2 blind'] },
+  tombstones: { commands: ['put x 1', 'get x', 'delete x', 'get x'], bounds: { requests: 4 } },
+  'greatest-timestamp': { config: { conflicts: 'last-writer-wins' }, commands: ['put x 1', 'put x 2'] },
+};
+
+export const ringSearch: SearchTerms<State, Message, Durable, RingObserved> = {
+  ...setupsOf('ring', USUAL, SPECIALS),
+  // A server is known by its place on the ring.
+  symmetric: () => [],
+  sets: ['suspects'],
+  epochs: [],
+  goals: ['Written'],
+  epochOf: () => 1,
+  plainer: withoutOwnServer,
+  observe(observed, moment, was) {
+    const { faultFreeSince, changed } = observed;
+    const next = ringObserver.observe(observed, moment, was);
+    return next.faultFreeSince === faultFreeSince && next.changed === changed
+      ? next
+      : { ...next, faultFreeSince, changed };
+  },
+  forget: (observed) => (observed.delivered === null ? observed : { ...observed, delivered: null }),
+};

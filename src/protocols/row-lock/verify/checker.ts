@@ -1,0 +1,78 @@
+/** What the observer must know of a lock row: when its lease ends, and what it promises. */
+import type { Guarantee } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
+import { MOST_DRIFT, MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
+import { grantNamed, isInForce } from '#protocols/locks/verify/ledger.ts';
+import type { LockObserved, ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import { dueOf, serverOf, trueTimeOf, type Cluster } from '#protocols/locks/verify/records.ts';
+import type { LockChange } from '#protocols/locks/node/claims.ts';
+import { granted } from '#protocols/row-lock/node/database.ts';
+import { amount, expiryOf, hasLease, switchedOn } from '#protocols/row-lock/node/settings.ts';
+import { databaseOf, grantOf, type DatabaseDisk, type RowTypes } from '#protocols/row-lock/node/state.ts';
+
+const unforced = (cluster: Cluster): readonly DisturbanceKind[] =>
+  switchedOn(cluster, 'synchronousCommit') ? [] : ['lost-write'];
+
+const BY_EXPIRY: { readonly [expiry in ReturnType<typeof expiryOf>]: readonly DisturbanceKind[] } = {
+  unchanged: [],
+  'database-clock': ['clock-jump'],
+  connection: ['client-cut', 'server-crash'],
+  never: [],
+};
+
+const ofForm = (cluster: Cluster) => [...unforced(cluster), ...BY_EXPIRY[expiryOf(cluster)]];
+
+/** A client measures the round trip of a renewal on its wall clock. */
+const ofBelief = (cluster: Cluster): readonly DisturbanceKind[] => [...ofForm(cluster), 'clock-jump'];
+
+/** What a crash leaves may differ from what the database has claimed: it lost a write, or crashed between a write and its claim. */
+function foundOnDisk(
+  rows: DatabaseDisk['rows'],
+  { cluster, ledger, disturbances }: LockObserved,
+): readonly LockChange[] {
+  const mayBeLost = disturbances.some(({ kind }) => unforced(cluster).includes(kind));
+  const ended = ledger.grants.filter(isInForce).flatMap(({ lock, id }): readonly LockChange[] => {
+    const owner = rows[lock]?.owner ?? null;
+    if (owner !== null && grantOf(owner) === id) return [];
+    return [{ type: 'ended', lock, id, why: mayBeLost ? 'lost' : owner === null ? 'released' : 'expired' }];
+  });
+  const begun = Object.entries(rows).flatMap(([lock, { owner }]) =>
+    owner === null || grantNamed(ledger, grantOf(owner)) !== undefined ? [] : [granted(lock, owner)],
+  );
+  return [...ended, ...begun];
+}
+
+export const rowJudge: ServiceJudge<RowTypes> = {
+  without: ['OneEntry', 'OneWake', 'InLine'],
+  assumes: {
+    NoLostUpdate: unforced,
+    NoStaleWrite: unforced,
+    TokensRise: unforced,
+    EndsRightly: (cluster) => [...ofForm(cluster), 'clock-rate'],
+    BeliefInside: ofBelief,
+    LeaseInside: ofBelief,
+    HandedOn: (cluster) => (expiryOf(cluster) === 'database-clock' ? ['clock-jump'] : []),
+  },
+  handOver: (cluster) =>
+    hasLease(cluster) ? amount(cluster, 'lease') + amount(cluster, 'poll') + 2 * MOST_LATENCY : Infinity,
+  deadline(world, { lock, renewed }, { cluster }) {
+    if (!hasLease(cluster)) return null;
+    if (expiryOf(cluster) === 'unchanged') return renewed + amount(cluster, 'lease');
+    const record = world.nodes[databaseOf(cluster)]!;
+    const row = serverOf(record)?.rows[lock];
+    return row === undefined ? null : trueTimeOf(record, row.until);
+  },
+  willWake: (world, client) => dueOf(world, client, 'poll') !== null,
+  expiredEarly: ({ renewed }, { world }, { cluster }) =>
+    hasLease(cluster) && world.now - renewed < amount(cluster, 'lease') * (1 - 2 * MOST_DRIFT),
+  changes({ node, world }, _was, observed) {
+    const record = node === databaseOf(observed.cluster) ? world.nodes[node]! : null;
+    if (record?.status !== 'down') return [];
+    return foundOnDisk(record.durable?.kind === 'server' ? record.durable.rows : {}, observed);
+  },
+};
+
+/** A database that loses a write gives its token twice. */
+export function rowGuarantee({ config }: Scenario): Guarantee | null {
+  return config['synchronousCommit'] === false && (config['protection'] ?? 'token') === 'token' ? null : 'linearizable';
+}

@@ -1,0 +1,220 @@
+/** Every lesson is replayed to its end, and what its words claim is looked for there. */
+import { answersTo, expectVerdict, notesIn, replayLesson, type LessonRun } from '#testing/scenario-run.ts';
+import { describe, expect, test } from 'vitest';
+import { groupMachines, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
+import sharded from '#protocols/sharded/index.ts';
+import type { LessonId } from './scenarios.ts';
+import type { NoteTerms } from '#protocols/sharded/node/notes.ts';
+import { sweep } from '#testing/sweep.ts';
+
+const LESSON_IDS = sharded.lessons.map(({ id }) => id as LessonId);
+
+type Run = LessonRun<ShardedObserved>;
+
+const notes = notesIn<NoteTerms>();
+
+const answers = (run: Run, client: string) => answersTo(sharded, run, client, JSON.stringify);
+
+/** The moments at which a client's operations returned, virtual ms. */
+function returns({ moments }: Run, client: string): readonly number[] {
+  return moments.flatMap(({ effects, world }) =>
+    effects.flatMap((effect) =>
+      effect.type === 'reply' && effect.op.startsWith(`${client}.`) && effect.outcome === 'ok' ? [world.now] : [],
+    ),
+  );
+}
+
+/** `g1: 0 2 · g2: 1 3`: what each group serves in the end; a shard with a copy elsewhere has a mark. */
+function served({ observed }: Run): string {
+  return [...groupMachines(observed)]
+    .map(([group, { shards }]) =>
+      `${group}: ${Object.entries(shards)
+        .map(
+          ([id, { state, other }]) =>
+            `${id}${state === 'serving' ? '' : state === 'pulling' ? '?' : '!'}${other === null || state !== 'serving' ? '' : '+'}`,
+        )
+        .join(' ')}`.trimEnd(),
+    )
+    .join(' · ');
+}
+
+const CLAIMS: { readonly [L in LessonId]: (run: Run) => void } = {
+  'two-groups': (run) => {
+    expect([answers(run, 'c1'), answers(run, 'c2')]).toEqual([['put a 1 → null'], ['put b 2 → null']]);
+    expect(notes(run, 'installed')).toEqual([]);
+  },
+  'first-join': (run) => {
+    expect(answers(run, 'c1')).toEqual(['put a 1 → null', 'get a → "1"']);
+    expect(returns(run, 'c1')[0]).toBeGreaterThan(400);
+    expect(notes(run, 'map-not-newer').length).toBeGreaterThan(1);
+    expect(served(run)).toBe('g1: 0 1 2 3 4 5 6 7 8 9 · g2: · g3:');
+  },
+  'second-join': (run) => {
+    const [made] = notes(run, 'config-made');
+    expect(made!.with).toMatchObject({ config: 1, by: 'join g2' });
+    expect(made!.with.moved).toHaveLength(5);
+    expect(
+      notes(run, 'installed')
+        .map(({ with: { shard } }) => shard)
+        .toSorted((a, b) => a - b),
+    ).toEqual(made!.with.moved);
+    const during = returns(run, 'c1').filter((at) => at > made!.at && at < notes(run, 'settled').at(-1)!.at);
+    expect(during.length).toBeGreaterThan(1);
+    expect(notes(run, 'deleted')).toHaveLength(5);
+    expect(run.observed.groups['g1']!.machine).toMatchObject({ config: { num: 1 } });
+  },
+  leave: (run) => {
+    expect(notes(run, 'config-made')[0]!.with).toMatchObject({ by: 'leave g1', moved: [0, 1, 4, 7] });
+    expect(served(run)).toMatch(/^g1: · g2: \d \d \d \d \d · g3: \d \d \d \d \d$/);
+    expect(answers(run, 'c1').slice(-2)).toEqual(['get b → "1"', 'get d → "2"']);
+  },
+  'stale-client': (run) => {
+    expect(notes(run, 'wrong-group')).toMatchObject([{ node: 'n6', with: { client: 'c1', config: 1, asked: 0 } }]);
+    expect(answers(run, 'c1').at(-1)).toBe('get a → "12"');
+  },
+  'leader-dies-pulling': (run) => {
+    expect(notes(run, 'pulls')).toMatchObject([{ node: 'n6', at: 434 }]);
+    expect(notes(run, 'installed')).toMatchObject([{ with: { group: 'g2', shard: 0, keys: 2 } }]);
+    expect(notes(run, 'installed')[0]!.node).not.toBe('n6');
+    expect(notes(run, 'deleted')[0]!.at).toBeGreaterThan(notes(run, 'installed')[0]!.at);
+    expect(answers(run, 'c1').slice(2)).toEqual(['append b 2 → null', 'get b → "12"']);
+    expect(returns(run, 'c1')[2]).toBeLessThan(2_500);
+  },
+  'controller-partition': (run) => {
+    expect(notes(run, 'config-made')[0]!.at).toBeGreaterThan(1_800);
+    const meanwhile = returns(run, 'c1').filter((at) => at > 400 && at < 1_800);
+    expect(meanwhile.length).toBeGreaterThan(15);
+    expect(answers(run, 'c2')).toEqual(['join g3 → null']);
+    expect(served(run)).toMatch(/g3: \d \d \d$/);
+  },
+  'hot-shard': (run) => {
+    const panel = sharded.views.en.panels(
+      run.moments.findLast(({ world }) => world.now < 550)!,
+      run.observed,
+    )[0]!;
+    expect(panel).toMatchObject({ type: 'ring', form: 'slots' });
+    expect(served(run)).toBe('g1: 0 · g2: 1 2 3 · g3:');
+    expect([run.observed.load[0], run.observed.load[2]]).toEqual([5, 4]);
+    expect(answers(run, 'c2').at(-1)).toBe('append d 4 → null');
+  },
+  'range-split': (run) => {
+    expect(notes(run, 'config-made').map(({ with: { by } }) => by)).toEqual(['split 0 f', 'move 2 g2', 'merge 2']);
+    expect(notes(run, 'installed')).toMatchObject([{ with: { group: 'g2', shard: 2, keys: 1 } }]);
+    expect(answers(run, 'c1').slice(4)).toEqual(['get d → "2"', 'get j → "3"', 'get j → "3"']);
+    expect(served(run)).toBe('g1: 0 · g2: 2 · g3:');
+  },
+  'ring-join': (run) => {
+    const movers = notes(run, 'installed').map(({ with: { group } }) => group);
+    expect(movers.length).toBeGreaterThan(1);
+    expect(new Set(movers)).toEqual(new Set(['g3']));
+  },
+  transfer: (run) => {
+    expect(answers(run, 'c2')).toEqual(['get a; get b → {"a":"6","b":"4"}', 'get a; get b → {"a":"6","b":"4"}']);
+    expect(notes(run, 'began')[0]).toMatchObject({ node: 'n6', with: { group: 'g2', participants: ['g1'] } });
+    expect(notes(run, 'not-now').some(({ with: { client, why } }) => client === 'c2' && why === 'locked')).toBe(true);
+  },
+  'coordinator-dies': (run) => {
+    expect(notes(run, 'voted')[0]!.at).toBeLessThan(400);
+    const decided = notes(run, 'obeyed')[0]!;
+    expect(decided.with).toMatchObject({ group: 'g1', outcome: 'commit', found: true });
+    expect(decided.at).toBeLessThan(1_500);
+    expect(returns(run, 'c2')[0]).toBeLessThan(1_500);
+    expect(answers(run, 'c2')).toEqual(['append b 0 → null', 'get a; get b → {"a":"6","b":"40"}']);
+  },
+  'move-waits': (run) => {
+    const waits = notes(run, 'config-waits')[0]!;
+    expect(waits.with).toMatchObject({ group: 'g1', config: 1 });
+    expect(notes(run, 'obeyed')[0]!.at).toBe(
+      notes(run, 'config-applied').find(({ with: { group } }) => group === 'g1')!.at,
+    );
+    expect(answers(run, 'c2').at(-1)).toBe('get a; get b → {"a":"6","b":"4"}');
+    expect(served(run)).toBe('g1: 2 · g2: 0 1 3 · g3:');
+  },
+  'needless-moves': (run) => {
+    expect(notes(run, 'config-made')[0]!.with.moved.length).toBeGreaterThan(3);
+  },
+  'skipped-config': (run) => {
+    expect(
+      notes(run, 'config-applied')
+        .filter(({ with: { group } }) => group === 'g3')
+        .map(({ with: { config } }) => config),
+    ).toEqual([2]);
+  },
+  'old-map': (run) => {
+    expect(notes(run, 'map-newer').map(({ with: { config } }) => config)).toEqual([0, 1, 0]);
+  },
+  'two-owners': (run) => {
+    expect([answers(run, 'c2')[1], answers(run, 'c1')[1]]).toEqual(['get a → null', 'get a → null']);
+  },
+  'lost-shard': (run) => {
+    expect(served(run)).toBe('g1: 2 · g2: 0? 1 3 · g3:');
+    expect(answers(run, 'c1').at(-1)).toBe('get b → …');
+  },
+  'forgotten-session': (run) => {
+    expect(answers(run, 'c1').at(-1)).toBe('get b → "122"');
+  },
+  'done-twice': (run) => {
+    expect(answers(run, 'c1').at(-1)).toBe('get b → "122"');
+  },
+  'late-write': (run) => {
+    expect(answers(run, 'c1')[1]).toBe('put b 2 → null');
+  },
+  'unlogged-vote': (run) => {
+    expect(answers(run, 'c1').at(-1)).toBe('transfer a b 4 → {}');
+  },
+  'unlogged-decision': (run) => {
+    expect(answers(run, 'c1').at(-1)).toBe('transfer a b 4 → {}');
+  },
+  'early-unlock': (run) => {
+    expect(notes(run, 'not-now').filter(({ with: { why } }) => why === 'locked')).toEqual([]);
+  },
+  'forgotten-commit': (run) => {
+    expect(answers(run, 'c2')).toEqual(['get a; get b → {"a":"6","b":null}']);
+  },
+  'hasty-abort': (run) => {
+    expect(notes(run, 'presumed')[0]).toMatchObject({ node: 'n1', with: { group: 'g2', to: 'g1' } });
+  },
+  'late-request': (run) => {
+    expect(answers(run, 'c2')).toEqual(['get a; get b → {"a":"6","b":"8"}']);
+  },
+  'late-decision': (run) => {
+    expect(notes(run, 'decided')[0]!.with).toMatchObject({ outcome: 'commit' });
+    expect(answers(run, 'c1').at(-1)).toBe('get e → "22"');
+  },
+  'torn-transfer': (run) => {
+    expect(answers(run, 'c2').at(-1)).toBe('get a; get b → {"a":"6","b":null}');
+  },
+};
+
+/** Scenarios in which clients get impossible answers, besides the law that is broken. */
+const WRONG: readonly LessonId[] = [
+  'two-owners',
+  'forgotten-session',
+  'done-twice',
+  'forgotten-commit',
+  'late-request',
+  'late-decision',
+  'torn-transfer',
+];
+
+test('a transaction that is decided after its client went on leaves the later answer where it is', () => {
+  const run = replayLesson<ShardedObserved>(sharded, 'late-decision', { off: [] });
+  expect(notes(run, 'later-answer-kept')[0]!.with).toMatchObject({ client: 'c1', seq: 2, latest: 3 });
+  expect(answers(run, 'c1').at(-1)).toBe('get e → "2"');
+  expect(run.monitor!.wrong).toBeNull();
+});
+
+describe('a lesson comes to the end that its words claim', () => {
+  sweep(LESSON_IDS)('%s', (id) => {
+    const run = replayLesson<ShardedObserved>(sharded, id);
+    CLAIMS[id](run);
+    expectVerdict(sharded, id, run);
+    expect(run.monitor!.lost).toBeNull();
+    expect(run.monitor!.wrong !== null).toBe(WRONG.includes(id));
+  });
+
+  sweep(LESSON_IDS.filter((id) => sharded.lessons.find((lesson) => lesson.id === id)!.breaks !== null))(
+    'with its rule on nothing breaks in %s',
+    (id) => expect(replayLesson(sharded, id, { off: [] }).broken).toEqual([]),
+  );
+});

@@ -1,0 +1,118 @@
+/** English for what stands beside nodes, on messages, in panels and in the legend. */
+import type { LegendMark } from '#model/view.ts';
+import { raftGroupWords } from '#protocols/raft/strings/group.ts';
+import { asTyped } from '#protocols/kit/strings/texts.ts';
+import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+
+const raft = raftGroupWords.en;
+/** Groups have no learners and no snapshots, and votes are not shown. */
+const { learning: _, votes: __, snapshot: ___, ...legend } = raft.view.legend;
+
+/** `shard 3`, `shards 3 and 7`. */
+export const shardsText = (shards: readonly number[]) =>
+  `${shards.length === 1 ? 'shard' : 'shards'} ${list(shards, 'none')}`;
+
+const led = (leader: string | null) => (leader === null ? 'no leader' : `leader ${leader}`);
+
+export const englishView = {
+  none: '–',
+  nobody: 'no group',
+  roles: {
+    leads: (groups: readonly string[]) => `leads ${list(groups)}`,
+    follows: 'follower',
+    seeks: (groups: readonly string[]) => `candidate in ${list(groups)}`,
+    down: 'down',
+  },
+  badges: {
+    leads: (group: string, term: number) => `${group} ★ term ${term}`,
+    moving: (shards: readonly number[]) => `${shardsText(shards)} moving`,
+    inDoubt: (tids: readonly string[]) => `in doubt: ${list(tids)}`,
+    locks: (count: number) => `${quantity(count, 'key')} locked`,
+  },
+  inGroup: (group: string, field: string) => `${group} ${field}`,
+  fields: {
+    ...asTyped('currentTerm', 'votedFor', 'log', 'role', 'leader', 'commitIndex', 'shards', 'locks', 'transactions'),
+    config: 'configuration',
+    configs: 'configurations',
+    leaders: 'known leaders',
+  },
+  labels: {
+    Pull: 'pull',
+    Shard: 'shard',
+    Delete: 'delete',
+    Deleted: 'deleted',
+    Prepare: 'prepare',
+    Vote: 'vote',
+    Decide: 'decide',
+    Ack: 'ack',
+    Query: 'config?',
+    Configuration: 'config',
+  },
+  wrongGroup: (config: number) => `wrong group, config ${config}`,
+  panels: {
+    ring: { title: 'Placement', empty: 'No configuration is known.' },
+    groups: { title: 'Groups', empty: 'There are no groups.' },
+    shards: { title: 'Shards', empty: 'No group has a shard.' },
+    configs: { title: 'Configurations', empty: 'No configuration is known.' },
+    transactions: { title: 'Transactions over groups', empty: 'No transaction is open.' },
+  },
+  logs: { tab: 'Logs', title: (group: string) => (group === 'g0' ? 'Log of the controller g0' : `Log of ${group}`) },
+  columns: {
+    ...asTyped('group', 'servers', 'leader', 'term', 'config', 'shards', 'requests', 'number', 'shard', 'state'),
+    ...asTyped('contents', 'transaction', 'coordinator', 'participants', 'phase', 'keys'),
+    by: 'command',
+    owners: 'shards of each group',
+  },
+  states: {
+    serving: 'served',
+    pulling: (from: string) => `fetched from ${from}`,
+    leaving: (to: string) => `moves to ${to}, copy kept`,
+    owes: (to: string) => `served; ${to} still has a copy`,
+  },
+  phases: {
+    voting: (missing: readonly string[]) => (missing.length === 0 ? 'all have prepared' : `waits for ${list(missing)}`),
+    committed: (missing: readonly string[]) =>
+      missing.length === 0 ? 'committed' : `committed; not confirmed by ${list(missing)}`,
+  },
+  ring: {
+    owner: (group: string, leader: string | null) =>
+      leader === null ? `${group}, no leader` : `${group}, leader ${leader}`,
+    ownerText: (group: string, leader: string | null, shards: number, requests: number) =>
+      `${group}: ${quantity(shards, 'shard')}, ${quantity(requests, 'request')}; ${led(leader)}`,
+    arc: (shard: number, group: string | null, leader: string | null, requests: number, range: string | null) =>
+      `shard ${shard}${range === null ? '' : ` (keys from ${range === '' ? 'the first' : range})`}: ${group === null ? 'no group' : `${group}, ${led(leader)}`}; ${quantity(requests, 'request')}`,
+    moving: (shard: number, from: string, to: string) => `shard ${shard} is moving from ${from} to ${to}`,
+    stale: (shard: number, group: string, owner: string, config: number) =>
+      `shard ${shard} is still served by ${group}; by configuration ${config} it belongs to ${owner}`,
+    key: (key: string, value: string, locked: string | null) =>
+      `${key} = ${value}${locked === null ? '' : `, locked by ${locked}`}`,
+  },
+  lines: {
+    pulls: (group: string, shard: number, from: string, leader: string | null) =>
+      `${group} waits for shard ${shard} from ${from}${leader === null ? ', which has no leader' : ''}: its keys are not served until it has arrived.`,
+    keeps: (group: string, shard: number, to: string) =>
+      `${group} still has a copy of shard ${shard}, which moves to ${to}.`,
+    waits: (group: string, config: number, tids: readonly string[]) =>
+      `${group} applies configuration ${config} when ${list(tids)} ${tids.length === 1 ? 'is' : 'are'} decided.`,
+    behind: (group: string, config: number, newest: number) =>
+      `${group} has configuration ${config}; the newest is ${newest}.`,
+    inDoubt: (group: string, tid: string, coordinator: string, keys: readonly string[]) =>
+      `${group} has prepared ${tid} and waits for the decision of ${coordinator}. Its keys there: ${list(keys)}.`,
+    noLeader: (group: string) => `${group} has no leader: its shards are not served.`,
+  },
+  raft,
+  outcomes: { commit: 'commit', abort: 'abort' },
+  legend: {
+    ...legend,
+    leading: 'leads a group',
+    following: 'follower in all its groups',
+    timer: 'time left until the election timeout; the emptiest ring ends first',
+    heartbeat: 'heartbeat, or a request for a configuration',
+    arc: 'a shard, in the colour of its group',
+    settled: 'served by its owner',
+    moving: 'moving to another group',
+    stale: 'belongs to another group in the newest configuration',
+    agreed: 'a key',
+    differs: 'a key that is locked by a transaction',
+  } satisfies { readonly [M in LegendMark]?: string },
+};

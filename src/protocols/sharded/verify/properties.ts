@@ -1,0 +1,313 @@
+/** All laws of the sharded store, those first that most runs are about. Judged at every moment. */
+import { canonical } from '#base/fingerprint.ts';
+import { at } from '#base/sequence.ts';
+import type { Terms } from '#model/protocol.ts';
+import { clientAnswered } from '#protocols/kit/verify/each.ts';
+import {
+  firstViolation,
+  lawMakers,
+  lawsFromTable,
+  type LawEntry,
+  type LawTermsOf,
+} from '#protocols/kit/verify/properties.ts';
+import { overdue, type Since } from '#protocols/kit/verify/liveness.ts';
+import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { liveShards } from '#protocols/sharded/node/layout.ts';
+import { amount } from '#protocols/sharded/node/settings.ts';
+import type { Config, Durable, Event, GroupId, Message, ShardId, State } from '#protocols/sharded/node/state.ts';
+import { groupMachines, holdersOf, type NewEvent, type ShardedObserved } from './observer.ts';
+import { envIn, raftIn, changedGroups, type ShardedMoment, type ShardedWorld } from './records.ts';
+
+const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, ShardedObserved>();
+
+const CONTROLLER = 'MIT 6.5840, lab 5A';
+const MOVES = 'MIT 6.5840, lab 5B';
+const SPANNER = 'Spanner §4.2.1';
+
+/** Laws that are asked of each event of one kind that no server had applied before. */
+const onEvents =
+  (law: typeof always) =>
+  <E extends Event['event'], const T extends Terms>(
+    source: string,
+    name: E,
+    check: (event: Extract<Event, { event: E }>, fresh: NewEvent, observed: ShardedObserved) => T | null,
+  ) =>
+    where(
+      (_moment, _was, { fresh }) => fresh.some(({ event }) => event.event === name),
+      law(source, (_moment, _was, observed) =>
+        firstViolation(observed.fresh, (fresh) =>
+          fresh.event.event === name ? check(fresh.event as never, fresh, observed) : null,
+        ),
+      ),
+    );
+const onEvent = onEvents(always);
+const eventSeen = onEvents(sometimes);
+
+/** Shards and configurations: each shard is somewhere, served by one, moved whole, and no more than need be. */
+const SHARDS = {
+  ServedByOne: where(
+    (_moment, _was, observed) => movesShards(observed),
+    always(MOVES, (_moment, _was, observed) => {
+      if (!movesShards(observed)) return null;
+      for (const [, { shards }] of groupMachines(observed)) {
+        for (const shard in shards) {
+          const serving = holdersOf(observed, Number(shard)).filter(([, { state }]) => state === 'serving');
+          if (shards[shard]!.state === 'serving' && serving.length > 1)
+            return { shard: Number(shard), groups: serving.map(([group]) => group) };
+        }
+      }
+      return null;
+    }),
+  ),
+
+  /** The data of a shard with an owner exist: at the group that serves it, or at the one that had it. */
+  ShardKept: where(
+    (_moment, _was, observed) => movesShards(observed),
+    always(MOVES, (_moment, _was, observed) => {
+      const controller = observed.groups['g0']?.machine;
+      if (!movesShards(observed) || controller?.kind !== 'controller') return null;
+      const { configs } = controller;
+      // It had an owner in the oldest configuration that a group still has, and has one in the newest.
+      const oldest = configs[Math.min(...[...groupMachines(observed)].map(([, { config }]) => config.num))]!;
+      const lost = liveShards(oldest).find(
+        (shard) =>
+          oldest.owners[shard] !== null &&
+          configs.at(-1)!.owners[shard] != null &&
+          holdersOf(observed, shard).every(([, { state }]) => state === 'pulling'),
+      );
+      return lost === undefined ? null : { shard: lost, config: oldest.num };
+    }),
+  ),
+
+  /** While the old owner has its copy, the installed one must be equal to it: the data, and the answers to clients. */
+  MovedWhole: onEvent(MOVES, 'installed', ({ shard, of: from }, { group, machine }, { groups }) => {
+    const there = shardIn(groups[from]?.machine, shard);
+    const here = shardIn(machine, shard);
+    if (there?.state !== 'leaving' || there.other !== group || here === undefined) return null;
+    const what = (['data', 'sessions'] as const).find((part) => canonical(there[part]) !== canonical(here[part]));
+    return what === undefined ? null : { group, shard, from, what };
+  }),
+
+  /** A command takes effect only in the group that serves its shard when the entry is applied. */
+  OwnerExecutes: onEvent(MOVES, 'executed', ({ client, seq, away: [shard] }, { group, machine }) =>
+    machine.kind !== 'group' || shard === undefined
+      ? null
+      : { group, shard, client, seq, owner: machine.config.owners[shard] ?? null },
+  ),
+
+  ExactlyOnce: onEvent('Raft §6.3; MIT 6.5840, lab 5B', 'executed', ({ client, seq }, { group }, { executed }) =>
+    (at(executed[client]!, seq - 1) ?? 0) > 1 ? { group, client, seq } : null,
+  ),
+
+  ConfigsInOrder: onEvent(MOVES, 'config-applied', ({ config, was }, { group }) =>
+    config === was + 1 ? null : { group, config, was },
+  ),
+
+  /** A ring has no such rule. */
+  Balanced: onDeal(CONTROLLER, (_was, made) => {
+    const counts = countsOf(made, liveShards(made));
+    const [most, mostShards] = counts[0]!;
+    const [least, leastShards] = counts.at(-1)!;
+    return made.placement === 'ring' || mostShards - leastShards <= 1
+      ? null
+      : { config: made.num, most, least, mostShards, leastShards };
+  }),
+
+  FewestMoves: onDeal(`${CONTROLLER}; Karger 1997`, (was, made, observed) => {
+    const shards = liveShards(made);
+    const moved = shards.filter((shard) => was.owners[shard] !== made.owners[shard]);
+    const least =
+      made.placement === 'ring'
+        ? concerned(was, made, shards) + movedByHand(observed, was)
+        : leastMoves(was, made, shards);
+    return moved.length > least ? { config: made.num, moved, least } : null;
+  }),
+
+  MapForward: always('MIT 6.5840, lab 5', ({ node, world }, { nodes }) => {
+    const [before, after] = node === null ? [] : [nodes[node]?.state, world.nodes[node]?.state];
+    if (before?.kind !== 'client' || after?.kind !== 'client' || before.map === null || after.map === null) return null;
+    return after.map.num < before.map.num ? { client: node!, config: after.map.num, was: before.map.num } : null;
+  }),
+};
+
+/** Moves change who has what; nothing else does. */
+function movesShards({ fresh }: ShardedObserved): boolean {
+  return fresh.some(({ event }) => ['config-applied', 'installed', 'deleted'].includes(event.event));
+}
+
+function shardIn(machine: NewEvent['machine'] | undefined, shard: ShardId) {
+  return machine?.kind === 'group' ? machine.shards[shard] : undefined;
+}
+
+/** Asks of each configuration that a Join or a Leave makes of the one before. */
+function onDeal<const T extends Terms>(
+  source: string,
+  check: (was: Config, made: Config, observed: ShardedObserved) => T | null,
+) {
+  return onEvent(source, 'config-made', ({ by, config }, { machine }, observed) =>
+    machine.kind === 'controller' && /^(join|leave) /.test(by)
+      ? check(machine.configs[config - 1]!, machine.configs[config]!, observed)
+      : null,
+  );
+}
+
+function countsOf({ owners, groups }: Config, shards: readonly ShardId[]): readonly (readonly [GroupId, number])[] {
+  return Object.keys(groups)
+    .map((group): [GroupId, number] => [group, shards.filter((shard) => owners[shard] === group).length])
+    .sort(([, a], [, b]) => b - a);
+}
+
+/** What has to move: the shards of groups that have left, and those beyond the larger share. */
+function leastMoves(was: Config, made: Config, shards: readonly ShardId[]): number {
+  const groups = Object.keys(made.groups);
+  const floor = Math.floor(shards.length / groups.length);
+  const larger = shards.length % groups.length;
+  const had = countsOf({ ...made, owners: was.owners }, shards);
+  return had.reduce((moves, [, count], rank) => moves + Math.max(0, floor + (rank < larger ? 1 : 0) - count), 0);
+}
+
+/** On a ring: what has to do with who comes or goes. */
+function concerned(was: Config, made: Config, shards: readonly ShardId[]): number {
+  const [, group = ''] = made.by.split(' ');
+  return shards.filter((shard) => [was.owners[shard], made.owners[shard]].includes(group) || was.owners[shard] === null)
+    .length;
+}
+
+/** A ring takes back what was moved by hand. */
+function movedByHand({ groups }: ShardedObserved, { num }: Config): number {
+  const controller = groups['g0']?.machine;
+  const configs = controller?.kind === 'controller' ? controller.configs.slice(0, num + 1) : [];
+  return configs.length - 1 - configs.findLastIndex(({ by }) => !by.startsWith('move '));
+}
+
+/** All of a transaction or nothing, and nobody says what does not stand in a log (Bernstein, Hadzilacos, Goodman, chapter 7). */
+const TRANSACTIONS = {
+  /** Each group does what was decided, has promised it before, and loses nothing of it. */
+  Atomic: onEvent('BHG §7.3, AC1', 'obeyed', ({ tid, outcome, found, lost }, { group, prior }, { outcomes }) => {
+    const decided = outcomes[tid] ?? null;
+    const commits = outcome === 'commit';
+    const broken = (why: 'other' | 'unprepared' | 'lost' | 'twice') => ({ group, tid, outcome, decided, why });
+    // Finished steps may be repeated, and what a late message prepares again is dropped again.
+    if (prior === 'commit') return commits && found ? broken('twice') : null;
+    if (commits ? decided !== 'commit' : found && decided === 'commit') return broken('other');
+    if (commits && !found) return broken('unprepared');
+    return lost.length > 0 ? broken('lost') : null;
+  }),
+
+  /** A decision is sent when it is in the log of the coordinating group; abort also for unknown transactions. */
+  ToldIsDecided: where(
+    (moment) => [...sentFirst(moment, 'Decide')].length > 0,
+    always(SPANNER, (moment, _was, { outcomes, groups }) => {
+      for (const { tid, outcome: told, from } of sentFirst(moment, 'Decide')) {
+        const decided = outcomes[tid] ?? null;
+        const machine = groups[from]?.machine;
+        const open = machine?.kind === 'group' && machine.coordinating[tid] !== undefined;
+        if (told === 'commit' ? decided !== 'commit' : open) return { node: moment.node!, tid, told, decided };
+      }
+      return null;
+    }),
+  ),
+
+  /** A yes stands in the participant's log, so that its next leader keeps the promise. */
+  VoteIsLogged: where(
+    (moment) => [...sentFirst(moment, 'Vote')].length > 0,
+    always(SPANNER, (moment, _was, { groups, obeyed }) => {
+      for (const { tid, from: group, yes } of sentFirst(moment, 'Vote')) {
+        const machine = groups[group]?.machine;
+        const logged = machine?.kind !== 'group' || machine.prepared[tid] !== undefined;
+        if (yes && !logged && obeyed[tid]?.[group] === undefined) return { group, node: moment.node!, tid };
+      }
+      return null;
+    }),
+  ),
+
+  PreparedLocked: where(
+    (_moment, _was, { fresh }) =>
+      fresh.some(({ machine }) => machine.kind === 'group' && Object.keys(machine.prepared).length > 0),
+    always('BHG §7.3, strict two-phase locking', (_moment, _was, { fresh }) =>
+      firstViolation(fresh, ({ group, machine }) => {
+        if (machine.kind !== 'group') return null;
+        return firstViolation(Object.values(machine.prepared), ({ tid, keys }) => {
+          const key = keys.find((held) => machine.locks[held] !== tid);
+          return key === undefined ? null : { group, tid, key };
+        });
+      }),
+    ),
+  ),
+};
+
+/** The first message, not one that was forwarded. */
+function* sentFirst<T extends 'Vote' | 'Decide'>({ effects }: ShardedMoment, type: T) {
+  for (const effect of effects)
+    if (effect.type === 'send' && effect.message.type === type && 'hops' in effect.message && effect.message.hops === 0)
+      yield effect.message as Extract<Message, { readonly type: T }>;
+}
+
+/** Those of Raft that each group has to obey. */
+export type GroupLaw = 'ElectionSafety' | 'LogMatching' | 'LeaderCompleteness' | 'StateMachineSafety';
+type InGroup = Terms & { readonly group: GroupId };
+
+/** Raft's own law, asked of each group as if it were alone: the replicated logs under everything else. */
+function perGroup(name: GroupLaw): LawEntry<State, Message, Durable, ShardedObserved, InGroup> {
+  const law = raftGroupJudge.laws.find((known) => known.name === name)!;
+  const check = (moment: ShardedMoment, was: ShardedWorld, { raft }: ShardedObserved): InGroup | null => {
+    for (const group of changedGroups(moment, was)) {
+      const [own, before] = [raftIn(group).moment(moment), raftIn(group).world(was)];
+      if (law.of === 'facts' && own.effects.length === 0) continue;
+      const terms = raft[group] === undefined ? null : law.check(own, before, raft[group]);
+      if (terms !== null) return { ...terms, group };
+    }
+    return null;
+  };
+  const judges = (moment: ShardedMoment, was: ShardedWorld, { raft }: ShardedObserved): boolean =>
+    changedGroups(moment, was).some((group) => {
+      const [own, before] = [raftIn(group).moment(moment), raftIn(group).world(was)];
+      return raft[group] !== undefined && (law.judges?.(own, before, raft[group]) ?? own.effects.length > 0);
+    });
+  return { kind: law.kind, source: law.source, of: 'moments', judges, check };
+}
+
+/** Once everything is whole again, moves and transactions end within so long, virtual ms: some elections, a timeout, many questions. */
+function limitIn(world: ShardedWorld): number {
+  const env = envIn(world);
+  return env === null
+    ? Infinity
+    : 12 * amount(env, 'poll') + 6 * amount(env, 'electionTimeout') + amount(env, 'voteTimeout');
+}
+
+/** The first that lasts longer than that: the group, and what it is about. */
+function tooLong({ world }: ShardedMoment, { faultFreeSince }: ShardedObserved, began: Since) {
+  for (const what in began) {
+    const lasts = overdue(world.now, limitIn(world), faultFreeSince, began[what]);
+    const [group = '', about = ''] = what.split(' ');
+    if (lasts !== null) return { group, about, since: world.now - lasts };
+  }
+  return null;
+}
+
+const LAWS = {
+  ...SHARDS,
+  ...TRANSACTIONS,
+  ElectionSafety: perGroup('ElectionSafety'),
+  LogMatching: perGroup('LogMatching'),
+  LeaderCompleteness: perGroup('LeaderCompleteness'),
+  StateMachineSafety: perGroup('StateMachineSafety'),
+  MovesEnd: timed(MOVES, (moment, _was, observed) => {
+    const found = tooLong(moment, observed, observed.moving);
+    return found && { group: found.group, shard: Number(found.about), since: found.since };
+  }),
+  LocksEnd: timed('BHG §7.3, AC5', (moment, _was, observed) => {
+    const found = tooLong(moment, observed, observed.holding);
+    return found && { group: found.group, tid: found.about, since: found.since };
+  }),
+  Moved: eventSeen(MOVES, 'installed', ({ shard, of: from }, { group }) => ({ group, shard, from })),
+  Committed: eventSeen(SPANNER, 'decided', ({ tid, outcome, participants }, { group }) =>
+    outcome === 'commit' ? { group, tid, participants } : null,
+  ),
+  Answered: sometimes('MIT 6.5840, lab 5', clientAnswered),
+};
+
+export type LawTerms = LawTermsOf<typeof LAWS>;
+export type ShardedLaw = keyof LawTerms;
+
+export const SHARDED_LAWS = lawsFromTable(LAWS);

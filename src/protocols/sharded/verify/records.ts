@@ -1,0 +1,80 @@
+/** What an observer sees of a server, and of its part in one group as Raft's own laws see it. */
+import type { Env, Fact, NodeId } from '#model/protocol.ts';
+import type { Moment, NodeRecord, World } from '#model/world.ts';
+import { recordChange, diskOf, memoryOf } from '#protocols/kit/verify/records.ts';
+import { projectionOf, type Projection } from '#protocols/kit/verify/group.ts';
+import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
+import { isLeader, statusOf } from '#protocols/sharded/node/group-log.ts';
+import type { Config, Durable, GroupId, Message, Replica, State } from '#protocols/sharded/node/state.ts';
+
+export type ShardedRecord = NodeRecord<State, Durable>;
+export type ShardedWorld = World<State, Message, Durable>;
+export type ShardedMoment = Moment<State, Message, Durable>;
+
+/** The environment of any server that is up. */
+export function envIn({ nodes }: ShardedWorld): Env | null {
+  for (const id in nodes) {
+    const state = memoryOf(nodes[id]);
+    if (state !== null) return state.env;
+  }
+  return null;
+}
+
+/** The servers that are up and have a part in a group. */
+function partsOf({ nodes }: ShardedWorld, group: GroupId): readonly (readonly [NodeId, Replica])[] {
+  return Object.entries(nodes).flatMap(([id, record]) => {
+    const replica = memoryOf(record)?.groups[group];
+    return replica === undefined ? [] : [[id, replica] as const];
+  });
+}
+
+/** The leader of a group with the highest term, and its replica; null: there is none. */
+export function leadingOf(world: ShardedWorld, group: GroupId): readonly [NodeId, Replica] | null {
+  const leaders = partsOf(world, group).filter(([, replica]) => isLeader(replica));
+  return leaders.toSorted(([, a], [, b]) => statusOf(b).epoch - statusOf(a).epoch)[0] ?? null;
+}
+
+export function leaderIn(world: ShardedWorld, group: GroupId): NodeId | null {
+  return leadingOf(world, group)?.[0] ?? null;
+}
+
+/** The server that has applied most of a group's log; null: none is up. */
+export function mostAdvancedReplica(world: ShardedWorld, group: GroupId): readonly [NodeId, Replica] | null {
+  return partsOf(world, group).toSorted(([, a], [, b]) => statusOf(b).applied - statusOf(a).applied)[0] ?? null;
+}
+
+/** The newest configuration that any server of the controller has applied; null: none of them is up. */
+export function newestConfig(world: ShardedWorld): Config | null {
+  const machine = mostAdvancedReplica(world, 'g0')?.[1].machine;
+  return machine?.kind === 'controller' ? machine.configs.at(-1)! : null;
+}
+
+const NONE: readonly GroupId[] = [];
+
+/** The groups whose Raft this moment touched on the server that acted. */
+export function changedGroups(moment: ShardedMoment, was: ShardedWorld): readonly GroupId[] {
+  const change = recordChange(moment, was);
+  if (change === null) return NONE;
+  const [then, now] = [memoryOf(change.before)?.groups, memoryOf(change.after)?.groups];
+  const [old, disk] = [diskOf(change.before)?.groups, diskOf(change.after)?.groups];
+  return Object.keys(now ?? then ?? {}).filter(
+    (group) => then?.[group]?.raft !== now?.[group]?.raft || old?.[group] !== disk?.[group],
+  );
+}
+
+type RaftProjection = Projection<State, Message, Durable, RaftState, RaftMessage, RaftDisk>;
+
+const projections: { [group: GroupId]: RaftProjection } = {};
+
+/** Shows a run as a cluster that consists of this group alone would have it. */
+export function raftIn(group: GroupId): RaftProjection {
+  return (projections[group] ??= projectionOf<State, Message, Durable, RaftState, RaftMessage, RaftDisk>({
+    state: (state) => (state.kind === 'server' ? state.groups[group]?.raft : undefined),
+    disk: (disk) => (disk.kind === 'server' ? disk.groups[group] : undefined),
+    effect(effect) {
+      const fact = effect.type === 'fact' ? effect.fact : null;
+      const isOwn = fact?.type === 'claims' && fact.claim === 'raft' && fact.with['group'] === group;
+      return isOwn ? { type: 'fact', fact: fact.with['fact'] as unknown as Fact } : undefined;
+    },
+  }));
+}

@@ -1,0 +1,56 @@
+/** The safety rules that a scenario can switch off, with the laws that guard them; and where each note comes from. */
+import type { RuleId } from '#model/protocol.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
+import { rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
+import { noteSources } from '#protocols/kit/node/notes.ts';
+import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { OWN_NOTES } from '#protocols/sharded/node/notes.ts';
+import type { ShardedLaw } from './properties.ts';
+
+const LAB = 'MIT 6.5840, lab 5B';
+const SPANNER = 'Spanner §4.2.1';
+
+const RULES = {
+  // Configurations
+  'configs-in-order': { source: LAB, guards: ['ConfigsInOrder', 'ShardKept', 'ServedByOne'] },
+  'balance-minimal': { source: 'MIT 6.5840, lab 5A', guards: ['FewestMoves'] },
+  'newer-map-only': { source: 'MIT 6.5840, lab 5', guards: ['MapForward'] },
+  // Moves
+  'check-owner-at-apply': { source: LAB, guards: ['OwnerExecutes'] },
+  'install-before-serve': { source: LAB, guards: ['ServedByOne', 'ShardKept'] },
+  'sessions-move-with-shard': { source: LAB, guards: ['MovedWhole', 'ExactlyOnce'] },
+  'delete-after-ack': { source: LAB, guards: ['ShardKept'] },
+  'moves-wait-for-prepared': { source: SPANNER, guards: ['Atomic', 'OwnerExecutes'] },
+  'session-table': { source: 'Raft §6.3', guards: ['ExactlyOnce'] },
+  // Transactions
+  'prepare-logged-before-vote': { source: SPANNER, guards: ['VoteIsLogged', 'Atomic'] },
+  'decision-logged-before-told': { source: SPANNER, guards: ['ToldIsDecided', 'Atomic'] },
+  'locks-until-decision': { source: 'BHG §7.3', guards: ['PreparedLocked'] },
+  'end-after-acks': { source: 'R* §2', guards: ['Atomic', 'ToldIsDecided'] },
+  'presume-through-log': { source: 'Raft §6.4; R* §3', guards: ['ToldIsDecided', 'Atomic'] },
+  'late-prepare-refused': { source: 'R* §2', guards: ['Atomic'] },
+  'latest-answer-kept': { source: 'Raft §6.3', guards: ['ExactlyOnce'], since: 2 },
+} as const satisfies RuleTable<string, ShardedLaw>;
+
+export type ShardedRule = keyof typeof RULES;
+
+export const SHARDED_RULES = rulesIn(RULES);
+
+const from = noteSources<RuleId>();
+
+/** Those of Raft keep their source. Here its groups take no snapshots and never wait for the disk; no run stops at them. */
+export const RAFT_NOTES = Object.fromEntries(
+  Object.entries(raftGroupJudge.notes)
+    .filter(([name]) => name !== 'synced' && !name.startsWith('snapshot-'))
+    .map(([name, { source }]) => [name, from(source)] as const),
+);
+
+export const SHARDED_NOTES = {
+  ...RAFT_NOTES,
+  ...clientNotes(from('Raft §6.3'), {
+    'client-not-understood': from('MIT 6.5840, lab 5B'),
+    'client-follows': from('Raft §6.2'),
+    'client-pauses': from('Raft §6.2'),
+  }),
+  ...OWN_NOTES,
+};

@@ -1,0 +1,53 @@
+/** The sharded store to be searched: groups of one server each, so that what is searched is this layer and not Raft again. */
+import type { SearchTerms } from '#model/search-config.ts';
+import { setupsOf, type SetupsByRule } from '#protocols/kit/verify/search.ts';
+import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { observeLogs, type ShardedObserved } from './observer.ts';
+import type { ShardedRule } from './rules.ts';
+import type { Durable, Message, State } from '#protocols/sharded/node/state.ts';
+
+const MOVE = ['move 0 g2'];
+const TRANSFER = ['put a 1; put b 2'];
+
+const USUAL = {
+  servers: 3,
+  clients: 1,
+  config: { replicas: 1, groups: 2, joined: 2, shards: 2 },
+  commands: [...MOVE, ...TRANSFER],
+  asks: ['n1', 'n2', 'n3'],
+  timers: ['election', 'poll'],
+  bounds: { epochs: 1, timeouts: 5, crashes: 0, requests: 2 },
+};
+
+/**
+ * A group of one server commits at once, so its rules cannot fail there: they are left to random tests and scenarios.
+ */
+const SPECIALS: SetupsByRule<ShardedRule> = {
+  'configs-in-order': { commands: ['move 0 g2', 'move 0 g1'] },
+  'balance-minimal': {
+    servers: 4,
+    config: { groups: 3, shards: 4 },
+    commands: ['join g3'],
+    bounds: { timeouts: 1, requests: 1 },
+  },
+  'sessions-move-with-shard': { commands: ['put b 1', ...MOVE] },
+  'moves-wait-for-prepared': { commands: [...TRANSFER, ...MOVE] },
+  'session-table': { commands: ['append b 1'], bounds: { duplicates: 1, requests: 1 } },
+  'end-after-acks': { commands: TRANSFER, bounds: { requests: 1 } },
+  'late-prepare-refused': { commands: TRANSFER, bounds: { requests: 1, duplicates: 2 } },
+};
+
+export const shardedSearch: SearchTerms<State, Message, Durable, ShardedObserved> = {
+  ...setupsOf('sharded', USUAL, SPECIALS),
+  // Each server has its own groups.
+  symmetric: () => [],
+  sets: [],
+  epochs: ['term', 'currentTerm'],
+  goals: ['Moved', 'Committed'],
+  epochOf: (state) =>
+    state.kind === 'server'
+      ? Math.max(0, ...Object.values(state.groups).map(({ raft }) => raftGroupJudge.epochOf(raft)))
+      : 0,
+  observe: observeLogs,
+  forget: (observed) => (observed.fresh.length === 0 ? observed : { ...observed, fresh: [] }),
+};

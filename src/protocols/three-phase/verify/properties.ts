@@ -1,0 +1,262 @@
+/** What must hold at every moment, and what a run should show at some time; those that concern most runs come first. */
+import { at, items } from '#base/sequence.ts';
+import type { Env, Millis, NodeId, Terms } from '#model/protocol.ts';
+import { clientAnswered } from '#protocols/kit/verify/each.ts';
+import { firstViolation, lawMakers, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { overdue } from '#protocols/kit/verify/liveness.ts';
+import { unlockedKey } from '#protocols/transactions/node/locks.ts';
+import { amount, countsVotes, quorumsOf, timeoutOf, variantOf } from '#protocols/three-phase/node/settings.ts';
+import type { Durable, StateLetter, Message, SiteDurable, State } from '#protocols/three-phase/node/state.ts';
+import { isFastEnough, transactionSeen, type NewDecision, type ThreePhaseObserved } from './observer.ts';
+import { recordChange, diskOf, memoryOf, isOperational, type SiteMoment, type SiteWorld } from './records.ts';
+import type { SeenTransaction } from './seen.ts';
+
+const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, ThreePhaseObserved>();
+
+interface Around extends Pick<SiteMoment, 'world' | 'effects'> {
+  readonly observed: ThreePhaseObserved;
+  /** For the site that has decided; null: it crashed in that step. */
+  readonly env: Env | null;
+}
+
+/** Laws about each decision of a moment, with what is known of its transaction. */
+const ofNews =
+  (law: typeof always) =>
+  <const T extends Terms>(
+    source: string,
+    ask: (news: NewDecision, known: SeenTransaction | undefined, around: Around) => T | null,
+  ) =>
+    where(
+      (_moment, _was, { news }) => news.length > 0,
+      law(source, 'states', ({ node, world, effects }, _was, observed) => {
+        if (observed.news.length === 0) return null;
+        const around = { world, effects, observed, env: memoryOf(world.nodes[node!])?.env ?? null };
+        return firstViolation(observed.news, (news) => ask(news, transactionSeen(observed, news.ending.tid), around));
+      }),
+    );
+const [alwaysOf, timedOf, sometimesOf] = [ofNews(always), ofNews(timed), ofNews(sometimes)];
+
+/**
+ * Laws about each other site of a transaction that has just been committed. Where votes are counted they do not apply.
+ */
+function besideCommitted<const T extends Terms>(
+  source: string,
+  ask: (beside: { tid: string; site: NodeId; other: NodeId; state: StateLetter }) => T | null,
+) {
+  return alwaysOf(source, ({ site, ending: { tid, outcome } }, known, { env, world }) =>
+    outcome === 'abort' || known === undefined || known.misjudged.length > 0 || env === null || countsVotes(env)
+      ? null
+      : firstViolation(known.sites, (other) =>
+          other === site || !isOperational(world.nodes[other], tid)
+            ? null
+            : ask({ tid, site, other, state: known.letters[other]! }),
+        ),
+  );
+}
+
+/** In timeouts: each site may have to be waited for once, and some coordinators interrupt each other. */
+const MOST_TIMEOUTS = 40;
+
+type Overdue = Pick<SeenTransaction, 'tid' | 'sites'> & { site: NodeId; state: StateLetter; since: Millis; env: Env };
+
+/** Laws about each undecided transaction of the acting site that has had enough time. */
+function ofOverdue<const T extends Terms>(source: string, ask: (late: Overdue, world: SiteWorld) => T | null) {
+  return timed(source, ({ node: site, world }, _was, observed) => {
+    const memory = site === null ? null : memoryOf(world.nodes[site]);
+    if (memory === null) return null;
+    const { env, live } = memory;
+    const limit = amount(env, 'lockWait') + MOST_TIMEOUTS * timeoutOf(env);
+    if (world.now - observed.lastFault <= limit) return null;
+    return firstViolation(Object.values(live), ({ entry: { tid, state } }) => {
+      const known = state === 'q' ? undefined : transactionSeen(observed, tid);
+      const since = overdue(world.now, limit, observed.lastFault, observed.slowUntil, known?.began);
+      if (known === undefined || since === null || !isTimely(world, env)) return null;
+      return ask({ tid, site: site!, sites: known.sites, state, since, env }, world);
+    });
+  });
+}
+
+/** In timeouts: until slow messages are surely gone. */
+const SETTLED = 10;
+
+const LAWS = {
+  /** `assumed`: 3PC promises this only without partitions and false suspicion. */
+  AC1: alwaysOf('BHG §7.3, AC1', ({ site, ending: { tid, outcome } }, known, { observed, env }) => {
+    const first =
+      known === undefined
+        ? items(observed.firsts).find((each) => each?.tid === tid)
+        : at(observed.firsts, known.number - 1);
+    if (first == null || first.outcome === outcome) return null;
+    const misjudged = [...new Set(known?.misjudged.map((mistake) => mistake.site))];
+    const assumed = env !== null && !countsVotes(env);
+    return { tid, site, outcome, first: first.by, firstOutcome: first.outcome, assumed, misjudged };
+  }),
+  /** Commits only if all have voted for it. */
+  AC2: alwaysOf('BHG §7.3, AC3', ({ site, ending: { tid, outcome } }, known) => {
+    if (outcome === 'abort' || known?.whole !== true) return null;
+    const { sites, votes } = known;
+    const missing = sites.filter((voter) => votes[voter] !== 'yes' && voter !== sites[0]);
+    if (missing.length === 0) return null;
+    return { tid, site, missing, said: missing.some((voter) => votes[voter] === 'no') ? 'no' : 'nothing' };
+  }),
+  /** All have voted yes, and there was no fault, nor just before: then it is committed. */
+  AC3: timedOf('BHG §7.3, AC4', ({ site, ending: { tid, outcome } }, known, { observed, world, env }) => {
+    if (outcome === 'commit' || known?.whole !== true || env === null) return null;
+    const { sites, votes, began } = known;
+    const allYes = sites.every((voter, place) => place === 0 || votes[voter] === 'yes');
+    const calm = Math.max(observed.lastFault + SETTLED * timeoutOf(env), observed.slowUntil) < began;
+    return calm && allYes && isTimely(world, env) ? { tid, site, sites } : null;
+  }),
+  /** A decision is final. */
+  AC4: alwaysOf('BHG §7.3, AC2', ({ site, was, ending: { tid, outcome } }) =>
+    was === null || was.outcome === outcome ? null : { tid, site, was: was.outcome, is: outcome },
+  ),
+  /** Liveness: when all sites have been back for long, all know the outcome. */
+  AC5: ofOverdue('BHG §7.3, AC5', ({ tid, site, sites, state, since, env }, { nodes }) =>
+    sites.every((other) => nodes[other]?.status === 'up') && mayDecide(env, sites.length, sites.length)
+      ? { tid, site, state, since }
+      : null,
+  ),
+  /**
+   * Liveness, as 3PC promises it: the surviving sites decide without the crashed ones; with E3PC, if they are a quorum.
+   */
+  NB: ofOverdue('Skeen §4, BHG §7.5', ({ tid, site, sites, state, since, env }, { nodes }) => {
+    const up = sites.filter((other) => isOperational(nodes[other], tid));
+    if (!isOperational(nodes[site], tid) || sites.some((other) => nodes[other]?.status === 'paused')) return null;
+    return !countsVotes(env) || (variantOf(env) === 'e3pc' && mayDecide(env, sites.length, up.length))
+      ? { tid, site, state, since, up }
+      : null;
+  }),
+  /** The purpose of the third phase: no site is uncertain while another one has committed, so no site is blocked. */
+  NB1: besideCommitted('Skeen §4, the nonblocking theorem', ({ tid, site, other, state }) =>
+    state === 'w' ? { tid, site, uncertain: other } : null,
+  ),
+  NB2: besideCommitted('BHG §7.5, rule NB', (beside) => (beside.state === 'p' || beside.state === 'c' ? null : beside)),
+  /** Also across restarts. A decision is accepted from any site, because it is final. */
+  Rank: always('BHG §7.5; E3PC, last_elected', ({ node, packet, effects }, _was, observed) => {
+    const message = packet?.message;
+    if (message?.type !== 'PreCommit' && message?.type !== 'PreAbort' && message?.type !== 'StateReq') return null;
+    const { tid, type, rank } = message;
+    const obeyed = node === null ? 0 : (transactionSeen(observed, tid)?.obeyed[node] ?? 0);
+    const did = effects.some(
+      (effect) => effect.type === 'send' && (effect.message.type === 'Ack' || effect.message.type === 'State'),
+    );
+    return rank < obeyed && did ? { tid, site: node!, message: type, from: packet!.from, rank, obeyed } : null;
+  }),
+  /** Skeen '82: Vc sites were committable before anybody commits, or Va abortable before a coordinator that had none decides to abort. */
+  Quorum: always('Skeen ’82; E3PC', 'states', (moment, was, observed) => {
+    const change = observed.news.length === 0 ? null : recordChange(moment, was);
+    const env = change === null ? undefined : (memoryOf(change.after) ?? memoryOf(change.before))?.env;
+    if (env === undefined || !countsVotes(env)) return null;
+    return firstViolation(observed.news, ({ site, ending: { tid, outcome, why } }) => {
+      const known = transactionSeen(observed, tid);
+      if (known?.whole !== true || (outcome === 'abort' && why !== 'pre-aborted')) return null;
+      const need = quorumsOf(env, known.sites.length)[outcome];
+      const have = largest(known.attempts, outcome === 'commit' ? 'p' : 'pa', variantOf(env) === 'e3pc');
+      return have.length < need ? { tid, site, outcome, need, have } : null;
+    });
+  }),
+  /** A message says nothing that a power failure could erase. */
+  WAL: always('BHG §7.5, recovery', ({ node, effects }, was) => {
+    let disk = node === null ? null : diskOf(was.nodes[node]);
+    return firstViolation(effects, (effect) => {
+      if (effect.type === 'persist') disk = effect.durable.kind === 'server' ? effect.durable : null;
+      if (effect.type !== 'send' || !('tid' in effect.message)) return null;
+      const { to, message } = effect;
+      const missing = unwritten(message, disk);
+      return missing === null ? null : { tid: message.tid, site: node!, to, message: message.type, missing };
+    });
+  }),
+  /** A site that has voted yes and does not know the outcome keeps its locks, also after a restart. */
+  InDoubtLocks: always('BHG §7.5, recovery', 'states', (moment, was) => {
+    const change = recordChange(moment, was);
+    const [now, before] = change === null ? [null, null] : [memoryOf(change.after), memoryOf(change.before)];
+    if (now === null || (now.live === before?.live && now.locks === before.locks) || now.env.servers.length === 1)
+      return null;
+    return firstViolation(Object.values(now.live), ({ entry: { tid, state, ops } }) => {
+      const key = state === 'q' ? undefined : unlockedKey(now.locks, tid, ops);
+      return key === undefined ? null : { tid, site: change!.id, state, key };
+    });
+  }),
+  Committed: sometimesOf('BHG §7.5', ({ site, ending: { tid, outcome } }) =>
+    outcome === 'commit' ? { tid, site } : null,
+  ),
+  Aborted: sometimesOf('BHG §7.5', ({ site, ending: { tid, outcome } }) =>
+    outcome === 'abort' ? { tid, site } : null,
+  ),
+  /** Another site than the first coordinator finished it. */
+  Terminated: sometimesOf('BHG §7.5, termination', ({ site, ending: { tid } }, known, { effects }) => {
+    const last = known?.coordinators.at(-1);
+    const decides = effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'decides');
+    return last?.node === site && decides ? { tid, site, rank: last.rank } : null;
+  }),
+  /** With quorums, where too few votes are within reach; without them, only after all sites have failed. */
+  Blocked: sometimes('Skeen ’82; BHG §7.5, total failure', ({ node: site, choice, world, effects }) =>
+    firstViolation(effects, (effect) => {
+      if (effect.type === 'note' && (effect.note === 'blocked' || effect.note === 'waits-blocked'))
+        return { tid: String(effect.with['tid']), site: site! };
+      if (effect.type !== 'send' || effect.message.type !== 'DecisionReq' || choice?.type !== 'fire') return null;
+      const { tid } = effect.message;
+      const { recovering, entry } = memoryOf(world.nodes[site!])?.live[tid] ?? {};
+      return recovering === true && !entry!.sites.some((other) => isOperational(world.nodes[other], tid))
+        ? { tid, site: site! }
+        : null;
+    }),
+  ),
+  Answered: sometimes('BHG §7.1', clientAnswered),
+};
+
+export type LawTerms = LawTermsOf<typeof LAWS>;
+export type ThreePhaseLaw = keyof LawTerms;
+
+export const THREE_PHASE_LAWS = lawsFromTable(LAWS);
+
+/** True if messages are in time and clocks are correct: then silence for a whole timeout proves a crash. */
+function isTimely({ network, links, nodes, packets }: SiteWorld, env: Env): boolean {
+  return (
+    network.loss === 0 &&
+    isFastEnough(network.latency[1], env) &&
+    Object.values(links).every(({ cut, held, latency, loss }) => !cut && !held && loss === null && latency === null) &&
+    packets.every(({ held }) => !held) &&
+    env.servers.every((site) => nodes[site]?.clock.rate === 1 && nodes[site].clock.reading === nodes[site].clock.at)
+  );
+}
+
+/** With larger quorums than necessary Skeen's protocol may wait for ever, although all sites are up. */
+function mayDecide(env: Env, votes: number, here: number): boolean {
+  if (!countsVotes(env)) return true;
+  const { commit, abort } = quorumsOf(env, votes);
+  return here >= Math.max(commit, abort) && (variantOf(env) === 'e3pc' || commit + abort <= votes + 1);
+}
+
+/** What a message says and the disk does not have. */
+function unwritten(message: Message & { readonly tid: string }, disk: SiteDurable | null) {
+  const entry = disk?.entries[message.tid];
+  switch (message.type) {
+    case 'Yes':
+      return entry === undefined ? 'yes' : null;
+    case 'Ack':
+      return entry?.state === message.state ? null : 'pre-commit';
+    case 'State':
+    case 'StateReq':
+      return entry !== undefined && entry.elected >= message.rank ? null : 'rank';
+    case 'DoCommit':
+    case 'Abort':
+    case 'No':
+      return disk !== null && hasDecision(disk, message.tid) ? null : 'decision';
+    default:
+      return null;
+  }
+}
+
+/** From the end, where it mostly is: a disk has the decisions of the whole run. */
+function hasDecision({ endings }: SiteDurable, tid: string): boolean {
+  return endings.chunks.findLast((chunk) => chunk.findLast((ending) => ending?.tid === tid)) !== undefined;
+}
+
+/** The most sites that were moved to that state; with E3PC, in one attempt. */
+function largest(attempts: SeenTransaction['attempts'], goal: 'p' | 'pa', same: boolean): readonly string[] {
+  const groups = Object.values(attempts).flatMap((attempt) => (attempt.goal === goal ? [attempt.sites] : []));
+  if (!same) return [...new Set(groups.flat())];
+  return groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
+}

@@ -1,0 +1,82 @@
+/**
+ * Three-phase commit under random faults, by what each variant tolerates. The plain ones get crashes only, because 3PC
+ * assumes that silence proves a crash; those that count votes get all faults. The textbook's timeouts tolerate the
+ * crash of one site, between steps.
+ */
+import { Dice } from '#base/rng.ts';
+import type { RandomTest } from '#model/plugin.ts';
+import type { RuleId } from '#model/protocol.ts';
+import { parse } from '#model/text.ts';
+import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { repairAll, stopLoads } from '#protocols/kit/verify/repair.ts';
+import { FAULT_NAMES, withFaults } from '#protocols/kit/verify/faults.ts';
+import { VARIANTS, type Variant } from '#protocols/three-phase/node/settings.ts';
+
+const ENDS = 14_000;
+/** When the faults end and all sites are restarted, so that all can decide. */
+const CALM = 6_000;
+
+/** Conflicting transactions, and one that is refused. */
+const COMMANDS = [
+  'put x 1; put y 2; put z 3',
+  'add x 5; add y 5',
+  'transfer x y 2',
+  'get x; get z',
+  'put z 7',
+  'check x 1; add y 1',
+  'transfer y z 1000',
+];
+
+export function randomThreePhase(
+  seed: number,
+  off: readonly RuleId[] = [],
+  only: readonly Variant[] = VARIANTS,
+): RandomTest {
+  const dice = new Dice(seed * 7919 + 3);
+  const variant = dice.pick(only);
+  const counting = variant === 'quorum' || variant === 'e3pc';
+  const servers = Array.from({ length: dice.pick([2, 3, 4, 4, 5, 5]) }, (_, i) => `n${i + 1}`);
+  const clients = Array.from({ length: 1 + dice.below(3) }, (_, i) => `c${i + 1}`);
+  const rough = {
+    latency: [1, 5 + dice.below(44)] as const,
+    loss: counting && dice.once(2) ? 0.05 : 0,
+    duplicate: dice.once(2) ? 0.1 : 0,
+    reorder: !dice.once(4),
+  };
+  const plan = clients.map((node, i): Planned => [
+    10 + i,
+    { type: 'request', node, command: `workload ${60 + dice.below(300)}ms` },
+  ]);
+  const network = dice.once(2) ? DEFAULT_NETWORK : rough;
+  const config = {
+    variant,
+    retryAfter: 400,
+    giveUpAfter: dice.pick([800, 3_000]),
+    lockWait: dice.pick([50, 200]),
+    ...(counting ? quorumsOf(dice, servers.length) : {}),
+  };
+  const scenario: Scenario = { protocol: 'three-phase', servers, clients, seed, off, disks: {}, network, plan, config };
+  const faults = counting ? FAULT_NAMES : variant === 'naive' ? [] : (['crash', 'crashLeader'] as const);
+  const every = dice.pick([60, 200, 500]);
+  const faulty = withFaults(scenario, seed, { faults, every, until: CALM - 1, commands: COMMANDS }).plan;
+  const falls = variant === 'naive' ? fallsOf(dice, dice.pick(servers)) : [];
+  const all = [...faulty, ...falls, ...repairAll(CALM * 2, servers), ...stopLoads(CALM, clients)];
+  // Nowhere else can a coordinator crash between two messages; the textbook's timeouts do not tolerate that.
+  const tears = seed % 3 === 0 && variant !== 'naive' ? 60 : 0;
+  return { scenario: { ...scenario, plan: all.toSorted(([a], [b]) => a - b) }, until: ENDS, tears };
+}
+
+/** Overlapping quorums of all sizes; mostly the default ones. */
+function quorumsOf(dice: Dice, count: number): Scenario['config'] {
+  const Vc = 1 + dice.below(count);
+  return dice.pick([{}, {}, { Vc }, { Va: Vc }, { Vc, Va: count + 1 - Vc }, { Vc: count, Va: count }]);
+}
+
+/** One site crashes and restarts now and then. */
+function fallsOf(dice: Dice, victim: string): readonly Planned[] {
+  const plan: Planned[] = [];
+  for (let at = 200 + dice.below(600); at < CALM - 1_500; at += 900 + dice.below(900)) {
+    plan.push([at, parse(`crash ${victim}`)], [at + 20 + dice.below(800), parse(`restart ${victim}`)]);
+  }
+  return plan;
+}

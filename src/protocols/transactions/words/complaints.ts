@@ -1,7 +1,0 @@
-/** Errors about a transaction as text: what is wrong, and what would be right. */
-import { complaintMaker } from '#protocols/kit/words/complaints.ts';
-import { transactionComplaintsEnglish } from './en.ts';
-
-export const transactionComplaints = { en: transactionComplaintsEnglish };
-
-export const transactionComplaint = complaintMaker(transactionComplaints);

@@ -1,0 +1,205 @@
+/** English for what the view says beside nodes, on messages and in the panels. */
+import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { queued } from '#protocols/transactions/strings/en-phrases.ts';
+import { DONE, VARIANTS, VOTES } from './en-phrases.ts';
+import { asTyped } from '#protocols/kit/strings/texts.ts';
+import type { Doubt, Obstacle } from '#protocols/two-phase/verify/doubt.ts';
+import type { LaneMark } from '#model/panels.ts';
+import type { LegendMark } from '#model/view.ts';
+import type { TimeMark } from '#protocols/two-phase/verify/timeline.ts';
+import type { Presumption } from '#protocols/two-phase/node/settings.ts';
+import type { Decision, LogRecord } from '#protocols/two-phase/node/state.ts';
+import type { Cost, CostReason } from '#protocols/two-phase/view/costs.ts';
+
+const OBSTACLES = {
+  down: 'is down',
+  paused: 'is paused',
+  cut: 'cannot be reached',
+  'in-doubt': 'is also in doubt',
+  'read-only': 'voted read-only and does not know the decision',
+  'no-trace': 'has no record of it',
+  operator: 'has only the heuristic decision of an operator',
+  'takes-over': 'is asking the acceptors',
+  'not-voted': 'has not voted and can abort (its answer is not here yet)',
+} as const;
+
+function obstacleText(obstacle: Obstacle): string {
+  const { node } = obstacle;
+  switch (obstacle.why) {
+    case 'undecided':
+      return `${node} has not decided${obstacle.missing.length === 0 ? '' : ` and waits for ${list(obstacle.missing)}`}`;
+    case 'knows':
+      return `${node} ${obstacle.finish === null ? 'can answer' : `has ${DONE[obstacle.finish]} it`} (its answer is not here yet)`;
+    case 'no-majority':
+      return `it can reach ${obstacle.reached.length === 0 ? 'no acceptor' : `only ${list(obstacle.reached)}`} and needs ${obstacle.needed} acceptors`;
+    default:
+      return `${node} ${OBSTACLES[obstacle.why]}`;
+  }
+}
+
+/** Those that are in doubt are named together. */
+function obstaclesText(obstacles: readonly Obstacle[]): readonly string[] {
+  const doubting = obstacles.flatMap(({ why, ...rest }) => (why === 'in-doubt' && 'node' in rest ? [rest.node] : []));
+  if (doubting.length < 2) return obstacles.map(obstacleText);
+  return [
+    ...obstacles.filter(({ why }) => why !== 'in-doubt').map(obstacleText),
+    `${list(doubting)} are also in doubt`,
+  ];
+}
+
+export const englishView = {
+  roles: {
+    ...asTyped('coordinator', 'participant', 'acceptor', 'down'),
+    both: 'coordinator and participant',
+    inDoubt: 'in doubt',
+  },
+  none: '–',
+  badges: {
+    inDoubt: (tids: readonly string[]) => `in doubt: ${list(tids)}`,
+    locks: (count: number) => quantity(count, 'key') + ' locked',
+    waits: (count: number) => `${count} waiting`,
+    undecided: (count: number) => `${count} undecided`,
+    takesOver: (tid: string) => `takes over ${tid}`,
+    operator: (tid: string) => `${tid}: heuristic decision`,
+  },
+  fields: {
+    ...asTyped('log', 'store', 'locks'),
+    unforced: 'unforced log',
+    finished: 'finished',
+    incarnation: 'starts as coordinator',
+    coordinating: 'coordinates',
+    participating: 'takes part in',
+    acceptor: 'accepted votes',
+    takeovers: 'takes over',
+  },
+  labels: {
+    WORK: 'work',
+    WORKED: 'done',
+    PREPARE: 'prepare',
+    VOTE: 'vote',
+    COMMIT: 'commit',
+    ABORT: 'abort',
+    ACK: 'ack',
+    INQUIRY: 'inquiry',
+    DECISION_REQ: 'decision?',
+    DECISION: 'answer:',
+    PHASE_1A: '1a',
+    PHASE_1B: '1b',
+    PHASE_2A: '2a',
+    PHASE_2B: '2b',
+  },
+  votes: VOTES,
+  unknown: 'unknown',
+  record: (record: LogRecord) =>
+    `${record.kind} ${record.tid}${'heuristic' in record && record.heuristic ? ' (operator)' : ''}`,
+  panels: {
+    costs: { title: 'Costs of the commit protocol: measured / expected', empty: 'No transaction has begun yet.' },
+    locks: { title: 'Locks', empty: 'No key is locked.' },
+    logs: { title: 'Logs', empty: 'No record is written yet.' },
+    stores: { title: 'Stores', empty: 'No value is stored yet.' },
+    acceptors: { title: 'Acceptors', empty: 'No acceptor has received a vote yet.' },
+  },
+  columns: {
+    ...asTyped('server', 'transaction', 'messages', 'key', 'contents', 'promised'),
+    onDisk: 'on disk',
+    notForced: 'not forced yet',
+    coordinator: 'coordinator writes (forced)',
+    participants: 'participants write (forced)',
+    why: 'remarks',
+    holder: 'held by',
+    waiting: 'waiting',
+    accepted: 'accepted votes',
+  },
+  lanes: {
+    tab: 'Transactions',
+    title: (name: string, tid: string, client: string, command: string) =>
+      `${name}${name === tid ? '' : ` (as ${tid})`}: ${command}${tid.startsWith(client) ? '' : `, for ${client}`}`,
+    spans: {
+      working: { label: 'working', text: 'works on it, and may still abort' },
+      inDoubt: { label: 'in doubt', text: 'has voted yes and does not know the decision' },
+      committed: { label: 'committed', text: 'has committed it' },
+      aborted: { label: 'aborted', text: 'has aborted it' },
+      down: { label: 'down', text: 'is down' },
+    },
+    mark: (kind: LaneMark['kind'], what: TimeMark['what'], coordinates: boolean) => {
+      const name = what === 'readOnly' ? 'read-only' : what;
+      const record = kind === 'forced' || kind === 'unforced' || kind === 'lost';
+      const texts: { readonly [K in LaneMark['kind']]?: string } = {
+        forced: coordinates && what === 'commit' ? 'the commit point' : '',
+        lost: 'lost in a power failure',
+        damage: 'differs from the outcome',
+        heuristic: name,
+      };
+      return { label: record || kind === 'readOnly' ? name : kind, text: texts[kind] ?? '' };
+    },
+    decision: (outcome: Decision, by: string | null, presumed: boolean) =>
+      presumed ? `${outcome}, by presumption` : `${by ?? 'nobody'} decides: ${outcome}`,
+    nobodyDecided: 'It is not decided yet.',
+    cannotDecide: ({ nodes, tid, time, keys: names, why, blocked }: Doubt) => {
+      const one = nodes.length === 1;
+      const locked = names.length === 0 ? 'no locks' : `${list(names)} locked`;
+      const reasons = one ? why : [...why, `${nodes.length === 2 ? 'both' : 'all'} of them are in doubt`];
+      return `${list(nodes)} ${blocked ? (one ? 'is blocked: it ' : 'are blocked: they ') : ''}cannot decide ${tid} (in doubt for ${time} ms, ${locked}), because ${list(reasons, 'there is no server to ask')}.`;
+    },
+    obstacles: obstaclesText,
+    waits: (node: string, names: readonly string[], blockers: readonly string[]) =>
+      `${node} waits for ${queued(names, blockers)}.`,
+    damage: (node: string, decided: Decision, outcome: Decision) =>
+      `An operator has ${DONE[decided]} it at ${node}, but the outcome is ${outcome}.`,
+    guess: (node: string, decided: Decision, known: boolean) =>
+      `An operator has ${DONE[decided]} it at ${node}${known ? ', which is also the outcome' : '. It is not decided yet'}.`,
+    presumption: (answer: Decision, paxos: boolean) =>
+      paxos
+        ? 'Any server can take over and ask the acceptors.'
+        : `A coordinator without a record of it answers ${answer}.`,
+  },
+  costs: {
+    variant: (variant: Presumption, paxos: boolean) => (paxos ? 'Paxos Commit' : VARIANTS[variant]),
+    remark: (outcome: Decision | null, why: string) =>
+      `${outcome === null ? 'Open' : outcome === 'commit' ? 'Committed' : 'Aborted'}. ${why}`,
+    writes: ({ all, forced }: Cost['coordinator']) => `${all}\u00A0(${forced})`,
+    reasons: {
+      running: () => 'It is still in progress.',
+      votedNo: ({ nodes }) => `${list(nodes)} voted no: no prepared record, and no decision sent.`,
+      forcedNo: ({ nodes }) =>
+        `${list(nodes)} forced ${nodes.length === 1 ? 'its abort record' : 'their abort records'} before the no, which presumed abort does not need.`,
+      votedReadOnly: ({ nodes }) => `${list(nodes)} voted read-only: no records, and no decision sent.`,
+      notAsked: ({ nodes }) => `${list(nodes)} did not vote.`,
+      sameNode: ({ nodes, count }) =>
+        `${list(nodes)} ${count === 1 ? 'has' : 'have'} two roles, and needs no messages between them.`,
+      asked: ({ count }) => `${quantity(count, 'inquiry', 'inquiries')} and answers are not counted.`,
+      repeated: ({ count }) => `${quantity(count, 'message')} ${count === 1 ? 'was' : 'were'} repeated.`,
+      tookOver: ({ count }) => `${quantity(count, 'message')} ${count === 1 ? 'was' : 'were'} sent to take over.`,
+    } satisfies { readonly [why in CostReason['why']]: (reason: CostReason) => string },
+    expected: (variant: string) => `As expected with ${variant}.`,
+    other: (variant: string) => `This differs from what ${variant} needs.`,
+  },
+  modes: { shared: 'reads', exclusive: 'writes' },
+  ballots: { accepted: (node: string, vote: string, ballot: string) => `${node} ${vote} (ballot ${ballot})` },
+  legend: {
+    leading: 'the coordinator',
+    following: 'a participant',
+    blocked: 'in doubt: it has voted yes and waits for the decision',
+    timer: 'time left until it asks, aborts or resends',
+    votes: 'votes on the latest transaction: yes, no, waiting',
+    request: 'from the coordinator, or an inquiry',
+    reply: 'a vote, a confirmation or an answer',
+    client: 'between a client and a server',
+    working: 'works on the transaction, and may still abort',
+    inDoubt: 'in doubt: has voted yes and does not know the decision',
+    committed: 'has committed',
+    aborted: 'has aborted',
+    down: 'is down',
+    forced: 'a record that was forced to disk',
+    unforced: 'a record that was written but not forced',
+    lost: 'a record that was lost in a power failure',
+    yes: 'votes yes',
+    no: 'votes no',
+    readOnly: 'votes read-only, and is finished',
+    heuristic: 'heuristic decision of an operator',
+    damage: 'heuristic decision that differs from the outcome',
+    lockHeld: 'keys that it has locked',
+    lockWaiting: 'keys that it waits for',
+    decision: 'the transaction is decided',
+  } satisfies { readonly [M in LegendMark]?: string },
+};

@@ -1,0 +1,329 @@
+/**
+ * What the observer remembers, for laws and panels: the true outcome of every transaction, the votes, which
+ * participants have applied the outcome, and the store that committed transactions should have left. Folded from the
+ * claims of servers.
+ */
+import { withField, withLast } from '#base/copies.ts';
+import { getOwn } from '#base/own.ts';
+import type { Observer } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
+import { shallowEqual, type Draft, type Millis, type NodeId } from '#model/protocol.ts';
+import { observeFaultFree, type FaultFreeSince } from '#protocols/kit/verify/liveness.ts';
+import { execute, readsOnly, storesOn, applyWrites } from '#protocols/transactions/node/operations.ts';
+import type { Operation, Reads, Store, TransactionId } from '#protocols/transactions/node/operations.ts';
+import { numberIn, requestOf } from '#protocols/transactions/node/placement.ts';
+import { lookup, withRecent, type Recent } from '#protocols/two-phase/node/recent.ts';
+import { coordinates } from '#protocols/two-phase/node/settings.ts';
+import { decisionIn } from '#protocols/two-phase/node/state.ts';
+import type { Decision, Durable, Message, Nodes, State, Vote } from '#protocols/two-phase/node/state.ts';
+import { memoryOf, type TwoPhaseMoment } from './records.ts';
+import { observeTimelines, type Timelines } from './timeline.ts';
+
+/** A participant's vote, with what it has read and would write. */
+interface Voted {
+  readonly vote: Vote;
+  readonly ops: readonly Operation[];
+  readonly reads: Reads;
+  readonly writes: Store;
+}
+
+/** A transaction that has just begun. */
+const UNDECIDED = {
+  /** How often it was begun; more than once is an error. */
+  begun: 1,
+  /** null: undecided. */
+  outcome: null as Decision | null,
+  decidedAt: null as Millis | null,
+  decidedBy: null as NodeId | null,
+  /** True if no node has decided it, but a presumed outcome was sent. */
+  presumed: false,
+  votes: {} as { readonly [node: NodeId]: Voted },
+  /** The first outcome that each participant applied. */
+  settled: {} as { readonly [node: NodeId]: Decision },
+  heuristics: {} as { readonly [node: NodeId]: Decision },
+};
+
+export interface KnownTransaction extends Readonly<typeof UNDECIDED> {
+  readonly tid: TransactionId;
+  readonly number: number;
+  readonly client: NodeId;
+  readonly ops: readonly Operation[];
+  readonly participants: Nodes;
+  /** Its coordinator. */
+  readonly coordinator: NodeId;
+}
+
+/** A key at which a transaction did not do what it would have done alone, after the committed ones. */
+type Difference = { readonly key: string; readonly found: string | null; readonly right: string | null };
+
+type Since = { readonly tid: TransactionId; readonly since: Millis };
+
+export type TwoPhaseObserved = Readonly<ReturnType<typeof initial>>;
+
+function initial({ disks }: Pick<Scenario, 'disks'>) {
+  return {
+    transactions: [] as readonly KnownTransaction[],
+    /** The store after all committed transactions, each applied when it was decided. */
+    model: storesOn(disks),
+    /** A value that was read or would be overwritten in this moment, and is not the committed one. */
+    odd: null as (Difference & { readonly tid: TransactionId; readonly node: NodeId }) | null,
+    /** True once an operator has decided something. */
+    guessed: false,
+    /** The first answer to each request that writes, by the name of the request. */
+    answers: [] as Recent<Decision>,
+    /** Participants that voted yes and have not learned the outcome. */
+    doubts: [] as readonly (Since & { readonly node: NodeId })[],
+    /** Decisions that are not confirmed yet and must be. */
+    unended: [] as readonly Since[],
+    faultFreeSince: 0 as FaultFreeSince,
+    timelines: [] as Timelines,
+  };
+}
+
+export const twoPhaseObserver: Observer<State, Message, Durable, TwoPhaseObserved> = {
+  initial,
+  observe(observed, moment, was) {
+    const next = observeFacts(observed, moment);
+    const faultFreeSince = observeFaultFree(observed.faultFreeSince, moment, was, { prompt: 100, drift: 2 });
+    const timelines = observeTimelines(
+      observed.timelines,
+      moment,
+      was,
+      (tid) => transactionOf(next, tid)?.outcome != null,
+    );
+    if (faultFreeSince === next.faultFreeSince && timelines === next.timelines) return next;
+    const whole = draftOf(next);
+    whole.faultFreeSince = faultFreeSince;
+    whole.timelines = timelines;
+    return whole;
+  },
+};
+
+type Next = Draft<TwoPhaseObserved>;
+
+/** Spelled out: one is made at most moments, and a spread takes several times as long. */
+function draftOf(observed: TwoPhaseObserved): Next {
+  const {
+    transactions,
+    model,
+    odd,
+    guessed: hasGuessed,
+    answers,
+    doubts,
+    unended,
+    faultFreeSince,
+    timelines,
+  } = observed;
+  return { transactions, model, odd, guessed: hasGuessed, answers, doubts, unended, faultFreeSince, timelines };
+}
+
+/** The terms that claims of a server can have; each has some of them. */
+export type ClaimedFacts = Voted & {
+  readonly tid: TransactionId;
+  readonly client: NodeId;
+  readonly participants: Nodes;
+  readonly decision: Decision;
+  /** Of a log record. */
+  readonly record: string;
+  /** The receiver of a presumed outcome. */
+  readonly to: NodeId;
+  /** True if it had voted yes. */
+  readonly prepared: boolean;
+};
+
+const OBSERVED: { readonly [claim: string]: (next: Next, said: ClaimedFacts, moment: TwoPhaseMoment) => void } = {
+  begins: begun,
+  votes: voted,
+  decides: (next, said, moment) => decided(next, said, moment, false),
+  presumes(next, said, moment) {
+    // A participant with only an operator's decision still waits for the outcome, and then sends it to others.
+    const guesses = transactionOf(next, said.tid)?.heuristics[said.to] !== undefined;
+    if (guesses || isInDoubt(next, said.tid, said.to)) decided(next, said, moment, true);
+  },
+  settles: (next, { tid, decision }, { node }) => markSettled(next, node!, tid, decision),
+  heuristic: (next, { tid, decision }, { node }) => guessed(next, node!, tid, decision),
+  logs(next, { tid, record }) {
+    if (record === 'end') next.unended = next.unended.filter((other) => other.tid !== tid);
+  },
+};
+
+/** Everything that the safety laws need; leaves out faults and timelines. */
+export function observeFacts(observed: TwoPhaseObserved, moment: TwoPhaseMoment): TwoPhaseObserved {
+  let next: Next | null = observed.odd === null ? null : { ...observed, odd: null };
+  for (const effect of moment.effects) {
+    if (effect.type === 'fact' && effect.fact.type === 'claims')
+      OBSERVED[effect.fact.claim]?.((next ??= draftOf(observed)), effect.fact.with as unknown as ClaimedFacts, moment);
+    else if (effect.type === 'send' && effect.message.type === 'ClientReply')
+      answered((next ??= draftOf(observed)), effect);
+  }
+  if (moment.choice?.type === 'restart') reconcile((next ??= draftOf(observed)), moment);
+  return next === null || shallowEqual(observed, next) ? observed : next;
+}
+
+/** A torn step may have changed the disk without a claim: a restart shows it. */
+function reconcile(next: Next, moment: TwoPhaseMoment): void {
+  const node = moment.node!;
+  const state = memoryOf(moment.world.nodes[node]);
+  if (state === null) return;
+  const { doubts, unended } = next;
+  const isOver = ({ tid }: Since) =>
+    state.coordinating[tid] === undefined && transactionOf(next, tid)?.coordinator === node;
+  if (coordinates(state.env) && unended.some(isOver)) next.unended = unended.filter((one) => !isOver(one));
+  for (const { phase, ...share } of Object.values(state.participating)) {
+    const known = transactionOf(next, share.tid);
+    if (phase === 'prepared' && known?.outcome === null && known.votes[node] === undefined)
+      voted(next, { ...share, vote: 'yes' }, moment);
+  }
+  for (const { tid } of doubts.filter((doubt) => doubt.node === node)) {
+    const phase = state.participating[tid]?.phase;
+    const finish = lookup(state.finished, tid);
+    if (phase === 'committed' || phase === 'aborted') guessed(next, node, tid, decisionIn(phase));
+    else if (phase !== 'prepared' && (finish === 'commit' || finish === 'abort')) markSettled(next, node, tid, finish);
+  }
+}
+
+/** How many transactions are remembered; finished ones are dropped first. */
+const MOST = 32;
+
+/** Replaces a transaction by a copy, which the caller then changes. Spelled out, as `draftOf` is. */
+function renew(next: Next, known: KnownTransaction): Draft<KnownTransaction> {
+  const copy: Draft<KnownTransaction> = {
+    begun: known.begun,
+    outcome: known.outcome,
+    decidedAt: known.decidedAt,
+    decidedBy: known.decidedBy,
+    presumed: known.presumed,
+    votes: known.votes,
+    settled: known.settled,
+    heuristics: known.heuristics,
+    tid: known.tid,
+    number: known.number,
+    client: known.client,
+    ops: known.ops,
+    participants: known.participants,
+    coordinator: known.coordinator,
+  };
+  const at = next.transactions.findLastIndex(({ tid }) => tid === known.tid);
+  next.transactions = at < 0 ? withLast(next.transactions, copy) : next.transactions.with(at, copy);
+  return copy;
+}
+
+function begun(next: Next, { tid, client, ops, participants }: ClaimedFacts, { node }: TwoPhaseMoment): void {
+  const known = transactionOf(next, tid);
+  if (known !== undefined) {
+    renew(next, known).begun += 1;
+    return;
+  }
+  const over = next.transactions.findIndex(
+    (other) => other.outcome !== null && !next.doubts.some((doubt) => doubt.tid === other.tid),
+  );
+  if (next.transactions.length >= MOST && over >= 0) next.transactions = next.transactions.toSpliced(over, 1);
+  renew(next, { tid, number: numberIn(tid), client, ops, participants, coordinator: node!, ...UNDECIDED });
+}
+
+type Ballot = Pick<ClaimedFacts, 'tid' | keyof Voted>;
+
+function voted(next: Next, { tid, vote, ops, reads, writes }: Ballot, { node, world }: TwoPhaseMoment): void {
+  const known = transactionOf(next, tid);
+  // A participant that has answered yes or read-only has voted. A read-only voter forgets that, and answers no to a
+  // late copy of the question.
+  if (known === undefined || (known.votes[node!]?.vote ?? 'no') !== 'no') return;
+  const odd = vote === 'no' ? null : differs(next.model, ops, reads, writes);
+  if (odd !== null) next.odd = { tid, node: node!, ...odd };
+  renew(next, known).votes = withField(known.votes, node!, { vote, ops, reads, writes });
+  if (vote === 'yes') next.doubts = [...next.doubts, { tid, node: node!, since: world.now }];
+}
+
+function decided(
+  next: Next,
+  { tid, decision }: ClaimedFacts,
+  { node, world }: TwoPhaseMoment,
+  presumed: boolean,
+): void {
+  const known = transactionOf(next, tid);
+  if (known === undefined || known.outcome !== null) return;
+  Object.assign(renew(next, known), { outcome: decision, decidedAt: world.now, decidedBy: node, presumed });
+  if (!presumed && memoryOf(world.nodes[node!])?.coordinating[tid] !== undefined)
+    next.unended = [...next.unended, { tid, since: world.now }];
+  if (decision === 'abort') return;
+  const { model } = next;
+  for (const [voter, { vote, ops, reads, writes }] of Object.entries(known.votes)) {
+    if (vote !== 'yes') continue;
+    // What it overwrites must not have changed since its vote.
+    const odd = known.begun > 1 || next.odd !== null ? null : differs(model, ops, reads, writes);
+    if (odd !== null) next.odd = { tid, node: voter, ...odd };
+    next.model = applyWrites(next.model, writes);
+  }
+}
+
+function markSettled(next: Next, node: NodeId, tid: TransactionId, decision: Decision): void {
+  const known = transactionOf(next, tid);
+  learned(next, node, tid);
+  if (known !== undefined && known.settled[node] === undefined && !isReadOnlyVoter(known, node))
+    renew(next, known).settled = withField(known.settled, node, decision);
+}
+
+function guessed(next: Next, node: NodeId, tid: TransactionId, decision: Decision): void {
+  const known = transactionOf(next, tid);
+  if (known === undefined) return;
+  learned(next, node, tid);
+  next.guessed = true;
+  renew(next, known).heuristics = withField(known.heuristics, node, decision);
+}
+
+type MomentEffect = TwoPhaseMoment['effects'][number];
+
+/** The answer to a client about its transaction; null: another answer, or none. */
+export function answerIn(effect: MomentEffect): { readonly request: string; readonly outcome: Decision } | null {
+  if (effect.type !== 'send' || effect.message.type !== 'ClientReply') return null;
+  const { to, message } = effect;
+  const request = `${to}.${message.seq}`;
+  if (message.status === 'ok') return { request, outcome: 'commit' };
+  return message.status === 'refused' && message.why === 'aborted' ? { request, outcome: 'abort' } : null;
+}
+
+function answered(next: Next, effect: MomentEffect): void {
+  const answer = answerIn(effect);
+  if (answer === null || lookup(next.answers, answer.request) !== undefined) return;
+  const { client, seq } = requestOf(answer.request);
+  // All attempts of a request have the same operations, and the latest is found soonest.
+  const asked = next.transactions.findLast((known) => known.client === client && requestOf(known.tid).seq === seq);
+  if (asked === undefined || !readsOnly(asked.ops))
+    next.answers = withRecent(next.answers, answer.request, answer.outcome);
+}
+
+function learned(next: Next, node: NodeId, tid: TransactionId): void {
+  if (isInDoubt(next, tid, node)) next.doubts = next.doubts.filter((doubt) => doubt.tid !== tid || doubt.node !== node);
+}
+
+/** A node that already has its answer ignores another one. */
+export function isInDoubt({ doubts }: TwoPhaseObserved, tid: TransactionId, node: NodeId): boolean {
+  return doubts.some((doubt) => doubt.tid === tid && doubt.node === node);
+}
+
+/**
+ * A read-only voter takes no further part (R* §3): it forgets the transaction, and its reaction to a late copy of its
+ * work has no effect.
+ */
+export function isReadOnlyVoter({ votes }: KnownTransaction, node: NodeId): boolean {
+  return votes[node]?.vote === 'readOnly';
+}
+
+export function transactionOf({ transactions }: TwoPhaseObserved, tid: TransactionId): KnownTransaction | undefined {
+  for (let at = transactions.length - 1; at >= 0; at--) if (transactions[at]!.tid === tid) return transactions[at];
+  return undefined;
+}
+
+/** The first key at which it acted differently than it would have alone. */
+function differs(store: Store, ops: readonly Operation[], reads: Reads, writes: Store): Difference | null {
+  const ideal = execute(store, ops);
+  if (ideal.how === 'refused') {
+    const { operation, found } = ideal.refusal;
+    return { key: operation.key, found: getOwn(writes, operation.key) ?? null, right: found };
+  }
+  for (const [did, right] of [[reads, ideal.reads] as const, [writes, ideal.writes] as const])
+    for (const key in right)
+      if (getOwn(right, key) !== getOwn(did, key))
+        return { key, found: getOwn(did, key) ?? null, right: getOwn(right, key) ?? null };
+  return null;
+}

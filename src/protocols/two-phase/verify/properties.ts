@@ -1,0 +1,314 @@
+/** What must hold at every moment, and what a run should show at some time; those that concern most runs come first. */
+import type { Env, Millis, NodeId, Terms } from '#model/protocol.ts';
+import { claims, firstViolation, lawMakers, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { overdue } from '#protocols/kit/verify/liveness.ts';
+import { unlockedKey } from '#protocols/transactions/node/locks.ts';
+import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
+import { acceptorQuorum, acceptorsIn, amount, coordinates, switchedOn } from '#protocols/two-phase/node/settings.ts';
+import { NEW_DISK, opposite } from '#protocols/two-phase/node/state.ts';
+import type {
+  CommitMessage,
+  Decision,
+  Durable,
+  Message,
+  ServerDurable,
+  ServerState,
+  State,
+} from '#protocols/two-phase/node/state.ts';
+import { mustConfirm, presumedDecision } from '#protocols/two-phase/node/settings.ts';
+import { isBlocked } from './doubt.ts';
+import {
+  answerIn,
+  isInDoubt,
+  isReadOnlyVoter,
+  transactionOf,
+  type KnownTransaction,
+  type ClaimedFacts,
+  type TwoPhaseObserved,
+} from './observer.ts';
+import { diskOf, inDoubt, isInDoubtOn, memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from './records.ts';
+
+const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, TwoPhaseObserved>();
+
+interface Around {
+  readonly claim: string;
+  readonly node: NodeId;
+  readonly world: TwoPhaseWorld;
+  readonly was: TwoPhaseWorld;
+  readonly observed: TwoPhaseObserved;
+}
+
+/**
+ * Laws about each claim of these names, with what is known of its transaction. Loops, because they run at most moments.
+ */
+const ofClaims =
+  (law: typeof always) =>
+  <const T extends Terms>(
+    source: string,
+    names: readonly string[],
+    violation: (said: ClaimedFacts, known: KnownTransaction, around: Around) => T | null,
+  ) =>
+    where(
+      (moment) => names.some((claim) => claims(moment, claim).length > 0),
+      law(source, 'facts', (moment, was, observed) => {
+        const { node, world } = moment;
+        for (const claim of names)
+          for (const terms of claims(moment, claim)) {
+            const said = terms as unknown as ClaimedFacts;
+            const known = transactionOf(observed, said.tid);
+            const broken = known && violation(said, known, { claim, node: node!, world, was, observed });
+            if (broken != null) return broken;
+          }
+        return null;
+      }),
+    );
+const [alwaysOf, sometimesOf] = [ofClaims(always), ofClaims(sometimes)];
+
+/** How many decision timeouts may pass without faults: the longest pause between two inquiries is 8 of them. */
+const MOST_WAITS = 24;
+
+const longestDoubt = (env: Env) => MOST_WAITS * amount(env, 'decisionTimeout') + 2 * amount(env, 'voteTimeout');
+
+/**
+ * Participants that have waited too long without faults; `since` becomes the duration. `server`: whose settings count.
+ */
+function late<W extends { readonly since: Millis }>(
+  { nodes, now }: TwoPhaseWorld,
+  { faultFreeSince }: TwoPhaseObserved,
+  waiting: readonly W[],
+  server: NodeId | null | undefined,
+  limit: (env: Env) => Millis,
+): W | null {
+  if (waiting.length === 0) return null;
+  const env = faultFreeSince === null || server == null ? undefined : memoryOf(nodes[server])?.env;
+  if (env === undefined) return null;
+  return firstViolation(waiting, (one) => {
+    const since = overdue(now, limit(env), one.since, faultFreeSince);
+    return since === null ? null : { ...one, since };
+  });
+}
+
+const LAWS = {
+  /** No two nodes decide differently. The decisions of operators have a law of their own. */
+  AC1: alwaysOf('BHG §7.3, AC1', ['settles', 'decides'], ({ tid, decision }, known, { claim, node }) => {
+    if (claim === 'settles' && isReadOnlyVoter(known, node)) return null;
+    const { outcome, decidedBy, settled } = known;
+    const participant = Object.keys(settled).find((id) => settled[id] !== decision);
+    const other = participant ?? (outcome === opposite(decision) ? decidedBy : null);
+    return other === null ? null : { tid, node, decision, other, otherDecision: opposite(decision) };
+  }),
+  /** Commits only if all have voted for it. */
+  AC2: alwaysOf('BHG §7.3, AC3', ['decides'], ({ tid, decision }, { participants, votes }, { node }) => {
+    const missing = participants.filter((id) => votes[id] === undefined);
+    const against = participants.filter((id) => votes[id]?.vote === 'no');
+    return decision === 'commit' && missing.length + against.length > 0 ? { tid, node, missing, against } : null;
+  }),
+  /** A coordinator that has received yes from all does not abort. */
+  AC3: alwaysOf('BHG §7.3, AC4', ['decides'], ({ tid, decision }, _known, { node, was }) => {
+    const before = decision === 'abort' ? memoryOf(was.nodes[node]) : null;
+    const asked = before?.coordinating[tid];
+    if (before === null || asked?.phase !== 'voting' || switchedOn(before.env, 'paxosCommit')) return null;
+    const yes = asked.participants.filter((id) => asked.votes.some(([voter, vote]) => voter === id && vote !== 'no'));
+    return yes.length === asked.participants.length ? { tid, node, yes } : null;
+  }),
+  /** A participant never changes its decision, whatever happens to it. */
+  AC4: alwaysOf('BHG §7.3, AC2', ['settles'], ({ tid, decision: second }, { settled }, { node }) => {
+    const first = settled[node] ?? second;
+    return first === second ? null : { tid, node, first, second };
+  }),
+  /**
+   * Liveness: if all failures are repaired for long enough, all nodes decide. A crashed coordinator is not a repaired
+   * failure.
+   */
+  AC5: timed('BHG §7.3, AC5', ({ node, world }, _was, observed) => {
+    return node === null ? null : late(world, observed, observed.doubts, observed.doubts[0]?.node, longestDoubt);
+  }),
+  /** A vote, a commit or a confirmation is on disk before it is sent. Follows the effects of a step in their order. */
+  WAL: always('Gray 1978, write-ahead log', ({ node, effects, world }, was) => {
+    const state = node === null ? null : memoryOf(world.nodes[node]);
+    if (state === null) return null;
+    let disk = diskOf(was.nodes[node!]) ?? NEW_DISK;
+    return firstViolation(effects, (effect) => {
+      if (effect.type === 'persist' && effect.durable.kind === 'server') disk = effect.durable;
+      if (effect.type === 'send' && 'tid' in effect.message) {
+        const { message } = effect;
+        const lacks = unwritten(state, disk, message);
+        const said = message.type === 'VOTE' ? `VOTE ${message.vote}` : message.type;
+        return lacks === null ? null : { node: node!, tid: message.tid, said, lacks };
+      }
+      if (effect.type !== 'fact' || effect.fact.type !== 'claims' || effect.fact.claim !== 'decides') return null;
+      const { tid, decision } = effect.fact.with as unknown as ClaimedFacts;
+      const lacks = decision === 'abort' ? null : uncommitted(world, state, disk, tid);
+      return lacks === null ? null : { node: node!, tid, said: 'COMMIT', lacks };
+    });
+  }),
+  /** A participant in doubt holds its locks, also after a restart. */
+  InDoubtLocks: always('R* §2.2', 'states', ({ node, world }, was) => {
+    const state = node === null ? null : memoryOf(world.nodes[node]);
+    const before = node === null ? null : memoryOf(was.nodes[node]);
+    if (state === null || (state.participating === before?.participating && state.locks === before.locks)) return null;
+    return firstViolation(Object.values(state.participating), ({ tid, phase, ops }) => {
+      const key = phase === 'prepared' ? unlockedKey(state.locks, tid, ops) : undefined;
+      return key === undefined ? null : { tid, node: node!, key };
+    });
+  }),
+  /**
+   * Each part of a transaction works on what committed transactions have written, at its vote and at its commit. All
+   * its locks overlap, so this is one point in a serial order for all parts. After an operator's decision this is no
+   * longer promised: then `HeuristicDamage` counts.
+   */
+  Serializable: always('BHG chapter 3; CUBRID PR#7554', (_moment, _was, { odd, guessed }) => (guessed ? null : odd)),
+  /**
+   * A participant that has voted yes does not decide alone, and accepts a decision only from a node that can know it.
+   */
+  NoUnilateral: alwaysOf('BHG §7.4', ['settles'], ({ tid, decision, prepared }, { outcome, votes }, { node }) => {
+    const founded = decision === 'abort' && Object.values(votes).some(({ vote }) => vote === 'no');
+    return !prepared || outcome === decision || founded ? null : { tid, node, decision };
+  }),
+  /** A node without a record answers by presumption: that must be the true outcome for all participants in doubt. */
+  ForgetSafe: always(
+    'R* §3',
+    'states',
+    (moment, was, observed) => presumesWrongly.check(moment, was, observed) ?? forgot(moment, was, observed),
+  ),
+  /** The end record is written when every yes voter has the decision on disk. */
+  EndSafe: alwaysOf('R* §3', ['logs'], ({ tid, record }, known, { node: coordinator, world }) => {
+    const { outcome, participants, votes, heuristics } = known;
+    if (record !== 'end' || outcome === null) return null;
+    const node = participants.find(
+      (id) =>
+        votes[id]?.vote === 'yes' && heuristics[id] === undefined && !knows(diskOf(world.nodes[id]), tid, outcome),
+    );
+    return node === undefined ? null : { tid, coordinator, node, outcome };
+  }),
+  /** The decision of a coordinator is final, too. */
+  DecidedOnce: alwaysOf('BHG §7.3, AC2', ['decides'], ({ tid, decision: second }, { outcome: first }, { node }) =>
+    first === null || first === second ? null : { tid, node, first, second },
+  ),
+  BegunOnce: alwaysOf('BHG §7.4', ['begins'], ({ tid }, { begun: times }, { node }) =>
+    times > 1 ? { tid, node, times } : null,
+  ),
+  /** The same for clients. A transaction that only reads may be repeated, with another result. */
+  AnsweredOnce: always('BHG §7.3, AC2', ({ node, effects }, _was, observed) =>
+    firstViolation(effects, (effect) => {
+      const answer = answerIn(effect);
+      const first = answer === null ? undefined : lookup(observed.answers, answer.request);
+      return answer === null || first === undefined || first === answer.outcome
+        ? null
+        : { node: node!, request: answer.request, first, second: answer.outcome };
+    }),
+  ),
+  /** Liveness: without faults a coordinator gets all its confirmations, and forgets the transaction. */
+  EndInTime: timed('R* §2.1', ({ node, world }, _was, observed) =>
+    late(world, observed, observed.unended, node, (env) => MOST_WAITS * amount(env, 'resendAfter')),
+  ),
+  /** Only an operator can cause this: the price of not waiting. */
+  HeuristicDamage: alwaysOf(
+    'R* §6, heuristic decisions',
+    ['heuristic', 'decides', 'presumes'],
+    ({ tid }, { outcome, heuristics }) => {
+      const node = Object.keys(heuristics).find((id) => heuristics[id] !== outcome);
+      return outcome === null || node === undefined ? null : { tid, node, decided: heuristics[node]!, outcome };
+    },
+  ),
+  Committed: sometimesOf('BHG §7.4', ['decides'], ({ tid, decision }, { participants }) =>
+    decision === 'commit' ? { tid, participants } : null,
+  ),
+  Aborted: sometimesOf('BHG §7.4', ['decides'], ({ tid, decision }, _known, { node }) =>
+    decision === 'abort' ? { tid, node } : null,
+  ),
+  /**
+   * Blocking violates nothing: it is the cost of two-phase commit. Without faults every node can reach the coordinator.
+   */
+  Blocked: sometimes('BHG §7.4, blocked', ({ world }, _was, { faultFreeSince, doubts }) =>
+    faultFreeSince !== null || doubts.length === 0
+      ? null
+      : firstViolation(inDoubt(world), ([node, known]) =>
+          isBlocked(world, node, known) ? { tid: known.tid, node } : null,
+        ),
+  ),
+};
+
+export type LawTerms = LawTermsOf<typeof LAWS>;
+export type TwoPhaseLaw = keyof LawTerms;
+
+export const TWO_PHASE_LAWS = lawsFromTable(LAWS);
+
+/** What should have been on disk: a record; with Paxos Commit a vote, or an acceptor's promise or acceptance. */
+type Lacking = 'prepared' | 'decision' | 'commit' | 'acceptors' | 'vote' | 'promise' | 'acceptance';
+
+/** What a message says and a power failure could undo. */
+function unwritten({ env }: ServerState, disk: ServerDurable, message: CommitMessage): Lacking | null {
+  const { type, tid } = message;
+  if (type === 'VOTE') {
+    const yes = message.vote === 'yes';
+    // Paxos Commit §4.1: a vote is phase 2a of ballot 0, and there is only one: a no must survive a power failure, too.
+    if ((!yes && !switchedOn(env, 'paxosCommit')) || lookup(disk.finished, tid) !== undefined) return null;
+    return yes ? (isInDoubtOn(disk, tid) ? null : 'prepared') : 'vote';
+  }
+  if (type === 'ACK')
+    return isInDoubtOn(disk, tid) && (mustConfirm(env, 'commit') || mustConfirm(env, 'abort')) ? 'decision' : null;
+  if (type !== 'PHASE_1B' && type !== 'PHASE_2B') return null;
+  const known = lookup(disk.acceptor, tid);
+  if (type === 'PHASE_1B') return known !== undefined && known.promised >= message.ballot ? null : 'promise';
+  const accepted = Object.keys(message.votes).every((node) => (known?.accepted[node]?.ballot ?? -1) >= message.ballot);
+  return accepted ? null : 'acceptance';
+}
+
+/**
+ * The commit point: the coordinator's forced record, or the disks of most acceptors. Not needed if all have only read.
+ */
+function uncommitted(
+  { nodes }: TwoPhaseWorld,
+  { env, coordinating }: ServerState,
+  disk: ServerDurable,
+  tid: string,
+): Lacking | null {
+  if (switchedOn(env, 'paxosCommit')) {
+    const holders = acceptorsIn(env).filter((node) => holdsAll(node === env.self ? disk : diskOf(nodes[node]), tid));
+    return holders.length >= acceptorQuorum(env) ? null : 'acceptors';
+  }
+  const over = coordinating[tid] === undefined;
+  if (over && mustConfirm(env, 'commit')) return null;
+  const records = disk.log.filter((record) => record.tid === tid);
+  const logged = records.some((record) => record.kind === 'commit' && record.by === 'coordinator');
+  const onlyRead = over && !records.some(({ kind }) => kind === 'commit' || kind === 'prepared');
+  return logged || onlyRead ? null : 'commit';
+}
+
+function holdsAll(disk: ServerDurable | null, tid: string): boolean {
+  const { participants = [], accepted = {} } = (disk === null ? undefined : lookup(disk.acceptor, tid)) ?? {};
+  return participants.length > 0 && participants.every((node) => (accepted[node]?.vote ?? 'no') !== 'no');
+}
+
+/** An inquiry that its answer has overtaken may be answered wrongly: the sender ignores the answer. */
+const presumesWrongly = alwaysOf(
+  'R* §3',
+  ['presumes'],
+  ({ tid, to, decision }, { outcome, presumed: nobody }, { observed }) =>
+    isInDoubt(observed, tid, to) && (outcome !== decision || (nobody && decision === 'commit'))
+      ? { tid, node: to, outcome: nobody ? null : outcome, presumption: decision }
+      : null,
+);
+
+/** The coordinator has lost something, and would answer wrongly about transactions that it does not know. */
+function forgot({ node, world }: TwoPhaseMoment, was: TwoPhaseWorld, observed: TwoPhaseObserved) {
+  const state = node === null ? null : memoryOf(world.nodes[node]);
+  if (node === null || state === null || !coordinates(state.env) || switchedOn(state.env, 'paxosCommit')) return null;
+  if (memoryOf(was.nodes[node])?.coordinating === state.coordinating) return null;
+  const presumption = presumedDecision(state.env);
+  return firstViolation(inDoubt(world), ([doubter, { tid, coordinator }]) => {
+    const outcome =
+      coordinator === node && state.coordinating[tid] === undefined ? transactionOf(observed, tid)?.outcome : undefined;
+    const wrong = outcome === null ? presumption === 'commit' : outcome !== undefined && outcome !== presumption;
+    return wrong ? { tid, node: doubter, outcome: outcome ?? null, presumption } : null;
+  });
+}
+
+/** It can show the decision after a power failure. */
+function knows(disk: ServerDurable | null, tid: string, outcome: Decision): boolean {
+  if (disk === null) return false;
+  // Old transactions leave no trace.
+  const finish = lookup(disk.finished, tid) ?? (isComplete(disk.finished) ? null : outcome);
+  return (outcome === 'abort' || finish === 'commit') && !isInDoubtOn(disk, tid);
+}

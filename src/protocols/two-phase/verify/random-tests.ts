@@ -1,0 +1,87 @@
+/**
+ * Two-phase commit under random faults: clusters of all sizes and variants, and clients with conflicting transactions.
+ */
+import { Dice } from '#base/rng.ts';
+import type { RandomTest } from '#model/plugin.ts';
+import type { RuleId } from '#model/protocol.ts';
+import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { randomTestWithRepair } from '#protocols/kit/verify/repair.ts';
+import { FAULT_NAMES } from '#protocols/kit/verify/faults.ts';
+
+/** Faults end, so that liveness can be checked; then clients stop, so that all transactions can finish. */
+const COURSE = { repairAt: 2_500, silent: 5_900, until: 9_000, tears: 150 };
+
+/** What a proof needs of the cluster and random settings rarely give. */
+export type ClusterNeeds = {
+  readonly presumption?: 'nothing' | 'abort' | 'commit';
+  readonly paxosCommit?: boolean;
+  readonly otherCoordinators?: string;
+};
+
+/** A cluster and its faults, drawn from the seed. `operators`: they decide for servers in doubt. */
+export function randomTwoPhase(
+  seed: number,
+  off: readonly RuleId[] = [],
+  demand: ClusterNeeds = {},
+  operators = false,
+): RandomTest {
+  const dice = new Dice(seed * 7919 + 3);
+  const count = dice.pick([1, 2, 3, 4, 4, 5, 5]);
+  const servers = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+  const clients = Array.from({ length: 1 + dice.below(3) }, (_, i) => `c${i + 1}`);
+  const calmNetwork = dice.once(2);
+  const rough = {
+    latency: [1, 10 + dice.below(100)] as const,
+    loss: dice.once(2) ? 0.05 : 0,
+    duplicate: dice.once(2) ? 0.1 : 0,
+    reorder: !dice.once(4),
+  };
+  const config = {
+    presumption: dice.pick(['nothing', 'abort', 'commit']),
+    paxosCommit: dice.once(3),
+    cooperative: !dice.once(3),
+    readOnlyVotes: !dice.once(3),
+    // In every third cluster the coordinator owns keys, too.
+    participants: dice.once(3) ? servers.join() : '',
+    acceptors: count === 5 && dice.once(2) ? servers.join() : dice.once(3) ? 'n1' : '',
+    voteTimeout: dice.pick([100, 200, 400]),
+    decisionTimeout: dice.pick([40, 100]),
+    lockTimeout: dice.pick([80, 400]),
+    prepareTimeout: dice.pick([150, 900]),
+    resendAfter: dice.pick([40, 100]),
+    retryAfter: dice.pick([150, 1_000]),
+    giveUpAfter: dice.pick([1_000, 5_000]),
+  };
+  const plan = clients.map((node, i): Planned => [
+    10 + i,
+    { type: 'request', node, command: `workload ${40 + dice.below(160)}ms` },
+  ]);
+  // Added later: drawn after all others, which keep their values.
+  const hands = new Dice(seed);
+  const otherCoordinators = count > 1 && hands.once(3) ? 'n2' : '';
+  for (let i = 0; operators && i < 12; i++) {
+    const command = hands.pick(['heuristic commit', 'heuristic abort']);
+    plan.push([hands.below(COURSE.repairAt), { type: 'request', node: hands.pick(servers), command }]);
+  }
+  const network = calmNetwork ? DEFAULT_NETWORK : rough;
+  const scenario: Scenario = {
+    protocol: 'two-phase',
+    servers,
+    clients,
+    seed,
+    off,
+    disks: {},
+    network,
+    config: { ...config, otherCoordinators, ...demand },
+    plan,
+  };
+  const commands = [
+    'put x 1; put y 1',
+    'transfer x y 1',
+    'get x; get y; get z',
+    'check x 1; add z 1',
+    'put x 1; put y 2; put z 3; put w 4',
+  ];
+  if (operators) commands.push(...servers.flatMap((id) => [`heuristic ${id} commit`, `heuristic ${id} abort`]));
+  return randomTestWithRepair(scenario, { faults: FAULT_NAMES, every: dice.pick([30, 100, 300]), commands }, COURSE);
+}

@@ -1,0 +1,304 @@
+/**
+ * The latest transactions, each on its own time axis, for the lanes: what each node did, wrote, sent and locked, and
+ * what it cost. Part of the observations; small, and shared between moments.
+ */
+import { withLast } from '#base/copies.ts';
+import type { LaneMark, Span } from '#model/panels.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
+import { memoryOf, writtenOf } from '#protocols/kit/verify/records.ts';
+import { nextPeriod, type Period } from '#protocols/transactions/verify/periods.ts';
+import { heldBy, waitsFor } from '#protocols/transactions/node/locks.ts';
+import type { TransactionId } from '#protocols/transactions/node/operations.ts';
+import type { NoteTerms } from '#protocols/two-phase/node/notes.ts';
+import { lookup } from '#protocols/two-phase/node/recent.ts';
+import { switchedOn } from '#protocols/two-phase/node/settings.ts';
+import type { CommitMessage, Decision, RecordKind, ServerState, Vote } from '#protocols/two-phase/node/state.ts';
+import type { TwoPhaseMoment, TwoPhaseWorld } from './records.ts';
+
+export type SpanKind = Exclude<Span['kind'], 'committable' | 'abortable'>;
+type LockState = 'held' | 'waiting';
+
+export interface TimeLane {
+  readonly spans: readonly (Period & { readonly kind: SpanKind })[];
+  readonly locks: readonly (Period & { readonly state: LockState; readonly keys: readonly string[] })[];
+  readonly marks: readonly {
+    readonly at: Millis;
+    readonly kind: LaneMark['kind'];
+    readonly what: RecordKind | Vote | Decision;
+  }[];
+}
+export type TimeMark = TimeLane['marks'][number];
+
+/** Messages by their role in the protocol, log records by the role of the writer, and forced writes of acceptors. */
+const NO_COUNTS = {
+  work: 0,
+  prepare: 0,
+  vote: 0,
+  decision: 0,
+  ack: 0,
+  asking: 0,
+  acceptors: 0,
+  coordinatorForced: 0,
+  coordinatorUnforced: 0,
+  participantForced: 0,
+  participantUnforced: 0,
+  acceptorForced: 0,
+};
+type Counts = typeof NO_COUNTS;
+
+/** Spelled out: one is made at most moments, and a spread takes several times as long. */
+function copyOf(counts: Counts): Counts {
+  return {
+    work: counts.work,
+    prepare: counts.prepare,
+    vote: counts.vote,
+    decision: counts.decision,
+    ack: counts.ack,
+    asking: counts.asking,
+    acceptors: counts.acceptors,
+    coordinatorForced: counts.coordinatorForced,
+    coordinatorUnforced: counts.coordinatorUnforced,
+    participantForced: counts.participantForced,
+    participantUnforced: counts.participantUnforced,
+    acceptorForced: counts.acceptorForced,
+  };
+}
+
+export interface Timeline {
+  readonly tid: TransactionId;
+  readonly from: Millis;
+  /** Since when no node works on it, is in doubt about it, or waits for a confirmation. */
+  readonly over: Millis | null;
+  readonly lanes: { readonly [node: NodeId]: TimeLane };
+  readonly counts: Readonly<Counts>;
+}
+export type Timelines = readonly Timeline[];
+
+const PARTS: { readonly [T in CommitMessage['type']]: keyof Counts } = {
+  WORK: 'work',
+  WORKED: 'work',
+  PREPARE: 'prepare',
+  VOTE: 'vote',
+  COMMIT: 'decision',
+  ABORT: 'decision',
+  ACK: 'ack',
+  INQUIRY: 'asking',
+  DECISION_REQ: 'asking',
+  DECISION: 'asking',
+  PHASE_1A: 'acceptors',
+  PHASE_1B: 'acceptors',
+  PHASE_2A: 'acceptors',
+  PHASE_2B: 'acceptors',
+};
+
+/** The terms that claims and notes can have; each has some of them. */
+interface Said {
+  readonly tid: TransactionId;
+  readonly record: RecordKind;
+  readonly forced: boolean;
+  readonly role: 'coordinator' | 'participant';
+  readonly vote: Vote;
+  readonly decision: Decision;
+  readonly outcome: Decision;
+  readonly count: number;
+  readonly of: number;
+  readonly answer: NoteTerms['answer-forced']['answer'];
+  readonly logged: boolean;
+}
+type Observer = (book: Book, said: Said, state: ServerState | null) => void;
+
+const FORCED = { coordinator: 'coordinatorForced', participant: 'participantForced' } as const;
+const UNFORCED = { coordinator: 'coordinatorUnforced', participant: 'participantUnforced' } as const;
+
+const CLAIMED: { readonly [claim: string]: Observer } = {
+  begins: (book, { tid }) => begin(book, tid),
+  logs(book, { tid, record, forced, role }) {
+    mark(book, tid, forced ? 'forced' : 'unforced', record);
+    tally(book, tid, (forced ? FORCED : UNFORCED)[role]);
+  },
+  votes(book, { tid, vote }, state) {
+    mark(book, tid, vote, vote);
+    // With Paxos Commit a vote is forced even where it leaves no record (Paxos Commit §4.1: there is one in ballot 0).
+    if (vote !== 'yes' && state !== null && switchedOn(state.env, 'paxosCommit')) tally(book, tid, 'participantForced');
+  },
+  heuristic: (book, { tid, decision }) => mark(book, tid, 'heuristic', decision),
+};
+
+/** Of acceptors, each with one forced write. */
+const forcedWrite: Observer = (book, { tid, count, of }) => {
+  if (count === of) tally(book, tid, 'acceptorForced');
+};
+
+const NOTED: { readonly [note: string]: Observer } = {
+  'heuristic-damage': (book, { tid, outcome }) => mark(book, tid, 'damage', outcome),
+  'acceptor-takes-vote': forcedWrite,
+  'acceptor-promises': forcedWrite,
+  'acceptor-accepts': forcedWrite,
+  'takes-over': forcedWrite,
+  // A write with a record is counted with it; what a coordinator forces for its client is not part of the protocol.
+  'answer-forced'(book, { tid, answer, logged }) {
+    if (answer !== 'aborted' && !logged) tally(book, tid, 'participantForced');
+  },
+};
+
+export function observeTimelines(
+  timelines: Timelines,
+  { node, world, choice, effects }: TwoPhaseMoment,
+  was: TwoPhaseWorld,
+  isDecided: (tid: TransactionId) => boolean,
+): Timelines {
+  const [before, after] = node === null ? [] : [was.nodes[node], world.nodes[node]];
+  if (node === null || (before === after && effects.length === 0)) return timelines;
+  const book: Book = { timelines, draft: null, node, now: world.now, isDecided };
+  const state = memoryOf(after);
+  if ((choice?.type === 'crash' || after!.status === 'down') && before!.status !== 'down')
+    crash(book, writtenOf(before)?.log ?? [], writtenOf(after)?.log ?? []);
+  for (const effect of effects) {
+    if (effect.type === 'send' && 'tid' in effect.message) tally(book, effect.message.tid, PARTS[effect.message.type]);
+    else if (effect.type === 'fact' && effect.fact.type === 'claims')
+      CLAIMED[effect.fact.claim]?.(book, effect.fact.with as unknown as Said, state);
+    else if (effect.type === 'note') NOTED[effect.note]?.(book, effect.with as unknown as Said, state);
+  }
+  const known = choice?.type === 'restart' ? null : memoryOf(before);
+  if (state !== null)
+    for (const tid of known === null ? book.timelines.map((timeline) => timeline.tid) : touched(state, known))
+      see(book, tid, state, known);
+  return book.timelines;
+}
+
+const NONE: ReadonlySet<TransactionId> = new Set();
+
+/** The transactions that started, ended or changed here. */
+function touched(state: ServerState, before: ServerState): ReadonlySet<TransactionId> {
+  let found: Set<TransactionId> | null = null;
+  for (const part of ['participating', 'coordinating', 'takeovers'] as const) {
+    const [is, has] = [state[part], before[part]];
+    if (is === has) continue;
+    for (const tid in is) if (is[tid]!.phase !== has[tid]?.phase) (found ??= new Set()).add(tid);
+    for (const tid in has) if (is[tid] === undefined) (found ??= new Set()).add(tid);
+  }
+  return found ?? NONE;
+}
+
+/** A timeline under construction: copied once per moment, whatever is added. */
+interface Draft extends Timeline {
+  over: Millis | null;
+  readonly lanes: { [node: NodeId]: TimeLane };
+  readonly counts: Counts;
+}
+
+/** Limits: timelines, marks in a lane, and log records that are examined. */
+const MOST = { stories: 8, marks: 30, records: 24 };
+const EMPTY: TimeLane = { spans: [], locks: [], marks: [] };
+
+/** Writes what a node does in a moment into copies of the timelines. `isDecided`: by the observer's knowledge. */
+interface Book {
+  timelines: Timelines;
+  draft: Draft | null;
+  readonly node: NodeId;
+  readonly now: Millis;
+  readonly isDecided: (tid: TransactionId) => boolean;
+}
+
+/** A new one replaces a finished one, else the oldest. */
+function begin(book: Book, tid: TransactionId): void {
+  const all = book.timelines;
+  if (all.some((other) => other.tid === tid)) return;
+  const spare = all.findIndex(({ over }) => over !== null);
+  const fresh: Timeline = { tid, from: book.now, over: null, lanes: {}, counts: NO_COUNTS };
+  book.timelines = [...(all.length < MOST.stories ? all : all.toSpliced(Math.max(0, spare), 1)), fresh];
+}
+
+/** The timeline to write to; null: it is no longer kept. */
+function open(book: Book, tid: TransactionId): Draft | null {
+  if (book.draft?.tid === tid) return book.draft;
+  const at = book.timelines.findLastIndex((timeline) => timeline.tid === tid);
+  if (at < 0) return null;
+  const known = book.timelines[at]!;
+  book.draft = { tid, from: known.from, over: known.over, lanes: { ...known.lanes }, counts: copyOf(known.counts) };
+  book.timelines = book.timelines.with(at, book.draft);
+  return book.draft;
+}
+
+function inLane(book: Book, tid: TransactionId, next: (lane: TimeLane) => Partial<TimeLane>): void {
+  const draft = open(book, tid);
+  const lane = draft?.lanes[book.node] ?? EMPTY;
+  if (draft === null) return;
+  const { spans = lane.spans, locks = lane.locks, marks = lane.marks } = next(lane);
+  draft.lanes[book.node] = { spans, locks, marks };
+}
+
+function tally(book: Book, tid: TransactionId, part: keyof Counts): void {
+  const draft = open(book, tid);
+  if (draft !== null) draft.counts[part] += 1;
+}
+
+function mark(book: Book, tid: TransactionId, kind: TimeMark['kind'], what: TimeMark['what']): void {
+  inLane(book, tid, ({ marks }) => ({ marks: withLast(marks.slice(-MOST.marks), { at: book.now, kind, what }) }));
+  // Records that are written after the end, such as the end record, still belong to the picture.
+  const draft = open(book, tid);
+  if (draft !== null && draft.over !== null) draft.over = book.now;
+}
+
+function span(book: Book, tid: TransactionId, kind: SpanKind | null): void {
+  inLane(book, tid, ({ spans }) => {
+    const last = spans.at(-1);
+    return last?.to === null && last.kind === kind ? {} : { spans: nextPeriod(spans, book.now, kind && { kind }) };
+  });
+}
+
+function lock(book: Book, tid: TransactionId, state: LockState | null, keys: readonly string[]): void {
+  inLane(book, tid, ({ locks }) => {
+    const last = locks.at(-1);
+    return last?.to === null && last.state === state
+      ? {}
+      : { locks: nextPeriod(locks, book.now, state && { state, keys }) };
+  });
+}
+
+/** Memory is lost, and perhaps what was not forced. */
+function crash(book: Book, written: ServerState['log'], kept: ServerState['log']): void {
+  for (const { tid, lanes } of book.timelines) {
+    const lane = lanes[book.node];
+    if (lane?.spans.at(-1)?.to === null) span(book, tid, 'down');
+    if (lane?.locks.at(-1)?.to === null) lock(book, tid, null, []);
+  }
+  for (const record of written.slice(-MOST.records))
+    if (!kept.includes(record)) mark(book, record.tid, 'lost', record.kind);
+}
+
+/** A transaction as this node has it in memory now. */
+function see(book: Book, tid: TransactionId, state: ServerState, before: ServerState | null): void {
+  const lane = book.timelines.findLast((timeline) => timeline.tid === tid)?.lanes[book.node];
+  const last = lane?.spans.at(-1);
+  const present = presentIn(state, tid);
+  const kind = present ?? endingIn(state, tid);
+  const ended = last === undefined ? lane === undefined : last.kind === 'committed' || last.kind === 'aborted';
+  if (kind !== null && (last?.to === null || present !== null || !ended)) span(book, tid, kind);
+  else if (last?.to === null && before !== null && presentIn(before, tid) !== null) span(book, tid, null);
+  const waiting = waitsFor(state.locks, tid);
+  const keys = waiting.length > 0 ? waiting : heldBy(state.locks, tid);
+  if (keys.length > 0 || lane?.locks.at(-1)?.to === null)
+    lock(book, tid, keys.length === 0 ? null : waiting.length > 0 ? 'waiting' : 'held', keys);
+  const draft = open(book, tid);
+  if (draft === null) return;
+  const busy = Object.values(draft.lanes).some(({ spans }) => isBusy(spans.at(-1)));
+  draft.over = busy || !book.isDecided(tid) ? null : (draft.over ?? book.now);
+}
+
+function isBusy(last: TimeLane['spans'][number] | undefined): boolean {
+  return last?.to === null && (last.kind === 'working' || last.kind === 'inDoubt' || last.kind === 'down');
+}
+
+/** null: it is not in this node's memory. */
+function presentIn({ participating, coordinating, takeovers }: ServerState, tid: TransactionId): SpanKind | null {
+  const phase = participating[tid]?.phase ?? coordinating[tid]?.phase ?? takeovers[tid]?.phase;
+  if (phase === undefined) return null;
+  return phase === 'prepared' ? 'inDoubt' : phase === 'committed' || phase === 'aborted' ? phase : 'working';
+}
+
+/** null: it has no outcome at this node. */
+function endingIn({ finished }: ServerState, tid: TransactionId): SpanKind | null {
+  const finish = lookup(finished, tid);
+  return finish === 'commit' ? 'committed' : finish === 'abort' ? 'aborted' : null;
+}

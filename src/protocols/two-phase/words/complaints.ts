@@ -1,5 +1,0 @@
-/** Errors about an operator's word, a setting or a starting disk: what is wrong, and what would be right. */
-import { complaintMaker } from '#protocols/kit/words/complaints.ts';
-import { complaintsEnglish } from './en-complaints.ts';
-
-export const complaint = complaintMaker({ en: complaintsEnglish });

@@ -1,0 +1,243 @@
+/** English for what stands beside nodes, on messages, in panels and in the legend. */
+import type { NodeId } from '#model/protocol.ts';
+import type { Notification, Packet, Role, SyncKind } from '#protocols/zab/node/state.ts';
+import { epochOf, counterOf, isEpochStart, NO_ZXID, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
+import { quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { asTyped, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { following, list, transactions, zxid } from './en-phrases.ts';
+import type { NoteTerms } from '#protocols/zab/node/notes.ts';
+
+type Nodes = readonly NodeId[];
+
+const need = (needed: number) => `${needed} ${needed === 1 ? 'is' : 'are'} needed`;
+
+export const englishView = {
+  none: '–',
+  roles: {
+    LOOKING: 'looking',
+    FOLLOWING: 'following',
+    LEADING: 'leading',
+    OBSERVING: 'observing',
+    STOPPED: 'stopped',
+    down: 'down',
+  },
+  phases: titledTexts({
+    ELECTION: `Election
+      Fast leader election: servers exchange votes until a quorum agrees.`,
+    DISCOVERY: `Discovery
+      The elected server asks a quorum for the highest epoch that it has accepted, and proposes the next one.`,
+    SYNCHRONIZATION: `Sync
+      The leader sends its history to its learners, by DIFF, TRUNC or SNAP.`,
+    BROADCAST: `Broadcast
+      A quorum has acknowledged the leader’s history. Servers serve clients; transactions are proposed, acknowledged and committed.`,
+  }),
+  badges: {
+    round: (round: number) => `round ${round}`,
+    finalizing: 'waiting for a better vote',
+    observer: 'observer',
+    unsynced: (count: number) => `${count} not on disk`,
+    copying: 'taking a snapshot',
+    outstanding: (count: number) => `${count} outstanding`,
+    syncs: (count: number) => `${count} sync() waiting`,
+  },
+  fields: {
+    ...asTyped('acceptedEpoch', 'currentEpoch', 'history', 'snapshot', 'state', 'zabState', 'vote', 'lastLogged'),
+    ...asTyped('lastProcessed', 'lastCommitted', 'leader', 'recvset', 'outofelection', 'packetsNotCommitted'),
+    ...asTyped('packetsCommitted'),
+    logicalclock: 'logicalclock (round)',
+    synced: 'forced to disk up to',
+    newEpoch: 'new epoch',
+    connecting: 'connectingFollowers',
+    electing: 'electingFollowers',
+    newLeaderAcks: 'NEWLEADER acks',
+    forwarding: 'forwarding to',
+    outstanding: 'outstandingProposals',
+    syncs: 'waiting sync() calls',
+    waiting: 'waiting clients',
+    store: 'state machine',
+  },
+  /** Short, for a mark on a link. */
+  labels: {
+    ...asTyped('DIFF', 'TRUNC', 'SNAP', 'NEWLEADER', 'UPTODATE'),
+    Notification: ({ state, leader, zxid: last }: Notification) => {
+      if (state !== 'LOOKING') return `${leader} leads`;
+      return last === NO_ZXID ? `vote ${leader}` : `vote ${leader} ${zxidText(last)}`;
+    },
+    FOLLOWERINFO: 'follower',
+    OBSERVERINFO: 'observer',
+    LEADERINFO: 'epoch',
+    ACKEPOCH: 'ack epoch',
+    PROPOSAL: 'propose',
+    COMMIT: 'commit',
+    INFORM: 'inform',
+    ACK: ({ zxid: id }: Packet<'ACK'>) => (isEpochStart(id) ? `✓ NEWLEADER ${epochOf(id)}` : `✓ ${zxidText(id)}`),
+    PING: 'ping',
+    REQUEST: 'request',
+    SYNC: 'sync',
+    REFUSED: 'not leading',
+  },
+  tabs: { phases: 'Phases', history: 'History', leader: 'Leader', reads: 'Reads' },
+  panels: {
+    phases: { title: 'Phases', empty: '' },
+    votes: { title: 'Votes', empty: 'No server is up.' },
+    history: { title: 'History', empty: 'No transactions yet.' },
+    synchronisation: { title: 'Synchronisation', empty: 'No server has been synchronised yet.' },
+    learners: { title: 'Learners', empty: 'There is no leader, or no learner is connected to it.' },
+    proposals: { title: 'Outstanding proposals', empty: 'No proposal is waiting for acknowledgements.' },
+    reads: { title: 'Reads without sync()', empty: 'No server is up.' },
+    machines: { title: 'State machines', empty: 'No transaction is delivered yet.' },
+  },
+  columns: {
+    ...asTyped('server', 'round', 'learner', 'stage', 'sync', 'heard', 'zxid', 'transaction', 'delivered'),
+    ...asTyped('contents', 'sessions'),
+    ownVote: 'votes for',
+    lastZxid: 'last zxid',
+    acked: 'acked up to',
+    acks: 'acknowledged by',
+  },
+  /** In the strip of phases: what a server waits for, or does. */
+  standing: {
+    down: (acceptedEpoch: number, currentEpoch: number) =>
+      `down; its disk has acceptedEpoch ${acceptedEpoch}, currentEpoch ${currentEpoch} and its history`,
+    stopped: (last: Zxid, currentEpoch: number, acceptedEpoch: number) =>
+      `refuses to start: transactions up to ${zxid(last)}, currentEpoch ${currentEpoch} and acceptedEpoch ${acceptedEpoch} contradict each other`,
+    voting: (leader: NodeId, peerEpoch: number, last: Zxid, supporters: Nodes, needed: number) =>
+      `votes for ${leader} (epoch ${peerEpoch}, ${zxidText(last)}); ${supporters.length} of ${needed} needed votes: ${list(supporters)}`,
+    finalizing: (leader: NodeId, supporters: Nodes) =>
+      `${list(supporters)} vote for ${leader}; waits for a better vote`,
+    connecting: (leader: NodeId, attempt: number) =>
+      `connects to ${leader}${attempt > 1 ? `, attempt ${attempt}` : ''}`,
+    waitsForEpoch: (leader: NodeId) => `FOLLOWERINFO sent; waits until ${leader} proposes an epoch`,
+    waitsForSync: (leader: NodeId, epoch: number) =>
+      `epoch ${epoch} acknowledged; waits for synchronisation with ${leader}`,
+    synchronising: (kind: SyncKind, leader: NodeId, txns: string, reason: string | null) =>
+      `${kind} from ${leader}${txns === '' ? '' : `: ${txns}`}${reason === null ? '' : `, because ${reason}`}`,
+    waitsForUpToDate: (kind: SyncKind, leader: NodeId, reason: string | null) =>
+      `NEWLEADER acknowledged; waits for UPTODATE from ${leader}${reason === null ? '' : `. It received ${kind}, because ${reason}`}`,
+    serving: (leader: NodeId, behind: number) =>
+      `follows ${leader} and serves clients${behind === 0 ? '' : `; ${transactions(behind)} logged but not committed`}`,
+    gathers: (connected: Nodes, needed: number) =>
+      `waits for a quorum to connect; connected: ${list(connected)}, ${need(needed)}`,
+    proposedEpoch: (epoch: number, acks: Nodes, needed: number) =>
+      `proposes epoch ${epoch}; acknowledged by ${list(acks)}, ${need(needed)}`,
+    synchronises: (acks: Nodes, needed: number) =>
+      `synchronises its learners; NEWLEADER acknowledged by ${list(acks)}, ${need(needed)}`,
+    leads: (followers: Nodes, outstanding: number) =>
+      `leads; its learners: ${list(followers, 'none')}${outstanding === 0 ? '' : `; ${quantity(outstanding, 'proposal')} outstanding`}`,
+    quorum: (needed: number, voters: number, observers: Nodes) =>
+      `A quorum is ${needed} of ${voters} voters.${observers.length === 0 ? '' : ` ${list(observers)} ${observers.length === 1 ? 'is an observer and does' : 'are observers and do'} not vote.`}`,
+    noQuorumUp: (up: number, needed: number) =>
+      `Only ${up} ${up === 1 ? 'voter is' : 'voters are'} up, but ${need(needed)}: nothing can be committed.`,
+  },
+  votes: {
+    vote: (leader: NodeId, peerEpoch: number, last: Zxid) => `${leader} (${peerEpoch}; ${zxidText(last)})`,
+    inRound: (text: string, round: number) => `${text}, round ${round}`,
+    decided: (text: string, state: Role) =>
+      `${text}, ${state === 'LEADING' ? 'leads' : state === 'OBSERVING' ? 'observes' : 'follows'}`,
+  },
+  log: {
+    cell: (position: number, id: Zxid, text: string) =>
+      `transaction ${position}, zxid ${epochOf(id)}.${counterOf(id)}: ${text}`,
+    snapshot: (id: Zxid, through: Zxid) =>
+      through > id
+        ? `fuzzy snapshot at ${zxid(id)}, with changes of transactions up to ${zxid(through)}`
+        : `snapshot at ${zxid(id)}`,
+    purged: (id: Zxid) => `the log up to ${zxid(id)} is purged`,
+    began: (epoch: number, leader: NodeId, id: Zxid) =>
+      id === NO_ZXID
+        ? `${leader} began epoch ${epoch} with an empty history`
+        : `${leader} began epoch ${epoch} with a history up to ${zxid(id)}`,
+    waitsForAcks: (id: Zxid, acks: Nodes, needed: number) =>
+      `${zxid(id)} is acknowledged by ${list(acks)}; ${need(needed)}`,
+    nothingOutstanding: (id: Zxid) =>
+      id === NO_ZXID ? 'nothing is committed yet' : `everything up to ${zxid(id)} is committed; nothing is outstanding`,
+    truncates: (id: Zxid) =>
+      id === NO_ZXID ? 'TRUNC: remove everything' : `TRUNC: remove everything after ${zxid(id)}`,
+    gap: (id: Zxid, last: Zxid) => `${zxid(id)} does not follow ${zxid(last)}`,
+    outsideOrder: (id: Zxid, earlier: Zxid) => `${zxid(id)} is committed before ${zxid(earlier)}`,
+  },
+  synchronisation: {
+    source: 'LearnerHandler.java, syncFollower',
+    decision: (leader: NodeId, learner: NodeId, kind: SyncKind, rule: string, reason: string) =>
+      `${leader} → ${learner}: ${kind} (${rule}), because ${reason}.`,
+    reason: syncReason,
+  },
+  leader: {
+    stages: {
+      connected: 'connected',
+      informed: 'LEADERINFO sent',
+      acked: 'epoch acknowledged',
+      syncing: 'synchronising',
+      synced: 'synchronised',
+      serving: 'serving clients',
+    },
+    heard: (halfTicks: number) =>
+      halfTicks <= 0 ? 'now' : halfTicks === 1 ? '1 half tick ago' : `${halfTicks} half ticks ago`,
+    acks: (acks: Nodes, needed: number) => `${list(acks)} (${acks.length} of ${needed})`,
+  },
+  reads: {
+    source: 'ZooKeeper (USENIX ATC 2010) §4.4',
+    upToDate: (node: NodeId, id: Zxid) =>
+      `${node} has delivered everything that is committed${id === NO_ZXID ? '' : `, up to ${zxid(id)}`}: a read is up to date.`,
+    behind: (node: NodeId, count: number, id: Zxid, committed: Zxid, syncs: boolean) =>
+      `${node} is ${transactions(count)} behind (${zxidText(id)}; committed: ${zxidText(committed)}): a read may be stale${syncs ? ' without sync()' : ', even after sync()'}.`,
+    cutOff: (node: NodeId, epoch: number, newest: number, count: number, syncs: boolean) =>
+      `${node} still serves clients in epoch ${epoch}, but epoch ${newest} has begun${count === 0 ? '' : ` and is ${transactions(count)} ahead`}: a read may be stale, ${syncs ? 'and sync() cannot complete there' : 'even after sync()'}.`,
+    lost: (node: NodeId, count: number, id: Zxid, committed: Zxid) =>
+      `${node} leads with transactions up to ${zxidText(id)}, although ${zxidText(committed)} was committed: ${transactions(count)} ${count === 1 ? 'is' : 'are'} lost, even for reads after sync().`,
+    outOfOrder: (node: NodeId, id: Zxid, earlier: Zxid) =>
+      `${node} leads and has delivered ${zxidText(earlier)} before ${zxidText(id)}: a read may see another order than on other servers.`,
+    looking: (node: NodeId) => `${node} is looking for a leader and does not answer clients.`,
+    synchronising: (node: NodeId) => `${node} is not synchronised yet and does not answer clients.`,
+    down: (node: NodeId) => `${node} is down.`,
+  },
+  legend: {
+    leading: 'leader, elected or established',
+    following: 'follower that serves clients',
+    seeking: 'looking for a leader',
+    learning: 'observer: receives committed transactions but does not vote',
+    blocked: 'not serving clients yet: discovery or synchronisation',
+    timer: 'time left until the timeout',
+    votes: 'votes for the same server: yes, no, unknown; later: acknowledgements of its epoch',
+    match: 'acknowledged up to here',
+    next: 'the transaction to send next',
+    local: 'logged, not committed',
+    unsynced: 'not on disk yet',
+    committed: 'committed, not delivered yet',
+    applied: 'delivered',
+    doomed: 'another transaction is committed in this place',
+    request: 'request, proposal or commit',
+    reply: 'reply or acknowledgement',
+    heartbeat: 'PING',
+    heartbeatReply: 'reply to a PING',
+    client: 'between client and server',
+    snapshot: 'SNAP: the whole state',
+  },
+};
+
+/** Why a leader synchronised a learner so, in half a sentence. */
+function syncReason({ kind, why, peerZxid, zxid: to, txns, lastProcessed, max }: NoteTerms['sync-chosen']): string {
+  const rest = txns === 0 ? '' : `; ${following(txns)}`;
+  const bound = zxid(kind === 'TRUNC' ? to : max);
+  const peer = `its last zxid ${zxid(peerZxid)} is`;
+  const notThere = `${peer} not in the leader’s log`;
+  const [otherEpoch, cut] = [
+    `${notThere}, and the next transaction there is of another epoch`,
+    `${notThere}: TRUNC after ${bound}${rest}`,
+  ];
+  const epochStart = `${peer} the beginning of an epoch and not a transaction${rest}`;
+  const reasons: { readonly [reason in typeof why]: string } = {
+    S1: peerZxid === NO_ZXID ? 'neither has any transaction' : `both histories end at ${zxid(peerZxid)}`,
+    S2: `${peer} after ${bound}, the leader’s last one`,
+    'S3-diff': `${peer} within the leader’s log${rest}`,
+    'S3-trunc': cut,
+    'S3-snap': otherEpoch,
+    'S3-start': epochStart,
+    'S4-diff': `${peer} within the leader’s log file${rest}`,
+    'S4-trunc': cut,
+    'S4-snap': otherEpoch,
+    'S4-start': epochStart,
+    S5: `its last zxid ${peerZxid === NO_ZXID ? '(none)' : zxid(peerZxid)} is older than the leader’s log; the whole state at ${zxid(lastProcessed)} is sent`,
+  };
+  return reasons[why];
+}

@@ -1,0 +1,46 @@
+/** English for ZAB. */
+import { asTyped } from '#protocols/kit/strings/texts.ts';
+import { clientEnglish } from '#protocols/client/strings/en.ts';
+import { zxidText } from '#protocols/zab/node/zxid.ts';
+import { englishLaws } from './en-properties.ts';
+import { englishNotes } from './en-notes.ts';
+import { englishLessons, englishRules, englishSettings } from './en-texts.ts';
+import { englishView } from './en-view.ts';
+import type { ZabWords } from './types.ts';
+
+export const english: ZabWords = {
+  name: 'ZAB',
+  epoch: 'epoch',
+  epochText: String,
+  slotText: zxidText,
+  promise:
+    'As in ZooKeeper, one leader per epoch broadcasts changes in order. Committed changes are never lost as long as a majority of the disks survives.',
+  survives: [
+    'crashes, restarts and power failures, as long as a majority of servers comes back with its disks',
+    'closed connections, slow links and partitions: the side with a majority continues',
+    'a leader that crashes with outstanding proposals: the next one commits them or removes them, on all servers alike',
+  ],
+  fails: [
+    'no majority: nothing is committed until one is available again',
+    'plain reads may be stale: a server answers from its own state, unless sync() comes first',
+    'disks that lose forced writes, and servers that send false messages',
+  ],
+  rules: englishRules,
+  laws: englishLaws,
+  notes: englishNotes,
+  lessons: englishLessons,
+  settings: englishSettings,
+  values: { ...asTyped('ticks', 'local', 'sync', 'sessions', 'silence', 'reset'), txns: 'transactions' },
+  timers: {
+    finalize: 'finalizeWait',
+    notify: 'send vote again',
+    connect: 'reconnect',
+    init: 'initLimit',
+    read: 'syncLimit',
+    tick: 'half a tick',
+    sync: 'forced write',
+    snapshot: 'snapshot copy',
+  },
+  client: clientEnglish,
+  view: englishView,
+};

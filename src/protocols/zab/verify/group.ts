@@ -1,0 +1,48 @@
+/** ZAB as the log of another protocol: all that its observer and laws import of it. */
+import { lawsNamed, notesOfGroup, type GroupJudge } from '#protocols/kit/verify/group.ts';
+import type { ZabDisk, ZabMessage, ZabState } from '#protocols/zab/node/group.ts';
+import { SERVER_NOTES } from '#protocols/zab/node/notes.ts';
+import { ZAB_TIMERS } from '#protocols/zab/node/state.ts';
+import { ZAB_LAWS } from './properties.ts';
+import { NOTHING, observeClaims, type ZabObserved } from './observer.ts';
+
+export type { ZabObserved };
+
+export const zabGroupJudge: GroupJudge<ZabState, ZabMessage, ZabDisk, ZabObserved> = {
+  notes: notesOfGroup(SERVER_NOTES, [
+    'stays-behind-learner',
+    'truncate-skipped',
+    'epoch-before-history',
+    'acked-before-disk',
+    'snapshot-not-persisted',
+    'acked-before-sync',
+    'committed-out-of-order',
+    'counter-rolled-over',
+    'informed',
+    'snapshot-begun',
+    'snapshot-uncommitted',
+    'not-serving',
+    'behind-client',
+    'client-disconnected',
+    'client-left',
+    'request-forwarded',
+    'request-refused-not-serving',
+    'session-opened',
+    'session-expired',
+    'session-unknown',
+    'duplicate-answered',
+    'duplicate-not-proposed',
+    'duplicate-proposed',
+    'read-local',
+    'sync-asked',
+    'sync-waits',
+    'sync-flushed',
+    'read-after-sync',
+    'sync-skipped',
+  ]),
+  timers: ZAB_TIMERS.filter((timer) => timer !== 'snapshot'),
+  epochOf: ({ acceptedEpoch, round }) => Math.max(acceptedEpoch, round),
+  initial: () => NOTHING,
+  observe: observeClaims,
+  laws: lawsNamed(ZAB_LAWS, ['Leadership2', 'LeaderLogCompleteness', 'TotalOrder', 'Agreement']),
+};

@@ -1,0 +1,178 @@
+/**
+ * What laws remember of the past and no server may know: who led, what was proposed, committed and delivered, what clients
+ * were waiting for. A fold over moments, from the facts that servers claim; small, immutable, shared between moments.
+ */
+import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
+import { withoutKey } from '#base/table.ts';
+import type { Observer } from '#model/plugin.ts';
+import { shallowEqual, type Draft, type Millis, type NodeId, type OpId } from '#model/protocol.ts';
+import { readMode } from '#protocols/client/node/key-value.ts';
+import { deliveredBy, lastLogged, type Log } from '#protocols/zab/node/history.ts';
+import type { ClaimTerms, NoteTerms } from '#protocols/zab/node/notes.ts';
+import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
+import { counterOf, epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
+import { observeLiveness, INITIAL_LIVENESS } from './liveness.ts';
+import { isBetterVote, memoryOf, writtenOf, type VoteRank, type ZabMoment, type ZabWorld } from './records.ts';
+
+/** `epoch`: of the leader that committed it, which is what later leaders must know of. */
+export interface CommittedTxn {
+  readonly zxid: Zxid;
+  readonly value: string;
+  readonly epoch: number;
+  readonly by: NodeId;
+}
+
+/** One delivery of this moment. `previous`: what this server delivered before it; `expected`: what others delivered after that, if they did. */
+export interface Delivery {
+  readonly zxid: Zxid;
+  readonly value: string;
+  readonly previous: Zxid;
+  readonly expected: CommittedTxn | null;
+}
+
+const NO_DELIVERIES: readonly Delivery[] = [];
+
+type ByEpoch<T> = { readonly [epoch: number]: T };
+type ByNode<T> = { readonly [node: NodeId]: T };
+
+/** What is remembered before anything has happened. */
+export const NOTHING = {
+  /** The first leader of each epoch. */
+  leaders: {} as ByEpoch<NodeId>,
+  /** The history with which each epoch's leader began. */
+  initial: {} as ByEpoch<{ readonly leader: NodeId; readonly lastZxid: Zxid; readonly log: Log }>,
+  /** In the place counter - 1 of each epoch: what was proposed under that zxid. */
+  proposed: {} as ByEpoch<Sequence<string>>,
+  /** In the order of delivery. */
+  committed: sequence<CommittedTxn>(),
+  /** The last zxid that the leader of each epoch found committed. */
+  commits: {} as ByEpoch<Zxid>,
+  /** What came with snapshots that scenarios brought: nobody saw it committed. */
+  given: 0,
+  /** Where each server is in the order of delivery. `most`: the farthest that it ever was. */
+  places: {} as ByNode<{ readonly last: Zxid; readonly most: Zxid }>,
+  /** Those of this moment. */
+  deliveries: NO_DELIVERIES,
+  /** By round: what each server could vote with when it began to look, and when that was. */
+  looks: {} as ByNode<{ readonly [round: number]: VoteRank & { readonly at: Millis } }>,
+  /** Reads that clients wait for: what was committed when they asked. */
+  reads: {} as { readonly [op: OpId]: ByEpoch<Zxid> },
+  /** In the place seq - 1 of each client: the zxid under which the command was first executed; 0 if it was not. */
+  executed: {} as ByNode<Sequence<Zxid>>,
+  /** How each learner was synchronised the last time, and by whom: for the panels. */
+  syncs: {} as ByNode<NoteTerms['sync-chosen'] & { readonly leader: NodeId }>,
+  liveness: INITIAL_LIVENESS,
+};
+
+export type ZabObserved = Readonly<typeof NOTHING>;
+
+export const zabObserver: Observer<State, Message, Durable, ZabObserved> = {
+  initial: () => NOTHING,
+  observe(observed, moment, was) {
+    const next = observeClaims(observed, moment, was);
+    const liveness = observeLiveness(observed.liveness, moment, was);
+    return liveness === observed.liveness ? next : { ...next, liveness };
+  },
+};
+
+/** Everything that the safety laws need; leaves out liveness. */
+export function observeClaims(observed: ZabObserved, moment: ZabMoment, was: ZabWorld): ZabObserved {
+  const { choice, effects, world } = moment;
+  const node = moment.node ?? '';
+  const next: Draft<ZabObserved> = { ...observed, deliveries: NO_DELIVERIES };
+  // It may deliver in the very step in which it starts, if it is alone.
+  const disk = choice?.type === 'restart' ? writtenOf(was.nodes[node]) : null;
+  if (disk !== null) deliveredUpTo(next, node, deliveredBy(disk.snapshot));
+  for (const effect of effects) {
+    if (effect.type === 'fact') {
+      const { fact } = effect;
+      if (fact.type === 'leads') observeLeader(next, node, fact.epoch, world);
+      else if (fact.type === 'claims') CLAIMS[fact.claim as keyof ClaimTerms]?.(next, node, fact.with as never, world);
+    } else if (effect.type === 'note' && effect.note === 'sync-chosen') {
+      const chosen = effect.with as NoteTerms['sync-chosen'];
+      next.syncs = { ...next.syncs, [chosen.learner]: { ...chosen, leader: node } };
+    } else if (effect.type === 'invoke') {
+      const config = world.nodes[node]?.state?.env.config ?? {};
+      if (readMode(effect.command, config) !== null) next.reads = { ...next.reads, [effect.op]: next.commits };
+    } else if (effect.type === 'reply') next.reads = withoutKey(next.reads, effect.op);
+  }
+  // A start, or a snapshot: the server is somewhere else without having delivered what lies between.
+  const here = memoryOf(world.nodes[node])?.lastCommitted;
+  if (here !== undefined && here !== (next.places[node]?.last ?? 0)) {
+    if (next.committed.length === 0) next.given = Math.max(next.given, here);
+    deliveredUpTo(next, node, here);
+  }
+  return shallowEqual(observed, next) ? observed : next;
+}
+
+function deliveredUpTo(observed: Draft<ZabObserved>, node: NodeId, last: Zxid): void {
+  observed.places = { ...observed.places, [node]: { last, most: observed.places[node]?.most ?? 0 } };
+}
+
+function observeLeader(observed: Draft<ZabObserved>, leader: NodeId, epoch: number, world: ZabWorld): void {
+  if (observed.leaders[epoch] !== undefined) return;
+  observed.leaders = { ...observed.leaders, [epoch]: leader };
+  const state = memoryOf(world.nodes[leader]);
+  if (state !== null)
+    observed.initial = { ...observed.initial, [epoch]: { leader, lastZxid: lastLogged(state), log: state.log } };
+}
+
+type Observe<T> = (observed: Draft<ZabObserved>, node: NodeId, terms: T, world: ZabWorld) => void;
+
+const CLAIMS: { readonly [C in keyof ClaimTerms]?: Observe<ClaimTerms[C]> } = {
+  /** After a restart a server may come to a round a second time: the less it had, the less is asked of the vote. */
+  looks(observed, node, { round, peerEpoch, zxid }, { now }) {
+    const own = observed.looks[node] ?? {};
+    const known = own[round];
+    const look = known !== undefined && isBetterVote({ peerEpoch, zxid }, known) ? known : { peerEpoch, zxid, at: now };
+    observed.looks = { ...observed.looks, [node]: { ...own, [round]: look } };
+  },
+  proposes(observed, _node, { zxid, value }) {
+    const epoch = epochOf(zxid);
+    const own = observed.proposed[epoch] ?? sequence<string>();
+    if (counterOf(zxid) === own.length + 1) observed.proposed = { ...observed.proposed, [epoch]: append(own, value) };
+  },
+  commits(observed, _node, { zxid, epoch }) {
+    if ((observed.commits[epoch] ?? -1) < zxid) observed.commits = { ...observed.commits, [epoch]: zxid };
+  },
+  delivers(observed, node, { zxid, value, client, session, seq }, world) {
+    const { last, most } = observed.places[node] ?? { last: 0, most: 0 };
+    const expected = committedAfter(observed, last);
+    const epoch = memoryOf(world.nodes[node])?.currentEpoch ?? 0;
+    if ((lastCommitted(observed)?.zxid ?? 0) < zxid)
+      observed.committed = append(observed.committed, { zxid, value, epoch, by: node });
+    observed.places = { ...observed.places, [node]: { last: zxid, most: Math.max(most, zxid) } };
+    observed.deliveries = [...observed.deliveries, { zxid, value, previous: last, expected }];
+    if (session === null || client === null || seq < 1) return;
+    let own = observed.executed[client] ?? sequence<Zxid>();
+    if ((at(own, seq - 1) ?? 0) !== 0) return;
+    while (own.length < seq) own = append(own, 0);
+    observed.executed = { ...observed.executed, [client]: replace(own, seq - 1, zxid) };
+  },
+};
+
+/** The place in the order of delivery of the first transaction after `zxid`. News are at the end. */
+export function placeAfter({ committed }: ZabObserved, zxid: Zxid): number {
+  let [low, high] = [0, committed.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (at(committed, middle)!.zxid <= zxid) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** What was delivered next after `zxid`; null: nothing yet. */
+export function committedAfter(observed: ZabObserved, zxid: Zxid): CommittedTxn | null {
+  return at(observed.committed, placeAfter(observed, zxid)) ?? null;
+}
+
+/** The transaction of that zxid, if it was delivered anywhere. */
+export function committedAt(observed: ZabObserved, zxid: Zxid): CommittedTxn | null {
+  const found = at(observed.committed, placeAfter(observed, zxid - 1)) ?? null;
+  return found?.zxid === zxid ? found : null;
+}
+
+export function lastCommitted({ committed }: ZabObserved): CommittedTxn | null {
+  return at(committed, committed.length - 1) ?? null;
+}

@@ -1,0 +1,291 @@
+/** All laws of ZAB, those first that most runs are about. Judged at every moment. */
+import { getOwn } from '#base/own.ts';
+import { at } from '#base/sequence.ts';
+import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { committedAfter, committedAt, lastCommitted, placeAfter, type Delivery, type ZabObserved } from './observer.ts';
+import { isBetterVote, recordChange, leadersOf, memoryOf, isTrueQuorum, serversUp } from './records.ts';
+import { lastLogged, txnAt } from '#protocols/zab/node/history.ts';
+import type { ServerState } from '#protocols/zab/node/state.ts';
+import { counterOf, epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
+import { always, claims, eachClaim, eachDelivery, newLeader, sometimes, timed, where } from './property.ts';
+import { clientAnswered } from '#protocols/kit/verify/each.ts';
+import type { Store } from '#protocols/client/node/key-value.ts';
+import { overdue } from '#protocols/kit/verify/liveness.ts';
+import { timeToEstablish } from './liveness.ts';
+import { amount, ticksToMillis, isVoter, votersOf } from '#protocols/zab/node/settings.ts';
+import { DISK_LAWS } from './disk-properties.ts';
+
+const LAWS = {
+  // Who leads ("Zab" §V, phases 1 and 2)
+  Leadership1: where(
+    (moment) => newLeader(moment) !== null,
+    always('Zab.tla, Leadership1', 'facts', (moment) => {
+      const begun = newLeader(moment);
+      if (begun === null) return null;
+      const { epoch, leader: second } = begun;
+      return firstViolation(leadersOf(moment.world), ({ env, phase, currentEpoch }) =>
+        env.self !== second && phase !== 'DISCOVERY' && currentEpoch === epoch
+          ? { epoch, first: env.self, second }
+          : null,
+      );
+    }),
+  ),
+
+  Leadership2: where(
+    (moment) => newLeader(moment) !== null,
+    always('Zab.tla, Leadership2', 'facts', (moment, _was, { leaders }) => {
+      const { epoch = 0, leader: second = '' } = newLeader(moment) ?? {};
+      const first = leaders[epoch];
+      return first === undefined || first === second ? null : { epoch, first, second };
+    }),
+  ),
+
+  /** Phase 1 ends with the most recent history of those who acknowledged the epoch, which is the leader's own. */
+  LeaderNewest: where(
+    (moment) => newLeader(moment) !== null,
+    always('Zab §V, phase 1; Leader.java, waitForEpochAck', 'facts', (moment, was) => {
+      const begun = newLeader(moment);
+      const before = begun && memoryOf(was.nodes[begun.leader]);
+      const leading = begun?.state?.leading;
+      if (begun === null || before === null || leading == null) return null;
+      const { epoch, leader } = begun;
+      const { currentEpoch } = before;
+      const lastZxid = lastLogged(before);
+      return firstViolation(leading.electing, (follower) => {
+        const { currentEpoch: followerEpoch = -1, lastZxid: followerZxid = 0 } = leading.learners[follower] ?? {};
+        return isBetterVote(
+          { peerEpoch: followerEpoch, zxid: followerZxid },
+          { peerEpoch: currentEpoch, zxid: lastZxid },
+        )
+          ? { leader, epoch, currentEpoch, lastZxid, follower, followerEpoch, followerZxid }
+          : null;
+      });
+    }),
+  ),
+
+  /** A leader that a quorum has promised its epoch has all that earlier leaders committed. */
+  LeaderLogCompleteness: where(
+    (moment) => newLeader(moment) !== null,
+    always('Zab.tla, LeaderLogCompleteness', 'facts', (moment, _was, observed) => {
+      const state = newLeader(moment)?.state ?? null;
+      const missing = state === null ? null : missed(observed, state, Math.max(state.log.base, observed.given));
+      const [first] = observed.deliveries;
+      if (missing !== null || first === undefined || lastCommitted(observed)?.by !== moment.node) return missing;
+      return firstViolation(leadersOf(moment.world), (other) =>
+        other.env.self === moment.node || other.phase === 'DISCOVERY'
+          ? null
+          : missed(observed, other, Math.max(first.previous, other.log.base)),
+      );
+    }),
+  ),
+
+  // What is delivered, and in which order (§III and §IV)
+  /** What a server in service has delivered, read from its log, is a prefix of what was delivered anywhere. */
+  PrefixConsistency: always('Zab.tla, PrefixConsistency', 'states', (moment, was, observed) => {
+    const change = recordChange(moment, was);
+    const after = memoryOf(change?.after);
+    if (change === null || after?.phase !== 'BROADCAST') return null;
+    const before = memoryOf(change.before);
+    const known = before?.phase === 'BROADCAST' ? before.lastCommitted : 0;
+    if (known === after.lastCommitted && before?.phase === 'BROADCAST') return null;
+    const from = Math.max(known, after.log.base, observed.given);
+    const delivered = after.log.txns.filter(({ zxid }) => zxid > from && zxid <= after.lastCommitted);
+    const place = placeAfter(observed, from);
+    return firstViolation(delivered.entries(), ([index, { zxid }]) => {
+      const expected = at(observed.committed, place + index);
+      return expected?.zxid === zxid
+        ? null
+        : { node: change.id, zxid, expected: expected?.zxid ?? 0, by: expected?.by ?? change.id };
+    });
+  }),
+
+  TotalOrder: eachDelivery('Zab §III, Total order', (delivery, node, observed) => {
+    const { zxid, previous, expected } = delivery;
+    if (zxid <= previous) return { node, zxid, expected: previous, by: node };
+    if (expected === null || expected.zxid === zxid || !isKnown(observed, delivery)) return null;
+    return committedAt(observed, zxid) && { node, zxid, expected: expected.zxid, by: expected.by };
+  }),
+
+  Agreement: eachDelivery('Zab §III, Agreement', (delivery, node, observed) => {
+    const { zxid, value, expected } = delivery;
+    if (expected === null || !isKnown(observed, delivery)) return null;
+    const { zxid: other, value: otherValue, by } = expected;
+    const same = other === zxid ? otherValue === value : committedAt(observed, zxid) !== null;
+    return same ? null : { node, zxid, value, other, otherValue, by };
+  }),
+
+  /** Delivered transactions were proposed, or stood on a disk from the beginning. */
+  Integrity: eachDelivery('Zab §III, Integrity', ({ zxid, value }, node, observed) => {
+    const own = observed.proposed[epochOf(zxid)];
+    const proposed = own === undefined ? value : (at(own, counterOf(zxid) - 1) ?? null);
+    return proposed === value ? null : { node, zxid, value, proposed };
+  }),
+
+  LocalPrimaryOrder: eachDelivery('Zab §IV, Local primary order', ({ zxid, previous }, node, observed, world) => {
+    const sameEpoch = epochOf(previous) === epochOf(zxid);
+    if (counterOf(zxid) === (sameEpoch ? counterOf(previous) : 0) + 1) return null;
+    // A disk that the scenario brought may begin anywhere.
+    const first = memoryOf(world.nodes[node])?.log.txns[0];
+    return observed.proposed[epochOf(zxid)] === undefined && first?.zxid === zxid ? null : { node, zxid, previous };
+  }),
+
+  GlobalPrimaryOrder: eachDelivery('Zab §IV, Global primary order', ({ zxid, previous }, node) =>
+    epochOf(zxid) < epochOf(previous) ? { node, zxid, previous } : null,
+  ),
+
+  PrimaryIntegrity: eachClaim('Zab §IV, Primary integrity', 'proposes', ({ epoch, zxid }, node, observed) => {
+    const missing = committedAfter(observed, observed.places[node]?.last ?? 0);
+    return missing !== null && epochOf(missing.zxid) < epoch
+      ? { node, epoch, zxid, missing: missing.zxid, by: missing.by }
+      : null;
+  }),
+
+  ...DISK_LAWS,
+
+  // What clients notice
+  /** Servers in service that have delivered the same hold the same. */
+  SameState: always('ZooKeeper (USENIX ATC 2010) §4.1', 'states', (moment, was) => {
+    const change = recordChange(moment, was);
+    const [before, own] = [memoryOf(change?.before), memoryOf(change?.after)];
+    if (own?.phase !== 'BROADCAST' || (before?.phase === 'BROADCAST' && before.machine === own.machine)) return null;
+    const { lastCommitted: zxid, machine } = own;
+    const other = serversUp(moment.world).find(
+      (one) => one !== own && one.phase === 'BROADCAST' && one.lastCommitted === zxid,
+    );
+    const key = other === undefined ? null : difference(machine.store, other.machine.store);
+    if (other === undefined || key === null) return null;
+    const [value = null, otherValue = null] = [getOwn(machine.store, key), getOwn(other.machine.store, key)];
+    return { node: own.env.self, other: other.env.self, zxid, key, value, otherValue };
+  }),
+
+  /** A command with a session is executed under one zxid only, however often it was sent. */
+  ExactlyOnce: eachClaim('ZooKeeper (USENIX ATC 2010) §4.4', 'delivers', (delivery, node, { executed }) => {
+    const { client, session, seq, zxid, value } = delivery;
+    const own = session === null || client === null || seq < 1 ? undefined : executed[client];
+    const known = own === undefined ? 0 : (at(own, seq - 1) ?? 0);
+    if (known === 0 || known === zxid) return null;
+    return { node, client: client!, seq, first: Math.min(known, zxid), again: Math.max(known, zxid), value };
+  }),
+
+  /** sync() promises no more than this: a leader that was deposed and does not know it yet flushes it, too. */
+  SyncBarrier: eachClaim('ZooKeeper (USENIX ATC 2010) §4.4', 'reads', (read, node, { reads }) => {
+    const { op, mode, lastCommitted, epoch } = read;
+    const committed = mode === 'sync' ? (reads[op]?.[epoch] ?? 0) : 0;
+    return lastCommitted < committed ? { op, node, epoch, lastCommitted, committed } : null;
+  }),
+
+  // What an undisturbed cluster reaches before long
+  /**
+   * About cost, not safety: where all servers can reach each other, an election among servers that started together
+   * does not choose one that would have to abdicate.
+   */
+  BestElected: timed(
+    'FastLeaderElection.java, finalizeWait',
+    'facts',
+    ({ node, world, effects }, _was, { looks, liveness }) => {
+      const [elected] = claims({ effects }, 'elects');
+      if (elected === undefined || liveness.since === null) return null;
+      const { leader, peerEpoch, zxid, round } = elected;
+      const own = looks[node!]?.[round];
+      const state = memoryOf(world.nodes[node!]);
+      const [least, most] = world.network.latency;
+      if (
+        own === undefined ||
+        state === null ||
+        liveness.since > own.at ||
+        2 * most > amount(state.env, 'finalizeWait')
+      )
+        return null;
+      return firstViolation(Object.keys(looks), (better) => {
+        const look = looks[better]![round];
+        const tookPart = look !== undefined && Math.abs(look.at - own.at) < least && isVoter(state.env, better);
+        return tookPart && isBetterVote(look, { peerEpoch, zxid })
+          ? { node: node!, leader, better, peerEpoch, zxid, betterEpoch: look.peerEpoch, betterZxid: look.zxid }
+          : null;
+      });
+    },
+  ),
+
+  /** A quorum that can talk has a leader in service. */
+  LeaderInTime: timed('Zab §V, phase 0 to 2', ({ node, world }, _was, { liveness }) => {
+    const state = memoryOf(world.nodes[node ?? '']);
+    if (state === null || state.phase === 'BROADCAST') return null;
+    const since = overdue(world.now, timeToEstablish(state), liveness.since, liveness.led);
+    if (since === null || leadersOf(world).some(({ phase }) => phase === 'BROADCAST')) return null;
+    const runs = (id: string) => (memoryOf(world.nodes[id])?.role ?? 'STOPPED') !== 'STOPPED';
+    return isTrueQuorum(state.env, runs) ? { voters: votersOf(state.env).filter(runs), since } : null;
+  }),
+
+  /** A server that can reach a leader in service joins it, unless it has promised a later epoch. */
+  JoinInTime: timed(
+    'ZOOKEEPER-1732; FastLeaderElection.java, receivedFollowingNotification',
+    ({ node, world }, _was, { liveness }) => {
+      const state = memoryOf(world.nodes[node ?? '']);
+      const idle = liveness.idle[node ?? ''];
+      if (state === null || overdue(world.now, timeToEstablish(state), liveness.since, idle) === null) return null;
+      return firstViolation(leadersOf(world), ({ env, currentEpoch: epoch }) => {
+        const leader = env.self;
+        const since = overdue(world.now, timeToEstablish(state), liveness.since, idle, liveness.serving[leader]);
+        return since === null || epoch < state.acceptedEpoch ? null : { node: node!, leader, epoch, since };
+      });
+    },
+  ),
+
+  /** What a leader proposes is committed before long. */
+  CommitInTime: timed('Zab §V, phase 3', ({ node, world }, _was, { liveness }) => {
+    const oldest = liveness.oldest[node ?? ''];
+    const state = oldest === undefined ? null : memoryOf(world.nodes[node!]);
+    if (oldest === undefined || state?.role !== 'LEADING') return null;
+    const since = overdue(world.now, timeToEstablish(state), liveness.since, oldest.since);
+    return since === null ? null : { leader: node!, epoch: state.currentEpoch, zxid: oldest.zxid, since };
+  }),
+
+  /** B5: a leader that can reach no quorum steps down. It notices that a tick late, and clocks may be slow. */
+  LeaderInReach: timed('Leader.java, lead', ({ node, world }, _was, { liveness }) => {
+    const alone = liveness.isolated[node ?? ''];
+    const state = alone === undefined ? null : memoryOf(world.nodes[node!]);
+    if (state?.role !== 'LEADING' || state.phase !== 'BROADCAST') return null;
+    const since = overdue(world.now, 3 * ticksToMillis(state.env, 'syncLimit'), alone);
+    return since === null ? null : { leader: node!, epoch: state.currentEpoch, since };
+  }),
+
+  // What a run should show
+  Established: sometimes('Zab §V, phase 1', 'facts', (moment) => {
+    const { leader, epoch = 0 } = newLeader(moment) ?? {};
+    return leader === undefined ? null : { leader, epoch };
+  }),
+
+  Delivered: sometimes('Zab §V, phase 3', 'facts', ({ node }, _was, { deliveries }) =>
+    firstViolation(deliveries, ({ zxid, value }) => ({ node: node!, zxid, value })),
+  ),
+
+  Answered: sometimes('ZooKeeper (USENIX ATC 2010) §2', clientAnswered),
+};
+
+/** The terms of each law's violation, for the words to name. */
+export type LawTerms = LawTermsOf<typeof LAWS>;
+export type ZabLaw = keyof LawTerms;
+
+export const ZAB_LAWS = lawsFromTable(LAWS);
+
+/** The first transaction after that one which was committed in an earlier epoch and is not in the leader's history. */
+function missed(observed: ZabObserved, { env, currentEpoch: epoch, log, snapshot }: ServerState, from: Zxid) {
+  for (let txn = committedAfter(observed, from); txn !== null; txn = committedAfter(observed, txn.zxid)) {
+    const { zxid, epoch: committedIn } = txn;
+    if (committedIn >= epoch || zxid <= snapshot.zxid || txnAt(log, zxid) !== null) continue;
+    const found = log.txns.find((other) => other.zxid > zxid)?.zxid ?? null;
+    return { leader: env.self, epoch, zxid, committedIn, found };
+  }
+  return null;
+}
+
+/** A snapshot that a scenario brought hides what came before it. */
+function isKnown({ given }: ZabObserved, { zxid }: Delivery): boolean {
+  return zxid > given;
+}
+
+/** The first key under which two stores differ. */
+function difference(a: Store, b: Store): string | null {
+  if (a === b) return null;
+  return Object.keys({ ...a, ...b }).find((key) => getOwn(a, key) !== getOwn(b, key)) ?? null;
+}

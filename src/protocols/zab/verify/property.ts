@@ -1,0 +1,31 @@
+/** How laws of ZAB are written down, and what several of them ask. */
+import { claimsOf, lawsOnClaims } from '#protocols/kit/verify/claims.ts';
+import type { NodeId, Terms } from '#model/protocol.ts';
+import { begunEpoch, firstViolation, lawMakers } from '#protocols/kit/verify/properties.ts';
+import type { Delivery, ZabObserved } from './observer.ts';
+import { memoryOf, type ZabMoment, type ZabWorld } from './records.ts';
+import type { ClaimTerms } from '#protocols/zab/node/notes.ts';
+import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
+
+export const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, ZabObserved>();
+
+export const claims = claimsOf<ClaimTerms>();
+export const eachClaim = lawsOnClaims<State, Message, Durable, ZabObserved, ClaimTerms>();
+
+/** Who begins to lead an epoch in this moment, which a quorum has promised; null: nobody does. */
+export function newLeader(moment: ZabMoment) {
+  const epoch = begunEpoch(moment);
+  return epoch === null ? null : { epoch, leader: moment.node!, state: memoryOf(moment.world.nodes[moment.node!]) };
+}
+
+/** A law about each delivery of a moment. */
+export const eachDelivery = <const T extends Terms>(
+  source: string,
+  ask: (delivery: Delivery, node: NodeId, observed: ZabObserved, world: ZabWorld) => T | null,
+) =>
+  where(
+    (_moment, _was, { deliveries }) => deliveries.length > 0,
+    always(source, 'facts', ({ node, world }, _was, observed) =>
+      firstViolation(observed.deliveries, (delivery) => ask(delivery, node!, observed, world)),
+    ),
+  );

@@ -1,0 +1,239 @@
+/** ZAB under random faults: ensembles of all sizes and settings, observers, small windows and counters, busy clients. */
+import { Dice } from '#base/rng.ts';
+import type { RandomTest } from '#model/plugin.ts';
+import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
+import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { linkId } from '#model/world.ts';
+import {
+  FAULT_NAMES,
+  testsInTurn,
+  withFaults,
+  type FaultMix,
+  type FaultName,
+  type TestsByRule,
+} from '#protocols/kit/verify/faults.ts';
+import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { ZabRule } from './rules.ts';
+
+const TESTS_BY_RULE: TestsByRule<ZabRule> = {
+  'finalize-wait': coldStart,
+  'refuse-old-epoch': coldStart,
+  'acks-end-with-connection': lateMessages,
+  'ack-epoch-once': lateWords,
+};
+
+const USUAL_FAULTS = FAULT_NAMES.filter((name) => name !== 'timer');
+
+/**
+ * The random tests of the rules that are off; else the usual ones, of which every fourth is about elections alone.
+ * With all rules on connections are reset in every fifth.
+ */
+export function zabTests(seed: number, off: readonly RuleId[]): RandomTest {
+  if (off.length === 0 && seed % 5 === 0) return resettingZab(seed);
+  return testsInTurn(TESTS_BY_RULE, seed % 4 === 3 ? frequentElections : randomZab, seed, off);
+}
+
+/** Connections of servers and clients are reset, and requests are remembered as little as in ZooKeeper. */
+function resettingZab(seed: number): RandomTest {
+  const { scenario, ...randomTest } = randomZab(seed, [], [...USUAL_FAULTS, 'reset', 'reset', 'reset']);
+  return { ...randomTest, scenario: { ...scenario, config: { ...scenario.config, sessions: false } } };
+}
+
+/**
+ * The particular settings of an ensemble, on the usual network, where cuts are silent in every other random test; `mix`
+ * null: only its plan happens.
+ */
+function randomTest(
+  seed: number,
+  off: readonly RuleId[],
+  until: Millis,
+  particular: Partial<Scenario>,
+  mix: FaultMix | null,
+  tears = 0,
+): RandomTest {
+  const usual = { servers: servers(3), clients: ['c1'], disks: {}, network: DEFAULT_NETWORK, config: {}, plan: [] };
+  const config = { cuts: seed % 2 === 0 ? 'silence' : 'reset', ...particular.config };
+  const scenario: Scenario = { protocol: 'zab', seed, off, ...usual, ...particular, config };
+  return { scenario: mix === null ? scenario : withFaults(scenario, seed, mix), until, tears };
+}
+
+const load = (at: Millis, node: NodeId, every: Millis): Planned => [
+  at,
+  { type: 'request', node, command: `workload ${every}ms` },
+];
+
+/** An ensemble and its troubles, all by the seed. */
+export function randomZab(
+  seed: number,
+  off: readonly RuleId[] = [],
+  faults: readonly FaultName[] = USUAL_FAULTS,
+): RandomTest {
+  const dice = new Dice(seed * 7919 + 5);
+  const all = servers(dice.pick([1, 2, 3, 3, 3, 4, 5, 5]));
+  const observers = all.length > 2 && dice.once(3) ? all.slice(all.length - 1 - dice.below(all.length - 2)) : [];
+  const clients = Array.from({ length: 1 + dice.below(3) }, (_, i) => `c${i + 1}`);
+  const calmNetwork = dice.once(2);
+  const rough = {
+    latency: [1, 10 + dice.below(60)] as const,
+    loss: dice.once(2) ? 0.03 : 0,
+    duplicate: dice.once(2) ? 0.1 : 0,
+    reorder: !dice.once(4),
+  };
+  const config = {
+    observers: observers.join(),
+    tickTime: dice.pick([40, 100, 200]),
+    initLimit: dice.pick([5, 10]),
+    syncLimit: dice.pick([2, 5]),
+    finalizeWait: dice.pick([0, 20, 100, 200]),
+    notificationMax: dice.pick([200, 800]),
+    reads: dice.pick(['local', 'sync']),
+    committedLogLimit: dice.pick([0, 2, 5, 32]),
+    snapshotEvery: dice.pick([150, 3, 8, 32]),
+    fuzzySnapshots: !dice.once(3),
+    snapshotPause: dice.pick([1, 20, 100]),
+    diskLatency: dice.pick([0, 5, 30]),
+    counterLimit: dice.pick([6, 30, 10_000]),
+    sessionLimit: dice.pick([1, 2, 16]),
+    sessions: !dice.once(6),
+  };
+  const plan = clients.map((node, i) => load(10 + i, node, 20 + dice.below(100)));
+  const mix = {
+    faults,
+    every: dice.pick([60, 200, 500]),
+    // In half of the random tests the second half has no faults, so that liveness can be judged.
+    until: dice.once(2) ? 4_000 : 8_000,
+    commands: ['append x 1', 'put y 2', 'get x', 'get x sync', 'cas x 1 2', 'delete y'],
+  };
+  const network = calmNetwork ? DEFAULT_NETWORK : rough;
+  return randomTest(seed, off, 8_000, { servers: all, clients, network, config, plan }, mix, seed % 3 === 0 ? 100 : 0);
+}
+
+/**
+ * Elections again and again: links, holds and crashes so often that hardly any server gets into service. Every other
+ * ensemble has observers.
+ */
+export function frequentElections(seed: number, off: readonly RuleId[] = []): RandomTest {
+  const dice = new Dice(seed * 31 + 7);
+  const count = dice.pick([3, 3, 5]);
+  const observers = dice.once(2) ? [`n${count + 1}`, `n${count + 2}`] : [];
+  const ensemble = {
+    servers: [...servers(count), ...observers],
+    config: {
+      observers: observers.join(),
+      tickTime: dice.pick([100, 200]),
+      finalizeWait: dice.pick([0, 0, 5, 30]),
+      notificationMax: 200,
+      diskLatency: dice.pick([0, 5, 40]),
+      snapshotEvery: dice.pick([150, 3]),
+      committedLogLimit: dice.pick([2, 32]),
+    },
+    network: { ...DEFAULT_NETWORK, latency: [2, dice.pick([10, 40, 100])] as const },
+    plan: [load(10, 'c1', 40)],
+  };
+  const faults = ['crash', 'partition', 'oneWay', 'holdLink', 'pause', 'isolateLeader', 'crashLeader'] as const;
+  const mix = { faults, every: dice.pick([10, 25, 60]), until: 2_500, commands: [] };
+  return randomTest(seed, off, 3_000, ensemble, mix, seed % 3 === 0 ? 100 : 0);
+}
+
+/** Servers that begin with what an earlier life left them: each with a piece of the same history, and a promise to some later epoch perhaps. Some crash and come back. */
+function coldStart(seed: number, off: readonly RuleId[]): RandomTest {
+  const dice = new Dice(seed * 7919 + 17);
+  const all = servers(dice.pick([3, 4, 5, 5]));
+  const history = ['1.1', '1.2', '1.3', '1.4'];
+  const disks = Object.fromEntries(
+    all.map((id) => [id, { acceptedEpoch: 1 + dice.below(4), currentEpoch: 1, log: history.slice(0, dice.below(5)) }]),
+  );
+  const slowest = dice.pick([20, 40, 80, 100]);
+  const ensemble = {
+    servers: all,
+    disks,
+    network: { ...DEFAULT_NETWORK, latency: [dice.pick([1, 8]), slowest] as const },
+    config: {
+      tickTime: 4 * slowest,
+      finalizeWait: 2 * slowest + dice.below(100),
+      notificationMax: 200,
+      diskLatency: dice.pick([0, 5, 30]),
+      sessions: true,
+    },
+  };
+  const faults = ['crash', 'partition', 'crashLeader', 'holdLink'] as const;
+  const mix = { faults, every: dice.pick([50, 200, 800]), until: 1_500, commands: ['put x 1'] };
+  return randomTest(seed, off, 1_500, ensemble, dice.once(2) ? null : mix);
+}
+
+/**
+ * A busy ensemble in which messages of one server, a likely leader, reach most others late, and one of them has a bad
+ * connection to it: acknowledgements are old when they count.
+ */
+function lateMessages(seed: number, off: readonly RuleId[]): RandomTest {
+  const dice = new Dice(seed * 7919 + 19);
+  const [elected, until] = [700, 4_000];
+  const all = servers(dice.pick([4, 5]));
+  const clients = ['c1', 'c2', 'c3'];
+  const config = {
+    tickTime: 200,
+    finalizeWait: dice.pick([20, 200]),
+    notificationMax: 200,
+    diskLatency: dice.pick([0, 5, 40]),
+    sessions: dice.once(2),
+    committedLogLimit: dice.pick([2, 32]),
+    cuts: 'reset',
+  };
+  const speaker = all.at(-1)!;
+  const others = all.filter((id) => id !== speaker);
+  const plan: Planned[] = [];
+  for (const to of others.filter(() => !dice.once(3))) {
+    const least = 50 + dice.below(500);
+    plan.push([elected, { type: 'slow', links: [linkId(speaker, to)], latency: [least, least + 20] }]);
+  }
+  for (const node of clients) plan.push(load(10, node, 5 + dice.below(50)));
+  const links = [linkId(dice.pick(others), speaker)];
+  for (let at = elected + dice.below(400); at < until; at += 100 + dice.below(400))
+    plan.push([at, { type: 'cut', links }], [at + 1, { type: 'mend', links }]);
+  const network = { ...DEFAULT_NETWORK, latency: [1, dice.pick([20, 40, 60])] as const };
+  const mix = { faults: ['crash', 'pause', 'slowLink'], every: 1_500, until, commands: [] } as const;
+  return randomTest(seed, off, until, { servers: all, clients, network, config, plan }, mix);
+}
+
+/**
+ * Elections at a start: some begin late, one crashes again and again, servers say their votes once more, and words of
+ * the favourite are held up on their way to the one that crashes. Would-be leaders wait long for those who were with them.
+ */
+function lateWords(seed: number, off: readonly RuleId[]): RandomTest {
+  const dice = new Dice(seed * 7919 + 23);
+  const all = servers(dice.pick([3, 3, 3, 4]));
+  const [favourite, restless] = [all.at(-1)!, dice.pick(all.slice(0, -1))];
+  const plan: Planned[] = [];
+  const down = (node: NodeId, at: Millis, back: Millis) =>
+    plan.push([at, { type: 'crash', node }], [back, { type: 'restart', node }]);
+  for (const node of all) if (node !== favourite && node !== restless) down(node, 1, 50 + dice.below(400));
+  for (let again = 1 + dice.below(8); again > 0; again -= 1)
+    plan.push([dice.below(80), { type: 'fire', node: favourite, timer: 'notify' }]);
+  for (let falls = 2 + dice.below(3); falls > 0; falls -= 1) {
+    const at = 50 + dice.below(600);
+    down(restless, at, at + 1 + dice.below(20));
+  }
+  const links = [linkId(favourite, restless)];
+  plan.push([1 + dice.below(60), { type: 'holdLink', links }], [200 + dice.below(600), { type: 'releaseLink', links }]);
+  const config = {
+    tickTime: 200,
+    initLimit: 20,
+    finalizeWait: dice.pick([0, 20, 50]),
+    notificationMax: dice.pick([200, 800]),
+    diskLatency: dice.pick([0, 5]),
+    sessions: false,
+  };
+  const latencies: readonly Scenario['network']['latency'][] = [
+    [1, 20],
+    [1, 40],
+    [10, 40],
+  ];
+  const network = { ...DEFAULT_NETWORK, latency: dice.pick(latencies) };
+  return randomTest(
+    seed,
+    off,
+    1_200,
+    { servers: all, config, network, plan: plan.toSorted(([x], [y]) => x - y) },
+    null,
+  );
+}

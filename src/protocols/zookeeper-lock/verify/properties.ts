@@ -1,0 +1,121 @@
+/** The laws of ZooKeeper itself, on which the recipes rely, and those of its elections and revocable locks. */
+import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
+import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { clientOf, serverOf, type LockMoment, type LockWorld } from '#protocols/locks/verify/records.ts';
+import { GUIDE, RECIPES, type NoteTerms } from '#protocols/zookeeper-lock/node/notes.ts';
+import { statusOf, treeOf, type ServerState, type ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
+import { allNodes, directoryOf } from '#protocols/zookeeper-lock/node/tree.ts';
+import { awaitedBy, type Observed } from './observer.ts';
+import { faultyWatch } from './watches.ts';
+
+const { always, timed } = serviceLawMakers<ZookeeperTypes, Observed>();
+
+/** The server that has acted, if it serves clients and its tree or its connections have changed. */
+function changedServer({ node, world }: LockMoment<ZookeeperTypes>, was: LockWorld<ZookeeperTypes>) {
+  const state = node === null ? null : serverOf(world.nodes[node]);
+  if (state === null || !statusOf(state).ready) return null;
+  const before = serverOf(was.nodes[node!]);
+  const same =
+    before !== null &&
+    statusOf(before).ready &&
+    treeOf(before) === treeOf(state) &&
+    before.local.connections === state.local.connections;
+  return same ? null : state;
+}
+
+function differ(a: ServerState, b: ServerState): boolean {
+  const { ready, applied } = statusOf(b);
+  return ready && applied === statusOf(a).applied && JSON.stringify(treeOf(a)) !== JSON.stringify(treeOf(b));
+}
+
+const LAWS = {
+  SameTree: always(GUIDE, (moment, was) => {
+    const state = changedServer(moment, was);
+    if (state === null) return null;
+    return firstViolation(state.env.servers, (other) => {
+      const theirs = serverOf(moment.world.nodes[other]);
+      return theirs !== null && theirs !== state && differ(state, theirs) ? { server: state.env.self, other } : null;
+    });
+  }),
+
+  EphemeralOwned: always(GUIDE, (moment, was) => {
+    const state = changedServer(moment, was);
+    if (state === null) return null;
+    const tree = treeOf(state);
+    return firstViolation(allNodes(tree), ({ lock, sequence, owner }) =>
+      owner in tree.sessions ? null : { server: state.env.self, lock, sequence, session: owner },
+    );
+  }),
+
+  SequenceOnce: always(GUIDE, (_moment, _was, { own, before }) => (before === null ? null : own.repeated)),
+
+  WatchTruth: always(GUIDE, (moment, was) => {
+    const { node: server, world } = moment;
+    if (server === null) return null;
+    const [before, state] = [serverOf(was.nodes[server]), serverOf(world.nodes[server])];
+    const found = before && state && faultyWatch(moment, before, state);
+    return found && { server, client: found.client, lock: found.watch.lock, fault: found.fault };
+  }),
+
+  /** Asked when a client connects: from then on its server's zxid only rises. */
+  NoOlderView: always(GUIDE, ({ node: client, world }, was) => {
+    const library = client === null ? undefined : clientOf(world.nodes[client])?.library;
+    if (library?.connected !== true || clientOf(was.nodes[client!])?.library.connected) return null;
+    const server = serverOf(world.nodes[library.tried]);
+    const behind = server !== null && client! in server.local.connections && statusOf(server).applied < library.seen;
+    return behind ? { client: client!, server: library.tried } : null;
+  }),
+
+  /** While a client waits for its predecessor it asks nothing about that node, so only its own nodes are in question. */
+  EventBeforeData: always(GUIDE, ({ packet }, was) => {
+    if (packet?.message.type !== 'Answer') return null;
+    const { to: client, message } = packet;
+    const library = clientOf(was.nodes[client])?.library;
+    if (library?.pending !== message.xid || (message.of !== 'Delete' && message.of !== 'SetData')) return null;
+    return firstViolation(message.nodes, ({ lock, sequence, czxid }) =>
+      library.marks[lock]?.watched && library.nodes[lock]!.czxid === czxid ? { client, lock, sequence } : null,
+    );
+  }),
+
+  /** A connection is served once the leader has decided on it. */
+  OwnSession: always('ZooKeeperServer.java', (moment, was) => {
+    const state = changedServer(moment, was);
+    if (state === null) return null;
+    return firstViolation(Object.entries(state.local.connections), ([client, { session, xid }]) => {
+      const owner = session === null || xid !== null ? undefined : treeOf(state).sessions[session];
+      return owner === undefined || owner === client ? null : { server: state.env.self, client, session, owner };
+    });
+  }),
+
+  /** As for a waiting client, a round trip without a watch is the harm. */
+  RevocationArrives: timed(RECIPES, ({ world: { now } }, _was, { cluster, own }) =>
+    firstViolation(cluster.clients, (client) => {
+      const unheard = own.unheard[client];
+      return now - (unheard?.since ?? now) > 2 * MOST_LATENCY ? { client, lock: unheard!.lock } : null;
+    }),
+  ),
+
+  LeaderIsFirst: always(RECIPES, (moment, was) => {
+    const state = changedServer(moment, was);
+    if (state === null) return null;
+    const tree = treeOf(state);
+    return firstViolation(Object.values(tree.leaders ?? {}), ({ lock, guid, client }) =>
+      directoryOf(tree, lock).children[0]?.guid === guid ? null : { server: state.env.self, lock, leader: client },
+    );
+  }),
+
+  /** One that has learned of its election and crashed afterwards may be named: no recipe can prevent that. */
+  LeaderKnows: always(RECIPES, ({ node, effects, world }, _was, { own }) =>
+    firstViolation(effects, (effect) => {
+      if (effect.type !== 'note' || effect.note !== 'learns-leader') return null;
+      const { lock, leader, guid } = effect.with as NoteTerms['learns-leader'];
+      const unaware = leader !== null && (awaitedBy(world, leader) === guid || own.abandoned.includes(guid!));
+      return unaware ? { client: node!, lock, leader } : null;
+    }),
+  ),
+};
+
+export type LawTerms = LawTermsOf<typeof LAWS>;
+
+export const ZOOKEEPER_LAWS = lawsFromTable(LAWS);

@@ -1,0 +1,115 @@
+/** Random tests of a ZooKeeper lock. */
+import { Dice } from '#base/rng.ts';
+import type { RandomTests } from '#model/plugin.ts';
+import type { RuleId } from '#model/protocol.ts';
+import { parsePlan } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import { lockTests, type Fault } from '#protocols/locks/verify/random-tests.ts';
+import { PROTECTIONS } from '#protocols/zookeeper-lock/node/settings.ts';
+
+const FAULTS = {
+  /** All servers are down, and afterwards a client keeps whatever lock it gets. */
+  outage({ dice, clients, lockServers }) {
+    const client = dice.pick(clients);
+    return [
+      [`request ${client} unlock y`, `request ${client} lock y`, ...lockServers.map((server) => `crash ${server}`)],
+      lockServers.map((server) => `restart ${server}`),
+    ];
+  },
+  /** Every call that is under way loses its answer. */
+  resetClients: ({ clients, lockServers }) => [
+    [`reset ${clients.flatMap((client) => lockServers.map((server) => `${client}-${server}`)).join()}`],
+    [],
+  ],
+  /** The others lose their connections to one server, which does not hear of that. */
+  leaveBehind({ dice, lockServers }) {
+    const left = dice.once(2) ? lockServers.at(-1)! : dice.pick(lockServers);
+    const links = lockServers.filter((id) => id !== left).map((id) => `${id}>${left}`);
+    return [links.flatMap((link) => [`hold ${link}`, `reset ${link}`]), links.map((link) => `release ${link}`)];
+  },
+  /** A client takes a lock through a server of its choice, and keeps it for a while. */
+  moveClient({ dice, clients, lockServers }) {
+    const client = dice.pick(clients);
+    return [[`request ${client}>${dice.pick(lockServers)} lock x`], [`request ${client} unlock x`]];
+  },
+} satisfies { readonly [name: string]: Fault };
+
+const tests = lockTests({
+  protocol: 'zookeeper-lock',
+  protections: PROTECTIONS,
+  cluster(dice, off) {
+    const sessionTimeout = dice.pick([800, 1_000, 1_000, 1_400]);
+    const config = {
+      sessionTimeout,
+      clientExpires: off.length > 0 || !dice.once(4),
+      cuts: dice.once(4) ? 'reset' : 'silence',
+      snapshotEvery: dice.pick([8, 64]),
+      committedLogLimit: dice.pick([4, 32]),
+    };
+    return { servers: off.length > 0 ? 3 : dice.pick([1, 2, 3, 3, 3, 3, 5]), config, term: sessionTimeout };
+  },
+  faults: FAULTS,
+  byRule: {
+    guid: ['resetClients'],
+    'own-session-only': ['outage', 'moveClient'],
+    'delete-own-node': ['pauseClient'],
+    'stop-when-disconnected': ['isolateClient', 'moveClient'],
+    'watches-again': ['resetClients'],
+    'expire-by-log': ['crashClient'],
+    'full-term-for-new-leader': ['crashServer', 'moveClient'],
+    'touches-travel': ['moveClient'],
+    'newer-server-only': ['leaveBehind', 'moveClient', 'resetClients'],
+    'event-before-news': ['slowLink'],
+    'acknowledge-election': ['pauseClient'],
+  },
+});
+
+const OF_OTHER_RECIPES: readonly RuleId[] = ['event-before-news', 'session-password', 'acknowledge-election'];
+
+/** Elections, revocations and requests for a session by its number, among the cycles of the run. */
+function withOtherRecipes(scenario: Scenario, until: number): Scenario {
+  const dice = new Dice(scenario.seed + 0x5eed);
+  const lines = Array.from({ length: 16 }, () => {
+    const [at, client, lock] = [
+      dice.below(Math.floor((2 * until) / 3)),
+      dice.pick(scenario.clients),
+      dice.pick(['x', 'y']),
+    ];
+    const ask = (command: string, after = 0) => `${at + after} request ${client} ${command}`;
+    const election = [ask(`elect ${lock}`), ask(`unlock ${lock}`, 1 + dice.below(Math.floor(until / 8)))];
+    const calls = [
+      `leader ${lock}`,
+      `leader ${lock}`,
+      `revoke ${lock}`,
+      `revoke ${lock}`,
+      `use-session ${1 + dice.below(6)}`,
+    ];
+    return dice.once(4) ? election : [ask(dice.pick(calls))];
+  });
+  const plan = [...scenario.plan, ...parsePlan(lines.flat().join('\n'))].toSorted(([a], [b]) => a - b);
+  return { ...scenario, config: { ...scenario.config, revocable: !dice.once(4) }, plan };
+}
+
+/** Timeouts of their own, clients that wait for a leader, and late in some runs evictions, which end promises. */
+function withOtherCalls(scenario: Scenario, until: number): Scenario {
+  const dice = new Dice(scenario.seed + 0xca11);
+  const ask = (from: number, command: string) =>
+    `${Math.floor(from * until) + dice.below(Math.floor(until / 3))} request ${dice.pick(scenario.clients)} ${command}`;
+  const lines = [
+    ask(0, `new-session ${dice.pick([800, 1_500, 9_000])}`),
+    ask(0.2, `await-leader ${dice.pick(['x', 'y'])}`),
+    ...['x', 'x', 'y'].flatMap((lock) => (dice.once(2) ? [ask(0.3, `evict ${lock} ${dice.pick([0, 0, 1])}`)] : [])),
+  ];
+  return { ...scenario, plan: [...scenario.plan, ...parsePlan(lines.join('\n'))].toSorted(([a], [b]) => a - b) };
+}
+
+/** A step that is torn behind a snapshot would keep its transactions from the observer: such runs take few snapshots. */
+export const randomZookeeperLock: RandomTests = (seed, off) => {
+  const test = tests(seed, off);
+  const mixed = off.length === 0 ? seed % 3 !== 2 : off.some((rule) => OF_OTHER_RECIPES.includes(rule));
+  const recipes = mixed ? withOtherRecipes(test.scenario, test.until) : test.scenario;
+  const scenario = off.length === 0 && seed % 3 === 0 ? withOtherCalls(recipes, test.until) : recipes;
+  if (test.tears === 0) return { ...test, scenario };
+  const config = { ...scenario.config, snapshotEvery: 200 };
+  return { ...test, scenario: { ...scenario, config }, tearsUntil: Math.min(test.tearsUntil ?? 0, 5_000) };
+};

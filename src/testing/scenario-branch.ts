@@ -1,0 +1,17 @@
+/** A lesson as a branch of the app, with all that is known of each moment: so many events, or all if there are fewer. */
+import { extend, firstBranch, type Branch } from '#app/branch.ts';
+import { apply } from '#kernel/kernel.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import type { Exhibit } from '#model/plugin.ts';
+
+export function lessonBranch(exhibit: Exhibit, lesson: string, events: number): Branch {
+  const { scenario } = exhibit.lessons.find(({ id }) => id === lesson)!;
+  const branch = firstBranch(exhibit, scenario);
+  while (branch.moments.length <= events) {
+    const { world } = branch.moments.at(-1)!;
+    const next = clockScheduler(scenario)(world);
+    if (next === null) break;
+    extend(branch, apply(exhibit.protocol, scenario, world, next[1], next[0]));
+  }
+  return branch;
+}

@@ -1,0 +1,129 @@
+/** Above a live run: where the picture stands in relation to the programs, the clients, and faults that go on. */
+import { X } from 'lucide-react';
+import { violatedAt } from '#app/branch.ts';
+import { isSteerable } from '#app/attach/live/live-state.ts';
+import { saveFile } from '#ui/shell/files.ts';
+import controls from '#ui/theme/controls.module.css';
+import { useLabState, useWords } from '#ui/use-lab.ts';
+import styles from './attached.module.css';
+import { Divergence } from './Divergence.tsx';
+import { RerunDialog } from './RerunDialog.tsx';
+import { State, type StateProps } from './State.tsx';
+import { useLive } from './use-live.ts';
+import { attachedWords } from './strings/strings.ts';
+
+export function LiveBar() {
+  const words = useWords(attachedWords);
+  const { live } = useLive();
+  const canAct = isSteerable(live) && live.end === null;
+  return (
+    <>
+      <section className={styles.bar} aria-label={words.bar}>
+        <State {...useStateText()} />
+        {live.rerun !== null && (
+          <progress value={live.rerun.reached} max={live.rerun.until} aria-label={words.rerunHere} />
+        )}
+        <Ways />
+        {canAct && <Standing />}
+        {canAct && <Clients />}
+      </section>
+      {live.divergence !== null && <Divergence key={live.generation} divergence={live.divergence} />}
+      {live.offer !== null && <RerunDialog offer={live.offer} />}
+    </>
+  );
+}
+
+function useStateText(): StateProps {
+  const { states } = useWords(attachedWords);
+  const { follower, live } = useLive();
+  const { run } = follower;
+  const { branchId, isViolation, behind } = useLabState(({ branch, branchId, cursor, time }) => ({
+    branchId,
+    isViolation: cursor > 0 && violatedAt(branch, cursor) && !violatedAt(branch, cursor - 1),
+    behind: live.isFollowing ? 0 : Math.round((run.present() - time) / 100) / 10,
+  }));
+  if (live.end === 'closed') return { tone: 'bad', text: states.ended(live.end) };
+  if (!live.isConnected) return { tone: 'bad', text: states.lost };
+  if (live.rerun !== null) return { tone: 'busy', text: states.rerun(live.rerun.reached, live.rerun.until) };
+  if (branchId !== live.branchId) return { tone: 'past', text: states.earlierBranch };
+  if (live.end !== null) return { tone: 'bad', text: states.ended(live.end) };
+  if (!live.isFollowing) return { tone: 'past', text: states.past(run.isGoing, behind) };
+  if (run.isGoing) return { tone: 'live', text: states.live };
+  return isViolation ? { tone: 'bad', text: states.violated } : { tone: 'stopped', text: states.stopped };
+}
+
+/** From the past to the present, or the programs to the past. */
+function Ways() {
+  const words = useWords(attachedWords);
+  const { follower, live } = useLive();
+  const { lab, run } = follower;
+  const isCurrent = useLabState(({ branchId }) => branchId === live.branchId);
+  if (live.rerun !== null) return null;
+  const isAway = !live.isFollowing;
+  const isOver = !live.isConnected || live.end !== null;
+  if (!isAway && !isOver) return null;
+  return (
+    <div className={styles.group}>
+      {isAway && isSteerable(live) && isCurrent && (
+        <Button title={words.rerunHint} onClick={() => void follower.rerun(lab.store.getState().cursor)}>
+          {words.rerunHere}
+        </Button>
+      )}
+      {isAway && run.isGoing && <Button onClick={() => void follower.command('stop')}>{words.stop}</Button>}
+      {isAway && <Button onClick={() => follower.toPresent()}>{words.toPresent}</Button>}
+      {isOver && <Button onClick={() => void saveFile(lab)}>{words.save}</Button>}
+    </div>
+  );
+}
+
+function Standing() {
+  const { standing: words } = useWords(attachedWords);
+  const { follower, live } = useLive();
+  if (live.standing.length === 0) return null;
+  return (
+    <div className={styles.group} role="group" aria-label={words.label}>
+      {[...new Set(live.standing)].map((fault) => (
+        <button
+          key={fault}
+          type="button"
+          className={`${controls.button} ${styles.fault}`}
+          aria-label={words.end(fault)}
+          title={words.end(fault)}
+          onClick={() => void follower.command(`release ${/\w+>\w+ \S+/.exec(fault)![0]}`)}
+        >
+          <code>{fault}</code>
+          <X size={13} aria-hidden />
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Clients() {
+  const { clients: words } = useWords(attachedWords);
+  const { follower, live } = useLive();
+  const isBusy = live.clients === 'running' || live.clients === 'finishing';
+  const finish = async () => {
+    // It takes time of the run, which must pass for anything to come of it.
+    if (!(await follower.command('finish'))) return;
+    follower.toPresent();
+    follower.lab.play();
+  };
+  return (
+    <div className={styles.group} role="group" aria-label={words.label}>
+      <span className={controls.soft} role="status">
+        {words[live.clients]}
+      </span>
+      <Button onClick={() => void follower.command(isBusy ? 'clients off' : 'clients on')}>
+        {isBusy ? words.off : words.on}
+      </Button>
+      <Button title={words.finishHint} aria-disabled={live.clients === 'finishing'} onClick={() => void finish()}>
+        {words.finish}
+      </Button>
+    </div>
+  );
+}
+
+function Button(props: React.ComponentProps<'button'>) {
+  return <button type="button" className={controls.button} {...props} />;
+}

@@ -1,0 +1,34 @@
+/** Something was asked for at an earlier event, where there are no processes. */
+import type { LiveState } from '#app/attach/live/live-state.ts';
+import { DialogFrame } from '#ui/dialogs/DialogFrame.tsx';
+import controls from '#ui/theme/controls.module.css';
+import { useWords } from '#ui/use-lab.ts';
+import styles from './attached.module.css';
+import { useLive } from './use-live.ts';
+import { attachedWords } from './strings/strings.ts';
+
+export function RerunDialog({ offer: { seq, commands } }: { readonly offer: NonNullable<LiveState['offer']> }) {
+  const { offer: words } = useWords(attachedWords);
+  const { follower, live } = useLive();
+  const seconds = Math.max(1, Math.round(follower.run.current.moments[seq]!.world.now / 1_000));
+  return (
+    <DialogFrame
+      title={words.title}
+      text={words.text(seq, seconds)}
+      submit={() => void follower.rerun(seq, commands)}
+      submitLabel={words.rerun}
+      close={() => follower.run.change({ offer: null })}
+      alternative={
+        live.end === null && (
+          <button type="button" className={controls.button} onClick={() => void follower.doNow(commands)}>
+            {words.now}
+          </button>
+        )
+      }
+    >
+      <p className={styles.commands}>
+        {words.what} <code>{commands.join('; ')}</code>
+      </p>
+    </DialogFrame>
+  );
+}

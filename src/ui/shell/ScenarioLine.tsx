@@ -1,0 +1,42 @@
+/** What to watch for in the scenario that is on, or what a file says of its run, until the reader has read it. */
+import { Eye, X } from 'lucide-react';
+import { useState } from 'react';
+import { shownClaims } from '#ui/claims/shown-claims.ts';
+import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
+import { lazyPart } from '#ui/lazy.tsx';
+import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
+import controls from '#ui/theme/controls.module.css';
+import styles from './Notices.module.css';
+import { shellWords } from './strings/strings.ts';
+
+const ClaimBar = lazyPart(async () => (await import('#ui/claims/ClaimBar.tsx')).ClaimBar);
+
+export function LessonLine() {
+  const claim = useLabState(({ branches }) => shownClaims.get(branches[0]!.scenario));
+  return claim === undefined ? <WatchLine /> : <ClaimBar shown={claim} />;
+}
+
+function WatchLine() {
+  const words = useWords(shellWords);
+  const catalogue = useCatalogue();
+  const { lesson, about } = useLabState(({ lesson, about }) => ({ lesson, about }));
+  const [read, setRead] = useState('');
+  const watch = about || catalogue.lessons[lesson ?? '']?.watch || '';
+  if (watch === read) return null;
+  return (
+    <div className={styles.lesson} data-result>
+      <Eye size={15} aria-hidden />
+      <p className={styles.watch}>
+        <GlossaryText text={watch} />
+      </p>
+      <button
+        type="button"
+        className={`${controls.icon} ${styles.close}`}
+        aria-label={words.dismiss}
+        onClick={() => setRead(watch)}
+      >
+        <X size={14} aria-hidden />
+      </button>
+    </div>
+  );
+}
