@@ -58,8 +58,8 @@ const inNode: UserConfig = {
       input: {
         'cli/bin.js': 'src/cli/bin.ts',
         'library/index.js': 'src/library/index.ts',
-        'hosts/explore.worker.js': 'src/hosts/explore.worker.ts',
-        'hosts/fuzz.worker.js': 'src/hosts/fuzz.worker.ts',
+        'hosts/explore/explore.worker.js': 'src/hosts/explore/explore.worker.ts',
+        'hosts/fuzz/fuzz.worker.js': 'src/hosts/fuzz/fuzz.worker.ts',
         'setup/thread.mjs': 'src/setup/thread.mjs',
       },
       output: { entryFileNames: '[name]', chunkFileNames: 'cli/[name]-[hash].js' },

@@ -48,7 +48,7 @@ const allowed: Record<string, readonly string[]> = {
   setup: ['node:fs'],
 };
 /** What runs in Node may import everything but ui and what draws. */
-const inNode = ['library', 'cli', 'bench', 'testing'];
+const inNode = ['library', 'cli', 'tools', 'bench', 'testing'];
 const pure = ['base', 'model', 'placement', 'kernel', 'protocols/x', 'checks'];
 const packages = [
   ...new Set(
@@ -60,7 +60,7 @@ const packages = [
 const layers = [...Object.keys(allowed).filter((name) => name !== 'setup'), 'protocols/client', ...inNode];
 const everything = [...layers, ...packages];
 for (const layer of inNode) allowed[layer] = everything.filter((name) => !['ui', ...drawing].includes(name));
-allowed['library'] = allowed['library']!.filter((name) => !['cli', 'bench', 'testing'].includes(name));
+allowed['library'] = allowed['library']!.filter((name) => !['cli', 'tools', 'bench', 'testing'].includes(name));
 allowed['docs'] = everything; // It writes about all of them.
 
 const specifier = (name: string) => (layers.includes(name) ? `#${name}/own.ts` : name);
@@ -73,8 +73,8 @@ const lintBreaches: readonly [path: string, text: string, rule: string][] = [
     'no-restricted-imports',
   ]),
   ['protocols/x/list.ts', "import '#protocols/index.ts';", 'no-restricted-imports'],
-  ['hosts/host.ts', "import '#protocols/index.ts';", 'no-restricted-imports'],
-  ['hosts/one.worker.ts', "import '#protocols/x/own.ts';", 'no-restricted-imports'],
+  ['hosts/nodes/host.ts', "import '#protocols/index.ts';", 'no-restricted-imports'],
+  ['hosts/topic/one.worker.ts', "import '#protocols/x/own.ts';", 'no-restricted-imports'],
   ['protocols/x/sneaks.ts', "import '#base/../kernel/own.ts';", 'no-restricted-imports'],
   ['protocols/x/sneaks-down.ts', "import './testdata/../../y/own.ts';", 'no-restricted-imports'],
   [

@@ -1,11 +1,11 @@
 /** Wires everything: the only file that imports all layers. Exhibits go to the app, the lab goes to React. */
 import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
-import { isFirstVisit } from '#app/opening.ts';
-import { beginLesson } from '#app/open-scenario.ts';
-import { keepPreferences, languageFor, storedPreferences } from '#app/preferences.ts';
+import { isFirstVisit } from '#app/address/opening.ts';
+import { beginLesson } from '#app/scenarios/open-scenario.ts';
+import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
-import { openHost } from '#hosts/open-host.ts';
+import { openHost } from '#hosts/nodes/open-host.ts';
 import { attachedSource, exhibits as released } from '#protocols/index.ts';
 import { provideExhibits } from '#ui/shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
@@ -52,7 +52,7 @@ async function begin(): Promise<void> {
       </LabContext>,
     );
   });
-  const links = location.hash === '' ? null : await lab.fetched('', import('#app/address.ts'));
+  const links = location.hash === '' ? null : await lab.fetched('', import('#app/address/address.ts'));
   const opened = links !== null && (await links.openFragment(lab, exhibits, location.hash));
   if (!opened) {
     const { problem } = lab.store.getState();
@@ -63,14 +63,14 @@ async function begin(): Promise<void> {
   const begun = lab.store.getState();
   if (embedded) await hearPage(lab, exhibits);
   else keepPreferences(lab);
-  const { syncAddress } = await import('#app/sync-address.ts');
+  const { syncAddress } = await import('#app/address/sync-address.ts');
   syncAddress(lab, exhibits, { opened, since: begun });
 }
 
 /** The page around the frame says who it is, or has nothing to say. */
 async function hearPage(lab: Lab, exhibits: typeof released): Promise<void> {
   const origin = new URLSearchParams(location.search).get('origin');
-  if (origin !== null) (await import('#app/embedding.ts')).connectPage(lab, exhibits, window.parent, origin);
+  if (origin !== null) (await import('#app/address/embedding.ts')).connectPage(lab, exhibits, window.parent, origin);
 }
 
 void begin();

@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
-import { HostError, type Host } from '#hosts/host.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { HostError, type Host } from '#hosts/nodes/host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { replay } from '#kernel/replay.ts';
 import type { Choice } from '#model/choice.ts';
 import { parse, print } from '#model/text.ts';
 import exhibit from '#protocols/raft/index.ts';
 import { Lab } from './lab.ts';
-import { landmarks } from './key-events.ts';
-import type { OpenHost } from './run.ts';
+import { landmarks } from './run/key-events.ts';
+import type { OpenHost } from './run/run.ts';
 
 /** Five servers and a client, and nothing that fails by itself. */
 const { scenario, id } = exhibit.lessons.find((lesson) => lesson.id === 'replication')!;

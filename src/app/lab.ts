@@ -9,14 +9,14 @@ import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import { isAttached, LOOK_AHEAD, stepFrom, type BranchId, type Stops } from './branch.ts';
-import type { Outcome } from './playback.ts';
-import { Run, type OpenHost } from './run.ts';
-import { Screen } from './screen.ts';
+import { isAttached, LOOK_AHEAD, stepFrom, type BranchId, type Stops } from './run/branch.ts';
+import type { Outcome } from './screen/playback.ts';
+import { Run, type OpenHost } from './run/run.ts';
+import { Screen } from './screen/screen.ts';
 import type { Shared } from './share/shared.ts';
 import type { Flaw } from './share/strings/load-error.ts';
 import type { Dialog, LabState, Preferences, Problem, RunState, ScreenState, Selection } from './state.ts';
-import { createTimeline, resetTimeline } from './timeline.ts';
+import { createTimeline, resetTimeline } from './screen/timeline.ts';
 import { appWords } from './strings/strings.ts';
 
 export type Direction = 1 | -1;
@@ -100,12 +100,12 @@ export class Lab {
 
   /** To where all that was in flight has landed, or back to where that began. */
   round(direction: Direction): void {
-    this.leap(direction, async () => (await import('./rounds.ts')).rounds);
+    this.leap(direction, async () => (await import('./run/rounds.ts')).rounds);
   }
 
   /** To the next event that matters, or back to the last. */
   landmark(direction: Direction): void {
-    this.leap(direction, async () => (await import('./key-events.ts')).landmarks);
+    this.leap(direction, async () => (await import('./run/key-events.ts')).landmarks);
   }
 
   private leap(direction: Direction, load: () => Promise<Stops>): void {

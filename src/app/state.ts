@@ -1,5 +1,5 @@
 /** What is: the plain data that every view selects from. A run writes what is true of it, the screen all the rest. */
-import type { Fallback } from '#hosts/open-host.ts';
+import type { Fallback } from '#hosts/nodes/open-host.ts';
 import { refusal } from '#kernel/permits.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Exhibit } from '#model/plugin.ts';
@@ -8,9 +8,9 @@ import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { LinkId, PacketId } from '#model/ids.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Moment } from '#model/world.ts';
-import { isAttached, type Branch, type BranchId } from './branch.ts';
+import { isAttached, type Branch, type BranchId } from './run/branch.ts';
 import type { LiveState } from './attach/live/live-state.ts';
-import type { Mode } from './playback.ts';
+import type { Mode } from './screen/playback.ts';
 
 export type Status = Mode | RunState['rest'];
 

@@ -1,7 +1,7 @@
 /** Ketama's million keys beside what was published of them. */
 import { createHash } from 'node:crypto';
 import { built } from '#placement/build.ts';
-import { ketamaOriginal } from '#placement/ketama.ts';
+import { ketamaOriginal } from '#placement/schemes/ketama.ts';
 import { member } from '#placement/placement.ts';
 import { figure, type Figure } from './figures.ts';
 

@@ -3,8 +3,8 @@ import { built } from '#placement/build.ts';
 import { ringCv } from '#placement/closed-forms.ts';
 import { balanceOf, disruptionOf, type Assigned } from '#placement/measures.ts';
 import type { Figure, Member, Placement, Settings } from '#placement/placement.ts';
-import { RingPlacement } from '#placement/ring-placement.ts';
-import { schemeNamed } from '#placement/schemes.ts';
+import { RingPlacement } from '#placement/schemes/ring-placement.ts';
+import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { keysOf, nodes, percent, timed } from './placement-inputs.ts';
 
 export function full(): readonly string[] {

@@ -3,7 +3,7 @@ import { FIXED_LANGUAGE } from '#model/language.ts';
 import { built } from '#placement/build.ts';
 import { balanceOf, disruptionOf, type Assigned } from '#placement/measures.ts';
 import type { Member, Placement, Scheme, Settings } from '#placement/placement.ts';
-import { schemeNamed, SCHEMES } from '#placement/schemes.ts';
+import { schemeNamed, SCHEMES } from '#placement/schemes/schemes.ts';
 import { figure, type Figure, type Result } from './figures.ts';
 import { ketamaFigures } from './ketama.ts';
 import { keysOf, nodes, percent, timed } from './placement-inputs.ts';

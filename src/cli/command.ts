@@ -1,5 +1,5 @@
 /** What a command of the lab is, and how it fails: bad input is one line, and never a stack. */
-import { exhibitNamed } from '#app/plugins.ts';
+import { exhibitNamed } from '#app/plugins/plugins.ts';
 import { matchName } from '#base/names.ts';
 import { badInputOf } from '#library/input.ts';
 import type { Exhibit, ExhibitSource } from '#model/plugin.ts';

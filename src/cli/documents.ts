@@ -1,7 +1,7 @@
 /** The JSON documents that commands print: scripts read them, so a field keeps its name. */
 import type { PlaceResult, RunReport, RunResult } from '#library/types.ts';
 import type { Plain, RuleId } from '#model/protocol.ts';
-import type { ExploreResult } from '#hosts/explore-pool.ts';
+import type { ExploreResult } from '#hosts/explore/pool.ts';
 import type { Bounds } from '#model/search-config.ts';
 import type { LivenessAnswer } from '#checks/explore/plugin/liveness.ts';
 import type { Disruption } from '#placement/measures.ts';

@@ -1,5 +1,5 @@
 /** Links and files as arguments: read, or refused in one line. */
-import { fileKindOf } from '#app/files.ts';
+import { fileKindOf } from '#app/files/files.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import type { Opened } from '#app/share/shared.ts';

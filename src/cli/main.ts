@@ -1,7 +1,7 @@
 /** The command line's entry: wires the commands to files, stdout and stderr. */
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { admitFile, textOfFile } from '#app/file-text.ts';
+import { admitFile, textOfFile } from '#app/files/file-text.ts';
 import { exhibits } from '#protocols/index.ts';
 import type { Environment } from './command.ts';
 import { lab } from './lab.ts';

@@ -10,6 +10,10 @@ import {
 } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** The built page. The path is the same from `src/cli` and from the bundled files in `lib/cli`. */
+export const SITE_FOLDER: string = fileURLToPath(new URL('../../dist', import.meta.url));
 
 const TYPES: { readonly [extension: string]: string } = {
   '.css': 'text/css; charset=utf-8',

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { Worker as Thread, type TransferListItem } from 'node:worker_threads';
-import type { WorkerLike } from '#hosts/worker-link.ts';
+import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
 /**
  * A thread that searches. Its heap is small and its typed arrays are large: V8 would collect the whole heap after every
@@ -10,10 +10,10 @@ import type { WorkerLike } from '#hosts/worker-link.ts';
  */
 export function explorerThread(): WorkerLike {
   setFlagsFromString('--heap-growing-percent=300');
-  return workerThread('hosts/explore.worker.ts');
+  return workerThread('hosts/explore/explore.worker.ts');
 }
 
-/** `program`: a worker's file, such as `hosts/fuzz.worker.ts`, from `src`; in the package it stands likewise, compiled. */
+/** `program`: a worker's file, such as `hosts/fuzz/fuzz.worker.ts`, from `src`; in the package it stands likewise, compiled. */
 export function workerThread(program: string): WorkerLike {
   const url = new URL(
     `../${import.meta.url.endsWith('.ts') ? program : program.replace(/ts$/, 'js')}`,

@@ -1,14 +1,14 @@
 /** The page on limits, with the values that the code has. */
 import { MAX_LENGTH as ITF_LENGTH } from '#app/exports/itf.ts';
 import { MAX_LENGTH as MERMAID_LENGTH } from '#app/exports/mermaid-text.ts';
-import { LARGEST_FILE } from '#app/file-text.ts';
+import { LARGEST_FILE } from '#app/files/file-text.ts';
 import { FILE_LIMIT } from '#app/share/file.ts';
 import { LINK_LIMITS } from '#app/share/codec.ts';
 import { MOST_OPERATIONS } from '#checks/histories/read.ts';
 import { TRACE_LIMITS } from '#checks/traces/limits.ts';
-import { MOST_TEXT } from '#cli/attach/live/live-run.ts';
-import { LONGEST_START } from '#cli/attach/live/program.ts';
-import { LINES_PER_SECOND, LONGEST_LINE } from '#cli/attach/process/lines.ts';
+import { MOST_TEXT } from '#cli/commands/attach/live/live-run.ts';
+import { LONGEST_START } from '#cli/commands/attach/live/program.ts';
+import { LINES_PER_SECOND, LONGEST_LINE } from '#cli/commands/attach/process/lines.ts';
 import { LIMITS } from '#model/world.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
 import { MOST_CLIENTS, MOST_PROGRAMS } from '#protocols/attached/node/names.ts';

@@ -1,7 +1,7 @@
 import { workerThread } from '#cli/thread.ts';
 import { afterEach, expect, test } from 'vitest';
 import { startWorker, type BackgroundWorker } from './pool.ts';
-import type { WorkerLike } from './worker-link.ts';
+import type { WorkerLike } from './nodes/worker-link.ts';
 
 type Said = string | { readonly port: MessagePort };
 

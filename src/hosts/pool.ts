@@ -2,7 +2,7 @@
  * One worker that searches in the background, in a page or in a thread of Node: messages to it, messages from it, and a
  * clear word if it fails. What searches share of their pools; nodes of a run live in `WorkerLink`s, which ask and wait.
  */
-import type { WorkerLike } from './worker-link.ts';
+import type { WorkerLike } from './nodes/worker-link.ts';
 
 export interface BackgroundWorker<To> {
   post(message: To, transfer?: readonly Transferable[]): void;

@@ -12,7 +12,7 @@ import {
   type Settings,
 } from '#placement/placement.ts';
 import { replicasOf, type ReplicaSeparation } from '#placement/replicas.ts';
-import { SCHEMES, schemeNamed } from '#placement/schemes.ts';
+import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
 import { errorText } from '#placement/strings/strings.ts';
 import { BadInput } from './bad-input.ts';
 import { throwFirstFlaw, LANGUAGE, withSuggestion, words } from './input.ts';

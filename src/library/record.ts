@@ -1,6 +1,6 @@
 /** What is known of a run: gathered moment by moment, none of which is kept, so that a run may be of any length. */
 import { valueText } from '#app/exports/events.ts';
-import { idleLine } from '#app/idle-lines.ts';
+import { idleLine } from '#app/run/idle-lines.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { items } from '#base/sequence.ts';
 import { Clients } from '#checks/fuzz/clients.ts';

@@ -1,5 +1,5 @@
 /** A run, played or replayed, and what came of it. */
-import { exhibitNamed } from '#app/plugins.ts';
+import { exhibitNamed } from '#app/plugins/plugins.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import { replaying } from '#app/share/replaying.ts';

@@ -4,11 +4,11 @@ import { Dice } from '#base/rng.ts';
 import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
 import { built } from './build.ts';
 import { betaAtMost, expectedShares, modMoved, ringCv, shareForm } from './closed-forms.ts';
-import { ring } from './karger.ts';
+import { ring } from './schemes/karger.ts';
 import { balanceOf, disruptionOf, leastBetween, leastMoved, measuresOf, movedKeys, type Assigned } from './measures.ts';
 import { member } from './placement.ts';
-import { mod } from './modulo.ts';
-import { rendezvous } from './rendezvous.ts';
+import { mod } from './schemes/modulo.ts';
+import { rendezvous } from './schemes/rendezvous.ts';
 
 const assigned = (ids: string, owners: readonly number[]): Assigned => ({
   members: ids.split('').map((id) => member(id)),

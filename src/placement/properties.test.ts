@@ -6,12 +6,12 @@ import { sweep } from '#testing/sweep.ts';
 import { built } from './build.ts';
 import { modMoved } from './closed-forms.ts';
 import { md5 } from './hashes/digests.ts';
-import { jump } from './jump.ts';
+import { jump } from './schemes/jump.ts';
 import { disruptionOf } from './measures.ts';
-import { digestModulo, mod, seedMd5 } from './modulo.ts';
+import { digestModulo, mod, seedMd5 } from './schemes/modulo.ts';
 import { member, PlacementError, type Member, type Placement, type Scheme, type Settings } from './placement.ts';
-import { rendezvous } from './rendezvous.ts';
-import { SCHEMES } from './schemes.ts';
+import { rendezvous } from './schemes/rendezvous.ts';
+import { SCHEMES } from './schemes/schemes.ts';
 
 const nodes = (count: number): readonly Member[] => Array.from({ length: count }, (_, i) => member(`node-${i}`));
 /** Of a fixed seed, without order. */

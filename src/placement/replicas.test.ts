@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { built } from './build.ts';
-import { ring } from './karger.ts';
+import { ring } from './schemes/karger.ts';
 import { member } from './placement.ts';
 import { hdfsCopies, replicasOf, spread } from './replicas.ts';
-import { clockwise, ringOf, successor } from './ring.ts';
+import { clockwise, ringOf, successor } from './schemes/ring.ts';
 
 /** Owners are written 'zone rack node'. */
 const rack = (owner: string) => owner.slice(0, 3);

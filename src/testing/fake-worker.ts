@@ -1,7 +1,7 @@
 /** A worker for tests in Node: clones what crosses, answers later, and can go wrong in every way that real ones do. */
-import { nodeLoop } from '#hosts/node-loop.ts';
-import type { FromNode, ToNode } from '#hosts/wire.ts';
-import type { WorkerLike } from '#hosts/worker-link.ts';
+import { nodeLoop } from '#hosts/nodes/node-loop.ts';
+import type { FromNode, ToNode } from '#hosts/nodes/wire.ts';
+import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import type { Protocol } from '#model/protocol.ts';
 
 export interface FakeWorkerOptions {

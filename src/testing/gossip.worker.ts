@@ -1,7 +1,7 @@
 /** A real worker for tests: the loop of every node, with the protocol of tests in it. */
 import { BUILD } from '#hosts/build.ts';
-import { nodeLoop } from '#hosts/node-loop.ts';
-import type { ToNode } from '#hosts/wire.ts';
+import { nodeLoop } from '#hosts/nodes/node-loop.ts';
+import type { ToNode } from '#hosts/nodes/wire.ts';
 import type { Protocol } from '#model/protocol.ts';
 import { gossip } from './gossip.ts';
 

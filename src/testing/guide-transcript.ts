@@ -2,7 +2,7 @@
 import type { Forecast } from '#app/guide/look-ahead.ts';
 import { withNames } from '#app/guide/names.ts';
 import { stopsAhead, advance, namedStops, STOP_TIMEOUT, solveTask, withoutPlan } from '#app/guide/solved.ts';
-import { cutAfter, firstBranch, type Branch } from '#app/branch.ts';
+import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
 import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Guide, Stop, Task } from '#model/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';

@@ -3,7 +3,7 @@
  * Two hosts that lead to the same moments under a random test are equivalent.
  */
 import { draw, seeded } from '#base/prng.ts';
-import type { Host } from '#hosts/host.ts';
+import type { Host } from '#hosts/nodes/host.ts';
 import { begin } from '#kernel/begin.ts';
 import { commit } from '#kernel/commit.ts';
 import { initialWorld } from '#kernel/initial-world.ts';

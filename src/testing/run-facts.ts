@@ -1,5 +1,5 @@
 /** What can be read off a run, for tests that check a text against it. */
-import { cutAfter, type Branch } from '#app/branch.ts';
+import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
 import { items } from '#base/sequence.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';

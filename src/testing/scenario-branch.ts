@@ -1,5 +1,5 @@
 /** A lesson as a branch of the app, with all that is known of each moment: so many events, or all if there are fewer. */
-import { extend, firstBranch, type Branch } from '#app/branch.ts';
+import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Exhibit } from '#model/plugin.ts';

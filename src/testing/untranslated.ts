@@ -8,7 +8,7 @@ import { FIXED_LANGUAGE, LANGUAGES } from '#model/language.ts';
 import { parse, print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
-import { SCHEMES } from '#placement/schemes.ts';
+import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { exhibits } from '#protocols/index.ts';
 
 const loaded: readonly Exhibit[] = await Promise.all(exhibits.map(({ load }) => load()));

@@ -2,7 +2,7 @@
 import { createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
-import type { OpenHost } from '#app/run.ts';
+import type { OpenHost } from '#app/run/run.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import type { ExhibitSource } from '#model/plugin.ts';
 import { App } from '#ui/shell/App.tsx';

@@ -2,10 +2,10 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
-import type { TimelineState } from '#app/timeline.ts';
+import type { TimelineState } from '#app/screen/timeline.ts';
 import type { Catalogue } from '#model/plugin.ts';
 import type { View } from '#model/view.ts';
 

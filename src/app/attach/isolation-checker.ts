@@ -2,7 +2,7 @@
  * Judges the transactions of a run beside it, and writes a violation down where a law would have. Each time all of them are
  * looked at, so there is a rest between two times. Fetched when it is needed.
  */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Judged, Verdict } from '#checks/properties.ts';
 import { judgingIsolation, type IsolationVerdict } from '#checks/transactions/run.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';

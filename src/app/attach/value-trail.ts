@@ -2,7 +2,7 @@
  * Where a lost value went: the messages that carried it towards the server that lacks it, and what became of each. The lab
  * does not know what a program's messages mean. It takes a place in them to carry values if nothing else ever stands there.
  */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { items } from '#base/sequence.ts';
 import type { Verdict } from '#checks/properties.ts';

@@ -3,7 +3,7 @@ import type { Choice } from '#model/choice.ts';
 import { timerText, type Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Moment, World } from '#model/world.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { choiceWords } from './strings/strings.ts';
 import type { ChoiceContext, ChoiceDescription } from './strings/types.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstBranch } from '#app/branch.ts';
+import { firstBranch } from '#app/run/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
 import { lessonNamed } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -1,6 +1,6 @@
 /** Which claims an event contradicts: that at which a card's run opens, and events of the same kind in any run. */
-import type { Branch } from '#app/branch.ts';
-import { firstEvent } from '#app/first-event.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { firstEvent } from '#app/run/first-event.ts';
 import type { Exhibit } from '#model/plugin.ts';
 import type { Terms } from '#model/protocol.ts';
 import { print } from '#model/text.ts';

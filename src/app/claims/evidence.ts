@@ -1,7 +1,7 @@
 /** What a claim's card opens: a run up to the event that shows the point, or a plan of the placement lab. */
-import { firstBranch, type Branch } from '#app/branch.ts';
+import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import { firstEvent } from '#app/first-event.ts';
+import { firstEvent } from '#app/run/first-event.ts';
 import { EXAMPLES } from '#app/placement/examples.ts';
 import { assert } from '#base/assert.ts';
 import type { Exhibit } from '#model/plugin.ts';

@@ -1,5 +1,5 @@
 /** A run again under other rules, settings or another protocol, with all that was done to it by hand. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import { refusal } from '#kernel/permits.ts';

@@ -1,7 +1,7 @@
 /** Whether a lab's run is compared with another. Apart from the comparison, whose code is fetched when one begins. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lab } from '#app/lab.ts';
-import type { Screen } from '#app/screen.ts';
+import type { Screen } from '#app/screen/screen.ts';
 import type { Comparison } from './comparison.ts';
 
 const comparisons = new WeakMap<Screen, StoreApi<Comparison | null>>();

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { linkTo, openFileText, openFragment } from '#app/address.ts';
+import { linkTo, openFileText, openFragment } from '#app/address/address.ts';
 import type { Lab } from '#app/lab.ts';
 import { VIOLATIONS } from '#app/rule-lab/violations.ts';
 import { momentOf } from '#app/state.ts';

@@ -1,6 +1,6 @@
 /** Two labs on one screen, from *Compare with* until the reader goes on with one of them. A is the lab of the page. */
 import { createStore } from 'zustand/vanilla';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';

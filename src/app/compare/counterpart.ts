@@ -1,5 +1,5 @@
 /** What a choice of one run means in another. Nodes are known by name or role, messages by their ends and type. */
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';
 import type { Choice } from '#model/choice.ts';

@@ -2,8 +2,8 @@
  * Where two runs differ. The first difference is exact. After it nearly every event differs, so the later ones are
  * milestones that the other run does not have at about the same time. Two protocols share no events, only milestones.
  */
-import { cutAfter, extend, latestAt, type Branch } from '#app/branch.ts';
-import { checkGuarantee, needsCheck } from '#app/guarantee.ts';
+import { cutAfter, extend, latestAt, type Branch } from '#app/run/branch.ts';
+import { checkGuarantee, needsCheck } from '#app/verdicts/guarantee.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { Language } from '#model/language.ts';

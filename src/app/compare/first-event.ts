@@ -1,7 +1,7 @@
 /** Two runs of one protocol, event by event: whether an event is the same in both, and in words how it is not. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { notesOf } from '#app/guide/plain-moments.ts';
 import { lawTitle } from '#app/explore/property-strings.ts';
 import { timerText } from '#model/plugin.ts';

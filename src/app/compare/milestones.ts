@@ -1,5 +1,5 @@
 /** What can be compared between any two runs, however their messages differ: laws, answers, crashes, leaders, decisions. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { valueText } from '#app/exports/events.ts';
 import { lawTitle } from '#app/explore/property-strings.ts';
 import { at } from '#base/sequence.ts';

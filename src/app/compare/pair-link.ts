@@ -2,7 +2,7 @@
  * Two runs in one link: that of A, then B's `s` and `t` as `b` and `bt`, the time on screen as `ms`, and `unlocked=1`.
  * Whoever reads only `s` and `t` gets run A.
  */
-import { latestAt } from '#app/branch.ts';
+import { latestAt } from '#app/run/branch.ts';
 import { decodeLink, encodeLink, fragmentOf, sizedLink, type Link } from '#app/share/codec.ts';
 import type { Opened, Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';

@@ -1,8 +1,8 @@
 /** One set of controls for two runs: steps, faults and undo in one are done in both. Called inside the screen's queue. */
-import { latestAt, type Stops } from '#app/branch.ts';
+import { latestAt, type Stops } from '#app/run/branch.ts';
 import type { Direction, PairedControls } from '#app/lab.ts';
-import type { Outcome } from '#app/playback.ts';
-import type { Run } from '#app/run.ts';
+import type { Outcome } from '#app/screen/playback.ts';
+import type { Run } from '#app/run/run.ts';
 import { momentOf } from '#app/state.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';

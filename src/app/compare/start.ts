@@ -1,5 +1,5 @@
 /** How a comparison begins: from what the reader chose, or anew with a change. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
 import type { Shared } from '#app/share/shared.ts';

@@ -1,7 +1,7 @@
 /** Verdicts, costs and answers of one run at a moment: a column of the table. */
-import { guaranteeOf, type Branch } from '#app/branch.ts';
+import { guaranteeOf, type Branch } from '#app/run/branch.ts';
 import type { RunState } from '#app/state.ts';
-import { lostAt, verdictAt } from '#app/verdict.ts';
+import { lostAt, verdictAt } from '#app/verdicts/verdict.ts';
 import { items } from '#base/sequence.ts';
 import type { Operation } from '#checks/history.ts';
 import { PROMISES } from '#checks/properties.ts';

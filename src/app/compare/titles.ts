@@ -1,5 +1,5 @@
 /** What sets each of two runs apart, read from the runs themselves, so that a link need not carry names. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';

@@ -6,7 +6,7 @@ import { LANGUAGES } from '#model/language.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { exhibits } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';
-import { cutAfter, firstBranch } from '#app/branch.ts';
+import { cutAfter, firstBranch } from '#app/run/branch.ts';
 import { lookAhead } from '#app/guide/look-ahead.ts';
 import { playGuidedRun } from '#app/guide/plain-run.ts';
 import { advance, solvedRun, STOP_TIMEOUT, stopsAhead } from '#app/guide/solved.ts';

@@ -1,10 +1,10 @@
 /** Lessons in a real lab, without motion: each press leads to the next stop. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, print } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { linkTo, openFragment } from '#app/address.ts';
+import { linkTo, openFragment } from '#app/address/address.ts';
 import type { GuideState } from '#app/guide/guide-state.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';

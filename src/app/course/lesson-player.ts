@@ -2,7 +2,7 @@
 import type { Guide } from '#model/guide.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { forked, nextBranchId } from '#app/branch.ts';
+import { forked, nextBranchId } from '#app/run/branch.ts';
 import { shownAtTask } from '#app/guide/guide-display.ts';
 import { GuidePlayer } from '#app/guide/guide-player.ts';
 import type { GuideState } from '#app/guide/guide-state.ts';

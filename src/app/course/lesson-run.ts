@@ -4,7 +4,7 @@ import type { Exhibit } from '#model/plugin.ts';
 import type { Task } from '#model/guide.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { lookAhead } from '#app/guide/look-ahead.ts';
 import { isVariation, varied } from '#app/guide/variation.ts';
 import type { PreparedLesson } from './prepare.ts';

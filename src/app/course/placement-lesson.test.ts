@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openFragment } from '#app/address.ts';
+import { openFragment } from '#app/address/address.ts';
 import { exhibits } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';

@@ -5,7 +5,7 @@ import type { Guide, Question } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { traceUntil, type Scenario, type Trace } from '#model/trace.ts';
-import { firstBranch } from '#app/branch.ts';
+import { firstBranch } from '#app/run/branch.ts';
 import { questionAt, withNames } from '#app/guide/names.ts';
 import { advance, STOP_TIMEOUT, stopsAhead } from '#app/guide/solved.ts';
 import { varied } from '#app/guide/variation.ts';

@@ -1,5 +1,5 @@
 /** One branch as an attempt at an exercise. The page and `lab grade` both judge by this. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { watchGoal } from '#checks/goals/evaluate.ts';
 import { actionsBetween } from '#checks/goals/checked-run.ts';
 import { obstaclesOf, type Obstacle } from '#checks/goals/obstacles.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cutAfter, extend, firstBranch } from '#app/branch.ts';
+import { cutAfter, extend, firstBranch } from '#app/run/branch.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import { checkGoal } from '#checks/goals/syntax/names.ts';
 import { replay } from '#kernel/replay.ts';

@@ -1,5 +1,5 @@
 /** What a run says of the exercise that is written about it, field by field. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import { actionsBetween } from '#checks/goals/checked-run.ts';
 import { checkGoal } from '#checks/goals/syntax/names.ts';

@@ -1,6 +1,6 @@
 /** The exercise that a teacher is writing. It outlives its dialog, which is closed to try something in the run. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { latestAt } from '#app/branch.ts';
+import { latestAt } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import { exerciseOn } from './exercise-status.ts';
 import { lastSeq, type Exercise, type ExerciseForm, type Option } from './exercise.ts';

@@ -1,7 +1,7 @@
 /** Leads through an exercise or a challenge: asks its question, lets the run answer, and watches for its goal. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { recordProgress } from '#app/course/progress.ts';
 import { INITIAL_STATE, type GuideState } from '#app/guide/guide-state.ts';
 import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';

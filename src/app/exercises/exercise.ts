@@ -1,5 +1,5 @@
 /** An exercise: a run up to a moment, and a question about what comes next, a goal to reach, or both. A challenge is one. */
-import { cutAfter, type Branch } from '#app/branch.ts';
+import { cutAfter, type Branch } from '#app/run/branch.ts';
 import { reachedAt } from '#checks/goals/evaluate.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Millis } from '#model/protocol.ts';

@@ -1,12 +1,12 @@
 /** From the teacher's form through a link to a student's lab. */
 import { afterAll, expect, test, vi } from 'vitest';
-import { linkTo, openFragment } from '#app/address.ts';
-import { cutAfter } from '#app/branch.ts';
+import { linkTo, openFragment } from '#app/address/address.ts';
+import { cutAfter } from '#app/run/branch.ts';
 import { progressOf } from '#app/course/progress.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
 import { searching } from '#app/explore/explore.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';
 import { checkForm } from './check-form.ts';

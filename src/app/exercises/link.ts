@@ -3,9 +3,9 @@
  * the student's run (`s=…`) before that, and `answer=<option>` behind it. No link says which option is right.
  */
 import * as v from 'valibot';
-import { firstBranch, type Branch } from '#app/branch.ts';
-import { exhibitNamed } from '#app/plugins.ts';
-import { replayInSlices } from '#app/replay-in-slices.ts';
+import { firstBranch, type Branch } from '#app/run/branch.ts';
+import { exhibitNamed } from '#app/plugins/plugins.ts';
+import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { decodeLink, encodeLink, packJson, unpackJson } from '#app/share/codec.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { signature } from '#app/share/signature.ts';

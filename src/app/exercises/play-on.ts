@@ -1,5 +1,5 @@
 /** Plays a branch on in place, without a screen. */
-import { extend, type Branch } from '#app/branch.ts';
+import { extend, type Branch } from '#app/run/branch.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import type { Millis } from '#model/protocol.ts';

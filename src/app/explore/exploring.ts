@@ -1,8 +1,8 @@
 /** Every schedule within bounds, in workers that share the states. */
 import { NO_BOUNDS } from '#checks/explore/search.ts';
 import type { Proof } from '#checks/explore/plugin/trace.ts';
-import { Exploration, type ExploreProgress, type ExploreResult } from '#hosts/explore-pool.ts';
-import { drawStateGraph } from '#hosts/explore-questions.ts';
+import { Exploration, type ExploreProgress, type ExploreResult } from '#hosts/explore/pool.ts';
+import { drawStateGraph } from '#hosts/explore/questions.ts';
 import { DRAWABLE, type StateGraph } from './graph.ts';
 import type { Finding, Job, SearchRequest, RunningSearch } from './job.ts';
 

@@ -1,5 +1,5 @@
 /** Random tests by the seed in workers; what is found is made small at once, by another worker. */
-import { FuzzPool, shrinkInWorker, type FuzzProgress } from '#hosts/fuzz-pool.ts';
+import { FuzzPool, shrinkInWorker, type FuzzProgress } from '#hosts/fuzz/pool.ts';
 import type { FoundViolation } from '#checks/fuzz/fuzzer.ts';
 import { choicesOf, type Trace } from '#model/trace.ts';
 import type { Finding, Job, SearchRequest, RunningSearch } from './job.ts';

@@ -1,5 +1,5 @@
 /** Whether what was searched can go on for ever, or come to an end, without anything good. */
-import { checkLiveness } from '#hosts/explore-questions.ts';
+import { checkLiveness } from '#hosts/explore/questions.ts';
 import type { LivenessResult, SearchRequest } from './job.ts';
 
 /** States that are held at the most. */

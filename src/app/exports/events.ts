@@ -1,6 +1,6 @@
 /** A run as exports read it: each moment with the world before it, its packets by name, and the laws that broke in it. */
 import { judgeMoment, initialJudgement, type Verdict } from '#checks/properties.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
 import { exhibitFor, type Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { extend, firstBranch } from '#app/branch.ts';
+import { extend, firstBranch } from '#app/run/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';

@@ -1,5 +1,5 @@
 /** A run as a file for another program. Fetched when it is asked for: it brings every format. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { ExhibitSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { runOf } from './events.ts';

@@ -2,7 +2,7 @@
  * A run as a Mermaid sequence diagram: an arrow where a message arrives, a cross where it was lost, a note for all else
  * that somebody did. Mermaid draws 50,000 characters: a longer run goes without its heartbeats, and ends early if it must.
  */
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Packet } from '#model/world.ts';
 import { epochText, messageText, placeOf, violationText, type Event, type Format, type Run } from './events.ts';

@@ -1,7 +1,7 @@
 /** A guide with a real lab: frames are driven by hand, and so are the timers of its sentences. */
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import raft from '#protocols/raft/index.ts';
 import { parse } from '#model/text.ts';
 import { Lab } from '#app/lab.ts';

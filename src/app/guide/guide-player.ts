@@ -8,7 +8,7 @@ import type { Guide, Stop, Task } from '#model/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
 import { INITIAL_PROGRESS, EMPTY_DISPLAY, INITIAL_STATE } from './guide-state.ts';

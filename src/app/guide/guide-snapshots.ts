@@ -1,5 +1,5 @@
 import type { Moment } from '#model/world.ts';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Progress, GuideDisplay } from './guide-state.ts';
 

@@ -2,8 +2,8 @@
 import type { Millis } from '#model/protocol.ts';
 import type { Stop } from '#model/guide.ts';
 import type { World } from '#model/world.ts';
-import type { Branch } from '#app/branch.ts';
-import type { FramePace } from '#app/screen.ts';
+import type { Branch } from '#app/run/branch.ts';
+import type { FramePace } from '#app/screen/screen.ts';
 import { isBusy, type Arrival } from './look-ahead.ts';
 import { paceTo, MESSAGE_SPEED, type Pace } from './pace.ts';
 

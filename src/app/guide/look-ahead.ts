@@ -6,8 +6,8 @@ import type { Option, Question, Stop } from '#model/guide.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
-import { cutAfter, extend, type Branch } from '#app/branch.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { cutAfter, extend, type Branch } from '#app/run/branch.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 
 /** What lies between a stop and the one before it. */
 export interface Distance {

@@ -6,7 +6,7 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
 import raft from '#protocols/raft/index.ts';
-import { extend, firstBranch, type Branch } from '#app/branch.ts';
+import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { leaderAt } from './names.ts';
 
 const { scenario } = raft.lessons.find(({ id }) => id === 'first-election')!;

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import type { Exhibit, Lesson } from '#model/plugin.ts';
 import { exhibits } from '#protocols/index.ts';
-import { firstBranch } from '#app/branch.ts';
+import { firstBranch } from '#app/run/branch.ts';
 import { lookAhead } from './look-ahead.ts';
 import { durationOf, paceTo, pauseTime } from './pace.ts';
 import { guideFor } from './start.ts';

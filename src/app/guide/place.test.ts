@@ -1,11 +1,11 @@
 /** What an address says of a guide brings the reader back to where it was taken, and nobody anywhere else. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { linkTo, openFragment } from '#app/address.ts';
+import { linkTo, openFragment } from '#app/address/address.ts';
 import { Lab } from '#app/lab.ts';
-import { beginLesson } from '#app/open-scenario.ts';
+import { beginLesson } from '#app/scenarios/open-scenario.ts';
 import type { GuidePlayer } from './guide-player.ts';
 import { guideOf } from './guide-status.ts';
 import { parsePlace, printPlace } from './place.ts';

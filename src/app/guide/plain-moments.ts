@@ -8,9 +8,9 @@ import type { RuleId, Terms } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Why } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
-import { landmarks } from '#app/key-events.ts';
+import { landmarks } from '#app/run/key-events.ts';
 import type { Answer } from './strings/types.ts';
 import { plainWords } from './strings/strings.ts';
 

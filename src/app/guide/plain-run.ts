@@ -5,7 +5,7 @@ import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import { extend, firstBranch, type Branch } from '#app/branch.ts';
+import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { varied } from './variation.ts';
 
 /** A run that is to be led through. */

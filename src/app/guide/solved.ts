@@ -8,7 +8,7 @@ import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
-import { cutAfter, extend, firstBranch, type Branch } from '#app/branch.ts';
+import { cutAfter, extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { lookAhead, type Forecast } from './look-ahead.ts';
 import { isVariation, varied } from './variation.ts';
 

@@ -3,7 +3,7 @@
  * page, like the address bar that holds the plan.
  */
 import { createStore } from 'zustand/vanilla';
-import { startSurveyWorker } from '#hosts/placement-worker.ts';
+import { startSurveyWorker } from '#hosts/placement/placement-worker.ts';
 import { changed, membersAfter, PLAN_LIMITS, type Change, type Pane, type Plan } from '#placement/lab/plan.ts';
 import type { Answer } from '#placement/lab/stats.ts';
 import { EXAMPLES } from './examples.ts';

@@ -5,7 +5,7 @@ import { deflated } from '#app/share/deflate.ts';
 import { completeSettings } from '#placement/build.ts';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
 import { Surveyor } from '#placement/lab/stats.ts';
-import { schemeNamed } from '#placement/schemes.ts';
+import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { decodePlan, encodePlan } from './plan-link.ts';
 import { EXAMPLES } from './examples.ts';
 

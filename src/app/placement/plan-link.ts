@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import type { Plain, Setting } from '#model/protocol.ts';
 import { PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
 import { completeSettings } from '#placement/build.ts';
-import { schemeNamed } from '#placement/schemes.ts';
+import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { fromBase64url, toBase64url } from '#app/share/base64url.ts';
 import { parseChecked, plain } from '#app/share/checked.ts';
 import { deflated, inflated } from '#app/share/deflate.ts';

@@ -1,7 +1,7 @@
 /** Every citation leads to an entry, and every entry is cited. */
 import { expect, test } from 'vitest';
 import { written } from '#docs/written.ts';
-import { SCHEMES } from '#placement/schemes.ts';
+import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { exhibits } from '#protocols/index.ts';
 import { partsOf, REFERENCES } from './references.ts';
 

@@ -1,9 +1,9 @@
 /** Questions are played as the guide player plays them, in a run of their own. */
 import { expect, test } from 'vitest';
-import { firstBranch } from '#app/branch.ts';
+import { firstBranch } from '#app/run/branch.ts';
 import { COURSE } from '#app/course/course.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import { firstEvent } from '#app/first-event.ts';
+import { firstEvent } from '#app/run/first-event.ts';
 import { lookAhead } from '#app/guide/look-ahead.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { lessonNamed } from '#model/plugin.ts';

@@ -1,5 +1,5 @@
 /** Draws a question from a new variant of a scenario, as a guide that the guide player plays. */
-import { firstBranch, type Branch } from '#app/branch.ts';
+import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
 import { Dice } from '#base/rng.ts';
 import type { Exhibit } from '#model/plugin.ts';

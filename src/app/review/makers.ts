@@ -1,5 +1,5 @@
 /** The kinds of questions that the lab makes from runs. A maker proposes; `rightGoal` says whether a question is fit. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { leaderAt } from '#app/guide/names.ts';
 import { items } from '#base/sequence.ts';
 import type { Operation } from '#checks/history.ts';

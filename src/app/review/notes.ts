@@ -1,4 +1,4 @@
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, Terms } from '#model/protocol.ts';
 import type { RunQuestion } from './question.ts';

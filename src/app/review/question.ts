@@ -1,6 +1,6 @@
 /** A question that is made from a run: where the run stops, what is asked, and a goal for each option. */
-import type { Branch } from '#app/branch.ts';
-import { firstEvent } from '#app/first-event.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { firstEvent } from '#app/run/first-event.ts';
 import { CATEGORY } from '#model/choice.ts';
 import type { Goal, Question } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';

@@ -3,7 +3,7 @@ import { COURSE } from '#app/course/course.ts';
 import { progressOf } from '#app/course/progress.ts';
 import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import ring from '#protocols/ring/index.ts';
 import { askAboutLessons, askAboutScenario, askNext } from './round.ts';

@@ -3,7 +3,7 @@ import { lookAhead, type Arrival } from '#app/guide/look-ahead.ts';
 import { guideWithoutRule } from '#app/guide/plain-guide.ts';
 import { playGuidedRun, playWithRule, type GuidedRun } from '#app/guide/plain-run.ts';
 import { decodeLink } from '#app/share/codec.ts';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Stop } from '#model/guide.ts';
 import { exhibits } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';

@@ -1,6 +1,6 @@
 /** A known violation on screen, from its beginning to where the law breaks. */
 import type { ExhibitSource } from '#model/plugin.ts';
-import { openFragment } from '#app/address.ts';
+import { openFragment } from '#app/address/address.ts';
 import type { Lab } from '#app/lab.ts';
 import { guideThrough } from '#app/explore/watch.ts';
 import type { KnownViolation } from './violation.ts';

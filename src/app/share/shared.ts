@@ -1,5 +1,5 @@
 /** What a link and a file carry, and what becomes of one that is opened: the same for both. */
-import { exhibitNamed } from '#app/plugins.ts';
+import { exhibitNamed } from '#app/plugins/plugins.ts';
 import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';

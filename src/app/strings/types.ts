@@ -1,5 +1,5 @@
 /** The words of the app layer: what is said of branches and problems. `ui` has its own catalogue for what it draws. */
-import type { Fallback } from '#hosts/open-host.ts';
+import type { Fallback } from '#hosts/nodes/open-host.ts';
 import type { NODE_THREW } from '#checks/fuzz/run.ts';
 import type { PROMISES } from '#checks/properties.ts';
 

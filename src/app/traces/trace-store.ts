@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Expressions } from '#checks/traces/expressions.ts';
 import type { Reading } from '#checks/traces/read.ts';
-import { readInWorker } from '#hosts/trace-reader.ts';
+import { readInWorker } from '#hosts/traces/trace-reader.ts';
 import type { Lab } from '#app/lab.ts';
 
 export interface TraceState {

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { isDeepStrictEqual } from 'node:util';
-import { SHARED_MEMORY } from '#hosts/explore-helper.ts';
+import { SHARED_MEMORY } from '#hosts/explore/helper.ts';
 import { expect, test } from 'vitest';
 import { Helper, type SharedMemory } from './ahead.ts';
 import { twoPhaseCommit } from './models/two-phase-commit.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cutAfter, firstBranch, latestAt } from '#app/branch.ts';
+import { cutAfter, firstBranch, latestAt } from '#app/run/branch.ts';
 import { playByHand, playOn } from '#app/exercises/play-on.ts';
 import { parsePlan } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';

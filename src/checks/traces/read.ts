@@ -17,7 +17,7 @@ export type Reading =
 
 /**
  * `expressions`: of a log, as a person gave them; null: those that the file brings, or that fit best. An expression may
- * take as long as it likes: where a page waits, let it be read by `hosts/trace-reader.ts`.
+ * take as long as it likes: where a page waits, let it be read by `hosts/traces/trace-reader.ts`.
  */
 export function readTrace(written: string, expressions: Expressions | null): Reading {
   if (written.length > TRACE_LIMITS.text)

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { member } from '#placement/placement.ts';
-import { SCHEMES } from '#placement/schemes.ts';
+import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { sweep } from '#testing/sweep.ts';
 import { keysOf, type KeyPlan } from './keys.ts';
 import { changed, newMembers, membersAfter, rosterOf, type Change, type Plan } from './plan.ts';

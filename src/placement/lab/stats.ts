@@ -18,7 +18,7 @@ import {
   type Placement,
 } from '#placement/placement.ts';
 import { replicasOf } from '#placement/replicas.ts';
-import { schemeNamed } from '#placement/schemes.ts';
+import { schemeNamed } from '#placement/schemes/schemes.ts';
 import type { Terms } from '#model/protocol.ts';
 import { keysOf, type Keys } from './keys.ts';
 import { membersAfter, rosterOf, type Pane, type Plan } from './plan.ts';

@@ -4,12 +4,16 @@ import { LANGUAGES } from '#model/language.ts';
 import { built } from '#placement/build.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { member, PlacementError, type Scheme } from '#placement/placement.ts';
-import { SCHEMES } from '#placement/schemes.ts';
+import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { errorText, placementWords, stepText } from './strings.ts';
 
 const KEYS = ['{user}.name', ...Array.from({ length: 24 }, (_, i) => `key-${i}`)];
 
-const sources = import.meta.glob<string>('/src/placement/*.ts', { eager: true, import: 'default', query: '?raw' });
+const sources = import.meta.glob<string>('/src/placement/{,schemes/}*.ts', {
+  eager: true,
+  import: 'default',
+  query: '?raw',
+});
 const code = Object.entries(sources)
   .filter(([path]) => !path.endsWith('.test.ts'))
   .map(([, source]) => source)

@@ -1,8 +1,8 @@
 /** Programs that run in place, on the test's clock (`vi.useFakeTimers()`): a run of many seconds takes milliseconds, and is always the same. */
 import { vi } from 'vitest';
-import { splitWords } from '#cli/attach/flags.ts';
-import type { Launcher } from '#cli/attach/process/launch.ts';
-import { setupOf, type Setup } from '#cli/attach/setup.ts';
+import { splitWords } from '#cli/commands/attach/flags.ts';
+import type { Launcher } from '#cli/commands/attach/process/launch.ts';
+import { setupOf, type Setup } from '#cli/commands/attach/setup.ts';
 import type { Context } from '#cli/command.ts';
 
 /** What a program has of its process. */

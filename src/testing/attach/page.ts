@@ -5,8 +5,8 @@ import { Connection, type Fetch } from '#app/attach/live/connection.ts';
 import type { Follower } from '#app/attach/live/follower.ts';
 import { openLive } from '#app/attach/live/open-live.ts';
 import { ANSWERED_HEADER } from '#app/attach/live/wire.ts';
-import { Feed } from '#cli/attach/page/feed.ts';
-import type { Session } from '#cli/attach/session.ts';
+import { Feed } from '#cli/commands/attach/page/feed.ts';
+import type { Session } from '#cli/commands/attach/session.ts';
 import { attachedSource } from '#protocols/index.ts';
 import { onTestClock } from './in-place.ts';
 

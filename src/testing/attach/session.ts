@@ -1,6 +1,6 @@
 /** A session of programs in place, for tests on fake timers. */
 import { expect } from 'vitest';
-import { Session } from '#cli/attach/session.ts';
+import { Session } from '#cli/commands/attach/session.ts';
 import { print } from '#model/text.ts';
 import { inPlaceSetup, onTestClock, type ProgramCode } from './in-place.ts';
 

@@ -1,8 +1,8 @@
 /** `window.lab`, the embedding messages and the addresses of views are still as `testdata/page.txt` lists them. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import * as address from '#app/address.ts';
-import { connectPage } from '#app/embedding.ts';
-import { syncAddress } from '#app/sync-address.ts';
+import * as address from '#app/address/address.ts';
+import { connectPage } from '#app/address/embedding.ts';
+import { syncAddress } from '#app/address/sync-address.ts';
 import { settled } from '#testing/idle-lab.ts';
 import { claimInAddress } from '#ui/claims/address.ts';
 import { blocksOfKind, fieldMismatches, parseBlocks } from './fields.ts';

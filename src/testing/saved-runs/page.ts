@@ -1,6 +1,6 @@
 /** A lab with just enough of a browser around it to open links and files in Node. */
 import { onTestFinished, vi } from 'vitest';
-import { sharedRun } from '#app/address.ts';
+import { sharedRun } from '#app/address/address.ts';
 import { fileOfPair } from '#app/compare/address.ts';
 import { comparisonOf } from '#app/compare/comparison-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';

@@ -1,7 +1,7 @@
 /** Runs the command lines of `cli/compatibility.txt` in this process. */
 import { Readable } from 'node:stream';
 import { vi } from 'vitest';
-import * as launchers from '#cli/attach/process/system-launcher.ts';
+import * as launchers from '#cli/commands/attach/process/system-launcher.ts';
 import { attachedSource, exhibits } from '#protocols/index.ts';
 import { inPlaceLauncher, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
 import { numberedBroadcast } from '#testing/attach/numbered-broadcast.ts';
@@ -9,7 +9,10 @@ import * as programs from '#testing/attach/workloads/programs.ts';
 import { commandLine } from '#testing/command-line.ts';
 
 // Loading code takes seconds on a busy machine. Here it does not count toward the time limit of the first test that needs it.
-await Promise.all([...[...exhibits, attachedSource].map(({ load }) => load()), import('#cli/attach/modes.ts')]);
+await Promise.all([
+  ...[...exhibits, attachedSource].map(({ load }) => load()),
+  import('#cli/commands/attach/modes.ts'),
+]);
 
 export type Output = Awaited<ReturnType<typeof commandLine>>;
 

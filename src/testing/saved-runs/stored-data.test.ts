@@ -1,9 +1,9 @@
 /** Links, files, exported progress and browser storage that a release wrote still open with their whole content. */
 import { expect, onTestFinished, test } from 'vitest';
-import { linkTo, openFileText, openFragment } from '#app/address.ts';
+import { linkTo, openFileText, openFragment } from '#app/address/address.ts';
 import { progressOf } from '#app/course/progress.ts';
-import { isFirstVisit, rememberVisit } from '#app/opening.ts';
-import { keepPreferences, storedPreferences } from '#app/preferences.ts';
+import { isFirstVisit, rememberVisit } from '#app/address/opening.ts';
+import { keepPreferences, storedPreferences } from '#app/screen/preferences.ts';
 import { reviewsOf } from '#app/review/schedule.ts';
 import { describeScreen, labInFakePage, savedFile, SOURCES } from './page.ts';
 import { textOf } from './saved.ts';

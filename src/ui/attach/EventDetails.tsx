@@ -1,7 +1,7 @@
 /** What the card of an event adds for attached programs. */
 import { useMemo } from 'react';
 import { valueTrail } from '#app/attach/value-trail.ts';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
 import { useNow } from '#ui/panels/now.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';

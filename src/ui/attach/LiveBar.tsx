@@ -1,6 +1,6 @@
 /** Above a live run: where the picture stands in relation to the programs, the clients, and faults that go on. */
 import { X } from 'lucide-react';
-import { violatedAt } from '#app/branch.ts';
+import { violatedAt } from '#app/run/branch.ts';
 import { isSteerable } from '#app/attach/live/live-state.ts';
 import { saveFile } from '#ui/shell/files.ts';
 import controls from '#ui/theme/controls.module.css';

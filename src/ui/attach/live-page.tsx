@@ -4,7 +4,7 @@ import { Connection } from '#app/attach/live/connection.ts';
 import type { Follower } from '#app/attach/live/follower.ts';
 import { openLive } from '#app/attach/live/open-live.ts';
 import { placeOf, returnTo, type Place } from '#app/attach/live/place.ts';
-import { keepPreferences, languageFor, storedPreferences } from '#app/preferences.ts';
+import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
 import type { ExhibitSource } from '#model/plugin.ts';
 import { provideExhibits } from '#ui/shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';

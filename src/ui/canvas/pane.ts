@@ -4,7 +4,7 @@
  */
 import { select, zoom, zoomIdentity, type D3ZoomEvent, type ZoomBehavior } from 'd3';
 import { onThemeChange, paletteOf, type Palette } from '#ui/timeline/palette.ts';
-import type { Viewport } from '#app/timeline.ts';
+import type { Viewport } from '#app/screen/timeline.ts';
 import { pixelAt, timeAt } from '#ui/timeline/viewport.ts';
 import { scrolledTo, type PaneLayout } from './layout.ts';
 

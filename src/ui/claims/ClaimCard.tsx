@@ -3,7 +3,7 @@ import { Link } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { CLAIMS, type ClaimId } from '#app/claims/claims.ts';
 import { claimWords } from '#app/claims/strings/strings.ts';
-import { exhibitNamed } from '#app/plugins.ts';
+import { exhibitNamed } from '#app/plugins/plugins.ts';
 import type { Exhibit } from '#model/plugin.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { exhibits } from '#ui/shell/plugins.ts';

@@ -1,6 +1,6 @@
 /** The fields of *Compare with* for each kind of second run. */
 import { useLayoutEffect, useMemo, useState } from 'react';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Setup } from '#app/compare/counterpart.ts';
 import { forProtocol, startProblem } from '#app/compare/other-protocol.ts';
 import { LETTERS } from '#app/compare/pair.ts';

@@ -2,7 +2,7 @@
 import { CircleX, Maximize } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { violatedAt } from '#app/branch.ts';
+import { violatedAt } from '#app/run/branch.ts';
 import { LETTERS, type Side } from '#app/compare/pair.ts';
 import { runTitles } from '#app/compare/titles.ts';
 import { followSelection } from '#ui/shell/focus-selection.ts';

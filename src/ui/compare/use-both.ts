@@ -1,6 +1,6 @@
 /** Both runs at one time, for what is read rather than watched: while they play it changes a few times a second. */
 import { useEffect, useState } from 'react';
-import { latestAt } from '#app/branch.ts';
+import { latestAt } from '#app/run/branch.ts';
 import type { Comparison } from '#app/compare/comparison.ts';
 import { mapPair, type Pair } from '#app/compare/pair.ts';
 import type { Position } from '#app/compare/summary.ts';

@@ -1,7 +1,7 @@
 /** Export, import and forget what the reader has done. */
 import { useRef, useState } from 'react';
 import { progressOf } from '#app/course/progress.ts';
-import { admitFile, textOfFile } from '#app/file-text.ts';
+import { admitFile, textOfFile } from '#app/files/file-text.ts';
 import { TextError } from '#model/sentence.ts';
 import { download } from '#ui/shell/files.ts';
 import controls from '#ui/theme/controls.module.css';

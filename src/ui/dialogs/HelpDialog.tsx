@@ -1,5 +1,5 @@
 /** Every key, and what mouse and touch do. Made from the same lists that the keys are bound from. */
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { attachedWords } from '#ui/attach/strings/strings.ts';
 import { faultWords } from '#ui/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/presentation/presenter-keys.ts';

@@ -1,7 +1,7 @@
 /** The cluster cut into groups, by hand or in a shape that Jepsen names: the way without dragging. */
 import { useState } from 'react';
-import { clusterOf } from '#app/plugin-view.ts';
-import { shapesOf } from '#app/shapes.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { shapesOf } from '#app/faults/shapes.ts';
 import type { Choice } from '#model/choice.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';

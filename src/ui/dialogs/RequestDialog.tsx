@@ -1,6 +1,6 @@
 /** Any command, from any client, to any server. */
 import { useState } from 'react';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { momentOf } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';

@@ -1,7 +1,7 @@
 /** A link to this very moment, or a file if the run is too long for one. */
 import { useEffect, useState } from 'react';
-import { linkTo } from '#app/address.ts';
-import { isAttached } from '#app/branch.ts';
+import { linkTo } from '#app/address/address.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { exerciseOn } from '#app/exercises/exercise-status.ts';
 import type { Link } from '#app/share/codec.ts';
 import { attachedWords } from '#ui/attach/strings/strings.ts';

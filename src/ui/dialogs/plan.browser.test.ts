@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import type { Lab } from '#app/lab.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parsePlan, printPlan } from '#model/text.ts';
 import { exhibits } from '#protocols/index.ts';
 import { labOnPage } from '#ui/lab-on-page.ts';

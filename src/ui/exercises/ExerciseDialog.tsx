@@ -1,7 +1,7 @@
 /** A teacher turns the run on screen into an exercise. Every condition is checked against the run as it is typed. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { cutAfter } from '#app/branch.ts';
+import { cutAfter } from '#app/run/branch.ts';
 import { checkForm } from '#app/exercises/check-form.ts';
 import { draftOf, possibleStarts, trimmed, type StartKind } from '#app/exercises/draft.ts';
 import { FORM_LIMITS } from '#app/exercises/exercise.ts';

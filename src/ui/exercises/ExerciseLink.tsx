@@ -1,6 +1,6 @@
 /** The link to the exercise as it is written now, or what is still missing. */
 import { useEffect, useState } from 'react';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { CheckedForm } from '#app/exercises/check-form.ts';
 import type { ExerciseForm } from '#app/exercises/exercise.ts';
 import { encodeExercise } from '#app/exercises/link.ts';

@@ -1,6 +1,6 @@
 /** The language of goals in brief, with the names that this run has. */
 import { useMemo } from 'react';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { OTHERWISE, untouchedRun } from '#app/exercises/exercise.ts';
 import { items } from '#base/sequence.ts';
 import dialog from '#ui/dialogs/dialogs.module.css';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import type { Lab } from '#app/lab.ts';
 import { searching } from '#app/explore/explore.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import { labOnPage } from '#ui/lab-on-page.ts';
 import { searchWords } from './strings/strings.ts';

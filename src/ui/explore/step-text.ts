@@ -1,5 +1,5 @@
 /** A step of a search as the table of events would say it, and the fields of its message. */
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { stepOf } from '#app/explore/graph.ts';
 import { timerText, type Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';

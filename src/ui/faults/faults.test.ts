@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Lab } from '#app/lab.ts';
 import { momentOf } from '#app/state.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import exhibit from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { perform } from './perform.ts';

@@ -1,5 +1,5 @@
 /** Does a fault: a choice is recorded in the run, anything that needs an answer first asks in a dialog. */
-import type { Fault } from '#app/faults.ts';
+import type { Fault } from '#app/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
 import { followerOf } from '#ui/attach/use-live.ts';
 

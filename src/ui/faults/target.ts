@@ -1,5 +1,5 @@
 /** What a fault is done to, and the list of what can be done to it: menus, buttons and keys all ask here. */
-import { clusterFaults, linkFaults, nodeFaults, packetFaults, type Fault } from '#app/faults.ts';
+import { clusterFaults, linkFaults, nodeFaults, packetFaults, type Fault } from '#app/faults/faults.ts';
 import { momentOf, type LabState, type Selection } from '#app/state.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import type { NodeId } from '#model/protocol.ts';

@@ -1,5 +1,5 @@
 /** The faults of a target at the moment on screen. */
-import type { Fault } from '#app/faults.ts';
+import type { Fault } from '#app/faults/faults.ts';
 import { momentOf } from '#app/state.ts';
 import { useLab, useLabState } from '#ui/use-lab.ts';
 import { faultsOf, type FaultTarget } from './target.ts';

@@ -1,6 +1,6 @@
 /** Where a guide leads when it ends: another scenario, a protocol, or a view. */
 import type { Lab } from '#app/lab.ts';
-import { openLesson } from '#app/open-scenario.ts';
+import { openLesson } from '#app/scenarios/open-scenario.ts';
 import { VIEWS } from '#app/state.ts';
 import { exhibits } from '#ui/shell/plugins.ts';
 

@@ -1,8 +1,8 @@
 /** The list of protocols over the whole page: each as a cluster that runs, with what it promises. */
 import { GraduationCap, Pause, Play } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
-import { openLesson } from '#app/open-scenario.ts';
-import { REAL_PER_VIRTUAL } from '#app/thumbnail.ts';
+import { openLesson } from '#app/scenarios/open-scenario.ts';
+import { REAL_PER_VIRTUAL } from '#app/scenarios/thumbnail.ts';
 import type { ExhibitSource } from '#model/plugin.ts';
 import { exhibits, useExhibits } from '#ui/shell/plugins.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';

@@ -3,7 +3,7 @@
  * moves with time moves without it. A picture that nobody sees, or that should not move, stands still.
  */
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
-import { Thumbnail } from '#app/thumbnail.ts';
+import { Thumbnail } from '#app/scenarios/thumbnail.ts';
 import type { Exhibit, Lesson } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Packet, World } from '#model/world.ts';

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { built } from '#placement/build.ts';
 import { newMembers } from '#placement/lab/plan.ts';
 import type { Placement } from '#placement/placement.ts';
-import { schemeNamed } from '#placement/schemes.ts';
+import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { memberColour } from '#ui/placement/colours.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useWords } from '#ui/use-lab.ts';

@@ -3,7 +3,7 @@ import { Play } from 'lucide-react';
 import { useId } from 'react';
 import { DEBATE, QUESTIONS } from '#app/lock-services/debate.ts';
 import { lockServiceWords } from '#app/lock-services/strings/strings.ts';
-import { beginLesson } from '#app/open-scenario.ts';
+import { beginLesson } from '#app/scenarios/open-scenario.ts';
 import { lessonNamed } from '#model/plugin.ts';
 import { Citation } from '#ui/references/Citation.tsx';
 import type { LoadedExhibit } from '#ui/shell/plugins.ts';

@@ -1,5 +1,5 @@
 /** Beside which server each client stands: it stays there until there is another leader, as its requests do. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 

@@ -3,8 +3,8 @@ import type { Root } from 'react-dom/client';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { startGuide } from '#app/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
-import { rememberVisit } from '#app/opening.ts';
-import { keepPreferences } from '#app/preferences.ts';
+import { rememberVisit } from '#app/address/opening.ts';
+import { keepPreferences } from '#app/screen/preferences.ts';
 import type { ExhibitSource } from '#model/plugin.ts';
 import { openNext } from '#ui/guide/open-next.ts';
 import { LabContext } from '#ui/use-lab.ts';
@@ -21,7 +21,7 @@ export async function firstVisit(lab: Lab, exhibits: readonly ExhibitSource[], r
     lab.pause();
     const [{ App }, { syncAddress }, tour] = await Promise.all([
       import('#ui/shell/App.tsx'),
-      import('#app/sync-address.ts'),
+      import('#app/address/sync-address.ts'),
       to === 'tour' ? import('./tour.ts') : null,
     ]);
     tour?.beginTour(lab);

@@ -1,6 +1,6 @@
 /** What the tour asks for, one part of the lab after another: when that is done, and how the tour does it itself. */
 import type { Lab } from '#app/lab.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import type { LogCell, Panel } from '#model/panels.ts';
 import type { OpenPart } from '#ui/open-part.ts';

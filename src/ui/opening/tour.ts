@@ -9,7 +9,7 @@ import { solvedRun } from '#app/guide/solved.ts';
 import { guideFor } from '#app/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
-import { FIRST_SCALE } from '#app/timeline.ts';
+import { FIRST_SCALE } from '#app/screen/timeline.ts';
 import type { Trace } from '#model/trace.ts';
 import { openPartOf } from '#ui/open-part.ts';
 import { exhibits } from '#ui/shell/plugins.ts';

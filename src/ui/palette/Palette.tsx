@@ -5,9 +5,9 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { Dialog } from '@base-ui/react/dialog';
 import { useCallback, useDeferredValue, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { activeLab } from '#app/compare/comparison-status.ts';
-import { typedLine, type TypedLine } from '#app/typed-line.ts';
+import { typedLine, type TypedLine } from '#app/faults/typed-line.ts';
 import type { LabState } from '#app/state.ts';
 import { print } from '#model/text.ts';
 import { useExhibits, type LoadedExhibit } from '#ui/shell/plugins.ts';

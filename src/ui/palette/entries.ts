@@ -1,8 +1,8 @@
 /** Everything that can be found, and what choosing it does. Other protocols join as soon as their code has come. */
-import { clusterOf } from '#app/plugin-view.ts';
-import { nodeFaults } from '#app/faults.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { nodeFaults } from '#app/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
-import { beginLesson } from '#app/open-scenario.ts';
+import { beginLesson } from '#app/scenarios/open-scenario.ts';
 import type { LabState } from '#app/state.ts';
 import type { Exhibit } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';

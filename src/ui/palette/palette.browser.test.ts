@@ -1,9 +1,9 @@
 /** One search over everything: what is found opens, also in another protocol; a typed line of a plan is an act. */
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { openLesson } from '#app/open-scenario.ts';
+import { openLesson } from '#app/scenarios/open-scenario.ts';
 import type { Lab } from '#app/lab.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import { labOnPage } from '#ui/lab-on-page.ts';
 

@@ -1,7 +1,7 @@
 /** People find things by the words that they use, over all protocols; what they meant comes first. */
 import { beforeAll, expect, test, vi } from 'vitest';
 import { Lab } from '#app/lab.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { Exhibit } from '#model/plugin.ts';
 import { exhibits } from '#protocols/index.ts';
 import { actsOf, entriesOf } from './entries.ts';

@@ -7,7 +7,7 @@ import { Tabs } from '@base-ui/react/tabs';
 import { useEffect, useRef } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { useStore } from 'zustand';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import type { Panel as Shown } from '#model/panels.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';

@@ -1,5 +1,5 @@
 /** The moment on screen with what is known of it: what every panel looks at. Re-renders once a moment, not once a frame. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Moment, World } from '#model/world.ts';
 import { useLabState } from '#ui/use-lab.ts';
 

@@ -1,6 +1,6 @@
 /** The run on screen as SVG, PNG or an animated GIF, with a preview. */
 import { useCallback, useMemo, useState } from 'react';
-import { linkTo } from '#app/address.ts';
+import { linkTo } from '#app/address/address.ts';
 import { DialogFrame } from '#ui/dialogs/DialogFrame.tsx';
 import dialogs from '#ui/dialogs/dialogs.module.css';
 import { pageAddress } from '#ui/page-address.ts';

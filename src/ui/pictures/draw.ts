@@ -1,5 +1,5 @@
 /** Puts a picture together: for each run a column of heading, stage and time line, and under all the footer. */
-import { latestAt } from '#app/branch.ts';
+import { latestAt } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import type { Millis } from '#model/protocol.ts';
 import { clipped } from '#ui/stage/labels.ts';

@@ -1,7 +1,7 @@
 /** The page's own stage, mounted out of sight, so that any moment can be drawn while the run on screen stays where it is. */
 import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
 import type { Size } from '#ui/stage/layout.ts';

@@ -1,5 +1,5 @@
 /** The part of a run that a picture shows, and the times of an animation's frames. */
-import type { TimelineState } from '#app/timeline.ts';
+import type { TimelineState } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
 import { spanOf } from '#ui/timeline/viewport.ts';
 

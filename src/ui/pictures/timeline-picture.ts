@@ -1,8 +1,8 @@
 /** The time line as SVG: the page's painters, on a context that records. */
 import { Context } from 'svgcanvas';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
-import type { TimelineState } from '#app/timeline.ts';
+import type { TimelineState } from '#app/screen/timeline.ts';
 import { clipped } from '#ui/stage/labels.ts';
 import { matchesOf } from '#ui/timeline/filter.ts';
 import { placeFlags, type PlacedFlag } from '#ui/timeline/flag-places.ts';

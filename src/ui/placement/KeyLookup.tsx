@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { followKey, placement } from '#app/placement/placement-store.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Followed } from '#placement/lab/stats.ts';
-import { schemeNamed } from '#placement/schemes.ts';
+import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { placementWords, stepText } from '#placement/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLabState, useWords } from '#ui/use-lab.ts';

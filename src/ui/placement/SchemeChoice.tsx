@@ -2,7 +2,7 @@
 import { Check, X } from 'lucide-react';
 import type { Setting } from '#model/protocol.ts';
 import type { Pane } from '#placement/lab/plan.ts';
-import { SCHEMES, schemeNamed } from '#placement/schemes.ts';
+import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
 import { placementWords } from '#placement/strings/strings.ts';
 import { Citation } from '#ui/references/Citation.tsx';
 import { valueText } from '#ui/value-text.ts';

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { Lab } from '#app/lab.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import { labOnPage } from '#ui/lab-on-page.ts';
 import { openPartOf } from '#ui/open-part.ts';

@@ -1,7 +1,7 @@
 /** On a desk everything at once, in areas whose borders can be dragged and moved by arrow keys. */
 import { useEffect } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
-import { clusterOf } from '#app/plugin-view.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { LIMITS } from '#model/world.ts';
 import { useComparison } from '#ui/compare/use-comparison.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';

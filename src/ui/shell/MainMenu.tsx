@@ -1,7 +1,7 @@
 /** What is needed now and then: undo, files, the cluster's faults, how the lab looks and behaves. */
 import { Menu } from '@base-ui/react/menu';
 import { Ellipsis } from 'lucide-react';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import type { Preferences } from '#app/state.ts';
 import { inEachLanguage, LANGUAGES, type Language } from '#model/language.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';

@@ -2,7 +2,7 @@
 import { CircleAlert, X } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';

@@ -1,7 +1,7 @@
 /** What runs and on how many nodes: both can be chosen. Another protocol begins with its first lesson. */
 import { Menu } from '@base-ui/react/menu';
-import { openLesson } from '#app/open-scenario.ts';
-import { resized } from '#app/resize.ts';
+import { openLesson } from '#app/scenarios/open-scenario.ts';
+import { resized } from '#app/scenarios/resize.ts';
 import { LIMITS } from '#model/world.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { exerciseOn } from '#app/exercises/exercise-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
-import { beginLesson } from '#app/open-scenario.ts';
+import { beginLesson } from '#app/scenarios/open-scenario.ts';
 import { useInteractiveLessons } from '#ui/guide/use-interactive-scenarios.ts';
 import { guideWords } from '#ui/guide/strings/strings.ts';
 import { useLab, useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';

@@ -1,6 +1,6 @@
 /** The end of the top bar, which comes after the first picture: other branches, searches, the menu, and how to share. */
 import { GitBranch, GitCompare, Search, Share2 } from 'lucide-react';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { BranchMenu } from './BranchMenu.tsx';

@@ -1,6 +1,6 @@
 /** The top bar: what runs, its scenario, the transport, and the ways to share and compare. */
 import { ChevronDown, LayoutGrid } from 'lucide-react';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { Deferred } from '#ui/deferred.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { useLab, useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';

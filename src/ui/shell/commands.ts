@@ -1,10 +1,10 @@
 /**
  * All commands of the lab, once: the palette lists them, keys and buttons call them. What can be done to a selected
- * node, link or message stands in `#app/faults.ts` instead.
+ * node, link or message stands in `#app/faults/faults.ts` instead.
  */
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { activeLab } from '#app/compare/comparison-status.ts';
-import { requestOf } from '#app/faults.ts';
+import { requestOf } from '#app/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
 import { isRecording, momentOf, type LabState } from '#app/state.ts';
 import { goToFirstWrong, hasWrong } from '#ui/panels/clients/first-wrong.ts';

@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { Lab } from '#app/lab.ts';
-import { InPlaceHost } from '#hosts/in-place-host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { exhibits } from '#protocols/index.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import { App } from './App.tsx';

@@ -1,11 +1,11 @@
 /** Files: runs are saved by button; runs and histories are opened by button or by drop. */
-import { openFileText, sharedRun } from '#app/address.ts';
+import { openFileText, sharedRun } from '#app/address/address.ts';
 import { comparisonOf } from '#app/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { admitFile, textOfFile } from '#app/file-text.ts';
+import { admitFile, textOfFile } from '#app/files/file-text.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
-import { beginLesson } from '#app/open-scenario.ts';
+import { beginLesson } from '#app/scenarios/open-scenario.ts';
 import { appWords } from '#app/strings/strings.ts';
 import { TextError } from '#model/sentence.ts';
 import { followerOf } from '#ui/attach/use-live.ts';

@@ -2,7 +2,7 @@
  * Where a message is at a virtual time: a pure function of when it was sent, when it is due and what became of it. What
  * is held stands where it was held; what is lost travels to its end and fades there.
  */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { Millis } from '#model/protocol.ts';
 import { isStopped, linkId, type Link, type Loss, type Packet, type World } from '#model/world.ts';
 

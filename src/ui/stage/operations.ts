@@ -1,5 +1,5 @@
 /** What a client is doing: the operation that waits, else the last that returned. From the history, the same for every protocol. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 
 type Items<S> = S extends { readonly chunks: readonly (readonly (infer T)[])[] } ? T : never;

@@ -1,6 +1,6 @@
 /** What stands on the stage at the moment on screen, folded once a moment: places, looks, groups, flights and stops. */
 import { useMemo } from 'react';
-import { clusterOf } from '#app/plugin-view.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import { keyOf, type TabStop } from './stops.ts';
 import type { Millis } from '#model/protocol.ts';

@@ -1,5 +1,5 @@
 /** The servers as menus and dialogs name them, and which of them can still reach each other. */
-import { clusterOf } from '#app/plugin-view.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf } from '#app/state.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { useCatalogue, useLabState, useView, useWords } from '#ui/use-lab.ts';

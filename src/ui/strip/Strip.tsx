@@ -4,9 +4,9 @@
  */
 import { CircleX, Clock3, PauseCircle, ShieldCheck } from 'lucide-react';
 import { useMemo, useRef } from 'react';
-import { isAttached, type Branch } from '#app/branch.ts';
-import { clusterOf } from '#app/plugin-view.ts';
-import { idleLinesAt } from '#app/idle-lines.ts';
+import { isAttached, type Branch } from '#app/run/branch.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { idleLinesAt } from '#app/run/idle-lines.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { Deferred } from '#ui/deferred.tsx';
 import { LaterWordTips } from '#ui/glossary/LaterWordTips.tsx';

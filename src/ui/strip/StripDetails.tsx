@@ -1,6 +1,6 @@
 /** All that the strip knows, in its popover: nothing of it depends on the width of the screen. */
-import { isAttached } from '#app/branch.ts';
-import { idleLinesAt } from '#app/idle-lines.ts';
+import { isAttached } from '#app/run/branch.ts';
+import { idleLinesAt } from '#app/run/idle-lines.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { panelWords } from '#ui/panels/strings/strings.ts';

@@ -1,5 +1,5 @@
 /** Whether what clients saw can be explained; and the way to the first operation that cannot. */
-import { verdictAt } from '#app/verdict.ts';
+import { verdictAt } from '#app/verdicts/verdict.ts';
 import { goToFirstWrong } from '#ui/panels/clients/first-wrong.ts';
 import type { Now } from '#ui/panels/now.ts';
 import { useLab, useWords } from '#ui/use-lab.ts';

@@ -1,7 +1,7 @@
 /** The diagram's twin in words: every event a row, as many as the screen shows. Arrow keys step, as everywhere. */
 import { useEffect, useMemo, useRef } from 'react';
 import { VList, type VListHandle } from 'virtua';
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import type { View } from '#model/view.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';
 import { useCatalogue, useLab, useLabState, useTimeline, useView, useWords } from '#ui/use-lab.ts';

@@ -1,7 +1,7 @@
 /** What opens at a flag: each act of it, with the way there and another time for it. */
 import { Popover } from '@base-ui/react/popover';
 import { useState, type RefObject } from 'react';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import type { Flag } from './faults.ts';

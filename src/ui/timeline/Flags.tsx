@@ -13,8 +13,8 @@ import {
   type Ref,
   type RefObject,
 } from 'react';
-import type { Branch } from '#app/branch.ts';
-import { isAttached } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import type { Millis } from '#model/protocol.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import type { Diagram } from './diagram.ts';

@@ -1,6 +1,6 @@
 /** The frame of the diagram: canvas, handle, flags and tooltip, kept together by `Diagram`. */
 import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
-import { clusterOf } from '#app/plugin-view.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Drawn } from '#ui/glossary/word-at.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';

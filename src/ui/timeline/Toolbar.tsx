@@ -14,7 +14,7 @@ import {
   X,
 } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useTimeline, useWords } from '#ui/use-lab.ts';

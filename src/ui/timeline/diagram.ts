@@ -3,11 +3,11 @@
  * the window and to the pointer; React is asked for nothing while time runs.
  */
 import { select, zoom, zoomIdentity, type D3ZoomEvent, type ZoomBehavior } from 'd3';
-import { latestAt } from '#app/branch.ts';
+import { latestAt } from '#app/run/branch.ts';
 import type { Lab } from '#app/lab.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
-import type { Viewport } from '#app/timeline.ts';
+import type { Viewport } from '#app/screen/timeline.ts';
 import { magnificationOf } from '#ui/magnification.ts';
 import { endTime } from './commands.ts';
 import { matchesOf, type Matches } from './filter.ts';

@@ -1,5 +1,5 @@
 /** One event in words: what the table shows of a moment, and whether it fits the search. */
-import type { Branch } from '#app/branch.ts';
+import type { Branch } from '#app/run/branch.ts';
 import { timerText, type Catalogue } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';

@@ -1,7 +1,7 @@
 /** What lies under the pointer, and its description. */
 import type { Catalogue } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
-import { lostAt } from '#app/verdict.ts';
+import { lostAt } from '#app/verdicts/verdict.ts';
 import { laneAt, laneUnder } from './layout.ts';
 import { arrowsIn, type Drawn, type Line } from './paint-arrows.ts';
 import { barsIn, textOf } from './paint-bars.ts';

@@ -2,8 +2,8 @@
  * Clients' operations: bars from call to return with what was asked and answered. One that waits fades into the present,
  * one of unknown outcome is hatched and fades behind the moment when its client gave up.
  */
-import { guaranteeOf, type Branch } from '#app/branch.ts';
-import { lostAt } from '#app/verdict.ts';
+import { guaranteeOf, type Branch } from '#app/run/branch.ts';
+import { lostAt } from '#app/verdicts/verdict.ts';
 import { resultText } from '#model/result.ts';
 import { fading, hatch } from '#ui/canvas/strokes.ts';
 import type { TimelineWords } from './strings/types.ts';

@@ -1,5 +1,5 @@
 /** Over the clients' lanes: what was wrong with servers meanwhile, and an order of the operations as a line through their bars. */
-import { involvedIn, orderAt } from '#app/verdict.ts';
+import { involvedIn, orderAt } from '#app/verdicts/verdict.ts';
 import type { OpId } from '#model/protocol.ts';
 import { strokeOrder } from '#ui/canvas/strokes.ts';
 import { pointsOf } from '#ui/histories/order-line.ts';

@@ -1,7 +1,7 @@
 /** What the painters need for one frame, be it on the page or in a saved picture. */
-import { guaranteeOf } from '#app/branch.ts';
+import { guaranteeOf } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
-import { promiseWords } from '#app/verdict.ts';
+import { promiseWords } from '#app/verdicts/verdict.ts';
 import { windowOf, type Scene, type Sheet } from './scene.ts';
 import type { Tracks } from './tracks.ts';
 

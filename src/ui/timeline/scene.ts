@@ -1,6 +1,6 @@
 /** One frame's worth of all that the painters look at, and the few strokes that they share. */
 import type { LabState } from '#app/state.ts';
-import type { Viewport } from '#app/timeline.ts';
+import type { Viewport } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Layout } from './layout.ts';
 import type { Matches } from './filter.ts';

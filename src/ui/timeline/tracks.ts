@@ -2,8 +2,8 @@
  * What the diagram draws, folded from the moments of a branch as they come: lanes, arrows, bars, bands and flags, each
  * in the order of time. Growing by one moment costs the same at the end of a long run as at its beginning.
  */
-import { isAttached, type Branch } from '#app/branch.ts';
-import { clusterOf } from '#app/plugin-view.ts';
+import { isAttached, type Branch } from '#app/run/branch.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { CommandLanguage } from '#model/plugin.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Tone } from '#model/panels.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Viewport } from '#app/timeline.ts';
+import type { Viewport } from '#app/screen/timeline.ts';
 import { mergeNeighbours, laneAt, laneUnder, layoutOf, rowsFor, alongAndAcross } from './layout.ts';
 import { clamped, fitted, following, panned, pixelAt, SCALE, timeAt, zoomed } from './viewport.ts';
 

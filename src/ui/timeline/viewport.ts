@@ -1,5 +1,5 @@
 /** The window on virtual time: pure sums behind zoom, pan, fit and follow. Pixels are counted from the window's start. */
-import { FIRST_SCALE, type Viewport } from '#app/timeline.ts';
+import { FIRST_SCALE, type Viewport } from '#app/screen/timeline.ts';
 import type { Millis } from '#model/protocol.ts';
 
 export const SCALE = { least: 0.0001, first: FIRST_SCALE, most: 60 } as const;

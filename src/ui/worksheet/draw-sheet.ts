@@ -1,7 +1,7 @@
 /** The pictures of a sheet: the stopped run, what became of it, and the QR code. */
-import { beginning } from '#app/beginning.ts';
-import type { Branch } from '#app/branch.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { beginning } from '#app/run/beginning.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import type { Plan } from '#placement/lab/plan.ts';
 import { logsAmong } from '#ui/panels/logs/log-table.ts';

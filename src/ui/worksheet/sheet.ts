@@ -1,5 +1,5 @@
 /** What a worksheet says of one lesson or exercise. No answer is stored: each comes from playing the run. */
-import { cutAfter, firstBranch, type Branch } from '#app/branch.ts';
+import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
 import type { CourseLesson } from '#app/course/course.ts';
 import { answerKey, prepareLesson, type AnsweredQuestion } from '#app/course/prepare.ts';
 import { courseWords } from '#app/course/strings/strings.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { COURSE, courseLesson } from '#app/course/course.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { challengeNamed, encodeExercise, exerciseIn } from '#app/exercises/link.ts';
 import { exhibits } from '#protocols/index.ts';
 import { logsAmong } from '#ui/panels/logs/log-table.ts';

@@ -2,7 +2,7 @@
  * Keeps a page and `lab attach` in step. Whether the run goes on is the lab's state: pausing in any page stops the bus and
  * the programs, and every page that follows the run plays while it goes.
  */
-import { breaksAt, firstViolation } from '#app/branch.ts';
+import { breaksAt, firstViolation } from '#app/run/branch.ts';
 import { Lab } from '#app/lab.ts';
 import type { ScreenState } from '#app/state.ts';
 import { appWords } from '#app/strings/strings.ts';

@@ -1,5 +1,5 @@
 /** What a page knows of the live run that it follows, besides its moments. */
-import type { BranchId } from '#app/branch.ts';
+import type { BranchId } from '#app/run/branch.ts';
 import type { LiveStatus } from './wire.ts';
 
 export interface LiveState extends Omit<LiveStatus, 'now' | 'answered'> {

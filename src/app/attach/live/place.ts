@@ -1,5 +1,5 @@
 /** Where a page stood in a live run, kept for its tab: the run is the lab's, and a reloaded page is back where it was. */
-import type { BranchId } from '#app/branch.ts';
+import type { BranchId } from '#app/run/branch.ts';
 import type { Selection } from '#app/state.ts';
 import type { Follower } from './follower.ts';
 

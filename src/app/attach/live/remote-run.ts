@@ -2,9 +2,9 @@
  * A run that happens elsewhere, in `lab attach`. Its choices come from the lab's log, and the kernel in the page computes
  * the same worlds from them. Whatever would add a moment is sent to the lab as a command.
  */
-import { extend, firstViolation, forked, latestAt, nextBranchId, type Branch, type Stops } from '#app/branch.ts';
-import type { Outcome } from '#app/playback.ts';
-import { Run, type Advance } from '#app/run.ts';
+import { extend, firstViolation, forked, latestAt, nextBranchId, type Branch, type Stops } from '#app/run/branch.ts';
+import type { Outcome } from '#app/screen/playback.ts';
+import { Run, type Advance } from '#app/run/run.ts';
 import type { RunState } from '#app/state.ts';
 import { apply } from '#kernel/kernel.ts';
 import { refusal } from '#kernel/permits.ts';

@@ -6,7 +6,7 @@
 import type { Env, NodeId } from '#model/protocol.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';
 import { spread } from '#placement/replicas.ts';
-import { clockwise, ringOf, type Ring } from '#placement/ring.ts';
+import { clockwise, ringOf, type Ring } from '#placement/schemes/ring.ts';
 import type { Membership, Status } from './membership.ts';
 import { amount, racksIn } from './settings.ts';
 

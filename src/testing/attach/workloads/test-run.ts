@@ -1,7 +1,7 @@
 /** A run as `attach --test` makes it, of a program in place. Needs fake timers. */
-import { splitWords } from '#cli/attach/flags.ts';
-import { USUAL_NEMESES, type Nemesis } from '#cli/attach/faults/random.ts';
-import { Tester, type TestResult } from '#cli/attach/test-runs/test-run.ts';
+import { splitWords } from '#cli/commands/attach/flags.ts';
+import { USUAL_NEMESES, type Nemesis } from '#cli/commands/attach/faults/random.ts';
+import { Tester, type TestResult } from '#cli/commands/attach/test-runs/test-run.ts';
 import { inPlaceSetup, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
 
 /** `flags`: parted by spaces; `faults`: as after --faults. */

@@ -1,5 +1,5 @@
 /** The words of faults: what a hand can do, named by what it is done to. */
-import type { FaultId } from '#app/faults.ts';
+import type { FaultId } from '#app/faults/faults.ts';
 
 /** `names`: the nodes that are meant; for a link sender and receiver; for a server that an operator commands, also the command. */
 export type FaultLabel = (names: readonly string[]) => string;

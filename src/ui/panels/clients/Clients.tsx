@@ -2,8 +2,8 @@
 import { Check, CircleHelp, Clock3, X } from 'lucide-react';
 import { memo, useMemo } from 'react';
 import { Virtualizer } from 'virtua';
-import { guaranteeOf, isAttached } from '#app/branch.ts';
-import { lostAt } from '#app/verdict.ts';
+import { guaranteeOf, isAttached } from '#app/run/branch.ts';
+import { lostAt } from '#app/verdicts/verdict.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import type { NodeRecord } from '#model/world.ts';

@@ -1,6 +1,6 @@
 /** What an operation brought about between its call and its return, an event a line, each a way to it. */
 import { useMemo } from 'react';
-import { eventsInside } from '#app/verdict.ts';
+import { eventsInside } from '#app/verdicts/verdict.ts';
 import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
 import { measureWords } from '#ui/strings/strings.ts';
 import { nowOf, type Operation } from '#ui/panels/now.ts';

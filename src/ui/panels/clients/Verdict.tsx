@@ -4,8 +4,8 @@
  */
 import { CircleHelp, CircleX, Route, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import type { Branch } from '#app/branch.ts';
-import { convergenceAt, lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/verdict.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { convergenceAt, lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/verdicts/verdict.ts';
 import type { OpId } from '#model/protocol.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useLab, useLabState, useTimeline, useWords } from '#ui/use-lab.ts';
@@ -185,7 +185,7 @@ function Sequential({ branch, cursor }: { readonly branch: Branch; readonly curs
     let over = false;
     const timer = setTimeout(
       () =>
-        void import('#app/sequential.ts').then(({ sequentialAt }) => {
+        void import('#app/verdicts/sequential.ts').then(({ sequentialAt }) => {
           if (!over) setKnown(sequentialAt(branch, cursor));
         }),
       250,

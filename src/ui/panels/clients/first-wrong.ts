@@ -1,7 +1,7 @@
 /** The way to the first operation that no order explains: selected, with its return on screen. */
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
-import { verdictAt } from '#app/verdict.ts';
+import { verdictAt } from '#app/verdicts/verdict.ts';
 
 /** True if the run has one so far. */
 export function hasWrong({ branch }: LabState): boolean {

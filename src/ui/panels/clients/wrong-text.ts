@@ -1,5 +1,5 @@
 /** What the first wrong operation did, and what it would have done. */
-import type { WrongOperation } from '#app/verdict.ts';
+import type { WrongOperation } from '#app/verdicts/verdict.ts';
 import { resultText } from '#model/result.ts';
 import type { VerdictWords } from '#ui/panels/strings/types.ts';
 

@@ -2,7 +2,7 @@
  * The same run under another rule: the scenario on screen with one thing changed, and all choices made by hand, run
  * again to the same length. Stops at the first violation, because that is what the reader wants to see.
  */
-import { firstViolation } from '#app/branch.ts';
+import { firstViolation } from '#app/run/branch.ts';
 import { comparisonOf } from '#app/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';

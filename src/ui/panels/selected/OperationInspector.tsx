@@ -2,7 +2,7 @@
 import type { OpId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import { useLabState, useWords } from '#ui/use-lab.ts';
-import { verdictAt } from '#app/verdict.ts';
+import { verdictAt } from '#app/verdicts/verdict.ts';
 import { OperationEvents } from '#ui/panels/clients/OperationEvents.tsx';
 import { operationOf } from '#ui/panels/clients/operations.ts';
 import { wrongText } from '#ui/panels/clients/wrong-text.ts';

@@ -1,8 +1,8 @@
 /** What the event on screen did, which rule said so and where it stands in the paper, and what follows. */
 import { ArrowLeftToLine, ArrowRightToLine, CircleX } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { isAttached } from '#app/branch.ts';
-import { promiseWords, verdictAt } from '#app/verdict.ts';
+import { isAttached } from '#app/run/branch.ts';
+import { promiseWords, verdictAt } from '#app/verdicts/verdict.ts';
 import { operationsIn, ToOperations } from '#ui/panels/clients/ToOperations.tsx';
 import { wrongText } from '#ui/panels/clients/wrong-text.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';

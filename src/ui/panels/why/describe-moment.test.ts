@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { extend, firstBranch, type Branch } from '#app/branch.ts';
+import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';

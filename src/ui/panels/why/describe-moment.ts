@@ -2,7 +2,7 @@
  * What a moment did, in words: the choice, the rules that spoke, what was sent, what was lost. Pure, so that the card,
  * the live region and the tests say the same.
  */
-import { isAttached } from '#app/branch.ts';
+import { isAttached } from '#app/run/branch.ts';
 import { timerText, type Catalogue, type Exhibit } from '#model/plugin.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import type { View, Why } from '#model/view.ts';
@@ -11,7 +11,7 @@ import { markChanges } from '#ui/panels/selected/changed.ts';
 import type { Now } from '#ui/panels/now.ts';
 import type { WhyWords } from '#ui/panels/strings/why-types.ts';
 import { panelWords } from '#ui/panels/strings/strings.ts';
-import { viewOf } from '#app/plugin-view.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
 import type { ChoiceDescription } from '#app/choices/strings/types.ts';
 import type { Language } from '#model/language.ts';

@@ -1,0 +1,174 @@
+/**
+ * What a hand can do to a node, a link, a message, the cluster: one list each, from which menus, keys, the inspector
+ * and the palette are all made. `choice: null` opens a dialog; `refused` says why it cannot be done now.
+ */
+import { isolate } from '#kernel/partitions.ts';
+import type { Choice } from '#model/choice.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
+import type { LinkId } from '#model/ids.ts';
+import { endsOf, linkId, type Packet, type World } from '#model/world.ts';
+import { isAttached } from '#app/run/branch.ts';
+import { typeWord } from '#app/attach/live/wire.ts';
+import type { Dialog, LabState } from '#app/state.ts';
+import { isRecording, momentOf, refusalOf } from '#app/state.ts';
+
+export type FaultId =
+  | 'crash'
+  | 'powerFailure'
+  | 'restart'
+  | 'pause'
+  | 'resume'
+  | 'isolate'
+  | 'rejoin'
+  | 'fire'
+  | 'clock'
+  | 'request'
+  | 'operate'
+  | 'command'
+  | 'deliver'
+  | 'hold'
+  | 'release'
+  | 'holdType'
+  | 'releaseType'
+  | 'drop'
+  | 'duplicate'
+  | 'delay'
+  | 'cutBoth'
+  | 'cutOne'
+  | 'cutOther'
+  | 'mend'
+  | 'reset'
+  | 'holdLink'
+  | 'releaseLink'
+  | 'tuneLink'
+  | 'heal'
+  | 'partition'
+  | 'network';
+
+export interface Fault {
+  readonly id: FaultId;
+  /** The key that does it, once the thing is selected. */
+  readonly key: string | null;
+  /** `command`: of `lab attach`, in a live run. */
+  readonly does: { readonly choice: Choice } | { readonly dialog: Dialog } | { readonly command: string };
+  readonly refused: Refusal | null;
+}
+
+/** Makes faults that are a choice, as the world of the moment on screen allows it. */
+function acting(state: LabState): (id: FaultId, key: string | null, choice: Choice) => Fault {
+  return (id, key, choice) => ({ id, key, does: { choice }, refused: refusalOf(state, choice) });
+}
+
+function asking(state: LabState, id: FaultId, key: string | null, dialog: Dialog): Fault {
+  return { id, key, does: { dialog }, refused: isRecording(state) ? { kind: 'recording' } : null };
+}
+
+/** `timer`: which timer 'fire' means, usually the one drawn as the arc. */
+export function nodeFaults(state: LabState, node: NodeId): readonly Fault[] {
+  const { world } = momentOf(state);
+  const { exhibit } = state.branch;
+  const record = world.nodes[node];
+  if (record === undefined) return [];
+  const everybody = Object.keys(world.nodes);
+  const cuts = everybody
+    .flatMap((id) => [linkId(node, id), linkId(id, node)])
+    .filter((link) => world.links[link]?.cut === true);
+  const act = acting(state);
+  const { timer, acts = [] } = exhibit.views[state.language].node(record, node);
+  const faults: Fault[] = [];
+  if (record.status === 'down') faults.push(act('restart', 'r', { type: 'restart', node }));
+  else {
+    const lose = record.unsynced.length;
+    faults.push(act('crash', 'c', { type: 'crash', node }));
+    if (lose > 0) faults.push(act('powerFailure', 'u', { type: 'crash', node, lose }));
+    if (record.status === 'paused') faults.push(act('resume', 'p', { type: 'resume', node }));
+    else faults.push(act('pause', 'p', { type: 'pause', node }));
+    if (timer !== null && record.timers[timer] !== undefined)
+      faults.push(act('fire', 't', { type: 'fire', node, timer }));
+    const asks = state.branch.scenario.clients.includes(node) ? 'command' : 'operate';
+    for (const command of acts) faults.push(act(asks, null, { type: 'request', node, command }));
+  }
+  if (cuts.length > 0) faults.push(act('rejoin', 'i', { type: 'mend', links: cuts }));
+  else if (everybody.length > 1) faults.push(act('isolate', 'i', isolate(everybody, node)));
+  if (!isAttached(state)) faults.push(asking(state, 'clock', null, { type: 'clock', node }));
+  return [...faults, requestFault(state, node)];
+}
+
+function requestFault(state: LabState, node: NodeId): Fault {
+  const dialog = requestOf(state, node);
+  const fault = asking(state, 'request', 'q', dialog);
+  return dialog.client === '' ? { ...fault, refused: { kind: 'no-client' } } : fault;
+}
+
+/** What is asked of a client, or of a server by the first client that waits for nothing. `node` null: nobody is meant. */
+export function requestOf(state: LabState, node: NodeId | null): Extract<Dialog, { readonly type: 'request' }> {
+  const { branch, language } = state;
+  const { clients } = branch.scenario;
+  if (node !== null && clients.includes(node)) return { type: 'request', client: node, to: null };
+  const { nodes } = momentOf(state).world;
+  const view = branch.exhibit.views[language];
+  const idle = clients.find((id) => nodes[id]!.status === 'up' && view.node(nodes[id]!, id).tone !== 'blocked');
+  return { type: 'request', client: idle ?? clients[0] ?? '', to: node };
+}
+
+export function packetFaults(state: LabState, packet: Packet): readonly Fault[] {
+  const act = acting(state);
+  return [
+    act('deliver', 'Enter', { type: 'deliver', packet: packet.id }),
+    packet.held
+      ? act('release', 'h', { type: 'release', packet: packet.id })
+      : act('hold', 'h', { type: 'hold', packet: packet.id }),
+    ...typeFaults(state, packet),
+    asking(state, 'delay', null, { type: 'delay', packet: packet.id }),
+    act('duplicate', null, { type: 'duplicate', packet: packet.id }),
+    act('drop', 'Delete', { type: 'drop', packet: packet.id }),
+  ];
+}
+
+/** A program repeats what is not confirmed, so holding one message seldom withholds anything. */
+function typeFaults({ live }: LabState, { from, to, message }: Packet): readonly Fault[] {
+  if (live === undefined) return [];
+  const name = `${linkId(from, to)} ${typeWord((message as { readonly type: string }).type)}`;
+  const isHeld = live.standing.includes(`hold ${name}`);
+  const command = `${isHeld ? 'release' : 'hold'} ${name}`;
+  return [{ id: isHeld ? 'releaseType' : 'holdType', key: 't', does: { command }, refused: null }];
+}
+
+export function linkFaults(state: LabState, link: LinkId): readonly Fault[] {
+  const { world } = momentOf(state);
+  const [a, b] = endsOf(link);
+  const [there, back] = [linkId(a, b), linkId(b, a)];
+  const both = [there, back];
+  const act = acting(state);
+  const is = (id: LinkId, what: 'cut' | 'held') => world.links[id]?.[what] === true;
+  return [
+    ...(both.every((id) => is(id, 'cut')) ? [] : [act('cutBoth', 'x', { type: 'cut', links: both })]),
+    ...(is(there, 'cut') ? [] : [act('cutOne', 'f', { type: 'cut', links: [there] })]),
+    ...(is(back, 'cut') ? [] : [act('cutOther', 'b', { type: 'cut', links: [back] })]),
+    ...(both.some((id) => is(id, 'cut')) ? [act('mend', 'x', { type: 'mend', links: both })] : []),
+    both.some((id) => is(id, 'held'))
+      ? act('releaseLink', 'h', { type: 'releaseLink', links: both })
+      : act('holdLink', 'h', { type: 'holdLink', links: both }),
+    ...(isAttached(state) ? [] : [act('reset', 'z', { type: 'reset', links: both })]),
+    asking(state, 'tuneLink', null, { type: 'link', link }),
+  ];
+}
+
+export function clusterFaults(state: LabState): readonly Fault[] {
+  const { world } = momentOf(state);
+  return [
+    asking(state, 'partition', null, { type: 'partition' }),
+    {
+      id: 'heal',
+      key: null,
+      does: { choice: { type: 'heal' } },
+      refused: wounded(world) ? refusalOf(state, { type: 'heal' }) : { kind: 'nothing-to-heal' },
+    },
+    asking(state, 'network', null, { type: 'network' }),
+  ];
+}
+
+function wounded(world: World): boolean {
+  return Object.values(world.links).some((link) => link.cut || link.held);
+}

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { print } from '#model/text.ts';
+import exhibit from '#protocols/raft/index.ts';
+import { Lab } from '#app/lab.ts';
+import { typedLine } from './typed-line.ts';
+
+const { scenario } = exhibit.lessons.find(({ id }) => id === 'replication')!;
+const open = () =>
+  new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), exhibit, scenario, {});
+
+/** After the first election. */
+async function ledLab(): Promise<Lab> {
+  const lab = open();
+  await lab.openShared(
+    exhibit,
+    { trace: { version: 1, scenario, script: [], length: 60 }, position: 60, checksum: null },
+    null,
+  );
+  return lab;
+}
+
+test.each([
+  ['cut n1>n2', null, 'cut n1>n2'],
+  [' crash leader ', null, 'crash leader'],
+  ['500ms crash n1', 500, 'crash n1'],
+  ['2s partition n1,n2 | n3,n4,n5', 2000, 'partition n1,n2 | n3,n4,n5'],
+  ['500ms restart n1', 500, 'restart n1'],
+  ['request c1 put x 1', null, 'request c1 put x 1'],
+  ['loss 10%', null, 'loss 10%'],
+  ['heal', null, 'heal'],
+])('%s is a line of a plan', async (typed, at, choice) => {
+  const line = typedLine((await ledLab()).store.getState(), typed);
+  expect(line).toEqual({ at, choice: expect.anything() });
+  expect(print((line as { choice: Parameters<typeof print>[0] }).choice)).toBe(choice);
+});
+
+test.each([
+  ['crash n9', 'there is no node n9'],
+  ['500ms crash n9', 'there is no node n9'],
+  ['restart n1', 'n1 is up'],
+  ['cut n1>', "'n1>' is not a link; write n1>n2 (one way) or n1-n2 (both ways)"],
+  ['500ms loss 200%', "'200%' is not a share; write 10%"],
+])('%s is meant as one, and what is wrong is said', async (typed, why) => {
+  expect(typedLine((await ledLab()).store.getState(), typed)).toBe(why);
+});
+
+test('while nobody leads, nothing can be done to the leader', () => {
+  expect(typedLine(open().store.getState(), 'crash leader')).toBe('there is no leader');
+});
+
+test.each([
+  '',
+  'stale read',
+  'crash',
+  'crash recovery',
+  'restart this scenario',
+  '500',
+  '500ms',
+  'two leaders',
+  'plan',
+])('%j is sought', async (typed) => {
+  expect(typedLine((await ledLab()).store.getState(), typed)).toBe(null);
+});

@@ -1,0 +1,46 @@
+/** Typed text as a line of a plan: `cut n1>n2` is done at once, `500ms crash leader` at that time. */
+import { withLeaderName } from '#kernel/plan.ts';
+import { LEADER, type Choice } from '#model/choice.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
+import { TextError } from '#model/sentence.ts';
+import { isVerb, parse, parsePlanned } from '#model/text.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
+import { momentOf, refusalOf, type LabState } from '#app/state.ts';
+
+export interface TypedLine {
+  readonly choice: Choice;
+  /** null: now. */
+  readonly at: Millis | null;
+}
+
+/** A text: what keeps it from being carried out. null: it is no line of a plan. */
+export function typedLine(state: LabState, typed: string): TypedLine | string | null {
+  const line = typed.trim();
+  const [first = '', second = '', ...rest] = line.split(/\s+/);
+  const timed = /^\d+(\.\d+)?(ms|s)?$/.test(first) && isVerb(second);
+  if (!timed && !isVerb(first)) return null;
+  const read = readLine(state, line, timed);
+  // `crash recovery` is sought, `crash n9` is meant.
+  const meant = timed || /[\d>|#]/.test([second, ...rest].join(' ')) || second === LEADER;
+  return typeof read === 'string' && !meant ? null : read;
+}
+
+function readLine(state: LabState, line: string, timed: boolean): TypedLine | string | null {
+  try {
+    const [at, choice] = timed ? parsePlanned(line)! : [null, parse(line)];
+    if (choice.type === 'plan') return null;
+    const why = refused(state, choice);
+    // What a node will be like at another time is not known yet.
+    if (why !== null && (at === null || why.kind === 'no-node')) return explainRefusal(why, state.language);
+    return { at, choice };
+  } catch (error) {
+    if (error instanceof TextError) return error.said[state.language];
+    throw error;
+  }
+}
+
+function refused(state: LabState, choice: Choice): Refusal | null {
+  const { world } = momentOf(state);
+  return refusalOf(state, withLeaderName(state.exhibit.protocol, world, choice));
+}

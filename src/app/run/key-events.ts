@@ -1,0 +1,146 @@
+/**
+ * The events that are worth a stop: somebody acts on the run, something is decided, a law breaks; and what is new since
+ * somebody acted or a new leader decided something: another role, a node that is blocked or fails, a refusal, an answer to a
+ * client, a note that is worth it, the first message of its type. Judged only when somebody asks, and only around there, so
+ * that playing pays nothing and long runs cost no more than short ones.
+ */
+import { CATEGORY } from '#model/choice.ts';
+import { FIXED_LANGUAGE } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { View } from '#model/view.ts';
+import type { Moment, NodeRecord } from '#model/world.ts';
+import { firstViolation, type Branch, type Stops } from './branch.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
+
+/** After so many events at the latest everything is news again. */
+const STRETCH = 2_048;
+
+/** What has been judged of a branch: one piece, from a place at which everything was news. */
+interface Judged {
+  readonly from: number;
+  /** The first moment that is not judged yet. */
+  next: number;
+  readonly landmarks: number[];
+  readonly news: Set<string>;
+}
+
+const LEADS = 'leads';
+
+const judgements = new WeakMap<Branch, Judged>();
+
+export const landmarks: Stops = { after, before };
+
+function after(branch: Branch, seq: number): number | null {
+  const judged = judgedAround(branch, seq);
+  while ((judged.landmarks.at(-1) ?? 0) <= seq && judged.next < branch.moments.length) judgeNext(branch, judged);
+  return judged.landmarks.find((landmark) => landmark > seq) ?? null;
+}
+
+function before(branch: Branch, seq: number): number | null {
+  for (let end = seq; end > 0;) {
+    const judged = judgedAround(branch, end - 1);
+    while (judged.next < end) judgeNext(branch, judged);
+    const last = judged.landmarks.findLast((landmark) => landmark < end);
+    if (last !== undefined) return last;
+    end = judged.from;
+  }
+  return null;
+}
+
+/** Reaches back to where everything was news, at or before that moment. */
+function judgedAround(branch: Branch, seq: number): Judged {
+  const recent = judgements.get(branch);
+  if (recent !== undefined && recent.from <= seq && seq <= recent.next) return recent;
+  let from = seq;
+  while (from > 0 && !isNewStretch(branch, from)) from--;
+  const judged = { from, next: Math.max(1, from), landmarks: [], news: new Set<string>() };
+  judgements.set(branch, judged);
+  return judged;
+}
+
+function isNewStretch(branch: Branch, seq: number): boolean {
+  return seq % STRETCH === 0 || isAct(branch, seq);
+}
+
+function judgeNext(branch: Branch, judged: Judged): void {
+  const seq = judged.next++;
+  if (isNewStretch(branch, seq)) judged.news.clear();
+  const news = newsOf(branch, seq).filter((what) => !judged.news.has(what));
+  for (const what of news) judged.news.add(what);
+  const decided = decides(branch, seq);
+  const breaks = firstViolation(branch, seq - 1, seq) !== null;
+  if (news.length > 0 || decided || breaks || isAct(branch, seq)) judged.landmarks.push(seq);
+  if (decided && judged.news.has(LEADS)) judged.news.clear();
+}
+
+/** Done by hand or by the plan. */
+function isAct({ moments }: Branch, seq: number): boolean {
+  const [{ world: was }, { choice, world }] = [moments[seq - 1]!, moments[seq]!];
+  const acts = world.planned > was.planned || (choice !== null && CATEGORY[choice.type] !== 'step');
+  return acts && !isFirstStart(was, choice);
+}
+
+function isFirstStart({ nodes }: Moment['world'], choice: Moment['choice']): boolean {
+  return choice?.type === 'restart' && nodes[choice.node]?.boots === 0;
+}
+
+/** A slot that was not decided before. */
+function decides({ costs }: Branch, seq: number): boolean {
+  return costs[seq]!.decided > costs[seq - 1]!.decided;
+}
+
+function newsOf({ moments, scenario, exhibit }: Branch, seq: number): readonly string[] {
+  const { choice, node, effects, world } = moments[seq]!;
+  const was = moments[seq - 1]!.world;
+  if (node === null || isFirstStart(was, choice)) return [];
+  const view = viewOf(exhibit, FIXED_LANGUAGE);
+  const news: string[] = [];
+  if (scenario.servers.includes(node)) {
+    const [before, after] = [was.nodes[node]!, world.nodes[node]!].map((record) => roleOf(view, record, node));
+    if (before !== after) news.push(before === `${node} leading` ? `${node} led` : after!);
+  }
+  for (const effect of effects) {
+    if (effect.type === 'note' && exhibit.notes[effect.note]?.notable === true) news.push(effect.note);
+    if (effect.type === 'fact' && effect.fact.type === 'leads') news.push(LEADS, `${node} leads`);
+    if (effect.type === 'reply') news.push(`${node} ${effect.outcome}`);
+    if (effect.type !== 'send') continue;
+    const { type, answer, kind } = view.message(effect.message);
+    if (answer === 'no' && kind !== 'client') news.push(`no ${type}`);
+    if (firstUses(moments, seq).get(typeOf(effect.message)) === seq) news.push(type);
+  }
+  return news;
+}
+
+const roles = new WeakMap<NodeRecord, string>();
+
+/** Who leads is news each time that it is another, and so is who fails; of all other roles it is enough to see one server in them. */
+function roleOf(view: View, record: NodeRecord, node: NodeId): string {
+  const role = roles.get(record) ?? (record.status === 'down' ? 'down' : view.node(record, node).tone);
+  roles.set(record, role);
+  return role === 'leading' || role === 'down' ? `${node} ${role}` : role;
+}
+
+interface Uses {
+  read: number;
+  readonly first: Map<string, number>;
+}
+
+const uses = new WeakMap<readonly Moment[], Uses>();
+
+/** When a message of each type was first sent in a step that says why; heartbeats often say nothing. */
+function firstUses(moments: readonly Moment[], upTo: number): Uses['first'] {
+  const known = uses.get(moments) ?? { read: 0, first: new Map<string, number>() };
+  uses.set(moments, known);
+  for (; known.read <= upTo; known.read++) {
+    const { effects } = moments[known.read]!;
+    if (!effects.some(({ type }) => type === 'note')) continue;
+    for (const effect of effects)
+      if (effect.type === 'send' && !known.first.has(typeOf(effect.message)))
+        known.first.set(typeOf(effect.message), known.read);
+  }
+  return known.first;
+}
+
+function typeOf(message: unknown): string {
+  return (message as { readonly type: string }).type;
+}

@@ -1,0 +1,391 @@
+/**
+ * One history and its nodes. Knows no screen and no language, and is the only writer of its store. Its methods never
+ * overlap: the caller waits for one before it calls the next (`screen.ts`).
+ */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { HostErrorKind } from '#hosts/nodes/host.ts';
+import type { OpenedHost } from '#hosts/nodes/open-host.ts';
+import { begin } from '#kernel/begin.ts';
+import { commit } from '#kernel/commit.ts';
+import { withLeaderName } from '#kernel/plan.ts';
+import type { Next } from '#kernel/schedule.ts';
+import type { Choice } from '#model/choice.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import type { Millis, Protocol } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
+import { parse, print } from '#model/text.ts';
+import type { Scenario, Trace } from '#model/trace.ts';
+import { LIMITS } from '#model/world.ts';
+import { beginning } from './beginning.ts';
+import {
+  cutAfter,
+  extend,
+  firstBranch,
+  forked,
+  nextBranchId,
+  latestAt,
+  lawBrokenBy,
+  LOOK_AHEAD,
+  restingStatus,
+  stepFrom,
+  upcoming,
+  type Branch,
+  type BranchId,
+  type Stops,
+} from './branch.ts';
+import { Nodes } from './nodes.ts';
+import type { Outcome } from '#app/screen/playback.ts';
+import { checkGuarantee, needsCheck } from '#app/verdicts/guarantee.ts';
+import type { Shared } from '#app/share/shared.ts';
+import type { Flaw } from '#app/share/strings/load-error.ts';
+import { refusalOf, type RunState, type Selection } from '#app/state.ts';
+import type { Waypoint } from './waypoint.ts';
+import { WholeRun } from '#app/verdicts/whole-run.ts';
+
+/** Opens a host for so many nodes of a protocol; falls back by itself and says why. */
+export type OpenHost = (protocol: Protocol, nodes: number) => Promise<OpenedHost>;
+
+/** Longest stretch of events before the screen is updated, real ms. */
+const SLICE = 10;
+/**
+ * The same where time runs faster than workers can answer: every answer is a task of its own, so nothing is held up, and
+ * a screen that is drawn more often would take the time that the events need.
+ */
+const RUSH = 100;
+
+export interface Advance {
+  /** Whether the run is to stand still at a moment that has just come. */
+  readonly stop: (branch: Branch, seq: number) => boolean;
+  /** Time runs faster than workers can answer. */
+  readonly rushing: boolean;
+}
+
+/** What becomes of a run besides what its store says. */
+export interface RunEvents {
+  /** Another run has taken its place. `before`: the scenario that was. */
+  replaced(before: Scenario): void;
+  /** Its nodes were lost, and others live in place of them. */
+  hostLost(why: HostErrorKind): void;
+}
+
+type Named = Pick<RunState, 'lesson' | 'about' | 'law'>;
+
+const WITHOUT_STOP: Advance = { stop: () => false, rushing: false };
+
+export class Run {
+  readonly store: StoreApi<RunState>;
+  readonly openHost: OpenHost;
+  private readonly events: RunEvents;
+  private readonly nodes: Nodes;
+  private past: Waypoint[] = [];
+  private future: Waypoint[] = [];
+  private disposed = false;
+  private readonly whole = new WholeRun();
+
+  /** Stands at the beginning, in place; `open` and `openShared` bring nodes of their own. */
+  constructor(openHost: OpenHost, exhibit: Exhibit, scenario: Scenario, lesson: string | null, events: RunEvents) {
+    this.openHost = openHost;
+    this.events = events;
+    this.nodes = new Nodes(exhibit.protocol, (why) => {
+      this.store.setState({ host: { kind: 'in-place', reason: why, living: this.nodes.living() } });
+      events.hostLost(why);
+    });
+    this.store = createStore(() => beginning(exhibit, scenario, lesson));
+  }
+
+  // Time
+
+  /** Brings the run up to virtual time `until`, as far as a slice of real time reaches. In the past it only travels. */
+  async advance(until: Millis, { stop, rushing }: Advance = WITHOUT_STOP): Promise<Outcome> {
+    const { branch, cursor } = this.store.getState();
+    const deadline = performance.now() + (rushing && !this.nodes.answerAtOnce ? RUSH : SLICE);
+    const travelled = latestAt(branch, until, cursor);
+    for (let seq = cursor + 1; seq <= travelled; seq++)
+      if (stop(branch, seq)) return this.show(seq, branch.moments[seq]!.world.now, 'stopped');
+    // Flat out there is no time between moments.
+    const time = Number.isFinite(until) ? until : branch.moments[travelled]!.world.now;
+    if (travelled < branch.moments.length - 1) return this.show(travelled, time, 'advanced');
+    return this.live(branch, until, deadline, stop);
+  }
+
+  /** At the head: asks the host to live on, one moment after another. */
+  private async live(branch: Branch, until: Millis, deadline: number, stop: Advance['stop']): Promise<Outcome> {
+    for (;;) {
+      const { world } = branch.moments.at(-1)!;
+      const next = upcoming(branch);
+      if (next === null) return this.show(world.seq, Math.max(world.now, this.store.getState().time), 'stuck');
+      if (next[0] > until) return this.show(world.seq, until, 'advanced');
+      if (branch.moments.length > LIMITS.moments) return this.show(world.seq, world.now, 'limit');
+      await this.happen(branch, next);
+      if (stop(branch, world.seq + 1)) return this.show(world.seq + 1, next[0], 'stopped');
+      if (performance.now() > deadline) return this.show(world.seq + 1, Math.min(until, next[0]), 'advanced');
+    }
+  }
+
+  /** One event on: travels if the next moment is known, else lives it. */
+  async step(): Promise<Outcome> {
+    const { branch, cursor } = this.store.getState();
+    if (cursor < branch.moments.length - 1) return this.seek(stepFrom(branch, cursor, 1));
+    const next = upcoming(branch);
+    if (next === null) return this.show(cursor, this.store.getState().time, 'stuck');
+    if (branch.moments.length > LIMITS.moments) return 'limit';
+    const violated = await this.happen(branch, next);
+    return this.show(cursor + 1, next[0], violated ? 'stopped' : 'advanced');
+  }
+
+  /** On to the next stop, living until there is one, or back to the last. stuck: none comes soon, all is as it was. */
+  async leap(direction: 1 | -1, { after, before }: Stops): Promise<Outcome> {
+    const here = this.waypoint();
+    const { branch, length, cursor } = here;
+    if (direction === -1) return this.seek(before(branch, cursor) ?? 0);
+    let stop = after(branch, cursor);
+    while (stop === null && branch.moments.length < length + LOOK_AHEAD) {
+      const next = upcoming(branch);
+      if (next === null) break;
+      if (branch.moments.length > LIMITS.moments) return 'limit';
+      await this.happen(branch, next);
+      stop = after(branch, cursor);
+    }
+    if (stop !== null) return this.seek(stop);
+    this.restore(here);
+    return 'stuck';
+  }
+
+  /** Travels to a moment of this branch, and within it to a time before the next one. */
+  seek(cursor: number, time?: Millis): Outcome {
+    const { branch } = this.store.getState();
+    const index = Math.max(0, Math.min(branch.moments.length - 1, cursor));
+    const { now } = branch.moments[index]!.world;
+    const next = branch.moments[index + 1]?.world.now ?? now;
+    return this.show(index, time === undefined ? now : Math.max(now, Math.min(time, next)), 'advanced');
+  }
+
+  /** To a virtual time, back or on, however long that takes. Time also passes where nothing more happens. */
+  async reach(time: Millis): Promise<Outcome> {
+    const { branch } = this.store.getState();
+    if (time <= branch.moments.at(-1)!.world.now) return this.show(latestAt(branch, time), time, 'advanced');
+    let outcome = await this.advance(time);
+    while (outcome === 'advanced' && (this.store.getState().time < time || this.nextEvent() <= time))
+      outcome = await this.advance(time);
+    return outcome === 'stuck' ? this.show(branch.moments.length - 1, time, outcome) : outcome;
+  }
+
+  /** When the next event happens, as far as it is known; Infinity: never. */
+  nextEvent(): Millis {
+    const { branch, cursor } = this.store.getState();
+    const known = branch.moments[cursor + 1]?.world.now;
+    return known ?? upcoming(branch)?.[0] ?? Infinity;
+  }
+
+  // Acts
+
+  /**
+   * A hand acts at the moment on screen, or later while nothing happens. In the past this begins a branch and keeps the
+   * future that was. Returns why it could not.
+   */
+  async choose(wanted: Choice, when?: Millis): Promise<Refusal | null> {
+    const { branch, cursor, time } = this.store.getState();
+    const { world } = branch.moments[cursor]!;
+    const { protocol } = branch.exhibit;
+    // As it will be read from a link: what is finer than the text can say never happens.
+    const choice = withLeaderName(protocol, world, parse(print(wanted)));
+    const why = refusalOf(this.store.getState(), choice);
+    if (why !== null) return why;
+    this.remember();
+    const at = Math.max(world.now, Math.floor(when ?? time));
+    const target = cursor < branch.moments.length - 1 ? this.fork(branch, cursor, print(choice)) : branch;
+    target.script.push([cursor, at, choice]);
+    await this.happen(target, [at, choice]);
+    this.show(cursor + 1, target.moments.at(-1)!.world.now, 'advanced');
+    return null;
+  }
+
+  private fork(branch: Branch, cursor: number, name: string): Branch {
+    const { branches } = this.store.getState();
+    const fork = forked(branch, nextBranchId(branches), name, cursor);
+    this.store.setState({
+      branches: [...branches, fork],
+      branch: fork,
+      branchId: fork.id,
+      length: fork.moments.length,
+    });
+    return fork;
+  }
+
+  /** The one place where a moment comes to be. */
+  private async happen(branch: Branch, [at, choice]: Next): Promise<boolean> {
+    const { scenario, exhibit, moments } = branch;
+    const begun = begin(exhibit.protocol, scenario, moments.at(-1)!.world, choice, at);
+    const moment = commit(begun, begun.call === null ? null : await this.nodes.answer(branch, begun));
+    const violated = extend(branch, moment);
+    this.nodes.settle(branch);
+    return (needsCheck(branch) && (await checkGuarantee(branch))) || violated;
+  }
+
+  /** What the scenario still plans will not happen: from here on only the reader acts. */
+  dropPlan(): void {
+    const { branch, branches, cursor } = this.store.getState();
+    const { scenario, moments } = branch;
+    const { planned } = moments[cursor]!.world;
+    if (cursor < moments.length - 1 || planned >= scenario.plan.length) return;
+    const bare = { ...branch, scenario: { ...scenario, plan: scenario.plan.slice(0, planned) } };
+    this.store.setState({ branch: bare, branches: branches.map((other) => (other === branch ? bare : other)) });
+  }
+
+  select(selection: Selection): void {
+    this.store.setState({ selection });
+  }
+
+  // Branches
+
+  /** Shows another branch of this run, at its newest moment. */
+  openBranch(id: BranchId): void {
+    const branch = this.store.getState().branches.find((other) => other.id === id);
+    if (branch !== undefined) this.enter(branch);
+  }
+
+  renameBranch(id: BranchId, name: string): void {
+    const { branches, branch } = this.store.getState();
+    const renamed = branches.map((other) => (other.id === id ? { ...other, name } : other));
+    this.store.setState({ branches: renamed, branch: renamed.find((other) => other.id === branch.id) ?? branch });
+  }
+
+  /** Moves a choice made by hand or planned (at moment `seq`) to another virtual time, as a branch of its own. */
+  async reschedule(seq: number, to: Millis, nameOf: (what: string) => string): Promise<void> {
+    const { branch, branches } = this.store.getState();
+    const { rescheduled } = await import('./reschedule.ts');
+    const moved = rescheduled(branch, seq, to);
+    if (moved === null) return;
+    const trace: Trace = { version: 1, scenario: moved.scenario, script: moved.script, length: LIMITS.moments };
+    const { branch: fresh } = await this.built(
+      branch.exhibit,
+      { trace, position: 0, checksum: null },
+      branch.moments.at(-1)!.world.now,
+    );
+    const parent = { branch: branch.id, seq: Math.min(moved.from, fresh.moments.length - 1) };
+    this.enter({ ...fresh, id: nextBranchId(branches), name: nameOf(moved.what), parent });
+  }
+
+  /** Shows a branch at its newest moment; a new one is added to the others. */
+  enter(branch: Branch): void {
+    const { branches } = this.store.getState();
+    const known = branches.some(({ id }) => id === branch.id);
+    this.remember();
+    const cursor = branch.moments.length - 1;
+    this.show(cursor, branch.moments[cursor]!.world.now, 'advanced', {
+      branches: known ? branches : [...branches, branch],
+      branch,
+      branchId: branch.id,
+    });
+  }
+
+  undo(): void {
+    this.travel(this.past, this.future);
+  }
+
+  redo(): void {
+    this.travel(this.future, this.past);
+  }
+
+  private travel(from: Waypoint[], to: Waypoint[]): void {
+    const target = from.pop();
+    if (target === undefined) return;
+    to.push(this.waypoint());
+    this.restore(target);
+  }
+
+  private restore({ branches: all, branch, length, cursor, time }: Waypoint): void {
+    const whole = branch.moments.length > length ? cutAfter(branch, length - 1) : branch;
+    const branches = all.map((other) => (other.id === whole.id ? whole : other));
+    this.show(cursor, time, 'advanced', { branches, branch: whole, branchId: whole.id });
+  }
+
+  /** What is done next can be undone. */
+  protected remember(): void {
+    this.past.push(this.waypoint());
+    this.future = [];
+  }
+
+  private waypoint(): Waypoint {
+    const { branches, branch, cursor, time } = this.store.getState();
+    return { branches, branch, length: branch.moments.length, cursor, time };
+  }
+
+  // Other runs in its place
+
+  /** Begins a scenario; `lesson`: whose it is, for the picker. */
+  open(exhibit: Exhibit, scenario: Scenario, lesson: string | null): Promise<void> {
+    const now = this.store.getState();
+    const about = scenario === now.branch.scenario ? now.about : '';
+    return this.replace(firstBranch(exhibit, scenario), 0, { lesson, about, law: lawBrokenBy(exhibit, lesson) });
+  }
+
+  /** Replays a run and shows it where it was shared. Returns why it could not be replayed whole, if it could not. */
+  async openShared(exhibit: Exhibit, shared: Shared, lesson: string | null): Promise<Flaw | null> {
+    const { position, about = '' } = shared;
+    const { branch, flaw } = await this.built(exhibit, shared);
+    await this.replace(branch, Math.min(position, branch.moments.length - 1), { lesson, about, law: null });
+    return flaw;
+  }
+
+  private async built(exhibit: Exhibit, shared: Shared, until?: Millis) {
+    this.store.setState({ progress: 0 });
+    try {
+      const { replayInSlices } = await import('./replay-in-slices.ts');
+      return await replayInSlices(exhibit, shared, (progress) => this.store.setState({ progress }), until);
+    } finally {
+      this.store.setState({ progress: null });
+    }
+  }
+
+  /** Undo does not reach across. It gets nodes of its own before anything happens in it. */
+  private async replace(branch: Branch, cursor: number, named: Named): Promise<void> {
+    const { exhibit, scenario } = branch;
+    const before = this.store.getState().branches[0]!.scenario;
+    this.past = [];
+    this.future = [];
+    this.show(cursor, branch.moments[cursor]!.world.now, 'advanced', {
+      exhibit,
+      ...named,
+      branches: [branch],
+      branch,
+      branchId: branch.id,
+      selection: null,
+    });
+    this.events.replaced(before);
+    const { host, fallback } = await this.openHost(exhibit.protocol, scenario.servers.length + scenario.clients.length);
+    if (this.disposed) return host.dispose();
+    this.nodes.moveTo(host);
+    this.store.setState({ host: { kind: host.kind, reason: fallback?.why ?? null, living: host.living() } });
+  }
+
+  /** The branch on screen, as far as it has been computed. */
+  trace(): Trace {
+    const { scenario, script, moments } = this.store.getState().branch;
+    return { version: 1, scenario, script: [...script], length: moments.length - 1 };
+  }
+
+  dispose(): void {
+    this.disposed = true;
+    this.nodes.dispose();
+    this.whole.stop();
+  }
+
+  /** Puts a moment on the screen, of another branch if `change` has one: nobody ever sees a branch with a foreign cursor. */
+  protected show(cursor: number, time: Millis, outcome: Outcome, change: Partial<RunState> = {}): Outcome {
+    const { branch, host } = { ...this.store.getState(), ...change };
+    const living = this.nodes.living();
+    this.store.setState({
+      ...change,
+      cursor,
+      time,
+      length: branch.moments.length,
+      rest: restingStatus(branch, cursor, outcome === 'stuck'),
+      undoable: this.past.length,
+      redoable: this.future.length,
+      host: living.join() === host.living.join() ? host : { ...host, living },
+    });
+    this.whole.follow(this.store);
+    return outcome;
+  }
+}

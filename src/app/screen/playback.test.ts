@@ -1,0 +1,153 @@
+/** Whatever is pressed while a frame is in progress, the lab plays exactly when the last command was to play. */
+import { createActor, fromPromise } from 'xstate';
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Host } from '#hosts/nodes/host.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import exhibit from '#protocols/raft/index.ts';
+import { Lab } from '#app/lab.ts';
+import { playback, type Mode, type Outcome } from './playback.ts';
+
+afterEach(() => vi.unstubAllGlobals());
+
+const INPUTS = ['play', 'pause', 'toggle', 'act', 'frame', 'advanced', 'stopped'] as const;
+type Input = (typeof INPUTS)[number];
+
+function sequences(length: number): Input[][] {
+  return length === 0 ? [[]] : sequences(length - 1).flatMap((before) => INPUTS.map((input) => [...before, input]));
+}
+
+/** A screen that answers on demand. */
+const session = { mode: 'paused' as Mode, frames: 0, answer: null as ((outcome: Outcome) => void) | null };
+
+const chart = playback.provide({
+  actors: {
+    advance: fromPromise<Outcome, number>(() => {
+      if (session.answer !== null) throw new Error('two frames at a time');
+      session.frames += 1;
+      return new Promise((resolve) => (session.answer = resolve));
+    }),
+  },
+  actions: {
+    entered: (_, mode) => void (session.mode = mode),
+    failed: (_, { error }) => {
+      throw error;
+    },
+  },
+});
+
+/** Resolves when the chart has received it, a few microtasks later. */
+async function finish(outcome: Outcome): Promise<void> {
+  const { answer } = session;
+  session.answer = null;
+  answer?.(outcome);
+  await new Promise((resolve) => queueMicrotask(() => queueMicrotask(() => queueMicrotask(() => resolve(null)))));
+}
+
+test(
+  'every sequence of four inputs during a slow frame leads where the last wish points',
+  { tags: 'slow' },
+  async () => {
+    for (const inputs of sequences(4)) {
+      Object.assign(session, { frames: 0, answer: null });
+      const actor = createActor(chart).start();
+      actor.send({ type: 'play' });
+      actor.send({ type: 'frame', elapsed: 16 });
+      let [playing, frame, outdated] = [true, true, false];
+      for (const input of inputs) {
+        if (input === 'advanced' || input === 'stopped') {
+          await finish(input);
+          // A law that broke ends playing, unless the user has gone elsewhere since.
+          if (frame && input === 'stopped' && !outdated) playing = false;
+          frame = false;
+        } else {
+          actor.send(input === 'frame' ? { type: 'frame', elapsed: 16 } : { type: input });
+          if (input === 'frame' && playing && !frame) [frame, outdated] = [true, false];
+          if (input === 'act') outdated = true;
+          if (input === 'play') playing = true;
+          if (input === 'pause' || input === 'act') playing = false;
+          if (input === 'toggle') playing = !playing;
+        }
+        if ((session.mode === 'playing') !== playing)
+          expect.fail(`${inputs.join(', ')}: ${session.mode} after ${input}`);
+      }
+      // Once the session has answered, the next frame is asked for exactly when the lab plays.
+      await finish('advanced');
+      const before = session.frames;
+      actor.send({ type: 'frame', elapsed: 16 });
+      if (session.frames - before !== (playing ? 1 : 0)) expect.fail(`${inputs.join(', ')}: the next frame is wrong`);
+      actor.stop();
+    }
+  },
+);
+
+/** A lab whose nodes answer on demand, and a clock that is advanced by hand. */
+async function slowLab() {
+  const ticks: FrameRequestCallback[] = [];
+  vi.stubGlobal('requestAnimationFrame', (tick: FrameRequestCallback) => ticks.push(tick));
+  const answers: ((failure?: Error) => void)[] = [];
+  const host = new InPlaceHost(exhibit.protocol);
+  const slow: Host = {
+    kind: 'in-place',
+    living: () => [],
+    resume: async () => undefined,
+    settle: () => undefined,
+    dispose: () => undefined,
+    execute: (call, world) =>
+      new Promise((resolve, reject) =>
+        answers.push((failure) => (failure === undefined ? resolve(host.execute(call, world)) : reject(failure))),
+      ),
+  };
+  const { scenario, id } = exhibit.lessons[0]!;
+  const lab = new Lab(async () => ({ host: slow, fallback: null }), exhibit, scenario, {});
+  await lab.open(exhibit, scenario, id);
+  lab.setSpeed(Infinity);
+  let now = 0;
+  const tick = () => ticks.splice(0).forEach((call) => call((now += 20)));
+  return { lab, tick, ticks, answers, cursor: () => lab.store.getState().cursor };
+}
+
+test.each([
+  ['pause, play', (lab: Lab) => [lab.pause(), lab.play()]],
+  ['Space twice', (lab: Lab) => [lab.toggle(), lab.toggle()]],
+  ['a step, then play', (lab: Lab) => [lab.step(-1), lab.play()]],
+])('%s while the nodes are slow: the run goes on', async (_, press) => {
+  const { lab, tick, ticks, answers, cursor } = await slowLab();
+  lab.play();
+  tick();
+  await vi.waitFor(() => expect(answers).toHaveLength(1));
+  press(lab);
+  expect(ticks, 'one clock').toHaveLength(1);
+  // All requests are answered at once from now on; the clock goes on.
+  await vi.waitFor(
+    () => {
+      tick();
+      answers.splice(0).forEach((answer) => answer());
+      expect(cursor()).toBeGreaterThan(10);
+    },
+    { interval: 1 },
+  );
+  expect(lab.store.getState().status).toBe('playing');
+  lab.dispose();
+});
+
+test('a frame that fails is told, and the lab goes on from the last good moment', async () => {
+  const { lab, tick, answers, cursor } = await slowLab();
+  lab.play();
+  tick();
+  await vi.waitFor(() => expect(answers).toHaveLength(1));
+  answers.pop()!(new Error('out of order'));
+  await vi.waitFor(() =>
+    expect(lab.store.getState()).toMatchObject({ status: 'broken', problem: { detail: 'out of order' } }),
+  );
+  lab.recover();
+  lab.play();
+  await vi.waitFor(
+    () => {
+      tick();
+      answers.splice(0).forEach((answer) => answer());
+      expect(cursor()).toBeGreaterThan(3);
+    },
+    { interval: 1 },
+  );
+  lab.dispose();
+});

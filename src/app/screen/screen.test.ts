@@ -1,0 +1,177 @@
+/** Two protocols side by side: two runs, two time lines, one clock. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { parse, parsePlan } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import paxos from '#protocols/paxos/index.ts';
+import raft from '#protocols/raft/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import { Lab } from '#app/lab.ts';
+import type { OpenHost } from '#app/run/run.ts';
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+const replication = raft.lessons.find(({ id }) => id === 'replication')!.scenario;
+/** Its clients ask without end. */
+const lasting = twoPhase.lessons.find(({ id }) => id === 'transactions')!.scenario;
+
+const openHost: OpenHost = async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null });
+
+/** Labs on one screen, and its frames, 20 ms apart. */
+async function sideBySide(...runs: readonly (readonly [Exhibit, Scenario?])[]) {
+  const ticks: FrameRequestCallback[] = [];
+  vi.stubGlobal('requestAnimationFrame', (tick: FrameRequestCallback) => ticks.push(tick));
+  const labs: Lab[] = [];
+  for (const [exhibit, scenario = exhibit.lessons[0]!.scenario] of runs) {
+    const lab: Lab = new Lab(openHost, exhibit, scenario, {}, labs[0]?.screen);
+    labs.push(lab);
+    await lab.open(exhibit, scenario, null);
+  }
+  let now = 0;
+  const frame = () => ticks.splice(0).forEach((tick) => tick((now += 20)));
+  const playUntil = (check: () => void) =>
+    vi.waitFor(
+      () => {
+        frame();
+        check();
+      },
+      { interval: 0, timeout: 10_000 },
+    );
+  return { labs: labs as [Lab, Lab], ticks, playUntil };
+}
+
+const at = (lab: Lab) => lab.store.getState();
+/** However busy the machine is. */
+const soon = (check: () => void) => vi.waitFor(check, { interval: 1, timeout: 10_000 });
+
+test('both play to the same virtual time, with one clock and one pause', async () => {
+  const {
+    labs: [left, right],
+    ticks,
+    playUntil,
+  } = await sideBySide([raft, replication], [twoPhase, lasting]);
+  left.setSpeed(1);
+  right.play();
+  expect(ticks, 'one clock').toHaveLength(1);
+  await playUntil(() => expect(at(left).time).toBeGreaterThan(500));
+  left.pause();
+  await soon(() => expect(at(left).time).toBe(at(right).time));
+  for (const lab of [left, right]) expect(at(lab)).toMatchObject({ status: 'paused', speed: 1 });
+  expect(at(left).exhibit.protocol.name).toBe('raft');
+  expect(at(right).exhibit.protocol.name).toBe('two-phase');
+  expect([at(left).cursor, at(right).cursor].every((cursor) => cursor > 20)).toBe(true);
+});
+
+test('a pause leaves both at one time, though one of them is slower', async () => {
+  const {
+    labs: [left, right],
+    playUntil,
+  } = await sideBySide([raft], [twoPhase, lasting]);
+  let clock = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (clock += 4));
+  left.setSpeed(1);
+  left.play();
+  await playUntil(() => expect(at(left).time).not.toBe(at(right).time));
+  left.pause();
+  await soon(() => expect(at(left).time).toBe(at(right).time));
+});
+
+test('what is taken by hand to another time takes the other with it; what is done to one is done to that one', async () => {
+  const {
+    labs: [left, right],
+  } = await sideBySide([raft], [twoPhase, lasting]);
+  for (let i = 0; i < 60; i++) left.step(1);
+  await soon(() => expect(at(left).cursor).toBe(60));
+  await soon(() => expect(at(right).time).toBe(at(left).time));
+  const known = at(right).length;
+  left.seek(30);
+  await soon(() => expect(at(left).cursor).toBe(30));
+  await soon(() => expect(at(right).time).toBe(at(left).time));
+  expect(at(right)).toMatchObject({ length: known });
+  expect(at(right).branch.moments[at(right).cursor]!.world.now).toBeLessThanOrEqual(at(left).time);
+
+  expect(await left.choose(parse('crash n1'))).toBe(true);
+  left.select({ type: 'node', node: 'n1' });
+  left.timeline.setState({ markers: [7] });
+  expect(at(right)).toMatchObject({ selection: null, undoable: 0, branches: [{ script: [] }] });
+  expect(right.timeline.getState().markers).toEqual([]);
+});
+
+test('a law that breaks in one stops both; one that has nothing more to do does not hold up the other', async () => {
+  const broken = raft.lessons.find(({ breaks }) => breaks !== null)!.scenario;
+  const idle: Scenario = { ...twoPhase.lessons[0]!.scenario, plan: parsePlan('') };
+  const {
+    labs: [left, right],
+    playUntil,
+  } = await sideBySide([raft, broken], [twoPhase, idle]);
+  left.setSpeed(20);
+  left.play();
+  await playUntil(() => expect(at(left).status).toBe('violated'));
+  expect(at(right).status).not.toBe('playing');
+});
+
+test('a scenario stops at the law that it is about; the same run as a link, or as a scenario of one’s own, at each', async () => {
+  const { id, scenario, breaks } = paxos.lessons.find((lesson) => lesson.id === 'amnesia')!;
+  const {
+    labs: [lab],
+    playUntil,
+  } = await sideBySide([paxos, scenario]);
+  const stops = async (count: number): Promise<readonly string[]> => {
+    const laws: string[] = [];
+    while (laws.length < count) {
+      lab.play();
+      await playUntil(() => expect(at(lab).status).toBe('violated'));
+      const { branch, cursor } = at(lab);
+      laws.push(branch.judgements[cursor]!.broken.at(-1)!.law);
+    }
+    return laws;
+  };
+  lab.setSpeed(20);
+  const each = ['MsgInv', 'PromiseMonotone', 'VotesSafe', 'Agreement'];
+  expect(await stops(4)).toEqual(each);
+  const trace = { version: 1 as const, scenario, script: [], length: 5 };
+  await lab.openShared(paxos, { trace, position: 5, checksum: null }, id);
+  expect(await stops(4)).toEqual(each);
+  await lab.open(paxos, scenario, id);
+  expect(await stops(1)).toEqual([breaks]);
+  expect(
+    at(lab)
+      .branch.judgements.at(-1)!
+      .broken.map(({ law }) => law),
+  ).toEqual(each);
+});
+
+test('when one is gone the other plays on', async () => {
+  const {
+    labs: [left, right],
+    playUntil,
+  } = await sideBySide([raft], [raft]);
+  right.play();
+  left.dispose();
+  right.setSpeed(1);
+  await playUntil(() => expect(at(right).cursor).toBeGreaterThan(30));
+  right.dispose();
+  expect(at(right).status).toBe('paused');
+});
+
+test('while a dialog asks what to do, the moment that it is about stays; then playing goes on', async () => {
+  const {
+    labs: [lab],
+    playUntil,
+  } = await sideBySide([raft, replication]);
+  lab.setSpeed(1);
+  lab.play();
+  await playUntil(() => expect(at(lab).time).toBeGreaterThan(100));
+  lab.openDialog({ type: 'request', client: 'c1', to: null });
+  await lab.choose(parse('pause n5')); // The frame that was in progress is over.
+  const { time } = at(lab);
+  let frames = 0;
+  await playUntil(() => expect((frames += 1)).toBeGreaterThan(20));
+  expect(at(lab)).toMatchObject({ time, status: 'playing' });
+  lab.openDialog(null);
+  await playUntil(() => expect(at(lab).time).toBeGreaterThan(time + 100));
+});

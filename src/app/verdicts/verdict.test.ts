@@ -1,0 +1,147 @@
+import { expect, test, vi } from 'vitest';
+import { runOf } from '#checks/fuzz/fuzzer.ts';
+import raft from '#protocols/raft/index.ts';
+import ring from '#protocols/ring/index.ts';
+import twoPhase from '#protocols/two-phase/index.ts';
+import zab from '#protocols/zab/index.ts';
+import { zabTests } from '#protocols/zab/verify/random-tests.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { lessonBranch } from '#testing/scenario-branch.ts';
+import { replayInSlices } from '#app/run/replay-in-slices.ts';
+import { firstViolation, violatedAt, type Branch } from '#app/run/branch.ts';
+import { landmarks } from '#app/run/key-events.ts';
+import { Lab } from '#app/lab.ts';
+import { sequentialAt } from './sequential.ts';
+import { convergenceAt, eventsInside, involvedIn, orderAt, verdictAt } from './verdict.ts';
+
+test('without a rule that keeps commands from being executed twice, the read that shows it is the first wrong operation', () => {
+  const branch = lessonBranch(raft, 'duplicate-request-broken', 300);
+  expect(verdictAt(branch, 288)).toMatchObject({ state: 'holds', returned: 2, wrong: null });
+  const verdict = verdictAt(branch, 300);
+  expect(verdict).toEqual({
+    state: 'wrong',
+    unjudged: null,
+    promise: 'linearizable',
+    returned: 3,
+    wrong: { op: 'c1.3', client: 'c1', command: 'get x', result: 'aa', seq: 289, refused: false, instead: ['a'] },
+    broken: 289,
+  });
+  expect(violatedAt(branch, 288)).toBe(true); // By a law: the promise is broken an event later, and playing stops there again.
+  expect(firstViolation(branch, 288, 300)).toBe(289);
+  expect(firstViolation(branch, 289, 300)).toBeNull();
+});
+
+test('a fork knows what was known where it left, and no more', () => {
+  const branch = lessonBranch(raft, 'duplicate-request-broken', 300);
+  expect(orderAt(branch, 288)).toEqual(['c1.1', 'c1.2']);
+  expect(orderAt(branch, 300)).toEqual(['c1.1', 'c1.2']);
+});
+
+test('a stale read of a deposed leader is inside four events: call, receipt, answer', () => {
+  const branch = lessonBranch(raft, 'stale-read', 300);
+  const { wrong } = verdictAt(branch, 300);
+  expect(wrong).toMatchObject({ client: 'c1', command: 'get x local', result: '1', instead: ['2'] });
+  const operation = branch.histories[300]!.operations.chunks.flat().find(({ op }) => op === wrong!.op)!;
+  const inside = eventsInside(branch, 'c1', operation.invoked.seq, wrong!.seq);
+  expect(inside.map((seq) => branch.moments[seq]!.node)).toEqual(['c1', 'n1', 'c1']);
+});
+
+test('where less is promised a stale read is no violation, and the weaker promise is judged', () => {
+  const branch = lessonBranch(zab, 'stale-read', 110);
+  const verdict = verdictAt(branch, 110);
+  expect(verdict).toMatchObject({ state: 'wrong', promise: 'sequential', broken: null });
+  expect(violatedAt(branch, 110)).toBe(false);
+  expect(sequentialAt(branch, 110)).toBe(true);
+});
+
+test('a client that sees two values and then the older one again is not even told one order', () => {
+  const branch = lessonBranch(zab, 'stale-read', 110);
+  // The same run with what c2 read twisted: c1 itself reads what it has overwritten.
+  const twisted = branch.moments.map((moment) => ({
+    ...moment,
+    node: moment.node === 'c2' ? 'c1' : moment.node,
+    effects: moment.effects.map((effect) =>
+      'op' in effect ? { ...effect, op: effect.op.replace('c2.1', 'c1.9') } : effect,
+    ),
+  }));
+  expect(sequentialAt({ ...branch, moments: twisted }, 110)).toBe(false);
+});
+
+test('runs that begin with disks are judged where the disks tell what they hold', () => {
+  const run = lessonBranch(twoPhase, 'presumed-abort', 30);
+  expect(verdictAt(run, 30)).toMatchObject({ state: 'holds', returned: 1 });
+  expect(verdictAt(lessonBranch(raft, 'figure-7', 30), 30)).toMatchObject({
+    state: 'unjudged',
+    unjudged: 'starting-disks',
+    promise: null,
+  });
+});
+
+test(
+  'a store that promises convergence is judged by that, and shows the first answer that one copy would not give',
+  { tags: 'slow' },
+  () => {
+    const skewed = lessonBranch(ring, 'clock-skew', 2_000);
+    const end = skewed.moments.length - 1;
+    expect(verdictAt(skewed, end)).toMatchObject({ state: 'wrong', promise: 'convergent', broken: null });
+    expect(convergenceAt(skewed, end)).toEqual({ law: 'TreesEqual', broken: null });
+    const apart = lessonBranch(ring, 'no-anti-entropy', 5_000);
+    const { broken } = convergenceAt(apart, apart.moments.length - 1);
+    expect([violatedAt(apart, broken! - 1), violatedAt(apart, broken!)]).toEqual([false, true]);
+  },
+);
+
+test('only what has to do with the first wrong operation belongs to it: who wrote what it returned, and what it should have', () => {
+  const branch = lessonBranch(raft, 'stale-read', 300);
+  const commands = involvedIn(branch).map((op) => {
+    const operation = branch.histories
+      .at(-1)!
+      .operations.chunks.flat()
+      .find((one) => one.op === op)!;
+    return raft.commands.print(operation.command);
+  });
+  expect(commands).toEqual(['get x local', 'put x 2', 'put x 1']);
+  expect(involvedIn(lessonBranch(raft, 'first-election', 50))).toEqual([]);
+});
+
+/** A random test in which a transaction that is applied twice makes a client read what no order explains. */
+const SCRAMBLED = 408;
+
+test('playing stops where a promise weaker than linearizability is broken, too', async () => {
+  const { scenario } = runOf(zab, zabTests, SCRAMBLED, ['idempotent-txns']);
+  const shared = { trace: { version: 1 as const, scenario, script: [], length: 300 }, position: 0, checksum: null };
+  const { branch } = await replayInSlices(zab, shared, () => {});
+  const broken = firstOf(branch.promises);
+  expect([sequentialAt(branch, broken - 1), sequentialAt(branch, broken), violatedAt(branch, broken)]).toEqual([
+    true,
+    false,
+    true,
+  ]);
+  expect([
+    firstViolation(branch, broken - 1, 300),
+    firstViolation(branch, broken, 300),
+    landmarks.after(branch, broken - 1) === broken,
+  ]).toEqual([broken, null, true]);
+
+  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), zab, scenario, {
+    speed: Infinity,
+  });
+  await lab.openShared(
+    zab,
+    { ...shared, trace: { ...shared.trace, length: broken - 20 }, position: broken - 20 },
+    null,
+  );
+  vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) =>
+    setTimeout(() => frame(performance.now()), 1),
+  );
+  lab.play();
+  await vi.waitFor(() => expect(lab.store.getState()).toMatchObject({ status: 'violated', cursor: broken }), {
+    timeout: 5_000,
+    interval: 1,
+  });
+  vi.unstubAllGlobals();
+});
+
+function firstOf(promises: Branch['promises']): number {
+  return promises.find((seq) => seq !== null)!;
+}

@@ -1,0 +1,175 @@
+/**
+ * What is known of the clients' history at a moment: whether it is linearizable so far, what it promised to be, the first
+ * operation that could not be explained, and an order that explains all the others. Read from the branch's columns.
+ */
+import { canonical } from '#base/fingerprint.ts';
+import { items } from '#base/sequence.ts';
+import { PROMISES } from '#checks/properties.ts';
+import { lostWrites } from '#checks/lost-writes.ts';
+import type { Monitored } from '#checks/monitor.ts';
+import type { Guarantee } from '#model/plugin.ts';
+import type { Language } from '#model/language.ts';
+import type { NodeId, OpId, Plain } from '#model/protocol.ts';
+import type { Moment, World } from '#model/world.ts';
+import { guaranteeOf, type Branch } from '#app/run/branch.ts';
+import { appWords } from '#app/strings/strings.ts';
+
+export { MOST_WAYS } from '#checks/monitor.ts';
+
+export interface WrongOperation {
+  readonly op: OpId;
+  readonly client: NodeId;
+  /** As the client would say it: `get x`. */
+  readonly command: string;
+  readonly result: Plain;
+  /** The moment of its return. */
+  readonly seq: number;
+  /** It was said not to have happened, but its effect had been seen. */
+  readonly refused: boolean;
+  /** What it would have returned in each of the states that were possible; empty where it returned nothing wrong but at a wrong time. */
+  readonly instead: readonly Plain[];
+}
+
+export interface Verdict {
+  /**
+   * holds: linearizable so far; asking: too many orders are possible to watch, and the whole run is being judged; lost: that
+   * search, too, ended at its limit; unjudged: nobody knows what clients should have seen.
+   */
+  readonly state: 'holds' | 'wrong' | 'asking' | 'lost' | 'unjudged';
+  readonly promise: Guarantee | null;
+  /**
+   * Why it is not judged: the starting disks do not show earlier answers to clients, or there is no specification;
+   * null: it is.
+   */
+  readonly unjudged: 'starting-disks' | 'no-specification' | null;
+  /** Operations that have returned, those that failed aside. */
+  readonly returned: number;
+  readonly wrong: WrongOperation | null;
+  /** The moment that broke what was promised; null: none. */
+  readonly broken: number | null;
+}
+
+/** The verdict at a moment of a branch. */
+export function verdictAt(branch: Branch, seq: number): Verdict {
+  const monitor = branch.monitors[seq]!;
+  const promise = guaranteeOf(branch);
+  const broken = branch.promises[seq]!;
+  if (monitor === null) {
+    const unjudged = branch.exhibit.spec === null ? 'no-specification' : 'starting-disks';
+    return { state: 'unjudged', unjudged, promise, returned: 0, wrong: null, broken };
+  }
+  const { wrong, returned } = monitor;
+  return {
+    state: wrong === null ? stateOf(monitor) : 'wrong',
+    unjudged: null,
+    promise,
+    returned,
+    wrong: wrong === null ? null : described(branch, wrong),
+    broken,
+  };
+}
+
+function stateOf({ lost, whole }: Monitored): Verdict['state'] {
+  if (lost === null) return 'holds';
+  return whole === null ? 'asking' : whole === 'unknown' ? 'lost' : 'holds';
+}
+
+type Found = NonNullable<NonNullable<Branch['monitors'][number]>['wrong']>;
+
+function described({ exhibit, moments }: Branch, { op, seq, command, result, refused, states }: Found): WrongOperation {
+  const results = refused ? [] : states.map((state) => exhibit.spec!.apply(state, command)[1]);
+  const instead = [...new Map(results.map((one) => [canonical(one), one])).values()].filter(
+    (one) => canonical(one) !== canonical(result),
+  );
+  return { op, client: moments[seq]!.node!, command: exhibit.commands.print(command), result, seq, refused, instead };
+}
+
+/** What was promised of what clients see, as a law that may break. */
+export function promiseWords(
+  language: Language,
+  promise: Guarantee | null,
+): { readonly title: string; readonly violation: string } {
+  return appWords[language].commonLaws[PROMISES[promise === 'sequential' ? promise : 'linearizable']];
+}
+
+/** Where copies must become equal: the law that judges it, and the moment that broke it, if one has by then. */
+export function convergenceAt({ exhibit, judgements }: Branch, seq: number) {
+  const law = exhibit.laws.find(({ promise }) => promise === 'convergent')?.name ?? '';
+  return { law, broken: judgements[seq]!.broken.find((verdict) => verdict.law === law)?.seq ?? null };
+}
+
+const lost = new WeakMap<World, readonly OpId[]>();
+
+/** Acknowledged writes that no read can ever return (see `lost-writes.ts`). */
+export function lostAt({ writes, moments, scenario }: Branch, seq: number): readonly OpId[] {
+  const { world } = moments[seq]!;
+  const known = lost.get(world) ?? lostWrites(writes[seq]!, scenario.servers, world);
+  lost.set(world, known);
+  return known;
+}
+
+const involved = new WeakMap<object, readonly OpId[]>();
+
+/**
+ * The operations that have to do with the first wrong one of a run: itself, the one that wrote what it should have
+ * returned, and the one that wrote what it did return.
+ */
+export function involvedIn(branch: Branch): readonly OpId[] {
+  const monitor = branch.monitors.at(-1);
+  if (monitor?.wrong == null) return [];
+  const { wrong } = monitor;
+  const known = involved.get(wrong) ?? [wrong.op, ...(wrong.refused ? [] : writersFor(branch, wrong))];
+  involved.set(wrong, known);
+  return known;
+}
+
+/** Executes the operations in their order, and looks each time at what the wrong one would have returned. */
+function writersFor(branch: Branch, { seq, command, result }: Found): readonly OpId[] {
+  const { exhibit, scenario, histories } = branch;
+  const spec = exhibit.spec!;
+  const commands = new Map(items(histories[seq]!.operations).map((one) => [one.op, one.command]));
+  const wanted = canonical(result);
+  let state = spec.given?.(scenario.disks) ?? spec.initial;
+  const answer = () => canonical(spec.apply(state, command)[1]);
+  let [before, expected, returned] = [answer(), null as OpId | null, null as OpId | null];
+  for (const op of orderAt(branch, seq)) {
+    [state] = spec.apply(state, commands.get(op)!);
+    const now = answer();
+    if (now === before) continue;
+    if (now === wanted) returned = op;
+    expected = op;
+    before = now;
+  }
+  return [expected, returned].flatMap((op) => op ?? []);
+}
+
+/** An order in which the operations up to a moment can have taken effect, up to the first wrong one; empty if nothing is known. */
+export function orderAt({ monitors }: Branch, seq: number): readonly OpId[] {
+  const whole = monitors[seq]?.whole ?? 'unknown';
+  if (whole !== 'unknown') {
+    // Whatever returned by then comes before all that was called later.
+    const later = whole.findIndex(([, called]) => called > seq);
+    return whole.slice(0, later < 0 ? whole.length : later).map(([op]) => op);
+  }
+  const order: OpId[] = [];
+  for (let step = monitors[seq]?.ways[0]?.order ?? null; step !== null; step = step.before) order.push(step.op);
+  return order.reverse();
+}
+
+/**
+ * The moments from an operation's call to its return that it brought about: its client's own, and every receipt of what
+ * was sent in one of them, and so on.
+ */
+export function eventsInside(
+  { moments }: Pick<Branch, 'moments'>,
+  client: NodeId,
+  from: number,
+  to: number,
+): readonly number[] {
+  const inside = new Set<number>();
+  for (let seq = from; seq <= to; seq++) {
+    const { node, packet } = moments[seq] as Moment;
+    if (packet === null ? node === client : inside.has(packet.seq) || (node === client && seq === to)) inside.add(seq);
+  }
+  return [...inside];
+}

@@ -1,0 +1,120 @@
+import { beforeAll, expect, test, vi } from 'vitest';
+import { runToEnd } from '#base/run-to-end.ts';
+import type { RunQuestion } from '#hosts/run-checker/run-checker.ts';
+import type { RunJudgement } from '#checks/whole-run.ts';
+import { apply } from '#kernel/kernel.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import type { Moment } from '#model/world.ts';
+import raft from '#protocols/raft/index.ts';
+import { cutAfter, extend, firstBranch, violatedAt, type Branch } from '#app/run/branch.ts';
+import { assemble } from '#app/share/scenario.ts';
+import { orderAt, verdictAt } from './verdict.ts';
+import { WholeRunJudge } from './whole-run-checker.ts';
+
+/** A healthy run of which the judge that watches it gives up: a fifth of all messages is lost, and clients soon give up. */
+let run: Branch;
+
+beforeAll(() => {
+  const { scenario } = assemble(raft, {
+    servers: 3,
+    clients: 5,
+    seed: 2,
+    network: { loss: '20%' },
+    settings: { giveUpAfter: 200 },
+    plan: ['c1', 'c2', 'c3', 'c4', 'c5'].map((client) => `300ms request ${client} workload 100`),
+  });
+  run = firstBranch(raft, scenario);
+  while (run.moments.length <= 1_000) extend(run, next(run));
+});
+
+function next({ moments, scenario }: Branch): Moment {
+  const { world } = moments.at(-1)!;
+  const [at, choice] = clockScheduler(scenario)(world)!;
+  return apply(raft.protocol, scenario, world, choice, at);
+}
+
+/** A judge that answers at once, and what it was asked. */
+function judge() {
+  const asked: RunQuestion[] = [];
+  const signals: AbortSignal[] = [];
+  const judged = (question: RunQuestion, here: () => Generator<unknown, RunJudgement>, signal: AbortSignal) => {
+    asked.push(question);
+    signals.push(signal);
+    return Promise.resolve(runToEnd(here()));
+  };
+  return { asked, signals, judged };
+}
+
+test('where the judge that watches a run gives up, the whole run is judged, and the verdict stands like any other', async () => {
+  const branch = cutAfter(run, 900);
+  const { lost } = branch.monitors.at(-1)!;
+  expect([verdictAt(branch, lost! - 1).state, verdictAt(branch, 900).state]).toEqual(['holds', 'asking']);
+  const told = vi.fn();
+  const whole = new WholeRunJudge(told, judge().judged);
+  whole.follow(branch);
+  await vi.waitFor(() => expect(told).toHaveBeenCalledOnce());
+  whole.stop();
+  const { state, returned, broken } = verdictAt(branch, 900);
+  expect({ state, broken }).toEqual({ state: 'holds', broken: null });
+  const answered = branch.moments.flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.type === 'reply' && effect.outcome === 'ok' ? [effect.op] : [])),
+  );
+  expect(returned).toBeGreaterThanOrEqual(answered.length - 5);
+  // All that was answered is in the order, workloads aside; and what was called later is in none of before.
+  expect(orderAt(branch, 900)).toEqual(expect.arrayContaining(answered.filter((op) => !op.endsWith('.0'))));
+  const early = orderAt(branch, lost! + 1);
+  expect(orderAt(branch, 900).slice(0, early.length)).toEqual(early);
+  expect(early.length).toBeLessThan(orderAt(branch, 900).length);
+});
+
+test('a run that goes on is judged again once a client has got another answer', async () => {
+  const branch = cutAfter(run, 900);
+  const { asked, judged } = judge();
+  const told = vi.fn();
+  const whole = new WholeRunJudge(told, judged);
+  whole.follow(branch);
+  await vi.waitFor(() => expect(told).toHaveBeenCalledTimes(1));
+  for (const moment of run.moments.slice(901)) extend(branch, moment);
+  expect(verdictAt(branch, 1_000).state).toBe('asking');
+  whole.follow(branch);
+  await vi.waitFor(() => expect(told).toHaveBeenCalledTimes(2));
+  whole.stop();
+  expect(verdictAt(branch, 1_000).state).toBe('holds');
+  expect(asked[1]!.events.length).toBeGreaterThan(asked[0]!.events.length);
+});
+
+test('a wrong answer after that is found, and breaks the promise where it was given', async () => {
+  const branch = cutAfter(run, 400);
+  let wrong = 0;
+  for (const moment of run.moments.slice(401)) {
+    const isRead = ({ op }: { readonly op: string }) =>
+      run.histories
+        .at(-1)!
+        .operations.chunks.flat()
+        .some((one) => one.op === op && JSON.stringify(one.command).includes('get'));
+    const effects = moment.effects.map((effect) =>
+      wrong === 0 && effect.type === 'reply' && effect.outcome === 'ok' && isRead(effect)
+        ? { ...effect, result: 'never written' }
+        : effect,
+    );
+    if (wrong === 0 && effects.some((effect, at) => effect !== moment.effects[at])) wrong = moment.world.seq;
+    extend(branch, { ...moment, effects });
+  }
+  expect(wrong).toBeGreaterThan(400);
+  const whole = new WholeRunJudge(() => {}, judge().judged);
+  whole.follow(branch);
+  await vi.waitFor(() => expect(verdictAt(branch, 1_000).state).toBe('wrong'));
+  whole.stop();
+  expect(verdictAt(branch, 1_000)).toMatchObject({ broken: wrong, wrong: { seq: wrong, result: 'never written' } });
+  expect([wrong - 1, wrong].map((seq) => violatedAt(branch, seq))).toEqual([false, true]);
+});
+
+test('another run on screen ends the question, and so does the end', () => {
+  const { signals, judged } = judge();
+  const whole = new WholeRunJudge(() => {}, judged);
+  whole.follow(cutAfter(run, 900));
+  whole.follow(cutAfter(run, 950));
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true, false]);
+  whole.stop();
+  expect(signals[1]!.aborted).toBe(true);
+});

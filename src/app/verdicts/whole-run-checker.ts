@@ -1,0 +1,110 @@
+/**
+ * Where the judge that watches a run gives up, for too many orders are possible, another one judges the whole run in a
+ * worker. What it finds is written down where the first would have written it. Fetched when it is needed.
+ */
+import type { Monitored } from '#checks/monitor.ts';
+import { clientHistory, judgeRunInSlices, type ClientHistory, type RunJudgement } from '#checks/whole-run.ts';
+import { judgeInWorker } from '#hosts/run-checker/run-checker.ts';
+import { guaranteeOf, type Branch } from '#app/run/branch.ts';
+
+/** Some seconds, where it is not decided sooner. */
+const CONFIGURATIONS = 1_000_000;
+
+type Judge = (...question: Parameters<typeof judgeInWorker>) => ReturnType<typeof judgeInWorker>;
+
+export class WholeRunJudge {
+  private readonly changed: () => void;
+  private readonly judge: Judge;
+  private work: { readonly moments: Branch['moments']; readonly abort: AbortController } | null = null;
+  private pause: ReturnType<typeof setTimeout> | undefined;
+
+  /** `changed`: called when something was written down. */
+  constructor(changed: () => void, judge: Judge = judgeInWorker) {
+    this.changed = changed;
+    this.judge = judge;
+  }
+
+  /** The run on screen is this branch, as long as it is now. What was asked about another one is given up. */
+  follow(branch: Branch): void {
+    if (this.work?.moments === branch.moments) return;
+    this.stop();
+    const { lost, wrong, whole } = branch.monitors.at(-1) ?? {};
+    if (lost == null || wrong !== null || whole !== null) return;
+    const work = { moments: branch.moments, abort: new AbortController() };
+    this.work = work;
+    void this.ask(branch, work.abort.signal);
+  }
+
+  stop(): void {
+    this.work?.abort.abort();
+    this.work = null;
+    clearTimeout(this.pause);
+  }
+
+  private async ask(branch: Branch, signal: AbortSignal): Promise<void> {
+    const { scenario, exhibit, moments } = branch;
+    const spec = exhibit.spec!;
+    const began = performance.now();
+    const history = clientHistory(spec, moments);
+    const length = moments.length;
+    const { events } = history;
+    const { protocol, disks } = scenario;
+    const question = { protocol, disks, events, configurations: CONFIGURATIONS };
+    const here = () => judgeRunInSlices(spec, disks, events, CONFIGURATIONS);
+    const judgement = await this.judge(question, here, signal);
+    if (judgement === null || signal.aborted) return;
+    writeDown(branch, length, history, judgement);
+    this.changed();
+    // A run that goes on is judged again, and as long as that takes there is a rest.
+    this.pause = setTimeout(() => {
+      this.work = null;
+      this.follow(branch);
+    }, performance.now() - began);
+  }
+}
+
+/** `length`: the moments that were judged. */
+function writeDown(branch: Branch, length: number, history: ClientHistory, judgement: RunJudgement): void {
+  const { monitors, promises, moments } = branch;
+  const lost = monitors[length - 1]!.lost!;
+  if (judgement.verdict === false) {
+    const { op, event, states } = judgement;
+    const asked = history.events.find(({ process }) => process === op)!;
+    const result = history.events[event]!.value;
+    const seq = history.seqs[event]!;
+    const wrong = { op, seq, command: asked.value, result, refused: false, states };
+    const from = Math.max(seq, lost);
+    for (let at = from; at < moments.length; at++) {
+      monitors[at] = { ...monitors[at]!, wrong };
+      if (guaranteeOf(branch) === 'linearizable') promises[at] ??= from;
+    }
+    return;
+  }
+  const whole = judgement.verdict === true ? orderOf(judgement.order, history) : 'unknown';
+  const returns = returnsOf(history);
+  let known: Monitored = monitors[lost]!;
+  let returned = returns.filter((seq) => seq < lost).length;
+  // What came meanwhile is still unjudged from the next answer on.
+  for (let at = lost; at < moments.length; at++) {
+    const answered = moments[at]!.effects.some(({ type }) => type === 'reply');
+    if (at >= length && answered && whole !== 'unknown') break;
+    if (at === lost || answered) {
+      while (returns[returned] === at) returned += 1;
+      known = { ...monitors[at]!, returned, whole };
+    }
+    monitors[at] = known;
+  }
+}
+
+function orderOf(
+  order: readonly string[],
+  { events, seqs }: ClientHistory,
+): Exclude<Monitored['whole'], 'unknown' | null> {
+  const called = new Map(events.flatMap(({ process, type }, at) => (type === 'invoke' ? [[process, seqs[at]!]] : [])));
+  return order.map((op) => [op, called.get(op)!]);
+}
+
+/** The moments in which operations returned, those that failed aside. */
+function returnsOf({ events, seqs }: ClientHistory): readonly number[] {
+  return seqs.filter((_, at) => events[at]!.type === 'ok' || events[at]!.type === 'info');
+}

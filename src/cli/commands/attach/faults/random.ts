@@ -1,0 +1,81 @@
+/**
+ * Faults by chance. The dice are thrown for each message by its name, not one after another: so a seed gives the same
+ * faults to the same messages, in whatever order a run sends them.
+ */
+import { Dice } from '#base/rng.ts';
+import { hashOfText } from '#base/prng.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import { endsOf } from '#model/world.ts';
+import { isProgram } from '#protocols/attached/node/names.ts';
+import type { Load } from '#cli/commands/attach/workloads/clients.ts';
+import { printName, type Fault, type MessageName, type Outage } from './fault.ts';
+import type { Chance } from './injector.ts';
+
+export const NEMESES = ['delay', 'drop', 'duplicate', 'partition', 'pause', 'crash'] as const;
+
+export type Nemesis = (typeof NEMESES)[number];
+
+/** Not crashes: most programs for Maelstrom keep nothing on disk. */
+export const USUAL_NEMESES: readonly Nemesis[] = ['delay', 'drop', 'partition'];
+
+/** One message in so many. */
+const ODDS = { drop: 40, duplicate: 20, delay: 8 } as const;
+const DELAY = { least: 50, most: 350 } as const;
+/** On average so many partitions, pauses and crashes begin in a run. */
+const OUTAGES = 2;
+const SHORTEST_OUTAGE = 100;
+
+export function randomFaults({ seed, servers, clients }: Scenario, load: Load, nemeses: readonly Nemesis[]): Chance {
+  const programs = servers.filter(isProgram);
+  const outages = (['partition', 'pause', 'crash'] as const).filter(
+    (kind) => nemeses.includes(kind) && (kind !== 'partition' || programs.length > 1),
+  );
+  const outageOdds = Math.max(2, Math.round((load.rate * load.timeLimit) / 1_000 / OUTAGES));
+  const shortfall = shortfallOf(load);
+  return (on, now) => {
+    const dice = new Dice(hashOfText(printName(on), seed));
+    const [from, to] = endsOf(on.link);
+    if (clients.includes(to)) return null;
+    if (!clients.includes(from)) return messageFault(dice, on, nemeses, isProgram(from) && isProgram(to));
+    // A client's requests are the same in every run of a seed. So are the outages that they bring about, while clients keep pace.
+    if (outages.length === 0 || dice.below(outageOdds) >= shortfall(now)) return null;
+    const outage = outageOf(dice, dice.pick(outages), programs);
+    return { kind: 'outage', on, outage, lasts: SHORTEST_OUTAGE + dice.below(Math.ceil(load.timeLimit / 2) + 1) };
+  };
+}
+
+/**
+ * Called for each request: for how many it stands. Clients wait for replies, so a slow program or a high rate leaves them far
+ * behind, and with the odds of the full rate a run would have no outage at all.
+ */
+function shortfallOf({ rate }: Load): (now: Millis) => number {
+  let first: Millis | undefined;
+  let requests = 0;
+  return (now) => {
+    first ??= now;
+    requests += 1;
+    return Math.max(1, Math.floor((rate * (now - first)) / 1_000 / requests));
+  };
+}
+
+/** Programs may rely on services to answer, as in Maelstrom: their messages are only late. */
+function messageFault(
+  dice: Dice,
+  on: MessageName,
+  nemeses: readonly Nemesis[],
+  isBetweenPrograms: boolean,
+): Fault | null {
+  const hits = (kind: keyof typeof ODDS) => dice.once(ODDS[kind]) && nemeses.includes(kind);
+  const kind = (['drop', 'duplicate'] as const).find(hits);
+  if (kind !== undefined && isBetweenPrograms) return { kind, on };
+  return hits('delay') ? { kind: 'delay', on, by: DELAY.least + dice.below(DELAY.most - DELAY.least + 1) } : null;
+}
+
+function outageOf(dice: Dice, type: Outage['type'], programs: readonly NodeId[]): Outage {
+  if (type !== 'partition') return { type, node: dice.pick(programs) };
+  const majority = [...programs];
+  const size = 1 + dice.below(Math.floor(programs.length / 2));
+  while (programs.length - majority.length < size) majority.splice(dice.below(majority.length), 1);
+  return { type, groups: [programs.filter((node) => !majority.includes(node)), majority] };
+}

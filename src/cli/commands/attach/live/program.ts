@@ -1,0 +1,148 @@
+/** One life of an attached program, from its start to its crash: greets it, and turns its lines into outputs. */
+import type { NodeId, Plain } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import { printJson, type Body } from '#protocols/attached/node/json.ts';
+import { addressOf } from '#protocols/attached/node/names.ts';
+import { messageIn, type Output } from '#protocols/attached/node/output.ts';
+import type { Message } from '#protocols/attached/node/state.ts';
+import type { Launcher, Process } from '#cli/commands/attach/process/launch.ts';
+import { sleep } from './clock.ts';
+import { GREETER, greetingsOf } from './greetings.ts';
+import { LogBudget } from './log-budget.ts';
+
+/** A turn ends after so long a silence once the program has written, or if it has not; and at the latest; ms. */
+const TURN = { silence: 40, firstLine: 300, longest: 1_000 } as const;
+/** So long a program may take to answer its greetings, ms. */
+export const LONGEST_START = 20_000;
+
+const LAST_LINES = 3;
+const QUOTED = 200;
+
+export class Program {
+  /** The latest lines that were no messages. */
+  readonly lastLines: string[] = [];
+  /** How it ended by itself, or why it could not be started. */
+  ended: { readonly how: string } | { readonly code: string } | null = null;
+  private readonly node: NodeId;
+  private readonly process: Process;
+  private readonly emit: (output: Output) => void;
+  private readonly logs: LogBudget;
+  /** Those that it has not answered yet. */
+  private greetings: readonly Body[];
+  /** After a restart others write to it at once; their requests wait until it knows who it is. null: they need not. */
+  private early: string[] | null;
+  /** The `msg_id` that it really gave a message, by destination and the one that the run has (see `rerun.ts`). */
+  private readonly realIds = new Map<string, Plain>();
+  private isRunning = true;
+  private isKilled = false;
+  private wrote = -Infinity;
+  private nextId = 0;
+
+  constructor(
+    launcher: Launcher,
+    scenario: Scenario,
+    node: NodeId,
+    isRestart: boolean,
+    emit: (output: Output) => void,
+  ) {
+    this.node = node;
+    this.emit = emit;
+    this.logs = new LogBudget(emit);
+    this.greetings = greetingsOf(scenario, node);
+    this.early = isRestart ? [] : null;
+    this.process = launcher.launch(node, {
+      line: (text) => this.read(text),
+      log: (text) => this.log(text),
+      notice: (kind, limit) => emit({ kind, text: String(limit) }),
+      exit: (how) => this.end({ how }, how),
+      failed: (code) => this.end({ code }, `error ${code}`),
+    });
+    this.greet();
+  }
+
+  /** The type of the greeting that it has not answered yet; null: it is ready. */
+  get awaited(): string | null {
+    return (this.greetings[0]?.['type'] as string | undefined) ?? null;
+  }
+
+  deliver(from: NodeId, { src = addressOf(from), body }: Message): void {
+    const id = body['in_reply_to'];
+    const real = id === undefined ? undefined : this.realIds.get(`${src} ${printJson(id)}`);
+    const line = this.lineOf(src, real === undefined ? body : { ...body, in_reply_to: real });
+    if (this.early !== null && id === undefined) this.early.push(line);
+    else this.process.write(line);
+  }
+
+  /** The run knows a message to `dest` by another `msg_id` than the program does. */
+  renumber(dest: string, inRun: Plain | undefined, real: Plain | undefined): void {
+    if (inRun === undefined || real === undefined) return;
+    if (inRun === real) this.realIds.delete(`${dest} ${printJson(inRun)}`);
+    else this.realIds.set(`${dest} ${printJson(inRun)}`, real);
+  }
+
+  setRunning(isRunning: boolean): void {
+    if (isRunning !== this.isRunning) this.process.setRunning(isRunning);
+    this.isRunning = isRunning;
+  }
+
+  /** A program never says that it is done: this resolves when it has been silent for a while. */
+  async silence(): Promise<void> {
+    const launched = performance.now();
+    while (this.awaited !== null && !this.isKilled && performance.now() - launched < LONGEST_START) await sleep(5);
+    const begun = performance.now();
+    for (let now = begun; !this.isKilled && now - begun < TURN.longest; now = performance.now()) {
+      if (this.wrote >= begun ? now - this.wrote >= TURN.silence : now - begun >= TURN.firstLine) break;
+      await sleep(5);
+    }
+    this.logs.flush();
+  }
+
+  kill(): void {
+    this.isKilled = true;
+    this.logs.discard();
+    this.process.kill();
+  }
+
+  /** Maelstrom's protocol does not mention `id`, but Maelstrom sends it, and a parser written from its logs may require it. */
+  private lineOf(src: string, body: Body): string {
+    return printJson({ id: this.nextId++, src, dest: this.node, body });
+  }
+
+  private greet(): void {
+    const [body] = this.greetings;
+    if (body !== undefined) return this.process.write(this.lineOf(GREETER, body));
+    for (const line of this.early ?? []) this.process.write(line);
+    this.early = null;
+  }
+
+  private read(line: string): void {
+    const message = messageIn(line);
+    if (message === null) {
+      this.remember(line);
+      return this.emit({ kind: 'not-a-message', text: line.slice(0, QUOTED) });
+    }
+    const { src = this.node, dest, body } = message;
+    if (dest !== GREETER) {
+      this.wrote = performance.now();
+      return this.emit({ kind: 'message', ...(src !== this.node && { src }), dest, body });
+    }
+    if (this.awaited === null || body['type'] !== `${this.awaited}_ok`) return this.log(line);
+    this.greetings = this.greetings.slice(1);
+    this.greet();
+  }
+
+  private log(line: string): void {
+    this.remember(line);
+    this.logs.add(line);
+  }
+
+  private remember(line: string): void {
+    if (this.lastLines.push(line.trim().slice(0, QUOTED)) > LAST_LINES) this.lastLines.shift();
+  }
+
+  private end(ended: Program['ended'], text: string): void {
+    this.ended = ended;
+    this.logs.flush();
+    this.emit({ kind: 'exit', text });
+  }
+}

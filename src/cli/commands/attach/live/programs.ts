@@ -1,0 +1,88 @@
+/** The processes of a run: what the kernel decides about a program is done to its process. */
+import type { NodeId } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Moment } from '#model/world.ts';
+import { isProgram } from '#protocols/attached/node/names.ts';
+import type { Output } from '#protocols/attached/node/output.ts';
+import type { Message } from '#protocols/attached/node/state.ts';
+import type { Launcher } from '#cli/commands/attach/process/launch.ts';
+import { Program } from './program.ts';
+
+export class Programs {
+  private readonly launcher: Launcher;
+  private readonly scenario: Scenario;
+  private readonly emit: (node: NodeId, output: Output) => void;
+  /** The latest life of each. */
+  private readonly lives = new Map<NodeId, Program>();
+  /** Paused or down. */
+  private readonly idle = new Set<NodeId>();
+  /** While all are stopped, those that have a turn run; the promise is its end. */
+  private readonly turns = new Map<NodeId, Promise<void>>();
+  private isStopped = false;
+
+  constructor(launcher: Launcher, scenario: Scenario, emit: (node: NodeId, output: Output) => void) {
+    this.launcher = launcher;
+    this.scenario = scenario;
+    this.emit = emit;
+  }
+
+  of(node: NodeId): Program | undefined {
+    return this.lives.get(node);
+  }
+
+  follow({ choice, node, packet, losses, world }: Moment): void {
+    const id = choice !== null && 'node' in choice ? choice.node : node;
+    if (id === null || !isProgram(id)) return;
+    const { status, boots } = world.nodes[id]!;
+    if (status === 'up') this.idle.delete(id);
+    else this.idle.add(id);
+    if (status === 'down') return this.lives.get(id)?.kill();
+    if (choice?.type === 'restart')
+      this.lives.set(id, new Program(this.launcher, this.scenario, id, boots > 1, (output) => this.emit(id, output)));
+    const isDelivery = packet !== null && losses.every((loss) => loss.packet !== packet);
+    if (isDelivery) this.lives.get(id)!.deliver(packet.from, packet.message as Message);
+    if (isDelivery || choice?.type === 'restart') this.giveTurn(id);
+    else this.signal(id);
+  }
+
+  /** If only the bus stopped, every program with a retry timer would fill the network. */
+  setStopped(isStopped: boolean): void {
+    this.isStopped = isStopped;
+    for (const [id, program] of this.lives) {
+      if (program.awaited === null) this.signal(id);
+      else this.giveTurn(id);
+    }
+  }
+
+  /** While all are stopped: it runs until it is silent. */
+  giveTurn(id: NodeId): void {
+    if (this.isStopped && !this.idle.has(id)) {
+      const turn = this.lives
+        .get(id)!
+        .silence()
+        .then(() => {
+          if (this.turns.get(id) === turn) this.turns.delete(id);
+          this.signal(id);
+        });
+      this.turns.set(id, turn);
+    }
+    this.signal(id);
+  }
+
+  /** Resolves when no program has a turn. */
+  async settled(): Promise<void> {
+    while (this.turns.size > 0) await Promise.all(this.turns.values());
+  }
+
+  close(): void {
+    for (const [id, program] of this.lives) {
+      this.idle.add(id);
+      program.kill();
+    }
+    this.launcher.close();
+  }
+
+  private signal(id: NodeId): void {
+    this.lives.get(id)!.setRunning(!this.idle.has(id) && (!this.isStopped || this.turns.has(id)));
+  }
+}

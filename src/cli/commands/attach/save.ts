@@ -1,0 +1,50 @@
+/** A run of attached programs as a `.lab.json` file, and back. */
+import { accessSync, constants } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { firstViolation, type Branch } from '#app/run/branch.ts';
+import { writeFile } from '#app/share/file.ts';
+import { replayWithMoments } from '#app/share/replaying.ts';
+import { signature } from '#app/share/signature.ts';
+import { badInputOf } from '#library/input.ts';
+import { attachedSource } from '#protocols/index.ts';
+import { BadInput, type Context } from '#cli/command.ts';
+import { fileProblem, openRun } from '#cli/input.ts';
+import { cli } from '#cli/strings/strings.ts';
+
+const words = cli.attach.wrong;
+
+export type SavedRun = Pick<Branch, 'scenario' | 'moments' | 'script'>;
+
+/** Before the run, which could not be had again. Throws BadInput. */
+export function requireWritable(context: Context, path: string): void {
+  try {
+    accessSync(dirname(resolve(context.folder ?? '.', path)), constants.W_OK);
+  } catch (error) {
+    throw new BadInput(`--save ${path}: ${fileProblem(error, cli.wrong.noFolder)}`);
+  }
+}
+
+/** It opens where something broke first. Returns the path, or warns and returns null. */
+export function saveRun(context: Context, branch: Branch, path: string): string | null {
+  const { exhibit, scenario, script, moments } = branch;
+  const { world } = moments.at(-1)!;
+  const trace = { version: 1, scenario, script, length: world.seq } as const;
+  const position = firstViolation(branch, 0, world.seq) ?? world.seq;
+  try {
+    context.save(path, writeFile(exhibit, { trace, position, checksum: signature(world) }));
+    return path;
+  } catch (error) {
+    context.warn(`${path}: ${fileProblem(error, cli.wrong.noFolder)}`);
+    return null;
+  }
+}
+
+/** Of a file or a link. Throws BadInput. */
+export async function openSaved(context: Context, word: string): Promise<SavedRun> {
+  const { exhibit, shared } = await openRun(context, word);
+  const { scenario, script } = shared.trace;
+  if (scenario.protocol !== attachedSource.name) throw new BadInput(words.notAttached(scenario.protocol));
+  const { moments, flaw } = replayWithMoments(exhibit, shared);
+  if (flaw !== null) throw badInputOf(flaw);
+  return { scenario, moments: [...moments], script: [...script] };
+}

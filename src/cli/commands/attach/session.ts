@@ -1,0 +1,170 @@
+/** A live run in a person's hands, in the page or the terminal: its clients, its faults, and the commands that steer it. */
+import { IsolationJudge } from '#app/attach/isolation-checker.ts';
+import { breaksAt } from '#app/run/branch.ts';
+import { readText } from '#library/input.ts';
+import { LEADER, type Choice } from '#model/choice.ts';
+import { nodesOf } from '#model/choice-nodes.ts';
+import { parse, print } from '#model/text.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
+import { isProgram } from '#protocols/attached/node/names.ts';
+import { BadInput } from '#cli/command.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+import { parseFault, type Fault } from './faults/fault.ts';
+import { Injector } from './faults/injector.ts';
+import { LiveRun } from './live/live-run.ts';
+import { rerun, type Divergence, type Recording } from './live/rerun.ts';
+import { start } from './live/start.ts';
+import type { Setup } from './setup.ts';
+import { finishWorkload, runClients } from './workloads/clients.ts';
+
+const words = cli.attach.commands;
+
+/** idle: nobody asks but a hand; finishing: faults have ended, and the final reads are to come. */
+export type ClientPhase = 'idle' | 'running' | 'finishing' | 'finished';
+
+export class Session {
+  /** A rerun puts another in its place. */
+  live: LiveRun;
+  /** 1 for the first run, one more for each rerun. */
+  generation = 1;
+  clients: ClientPhase = 'idle';
+  /** The moment that a rerun is on its way to; null: none is. */
+  rerunningTo: number | null = null;
+  /** Where the latest rerun went another way. */
+  divergence: Divergence | null = null;
+  /** Called with each run that takes the place of the last, before anything happens in it. */
+  onRun: ((live: LiveRun) => void) | null = null;
+  /** Called when a violation is found after its event, as those of transactions are. */
+  onLateViolation: ((seq: number) => void) | null = null;
+  private readonly isolation = new IsolationJudge(({ seq }) => {
+    this.live.stop();
+    this.onLateViolation?.(seq);
+  });
+  private readonly setup: Setup;
+  private injector: Injector;
+  private work = new AbortController();
+
+  constructor(setup: Setup) {
+    this.setup = setup;
+    this.live = new LiveRun(setup.exhibit, setup.scenario, setup.launcher());
+    this.injector = this.steer(setup.faults);
+  }
+
+  /** Faults that go on for all messages of a type. */
+  get standingFaults(): readonly Fault[] {
+    return this.injector.standing;
+  }
+
+  /** Starts the programs. Throws BadInput if one does not start. */
+  start(warn: (line: string) => void): Promise<void> {
+    return start(this.live, warn);
+  }
+
+  /**
+   * `stop`, `go`, `step`; `clients on`, `clients off`, `finish`; `rerun 120`; a fault of `fault.ts`, `release n0>n2 tell`; or
+   * a line of a plan. Returns why it was not done, or ''.
+   */
+  async command(text: string): Promise<string> {
+    try {
+      await this.carryOut(text.trim().replace(/\s+/g, ' '), text.trim());
+      return '';
+    } catch (error) {
+      if (error instanceof BadInput) return error.message;
+      throw error;
+    }
+  }
+
+  /** Fresh programs run the recording up to a moment; the run is stopped there, or where it goes another way. */
+  async rerun(recording: Recording, until: number): Promise<void> {
+    const hadClients = this.clients !== 'idle';
+    this.close();
+    const live = new LiveRun(this.setup.exhibit, this.setup.scenario, this.setup.launcher());
+    [this.live, this.clients, this.rerunningTo, this.divergence] = [live, 'idle', until, null];
+    this.generation += 1;
+    this.onRun?.(live);
+    this.divergence = await rerun(live, recording, until);
+    this.rerunningTo = null;
+    this.injector = this.steer([]);
+    if (hadClients) this.beginWork('running');
+  }
+
+  close(): void {
+    this.work.abort();
+    this.isolation.stop();
+    this.live.close();
+  }
+
+  private async carryOut(line: string, whole: string): Promise<void> {
+    const { live } = this;
+    if (this.rerunningTo !== null) throw new BadInput(words.rerunning);
+    const until = /^rerun (\d+)$/.exec(line)?.[1];
+    if (until !== undefined) {
+      if (Number(until) > live.world.seq) throw new BadInput(words.noEvent(until, live.world.seq));
+      return this.rerun(live.branch, Number(until));
+    }
+    if (live.end !== null) throw new BadInput(cli.attach.ended[live.end]);
+    if (line === 'stop') return live.stop();
+    if (line === 'go') return live.go();
+    if (line === 'clients on') return this.clients === 'running' ? undefined : this.beginWork('running');
+    if (line === 'finish') return this.clients === 'finishing' ? undefined : this.beginWork('finishing');
+    if (line === 'clients off') {
+      this.work.abort();
+      this.clients = 'idle';
+    } else if (line !== 'step') this.act(line, whole);
+    else if (!(await live.step())) throw new BadInput(words.nothingDue);
+    await live.programs.settled();
+  }
+
+  /** `whole`: with its spaces, which in a request are data. */
+  private act(line: string, whole: string): void {
+    const { scenario, exhibit } = this.live.branch;
+    const fault = parseFault(line.replace(/^release /, 'hold '), scenario);
+    if (fault !== null) return line.startsWith('release') ? this.injector.release(fault.on) : this.injector.add(fault);
+    const choice = readText(() => parse(whole));
+    const impossible = whyImpossible(choice);
+    if (impossible !== null) throw new BadInput(impossible);
+    if (choice.type === 'request') readText(() => exhibit.commands.parse(choice.command));
+    // As it will be read from a saved run.
+    const refusal = this.live.act(parse(print(choice)));
+    if (refusal !== null) throw new BadInput(explainRefusal(refusal, LANGUAGE));
+  }
+
+  private beginWork(phase: 'running' | 'finishing'): void {
+    this.work.abort();
+    this.work = new AbortController();
+    const { live, injector } = this;
+    const { signal } = this.work;
+    const { load } = this.setup;
+    this.clients = phase;
+    void (async () => {
+      if (phase === 'running') await runClients(live, load, signal);
+      if (signal.aborted) return;
+      this.clients = 'finishing';
+      injector.end();
+      await finishWorkload(live, load, signal);
+      if (signal.aborted) return;
+      this.clients = 'finished';
+      // Else the time line would scroll away from all that has happened, and heartbeats would use up the run's events.
+      live.stop();
+    })();
+  }
+
+  /** The run stops by itself where a promise is broken. */
+  private steer(faults: readonly Fault[]): Injector {
+    const { live } = this;
+    live.listen(({ world }) => {
+      if (breaksAt(live.branch, world.seq, null)) live.stop();
+      this.isolation.follow(live.branch);
+    });
+    return new Injector(live, faults);
+  }
+}
+
+/** What the kernel could do, but not to a process. */
+function whyImpossible(choice: Choice): string | null {
+  if (choice.type === 'say' || choice.type === 'plan') return words.notByHand(choice.type);
+  if (nodesOf(choice).includes(LEADER)) return words.noLeader;
+  if ((choice.type === 'clock' || choice.type === 'fire') && isProgram(choice.node)) return words.ownClock;
+  const isTorn = ('cut' in choice && choice.cut !== undefined) || ('lose' in choice && choice.lose !== undefined);
+  return isTorn ? words.ownDisk : null;
+}

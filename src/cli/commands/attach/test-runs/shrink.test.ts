@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { printFaults, type Fault } from '#cli/commands/attach/faults/fault.ts';
+import { shrink } from './shrink.ts';
+import type { TestResult, Trial } from './test-run.ts';
+
+const drop = (count: number): Fault => ({ kind: 'drop', on: { link: 'n0>n1', type: 'tell', count } });
+const ALL = Array.from({ length: 30 }, (_, index) => drop(index + 1));
+
+/** `law`: what a run with these messages dropped breaks; `run`: its number. */
+async function shrunk(law: (dropped: readonly (number | null)[], run: number) => string | null) {
+  let runs = 0;
+  const resultOf = (faults: readonly Fault[], broken: string | null) =>
+    ({
+      seed: 1,
+      faults,
+      verdict: { broken: broken === null ? null : { law: broken, seq: 1 } },
+      branch: { moments: [] },
+    }) as unknown as TestResult;
+  const run = async ({ faults }: Trial) =>
+    resultOf(
+      faults,
+      law(
+        faults.map(({ on }) => on.count),
+        (runs += 1),
+      ),
+    );
+  const { faults, failures } = await shrink({ run }, resultOf(ALL, 'lost'), () => undefined);
+  return [faults.length === ALL.length ? 'all' : printFaults(faults), failures];
+}
+
+test('two faults that are needed together stay, though one run in five passes', async () => {
+  const result = await shrunk((dropped, run) =>
+    dropped.includes(4) && dropped.includes(23) && run % 5 !== 0 ? 'lost' : null,
+  );
+  expect(result).toEqual(['drop n0>n1 tell#4; drop n0>n1 tell#23', 16]);
+});
+
+test('another law is another failure', async () => {
+  expect(await shrunk((dropped) => (dropped.includes(9) ? 'lost' : 'other'))).toEqual(['drop n0>n1 tell#9', 20]);
+});
+
+test('what fails without faults has none, and what rarely fails keeps all', async () => {
+  expect(await shrunk(() => 'lost')).toEqual(['', 20]);
+  expect(await shrunk((_, run) => (run % 10 === 0 ? 'lost' : null))).toEqual(['all', 2]);
+});

@@ -1,0 +1,94 @@
+/**
+ * Fewer faults that still break the same law. A real run is never the same twice, so each candidate is run several times,
+ * and the result says how often it fails.
+ */
+import type { Branch } from '#app/run/branch.ts';
+import { printName, type Fault, type MessageName } from '#cli/commands/attach/faults/fault.ts';
+import { MessageNames } from '#cli/commands/attach/faults/message-names.ts';
+import type { Tester, TestResult } from './test-run.ts';
+
+/** The runs by which the last script is measured. */
+export const MEASURED_RUNS = 20;
+/** Each takes as long as a run. */
+const MOST_CANDIDATES = 40;
+/** With so few left, a candidate must fail in 4 of 5 runs instead of 2 of 3: by chance one could lose the fault that matters. */
+const FEW = 4;
+
+export interface Shrunk {
+  readonly faults: readonly Fault[];
+  /** Of `MEASURED_RUNS`. */
+  readonly failures: number;
+  /** A run that failed with these faults; null: none did. */
+  readonly example: TestResult | null;
+}
+
+/** `progress`: hears how many faults are left. */
+export async function shrink(
+  tester: Pick<Tester, 'run'>,
+  failed: TestResult,
+  progress: (left: number) => void,
+): Promise<Shrunk> {
+  const { seed, verdict } = failed;
+  const measure = async (faults: readonly Fault[], runs: number): Promise<Shrunk> => {
+    let [failures, example]: [number, TestResult | null] = [0, null];
+    const one = async () => {
+      const result = await tester.run({ seed, faults, nemeses: [] });
+      if (result.verdict.broken?.law !== verdict.broken!.law) return;
+      failures += 1;
+      example ??= result;
+    };
+    await Promise.all(Array.from({ length: runs }, one));
+    return { faults, failures, example };
+  };
+  const fails = async (faults: readonly Fault[]) => {
+    const runs = faults.length < FEW ? 5 : 3;
+    return (await measure(faults, runs)).failures >= runs - 1;
+  };
+  const byTime = await measure(await fewer(failed.faults, fails, progress), MEASURED_RUNS);
+  if (byTime.example === null) return byTime;
+  const { branch } = byTime.example;
+  const ordered = byTime.faults.map((fault) => inOrder(fault, branch));
+  if (ordered.every((fault, index) => fault === byTime.faults[index])) return byTime;
+  const byOrder = await measure(ordered, MEASURED_RUNS);
+  return byOrder.failures >= byTime.failures ? byOrder : byTime;
+}
+
+/** Leaves out all, then halves, quarters and so on. */
+async function fewer(
+  all: readonly Fault[],
+  fails: (faults: readonly Fault[]) => Promise<boolean>,
+  progress: (left: number) => void,
+): Promise<readonly Fault[]> {
+  if (all.length === 0 || (await fails([]))) return [];
+  // Where not even all of them fail reliably, no part will.
+  if (!(await fails(all))) return all;
+  let kept = all;
+  let candidates = 0;
+  for (let size = Math.ceil(all.length / 2); ; size = Math.ceil(Math.min(size, kept.length) / 2)) {
+    for (let at = 0; at < kept.length && size < kept.length && candidates < MOST_CANDIDATES; candidates++) {
+      const rest = kept.toSpliced(at, size);
+      if (await fails(rest)) progress((kept = rest).length);
+      else at += size;
+    }
+    if (size === 1) return kept;
+  }
+}
+
+/** A delay as the message that overtook it, which does not depend on how fast the machine is; the fault itself if none did. */
+function inOrder(fault: Fault, { moments }: Branch): Fault {
+  if (fault.kind !== 'delay' || fault.on.count === null) return fault;
+  const names = new MessageNames();
+  const later = new Set<MessageName>();
+  let isSent = false;
+  for (const moment of moments) {
+    const arrived = moment.packet === null ? undefined : names.of(moment.packet.id);
+    if (arrived !== undefined && printName(arrived) === printName(fault.on)) break;
+    if (arrived !== undefined && later.has(arrived)) return { kind: 'hold', on: fault.on, until: arrived };
+    const packet = names.add(moment);
+    const sent = packet === null ? undefined : names.of(packet.id);
+    if (sent?.link !== fault.on.link || sent.type !== fault.on.type) continue;
+    if (isSent) later.add(sent);
+    isSent ||= sent.count === fault.on.count;
+  }
+  return fault;
+}

@@ -1,0 +1,130 @@
+/** `compare`: two runs under the same faults, their differences, and one table of both. */
+import { latestAt, type Branch } from '#app/run/branch.ts';
+import { computeUntil, differences, type Difference } from '#app/compare/differences.ts';
+import { encodePair } from '#app/compare/pair-link.ts';
+import { LETTERS, mapPair, SIDES, type Pair } from '#app/compare/pair.ts';
+import { summaryAt, type Position, type Summary } from '#app/compare/summary.ts';
+import { tableOf } from '#app/compare/table.ts';
+import { runTitles } from '#app/compare/titles.ts';
+import { comparisonWords } from '#app/compare/strings/strings.ts';
+import { parsed, time } from '#cli/arguments.ts';
+import { EXIT, table, writeJson, type Command, type Context } from '#cli/command.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+import { RunRecord } from '#library/record.ts';
+import type { RunReport, RunResult } from '#library/types.ts';
+import type { Millis } from '#model/protocol.ts';
+import { LIMITS } from '#model/world.ts';
+import { OPTIONS, runsOf } from './runs.ts';
+
+interface ComparedRun
+  extends
+    RunReport,
+    Pick<RunResult, 'laws' | 'linearizable' | 'lostWrites' | 'withoutEffect'>,
+    Pick<Summary, 'roundTrips' | 'responseTime' | 'withoutService'> {
+  readonly title: string;
+  readonly protocol: string;
+  readonly events: number;
+}
+
+export interface CompareDocument {
+  readonly until: Millis;
+  readonly runs: Pair<ComparedRun>;
+  readonly differences: readonly Difference[];
+  readonly leftOut: readonly string[];
+  readonly link: string;
+}
+
+const words = cli.compare;
+/** Differences that the text lists; the document has all. */
+const LISTED = 8;
+
+export const compare: Command = {
+  usage:
+    'compare <protocol> [<protocol>] [--plan FILE] [--b-off RULE]… [--b-set key=value]… | <link or file> [<link or file>]',
+  about: words.about,
+  options: [
+    ['--plan FILE', words.options.plan],
+    ['--scenario NAME|FILE', words.options.scenario],
+    ['--off RULE', words.options.off],
+    ['--set key=value', words.options.set],
+    ['--b-off RULE', words.options.bOff],
+    ['--b-on RULE', words.options.bOn],
+    ['--b-set key=value', words.options.bSet],
+    ['--b-plan FILE', words.options.bPlan],
+    ['--until TIME', cli.commands.run.options.until],
+    ['--json', cli.commands.run.options.json],
+  ],
+  async run(typed, context) {
+    const { values: flags, positionals } = parsed(typed, OPTIONS);
+    const { branches, until: end, leftOut } = await runsOf(context, flags, positionals);
+    const until = await computeBoth(
+      context,
+      branches,
+      flags.until === undefined ? end : time(context, '--until', flags.until),
+    );
+    const found: Difference[] = [];
+    for await (const difference of differences(branches, until, LANGUAGE)) found.push(difference);
+    const positions = mapPair(branches, (branch) => ({ branch, cursor: latestAt(branch, until) }));
+    const [a, b] = mapPair(runTitles(branches, LANGUAGE), (title, side) => judged(positions[side], until, title));
+    const link = `#${(await encodePair(positions, until, true)).fragment}`;
+    const document: CompareDocument = { until, runs: [a.run, b.run], differences: found, leftOut, link };
+    if (flags.json === true) writeJson(context, document);
+    else context.write(text(document, [a.summary, b.summary]));
+    return a.summary.broken.length + b.summary.broken.length > 0 ? EXIT.broken : EXIT.ok;
+  },
+};
+
+/** Returns the time that both have reached. */
+async function computeBoth(context: Context, branches: Pair<Branch>, wanted: Millis): Promise<Millis> {
+  let until = wanted;
+  for (const branch of branches) {
+    await computeUntil(branch, until);
+    if (branch.moments.length > LIMITS.moments) until = Math.min(until, branch.moments.at(-1)!.world.now);
+  }
+  if (until < wanted) context.warn(cli.wrong.longest(until, LIMITS.moments));
+  return until;
+}
+
+/** With the verdicts of `run`, which searches the whole history where the page asks a worker. */
+function judged(position: Position, until: Millis, title: string): { run: ComparedRun; summary: Summary } {
+  const { exhibit, scenario, moments } = position.branch;
+  const record = new RunRecord(exhibit, scenario);
+  for (const moment of moments.slice(0, position.cursor + 1)) record.add(moment);
+  const { broken, laws, linearizable, lostWrites } = record.verdicts();
+  const summary = { ...summaryAt(position, until), broken: broken.map(({ law }) => law), linearizable };
+  const { roundTrips, responseTime, withoutService } = summary;
+  const run = {
+    title,
+    protocol: scenario.protocol,
+    events: position.cursor,
+    laws,
+    linearizable,
+    lostWrites,
+    roundTrips,
+    responseTime,
+    withoutService,
+    ...record.report(),
+    withoutEffect: record.withoutEffect,
+  };
+  return { run, summary };
+}
+
+function text({ until, runs, differences: found, link }: CompareDocument, summaries: Pair<Summary>): string {
+  const rows = tableOf(summaries, LANGUAGE).flatMap((section) => [
+    [section.title, '', ''],
+    ...section.rows.map(({ title, cells }) => [`  ${title}`, ...cells]),
+  ]);
+  return [
+    ...SIDES.flatMap((side) => [
+      `${LETTERS[side]}  ${runs[side].title}`,
+      ...runs[side].withoutEffect.map(({ line, why }) => `   ${words.withoutEffect(line, why)}`),
+    ]),
+    '',
+    found.length === 0 ? comparisonWords[LANGUAGE].noDifference(until, true) : words.differences,
+    ...found.slice(0, LISTED).map(({ sentence }) => `  ${sentence}`),
+    ...(found.length > LISTED ? [`  ${words.more(found.length - LISTED)}`] : []),
+    '',
+    table([[words.at(until), ...LETTERS], ...rows]).replace(/ +$/gm, ''),
+    `${cli.summary.heads.link}  ${link}\n`,
+  ].join('\n');
+}

@@ -1,0 +1,112 @@
+/** The two runs that the arguments of `compare` name. */
+import { firstBranch, type Branch } from '#app/run/branch.ts';
+import type { Setup } from '#app/compare/counterpart.ts';
+import { forProtocol, startProblem } from '#app/compare/other-protocol.ts';
+import { secondRunInFile } from '#app/compare/pair-file.ts';
+import { secondRunIn } from '#app/compare/pair-link.ts';
+import { LETTERS, type Pair } from '#app/compare/pair.ts';
+import { comparisonWords } from '#app/compare/strings/strings.ts';
+import { replayInSlices } from '#app/run/replay-in-slices.ts';
+import { chosenSettings } from '#app/share/scenario.ts';
+import { rulesIn, settingsIn, type Parsed } from '#cli/arguments.ts';
+import { BadInput, exhibitOf, type Context } from '#cli/command.ts';
+import { flawless, isLink, openRun, openScenario, textOf, type Whole } from '#cli/input.ts';
+import { baseOf, SCENARIO_OPTIONS, scenarioOf } from '#cli/commands/run.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+import { badInputOf } from '#library/input.ts';
+import { partsOf } from '#library/run.ts';
+import type { Millis } from '#model/protocol.ts';
+
+export const OPTIONS = {
+  ...SCENARIO_OPTIONS,
+  'b-off': { type: 'string', multiple: true },
+  'b-on': { type: 'string', multiple: true },
+  'b-set': { type: 'string', multiple: true },
+  'b-plan': { type: 'string' },
+  until: { type: 'string' },
+  json: { type: 'boolean' },
+} as const;
+
+type Flags = Parsed<typeof OPTIONS>['values'];
+
+interface Runs {
+  readonly branches: Pair<Branch>;
+  /** Where they end unless `--until` is given. */
+  readonly until: Millis;
+  /** Lines of A's plan that B's protocol does not understand. */
+  readonly leftOut: readonly string[];
+}
+
+const { problems } = comparisonWords[LANGUAGE];
+
+export function runsOf(context: Context, flags: Flags, positionals: readonly string[]): Promise<Runs> {
+  const [first, second, extra] = positionals;
+  if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'compare'));
+  return first !== undefined && (isLink(first) || /[./\\]|^-$/.test(first))
+    ? savedRuns(context, flags, first, second)
+    : newRuns(context, flags, first, second);
+}
+
+async function newRuns(context: Context, flags: Flags, first?: string, second?: string): Promise<Runs> {
+  const base = await baseOf(context, flags, first === undefined ? [] : [first]);
+  if (second === undefined && !Object.keys(flags).some((flag) => flag.startsWith('b-')))
+    throw new BadInput(cli.compare.noSecond);
+  const a = { exhibit: base.exhibit, scenario: scenarioOf(context, flags, base) };
+  const translated = forProtocol(a, second === undefined ? a.exhibit : await exhibitOf(context, second));
+  const b = changed(context, flags, translated);
+  const why = startProblem(b);
+  if (why !== null) throw new BadInput(problems.cannotStart(why));
+  const leftOut = flags['b-plan'] === undefined ? translated.leftOut : [];
+  if (leftOut.length > 0) context.warn(problems.leftOut(LETTERS[1], leftOut));
+  if (a.exhibit !== b.exhibit && Object.keys(a.scenario.disks).length > 0) context.warn(problems.noDisks);
+  return {
+    branches: [firstBranch(a.exhibit, a.scenario), firstBranch(b.exhibit, b.scenario)],
+    until: base.until,
+    leftOut,
+  };
+}
+
+/** B with the options that are its own. */
+function changed(context: Context, flags: Flags, { exhibit, scenario }: Setup): Setup {
+  const on = rulesIn(exhibit, flags['b-on']);
+  const notOff = on.find((rule) => !scenario.off.includes(rule));
+  if (notOff !== undefined) throw new BadInput(cli.compare.notOff(notOff, scenario.off));
+  const { settings } = exhibit.protocol;
+  const parts = partsOf({
+    ...scenario,
+    // Also where --set names what is the default in A's protocol.
+    config: { ...scenario.config, ...chosenSettings([], settings, settingsIn(settings, flags.set)) },
+    off: scenario.off.filter((rule) => !on.includes(rule)),
+  });
+  const { 'b-off': off = [], 'b-set': set = [], 'b-plan': plan } = flags;
+  const own = { off, set, ...(plan === undefined ? {} : { plan }) };
+  return { exhibit, scenario: scenarioOf(context, own, { exhibit, parts }) };
+}
+
+async function savedRuns(context: Context, flags: Flags, first: string, second?: string): Promise<Runs> {
+  const flag = Object.keys(flags).find((name) => name !== 'until' && name !== 'json');
+  if (flag !== undefined) throw new BadInput(cli.compare.notForSaved(flag));
+  const [a, b, time] =
+    second === undefined
+      ? await savedPair(context, first)
+      : [await openRun(context, first), await openRun(context, second), 0];
+  const branches = [await replayed(a), await replayed(b)] as const;
+  const until = Math.max(time, ...branches.map(({ moments }) => moments.at(-1)!.world.now));
+  return { branches, until, leftOut: [] };
+}
+
+/** Both runs of a comparison's link or file, and the time at which they stand. */
+async function savedPair(context: Context, word: string): Promise<readonly [Whole, Whole, Millis]> {
+  // Standard input can be read only once.
+  const text = isLink(word) ? '' : textOf(context, word);
+  const a = await openScenario({ ...context, read: () => text }, word);
+  const paired = isLink(word) ? secondRunIn(word) : secondRunInFile(text);
+  if (paired === null) throw new BadInput(cli.compare.oneRun);
+  return [a, flawless(word, await paired.open(context.exhibits)), paired.time ?? 0];
+}
+
+async function replayed({ exhibit, shared }: Whole): Promise<Branch> {
+  const { branch, flaw } = await replayInSlices(exhibit, shared, () => undefined);
+  if (flaw !== null) throw badInputOf(flaw);
+  return branch;
+}

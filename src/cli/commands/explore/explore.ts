@@ -1,0 +1,167 @@
+/** `explore`: every schedule of a small cluster within its budgets, or of a reference model, until a law is broken. */
+import { matchName } from '#base/names.ts';
+import { MODEL_NAMES, MODEL_SIZES, type ModelName } from '#checks/explore/models/models.ts';
+import { NO_BOUNDS, type Bounds as SearchBounds, type Order } from '#checks/explore/search.ts';
+import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
+import type { Subject } from '#hosts/explore/wire.ts';
+import { setupOf as searchSetup } from '#library/explore.ts';
+import { readText } from '#library/input.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import type { Setup } from '#model/search-config.ts';
+import { splitList, parsed, rulesIn, settingsIn, wholeNumber, type Parsed } from '#cli/arguments.ts';
+import { BadInput, exhibitOf, EXIT, writeJson, type Command } from '#cli/command.ts';
+import { exploreDocument, exploreSummary } from './explore-document.ts';
+import { answerLiveness } from './liveness.ts';
+import { explorerThread } from '#cli/thread.ts';
+import { cli } from '#cli/strings/strings.ts';
+
+const words = cli.explore;
+
+const COUNTS = ['terms', 'timeouts', 'crashes', 'tears', 'drops', 'duplicates', 'partitions', 'inflight'] as const;
+
+const OPTIONS = {
+  servers: { type: 'string' },
+  clients: { type: 'string' },
+  terms: { type: 'string' },
+  timeouts: { type: 'string' },
+  crashes: { type: 'string' },
+  tears: { type: 'string' },
+  drops: { type: 'string' },
+  duplicates: { type: 'string' },
+  partitions: { type: 'string' },
+  inflight: { type: 'string' },
+  requests: { type: 'string', multiple: true },
+  timers: { type: 'string' },
+  set: { type: 'string', multiple: true },
+  off: { type: 'string', multiple: true },
+  order: { type: 'string' },
+  workers: { type: 'string' },
+  states: { type: 'string' },
+  depth: { type: 'string' },
+  memory: { type: 'string' },
+  seed: { type: 'string' },
+  all: { type: 'boolean' },
+  'no-symmetry': { type: 'boolean' },
+  liveness: { type: 'boolean' },
+  goal: { type: 'string' },
+  early: { type: 'boolean' },
+  json: { type: 'boolean' },
+} as const;
+
+type Flags = Parsed<typeof OPTIONS>['values'];
+
+export const explore: Command = {
+  usage:
+    'explore <protocol|model> [--servers 3] [--terms 2] [--crashes 1] [--requests "put x 1"]… [--off RULE]… [--order breadth|depth|random] [--workers N] [--json]',
+  about: words.about(MODEL_NAMES),
+  options: (Object.keys(OPTIONS) as (keyof typeof OPTIONS)[]).map(
+    (flag) => [`--${flag}`, words.options[flag]] as const,
+  ),
+  async run(given, context) {
+    const {
+      values: flags,
+      positionals: [name, extra],
+    } = parsed(given, OPTIONS);
+    if (name === undefined)
+      throw new BadInput(cli.wrong.noProtocol([...context.exhibits.map((exhibit) => exhibit.name), ...MODEL_NAMES]));
+    if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'explore'));
+    const model = MODEL_NAMES.find((one) => one === matchName(name, MODEL_NAMES));
+    const exhibit = model === undefined ? await exhibitOf(context, name, MODEL_NAMES) : null;
+    if (flags.liveness === true) {
+      if (exhibit === null) throw new BadInput(words.noLiveness(name));
+      return answerLiveness(
+        context,
+        exhibit,
+        setupOf(exhibit, flags, ({ bounds }) => bounds),
+        {
+          goal: flags.goal,
+          early: flags.early === true,
+          states: wholeNumber('--states', flags.states, 1) ?? null,
+          json: flags.json === true,
+        },
+      );
+    }
+    const subject =
+      exhibit === null
+        ? modelOf(model!, flags)
+        : { type: 'exhibit' as const, setup: setupOf(exhibit, flags), symmetric: flags['no-symmetry'] !== true };
+    const result = await searched(subject, flags);
+    if (result.error !== null) context.warn(result.error);
+    const document = await exploreDocument(model ?? exhibit!.protocol.name, exhibit, subject, result);
+    if (flags.json === true) writeJson(context, document);
+    else context.write(exploreSummary(document));
+    return result.end === 'failed' ? EXIT.failure : result.violations.length > 0 ? EXIT.broken : EXIT.ok;
+  },
+};
+
+function modelOf(name: ModelName, flags: Flags): Subject {
+  const size = MODEL_SIZES[name];
+  return {
+    type: 'model',
+    name,
+    size: {
+      ...size,
+      servers: wholeNumber('--servers', flags.servers, 1) ?? size.servers,
+      clients: wholeNumber('--clients', flags.clients, 0) ?? size.clients,
+    },
+  };
+}
+
+function setupOf(exhibit: Exhibit, flags: Flags, startsWith?: (setup: Setup) => Setup['bounds']): Setup {
+  const options = {
+    off: rulesIn(exhibit, flags.off),
+    settings: settingsIn(exhibit.protocol.settings, flags.set),
+    servers: wholeNumber('--servers', flags.servers, 1),
+    clients: wholeNumber('--clients', flags.clients, 0),
+    requests: flags.requests?.flatMap((text) => commandsIn(exhibit, text)),
+    timers: flags.timers === undefined ? undefined : splitList(flags.timers),
+    ...Object.fromEntries(COUNTS.map((count) => [count, wholeNumber(`--${count}`, flags[count], 0)])),
+  };
+  return searchSetup(exhibit, options, startsWith);
+}
+
+/** One command, or several with semicolons in between; a transaction has semicolons of its own. */
+function commandsIn({ commands }: Exhibit, text: string): readonly string[] {
+  const list = isCommand(commands, text)
+    ? [text]
+    : text
+        .split(';')
+        .map((part) => part.trim())
+        .filter((part) => part !== '');
+  for (const command of list) readText(() => commands.parse(command), '--requests');
+  return list;
+}
+
+function isCommand(language: Exhibit['commands'], text: string): boolean {
+  try {
+    language.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Default for the bytes of all tables: less than Node has by itself. */
+const MEMORY = 1_500;
+
+function searched(subject: Subject, flags: Flags): Promise<ExploreResult> {
+  const order = flags.order?.toLowerCase() ?? 'breadth';
+  if (order !== 'breadth' && order !== 'depth' && order !== 'random') throw new BadInput(words.noOrder(order));
+  const bounds: SearchBounds = {
+    states: wholeNumber('--states', flags.states, 1) ?? NO_BOUNDS.states,
+    depth: wholeNumber('--depth', flags.depth, 1) ?? (order === 'breadth' ? NO_BOUNDS.depth : LONG),
+    bytes: (wholeNumber('--memory', flags.memory, 1) ?? MEMORY) * 1e6,
+  };
+  const options = {
+    subject,
+    order: order as Order,
+    bounds,
+    all: flags.all === true,
+    seed: wholeNumber('--seed', flags.seed, 0) ?? 1,
+    workers: wholeNumber('--workers', flags.workers, 1) ?? 1,
+  };
+  return new Exploration(options, () => {}, explorerThread).result;
+}
+
+/** Default for the steps of a walk, or of a path in depth-first order. */
+const LONG = 60;

@@ -1,0 +1,58 @@
+/** The flags that shape random tests: --faults, --every, --set and --plan. */
+import { readShape } from '#app/explore/shape.ts';
+import { matchName } from '#base/names.ts';
+import { FAULT_KINDS, type FaultKind, type Shape } from '#checks/fuzz/shape.ts';
+import { throwFirstFlaw, withSuggestion } from '#library/input.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { printPlan } from '#model/text.ts';
+import { splitList, settingsIn, time } from '#cli/arguments.ts';
+import { BadInput, type Context } from '#cli/command.ts';
+import { planIn } from '#cli/input.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+
+export const SHAPE_OPTIONS = {
+  faults: { type: 'string', multiple: true },
+  every: { type: 'string' },
+  set: { type: 'string', multiple: true },
+  plan: { type: 'string' },
+} as const;
+
+interface Flags {
+  readonly faults?: readonly string[] | undefined;
+  readonly every?: string | undefined;
+  readonly set?: readonly string[] | undefined;
+  readonly plan?: string | undefined;
+}
+
+/** null: they are as their seeds make them. */
+export async function shapeOf(context: Context, exhibit: Exhibit, flags: Flags): Promise<Shape | null> {
+  const every = flags.every === undefined ? undefined : time(context, '--every', flags.every);
+  if (every === 0) throw new BadInput(cli.fuzz.wrong.positive('--every', flags.every!));
+  const { shape, flaws } = readShape(exhibit, await exhibit.randomTests(), {
+    faults: flags.faults?.flatMap(splitList).map(faultNamed),
+    every,
+    settings: settingsIn(exhibit.protocol.settings, flags.set),
+    plan: flags.plan === undefined ? undefined : planIn(context, flags.plan),
+  });
+  const [flaw] = flaws;
+  if (flaw?.kind === 'bad-plan') throw new BadInput(`${flags.plan}:${flaw.line}: ${flaw.detail[LANGUAGE]}`);
+  throwFirstFlaw(flaws);
+  return shape;
+}
+
+function faultNamed(name: string): FaultKind {
+  const kind = FAULT_KINDS.find((one) => one === matchName(name, FAULT_KINDS));
+  if (kind === undefined)
+    throw new BadInput(withSuggestion(cli.fuzz.wrong.unknownFault(name, FAULT_KINDS), name, FAULT_KINDS));
+  return kind;
+}
+
+/** As its flags, the plan in one line. */
+export function shapeText({ faults, every, settings = {}, plan }: Shape): string {
+  return [
+    ...(faults === undefined ? [] : [`--faults ${faults.toSorted().join()}`]),
+    ...(every === undefined ? [] : [`--every ${every}ms`]),
+    ...Object.entries(settings).map(([key, value]) => `--set ${key}=${String(value)}`),
+    ...(plan === undefined ? [] : [`--plan '${printPlan(plan).replaceAll('\n', '; ')}'`]),
+  ].join(' ');
+}

@@ -1,0 +1,189 @@
+/** `fuzz` and `shrink` as people type them: documents, exit codes, and a line for what is wrong. */
+import { exhibits } from '#protocols/index.ts';
+import { commandLine } from '#testing/command-line.ts';
+import { expect, test } from 'vitest';
+import type { FuzzDocument, MergedDocument } from './fuzz-document.ts';
+import type { ShrinkDocument } from '#cli/commands/shrink.ts';
+
+const call = (line: string) => commandLine(line, { exhibits });
+
+const BROKEN = 'fuzz paxos --off record-promise --workers 1 --seeds 5';
+
+test('fuzz: a rule that is off is missed, and the link replays to the law that breaks', { tags: 'slow' }, async () => {
+  const { code, out, err } = await call(`${BROKEN} --json`);
+  const { violation, runs, events, off, coverage, ...rest } = JSON.parse(out) as FuzzDocument;
+  expect([code, err, off, rest.failures]).toEqual([1, '', ['record-promise'], []]);
+  expect(violation).toMatchObject({ law: 'MsgInv', seed: 1, events: expect.any(Number), choices: expect.any(Number) });
+  expect(violation!.events).toBeLessThanOrEqual(violation!.found.events);
+  expect([runs > 0, events > 0, rest.virtualHours > 0, coverage.fired.length > 0]).toEqual([true, true, true, true]);
+  const replayed = JSON.parse((await call(`replay ${violation!.link} --json`)).out) as {
+    readonly laws: { readonly [law: string]: unknown };
+    readonly events: number;
+  };
+  expect([replayed.events, replayed.laws['MsgInv']]).toEqual([violation!.events, expect.not.stringMatching(/^holds$/)]);
+});
+
+test('fuzz: with all rules on so many runs hold, and it is said which rules fired', { tags: 'slow' }, async () => {
+  const { code, out } = await call('fuzz paxos --seeds 4 --from 11 --workers 1 --json');
+  const { violation, runs, coverage } = JSON.parse(out) as FuzzDocument;
+  expect([code, violation, runs]).toEqual([0, null, 4]);
+  expect(coverage.fired.length).toBeGreaterThan(10);
+  expect((await call('fuzz paxos --seeds 1 --workers 1')).out).toMatch(
+    /^Paxos: 1 runs, \d+ events, .*\nno violation was found\nnotes that were written: \d+ of \d+/,
+  );
+});
+
+test('shrink: what fuzz found becomes smaller, and is the same as fuzz would have made of it', async () => {
+  const found = JSON.parse((await call(`${BROKEN} --no-shrink --json`)).out) as FuzzDocument;
+  const small = JSON.parse((await call(`${BROKEN} --json`)).out) as FuzzDocument;
+  const { code, out } = await call(`shrink ${found.violation!.link} --law MsgInv --json`);
+  const { law, events, choices, before } = JSON.parse(out) as ShrinkDocument;
+  expect([code, law, before.events]).toEqual([0, 'MsgInv', found.violation!.events]);
+  expect([events, choices]).toEqual([small.violation!.events, small.violation!.choices]);
+});
+
+/** The documents of all shards, as files. */
+async function shardsOf(line: string, count: number): Promise<{ [path: string]: string }> {
+  const files: { [path: string]: string } = {};
+  for (let index = 1; index <= count; index += 1)
+    files[`${index}.json`] = (await call(`${line} --workers 1 --no-shrink --json --shard ${index}/${count}`)).out;
+  return files;
+}
+
+const merge = async (files: { [path: string]: string }, paths = Object.keys(files)) => {
+  const { code, out, err } = await commandLine(`fuzz --merge --json ${paths.join(' ')}`, { exhibits, files });
+  return { code, err, document: JSON.parse(out) as MergedDocument };
+};
+
+test('shards share the seeds, and together come to what one machine comes to', { tags: 'slow' }, async () => {
+  const files = await shardsOf('fuzz paxos --seeds 7 --from 11', 3);
+  const documents = Object.values(files).map((text) => JSON.parse(text) as FuzzDocument);
+  expect(documents.map(({ seeds }) => [seeds.from, seeds.last])).toEqual([
+    [11, 12],
+    [13, 14],
+    [15, 17],
+  ]);
+  const { seconds: _, ...whole } = JSON.parse(
+    (await call('fuzz paxos --seeds 7 --from 11 --workers 1 --json')).out,
+  ) as FuzzDocument;
+  const { code, err, document } = await merge(files);
+  expect([code, err]).toEqual([0, '']);
+  expect(document).toMatchObject({
+    ...whole,
+    virtualHours: expect.closeTo(whole.virtualHours),
+    coverage: { fired: expect.arrayContaining([...whole.coverage.fired]), never: whole.coverage.never },
+    shards: { count: 3, missing: [], doubled: [], refused: [] },
+  });
+  expect((await commandLine('fuzz --merge 1.json 2.json 3.json', { exhibits, files })).out).toMatch(
+    /^Paxos: 7 runs, \d+ events, .*\nno violation was found\n/,
+  );
+});
+
+test('of merged shards the violation with the lowest seed counts, whatever the order of files', async () => {
+  const files = await shardsOf('fuzz paxos --off record-promise --seeds 12', 3);
+  const seeds = Object.values(files).flatMap((text) => (JSON.parse(text) as FuzzDocument).violation?.seed ?? []);
+  expect(seeds.length).toBeGreaterThan(1);
+  const { code, document } = await merge(files, ['3.json', '2.json', '1.json']);
+  expect([code, document.violation?.seed]).toEqual([1, Math.min(...seeds)]);
+});
+
+test(
+  'a merge names shards that are missing or doubled and files that do not belong to it, and then not all is well',
+  { tags: 'slow' },
+  async () => {
+    const files = await shardsOf('fuzz paxos --seeds 8', 4);
+    const changed = (change: object) =>
+      JSON.stringify({ ...(JSON.parse(files['4.json']!) as FuzzDocument), ...change });
+    const { code, err, document } = await merge({
+      '1.json': files['1.json']!,
+      '2.json': files['2.json']!,
+      'again.json': files['2.json']!,
+      'raft.json': changed({ protocol: 'raft' }),
+      'rules.json': changed({ off: ['back-off'] }),
+      'version.json': changed({ version: 'old' }),
+      'split.json': changed({ shard: { index: 4, count: 5, all: { from: 1, last: 8 } } }),
+      'whole.json': changed({ shard: null }),
+      'cut.json': files['4.json']!.slice(0, 99),
+    });
+    expect([code, document.runs]).toEqual([2, 4]);
+    expect(document.shards).toMatchObject({ count: 4, missing: [3, 4], doubled: [2] });
+    expect(err.split('\n').toSorted()).toEqual([
+      'lab fuzz: 2 of 4 shards are missing: 3, 4',
+      'lab fuzz: cut.json: this is not a JSON document of lab fuzz',
+      'lab fuzz: named more than once, and counted once: 2',
+      'lab fuzz: raft.json: this document is about raft, the others are about paxos',
+      'lab fuzz: rules.json: in this document back-off is off, in the others all rules are on',
+      'lab fuzz: split.json: the seeds are divided differently: this is shard 4/5, the others are of 4',
+      expect.stringMatching(
+        /^lab fuzz: version.json: another version of the lab wrote this document \(old; the others: \w+\)$/,
+      ),
+      'lab fuzz: whole.json: this document is not of a shard; lab fuzz writes one with --shard',
+    ]);
+    expect((await merge(files, ['1.json', '2.json', '3.json', '4.json', '4.json'])).code).toBe(0);
+  },
+);
+
+test.each([
+  ['fuzz', /a protocol is missing/],
+  ['fuzz paxos --shard 0/4', /--shard: '0\/4' is not a shard; write 3\/64/],
+  ['fuzz paxos --shard 5/4', /--shard: '5\/4' is not a shard/],
+  ['fuzz paxos --shard 1/4 --seeds 3', /--shard: 4 shards cannot share 3 seeds/],
+  ['fuzz --merge', /files are missing/],
+  ['fuzz --merge a.json --seeds 3', /--merge takes only files and --json, not --seeds/],
+  ['fuzz --merge a.json', /no file is a shard: a\.json: there is no such file/],
+  ['fuzz paxos raft', /'raft' is one argument too many/],
+  ['fuzz paxos --off nope', /there is no rule 'nope'; one of: quorums-intersect/],
+  ['fuzz paxos --seeds 0', /--seeds: '0' is not a whole number from 1 to 999999999/],
+  ['fuzz paxos --minutes x', /--minutes: 'x' is not a number above 0/],
+  ['shrink', /a link or a file is missing/],
+  ['shrink absent.json', /absent\.json: there is no such file/],
+])('bad input is one line: %s', async (line, answer) => {
+  const { code, err } = await call(line);
+  expect([code, err]).toEqual([2, expect.stringMatching(answer)]);
+});
+
+test('shrink: a run that breaks nothing, or not this law, is refused', async () => {
+  const healthy = JSON.parse((await call('run paxos --until 200ms --json')).out) as {
+    readonly link: string;
+  };
+  expect(await call(`shrink ${healthy.link}`)).toMatchObject({ code: 2, err: 'lab shrink: this run breaks no law' });
+  const { link } = (JSON.parse((await call(`${BROKEN} --json`)).out) as FuzzDocument).violation!;
+  expect(await call(`shrink ${link} --law ReadSafety`)).toMatchObject({
+    code: 2,
+    err: "lab shrink: this run does not break 'ReadSafety'; it breaks MsgInv",
+  });
+});
+
+test('fuzz: random tests are shaped by flags, and the document says how', { tags: 'slow' }, async () => {
+  const files = { 'begin.txt': '50ms crash n2\n200ms restart n2\n' };
+  const shape = '--faults partition,Crash --every 200ms --set reads=lease --plan begin.txt';
+  const line = `fuzz raft --seeds 2 --workers 1 --json`;
+  const { code, out, err } = await commandLine(`${line} ${shape}`, { exhibits, files });
+  expect([code, err]).toEqual([0, '']);
+  expect(JSON.parse(out)).toMatchObject({
+    shape: "--faults crash,partition --every 200ms --set reads=lease --plan '50ms crash n2; 200ms restart n2'",
+    runs: 2,
+  });
+  expect(JSON.parse((await call(line)).out)).toMatchObject({ shape: null });
+});
+
+test.each([
+  ['--faults crsh', /there is no kind of fault 'crsh'; one of: crash, .*; did you mean crash\?/],
+  ['--set reads=guess', /reads/],
+  ['--plan bad.txt', /bad\.txt:2: there is no node n99/],
+  ['--every 0ms', /--every: '0ms' is not a number above 0/],
+  ['--every often', /--every: 'often' is not a time/],
+])('fuzz %s: what is wrong is said at once', async (flags, expected) => {
+  const files = { 'bad.txt': '50ms crash n2\n200ms restart n99\n' };
+  const { code, err } = await commandLine(`fuzz raft --seeds 1 --workers 1 ${flags}`, { exhibits, files });
+  expect([code, err]).toEqual([2, expect.stringMatching(expected)]);
+});
+
+test('shards of other shapes do not belong together', async () => {
+  const files = {
+    ...(await shardsOf('fuzz paxos --seeds 4 --faults crash', 2)),
+    'other.json': (await call('fuzz paxos --seeds 4 --workers 1 --json --shard 1/2')).out,
+  };
+  const { err } = await merge(files);
+  expect(err).toMatch(/other\.json: the random tests are shaped by nothing in this document, by --faults crash in/);
+});

@@ -1,0 +1,137 @@
+/** A fuzz shared out to machines that know nothing of each other: each takes its own seeds, and their documents are joined. */
+import { createHash } from 'node:crypto';
+import * as v from 'valibot';
+import { canonical } from '#base/fingerprint.ts';
+import { play } from '#kernel/replay.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { FuzzForm, type FuzzDocument, type MergedDocument, type Shard } from './fuzz-document.ts';
+import { BadInput, type Context } from '#cli/command.ts';
+import { textOf } from '#cli/input.ts';
+import { cli } from '#cli/strings/strings.ts';
+
+const { shards: words } = cli.fuzz;
+
+/** `3/64` of the seeds, and which those are: neighbours, for some kinds of runs come at every second or fourth seed. */
+export function shardOf(text: string, all: Shard['all']): { readonly shard: Shard; readonly seeds: Shard['all'] } {
+  const [index = 0, count = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).slice(1).map(Number);
+  if (index < 1 || index > count) throw new BadInput(words.noShard(text));
+  const seeds = all.last - all.from + 1;
+  if (seeds < count) throw new BadInput(words.tooMany(count, seeds));
+  const begin = (shard: number) => all.from + Math.floor(((shard - 1) * seeds) / count);
+  return { shard: { index, count, all }, seeds: { from: begin(index), last: begin(index + 1) - 1 } };
+}
+
+/** Of what seeds make and of what judges it: machines with different versions of the lab do not play the same runs. */
+export async function versionOf(exhibit: Exhibit): Promise<string> {
+  const randomTests = await exhibit.randomTests();
+  const runs = Array.from({ length: VERSION_SEEDS }, (_, at) => {
+    const { scenario, until, tears } = randomTests(at + 1, []);
+    const { world } = [...play(exhibit.protocol, scenario, clockScheduler(scenario), VERSION_EVENTS)].at(-1)!;
+    return canonical({ scenario, until, tears, world });
+  });
+  const judges = [exhibit.laws.map(({ name }) => name), exhibit.rules.map(({ id }) => id), Object.keys(exhibit.notes)];
+  return createHash('sha256')
+    .update(JSON.stringify([runs, judges]))
+    .digest('hex')
+    .slice(0, 12);
+}
+
+const [VERSION_SEEDS, VERSION_EVENTS] = [4, 200];
+
+type ShardDocument = FuzzDocument & { readonly shard: Shard };
+
+/** Joins the documents of most files that belong together, and says what is wrong with the others. */
+export function merged(context: Context, files: readonly string[]): MergedDocument {
+  const refused: { file: string; why: string }[] = [];
+  const read = files.flatMap((file) => {
+    const document = documentIn(context, file);
+    if (typeof document !== 'string') return [{ file, document, fuzz: fuzzOf(document) }];
+    refused.push({ file, why: document });
+    return [];
+  });
+  const sizes = new Map<string, number>();
+  for (const { fuzz } of read) sizes.set(fuzz, (sizes.get(fuzz) ?? 0) + 1);
+  const [first] = read.toSorted((a, b) => sizes.get(b.fuzz)! - sizes.get(a.fuzz)!);
+  if (first === undefined) throw new BadInput(words.none(refused));
+  const shards = new Map<number, ShardDocument[]>();
+  for (const { file, document, fuzz } of read) {
+    const { index } = document.shard;
+    if (fuzz === first.fuzz) shards.set(index, [...(shards.get(index) ?? []), document]);
+    else refused.push({ file, why: difference(document, first.document) });
+  }
+  const { count } = first.document.shard;
+  const indexes = Array.from({ length: count }, (_, at) => at + 1);
+  return {
+    ...joined([...shards.values()].map((same) => same.toSorted(better)[0]!)),
+    shards: {
+      count,
+      missing: indexes.filter((index) => !shards.has(index)),
+      doubled: indexes.filter((index) => (shards.get(index)?.length ?? 0) > 1),
+      refused,
+    },
+  };
+}
+
+/** Or why there is none. */
+function documentIn(context: Context, file: string): ShardDocument | string {
+  let text: string;
+  try {
+    text = textOf(context, file);
+  } catch (error) {
+    if (error instanceof BadInput) return error.message.replace(`${file}: `, '');
+    throw error;
+  }
+  const { success, output } = v.safeParse(FuzzForm, parsedJson(text));
+  if (!success) return words.noDocument;
+  const { shard } = output;
+  return shard === null ? words.whole : { ...output, shard };
+}
+
+function parsedJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
+
+/** Equal for the documents that belong together. */
+function fuzzOf({ protocol, off, shape, version, shard: { count, all } }: ShardDocument): string {
+  return JSON.stringify([protocol, off.toSorted(), shape, version, count, all.from, all.last]);
+}
+
+function difference(its: ShardDocument, wanted: ShardDocument): string {
+  if (its.protocol !== wanted.protocol) return words.otherProtocol(its.protocol, wanted.protocol);
+  if (its.off.toSorted().join() !== wanted.off.toSorted().join()) return words.otherRules(its.off, wanted.off);
+  if (its.shape !== wanted.shape) return words.otherShape(its.shape, wanted.shape);
+  if (its.version !== wanted.version) return words.otherVersion(its.version, wanted.version);
+  return words.otherSeeds(its.shard, wanted.shard);
+}
+
+/** Of one shard played twice: the earlier violation, then the more runs. */
+function better(a: FuzzDocument, b: FuzzDocument): number {
+  return earlier(a, b) || b.runs - a.runs;
+}
+
+function earlier(a: FuzzDocument, b: FuzzDocument): number {
+  const [one, other] = [a, b].map(({ violation }) => violation?.seed ?? Number.MAX_SAFE_INTEGER);
+  return one! - other!;
+}
+
+function joined(documents: readonly ShardDocument[]): FuzzDocument {
+  const [first] = documents.toSorted(earlier) as [ShardDocument];
+  const sum = (of: (document: FuzzDocument) => number) => documents.reduce((all, document) => all + of(document), 0);
+  const fired = new Set(documents.flatMap(({ coverage }) => coverage.fired));
+  return {
+    ...first,
+    seeds: first.shard.all,
+    shard: null,
+    runs: sum(({ runs }) => runs),
+    events: sum(({ events }) => events),
+    virtualHours: sum(({ virtualHours }) => virtualHours),
+    seconds: sum(({ seconds }) => seconds),
+    coverage: { fired: [...fired], never: first.coverage.never.filter((note) => !fired.has(note)) },
+    failures: documents.flatMap(({ failures }) => failures),
+  };
+}

@@ -1,0 +1,168 @@
+import { expect, test } from 'vitest';
+import { firstBranch, type Branch } from '#app/run/branch.ts';
+import { courseLesson } from '#app/course/course.ts';
+import { answerKey, prepareLesson } from '#app/course/prepare.ts';
+import { BLANK_FORM } from '#app/exercises/draft.ts';
+import { traceOf } from '#app/exercises/exercise.ts';
+import { challengeNamed, encodeExercise } from '#app/exercises/link.ts';
+import { playByHand, playOn } from '#app/exercises/play-on.ts';
+import { varied } from '#app/guide/variation.ts';
+import { encodeLink } from '#app/share/codec.ts';
+import { parsePlan } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import { exhibits } from '#protocols/index.ts';
+import { commandLine } from '#testing/command-line.ts';
+import type { GradeDocument } from './grade.ts';
+import { readList } from './list.ts';
+
+const { start } = await challengeNamed(exhibits, 'two-leaders', 'en');
+const FORM = {
+  ...BLANK_FORM,
+  title: 'Week 3',
+  question: 'Does n1 stay?',
+  options: [
+    { say: 'No', comes: 'not leads n1' },
+    { say: 'Yes', comes: 'else' },
+  ],
+  goal: 'leaders 2 and hand <= 1',
+};
+const EXERCISE = await encodeExercise(FORM, start, null);
+
+async function linkOf(branch: Branch): Promise<string> {
+  return `https://lab.example/#${(await encodeLink(branch.exhibit, { trace: traceOf(branch), position: 0, checksum: null })).fragment}`;
+}
+
+const played = (plan: string, change: Partial<Scenario> = {}) =>
+  playOn(playByHand(firstBranch(start.exhibit, { ...start.scenario, ...change }), parsePlan(plan)), 600);
+const SOLVED = await linkOf(played('200 pause n1'));
+
+const grade = (flags: string, rows: readonly string[]) =>
+  commandLine(`grade links.txt ${flags}`, {
+    exhibits,
+    files: { 'links.txt': rows.join('\r\n'), 'mine.txt': `#${EXERCISE}\n` },
+  });
+
+test('a class is graded by the teacher’s link', async () => {
+  const { code, out, err } = await grade('--exercise mine.txt', [
+    'Time,Name,Link',
+    `9:00,right,${SOLVED}&${EXERCISE}&answer=1`,
+    `9:01,wrong,${SOLVED}&${EXERCISE}&answer=0`,
+    `,idle,${await linkOf(played(''))}&${EXERCISE}&answer=7`,
+    `,wasteful,${await linkOf(played('200 heal\n200 pause n1'))}&${EXERCISE}&answer=1`,
+    `,planned,${await linkOf(played('', { plan: [...start.scenario.plan, ...parsePlan('201 heal\n201 pause n1')] }))}&${EXERCISE}&answer=1`,
+    ',,',
+    `,goal,${SOLVED}&${await encodeExercise({ ...FORM, goal: 'leaders 2' }, start, null)}`,
+    `,start,${SOLVED}&${await encodeExercise(FORM, played(''), null)}`,
+    `,rule,${await linkOf(played('200 pause n1', { off: ['vote-once'] }))}&${EXERCISE}`,
+    `,early,${await linkOf(played('100 pause n1'))}&${EXERCISE}`,
+    `,cut off,${SOLVED.slice(0, 90)}`,
+    `,unopened,#${EXERCISE}`,
+    ',absent,',
+  ]);
+  expect([code, err]).toEqual([1, '']);
+  expect(out).toMatchInlineSnapshot(`
+    "line  name      assignment  result      details
+    2     right     Week 3      passed      right answer; goal reached with 1 action
+    3     wrong     Week 3      failed      wrong answer (No); goal reached with 1 action
+    4     idle      Week 3      failed      no answer; goal not reached
+    5     wasteful  Week 3      failed      right answer; goal not reached; more actions were used than the task allows
+    6     planned   Week 3      failed      right answer; goal not reached; more actions were used than the task allows
+    8     goal      Week 3      changed     the link has another goal: 'leaders 2'
+    9     start     Week 3      changed     the link has another starting run
+    10    rule      Week 3      changed     a rule was switched
+    11    early     Week 3      changed     the run was changed before the start of the task
+    12    cut off   -           unreadable  it cannot be read: characters are missing or changed
+    13    unopened  Week 3      failed      the link only opens the assignment and holds no work
+    14    absent    -           missing     no link to a run in this row
+
+    1 passed, 5 failed, 4 changed, 1 unreadable, 1 missing
+    "
+  `);
+});
+
+test('without a flag each link is judged by what it carries, with a warning', async () => {
+  const { code, out, err } = await grade('--json', [
+    `${SOLVED}&challenge=two-leaders`,
+    `${SOLVED}&${EXERCISE}&answer=1`,
+  ]);
+  expect([code, err]).toEqual([0, expect.stringContaining('add --exercise')]);
+  expect((JSON.parse(out) as GradeDocument).submissions[1]).toEqual({
+    line: 2,
+    name: '',
+    assignment: 'Week 3',
+    result: 'passed',
+    answer: 'right',
+    chosen: 'Yes',
+    solved: true,
+    actions: 1,
+    why: null,
+  });
+});
+
+async function results(flags: string, rows: readonly string[]): Promise<readonly string[]> {
+  return (JSON.parse((await grade(`${flags} --json`, rows)).out) as GradeDocument).submissions.map(
+    ({ result }) => result,
+  );
+}
+
+test('a challenge', async () => {
+  expect(await results('--challenge 3', [SOLVED, `${SOLVED}&challenge=no-leader`])).toEqual(['passed', 'changed']);
+});
+
+test('a lesson', async () => {
+  const lesson = await prepareLesson(exhibits, courseLesson('figure-8')!, 'en');
+  const run = (scenario: Scenario) => linkOf(playOn(firstBranch(lesson.exhibit, scenario), lesson.until));
+  const place = `&lesson=figure-8.answer-${answerKey(lesson).right}`;
+  const finished = await run(varied(lesson.scenario, 'rule current-term-commit off'));
+  expect(
+    await results('--lesson figure-8', [
+      finished + place,
+      finished,
+      (await run(lesson.scenario)) + place,
+      SOLVED + place,
+    ]),
+  ).toEqual(['passed', 'failed', 'failed', 'changed']);
+});
+
+test('the lesson in the placement lab', async () => {
+  const places = ['.answer-2.task-1', '.answer-0.task-1', '.task-1', ''].map(
+    (place) => `#lesson=adding-a-node${place}`,
+  );
+  expect(await results('--lesson 27', [...places, '#lesson=figure-8.answer-2', SOLVED])).toEqual([
+    'passed',
+    'failed',
+    'failed',
+    'failed',
+    'changed',
+    'changed',
+  ]);
+});
+
+test.each([
+  ['--lesson figure8', 'did you mean figure-8?'],
+  ['--challenge 21', "--challenge: there is no challenge '21'"],
+  ['--challenge 1 --lesson 1', 'use only one of'],
+  ['--exercise #exercise=1.AAAAAAAA', 'characters are missing'],
+  ['--exercise #s=2.AAAA', 'no exercise'],
+  ['--exercise absent.txt', 'there is no such file'],
+  ['', 'links.txt: no link'],
+])('grade %s is refused', async (flags, message) => {
+  expect(await grade(flags, ['nothing'])).toEqual({ code: 2, out: '', err: expect.stringContaining(message) });
+});
+
+test.each([
+  ['@\n\n# late\n@', ['1  @', '4  @']],
+  ['A B: @.\n- C <@>\n[D](@)\n@ 李', ['1 A B @', '2 C @', '3 D @', '4 李 @']],
+  ['A\n@\nB\nC\n@', ['2 A @', '3 B null', '5 C @']],
+  ['sep=;\rName;Remark;URL\r"B, ""A""";"two\nlines";"@"\rC;;@', ['3 B, "A" @', '5 C @']],
+  ['A Link\t\n\t@', ['1 A Link null', '2  @']],
+  ['A "B @\nC https://lab.example/', ['1 A "B @', '2 C null']],
+  [
+    'A https://mail.example/?url=https%3A%2F%2Flab.example%2F%23s%3D2.a-b%26t%3D1\nB s=2.a-b&amp;t=1',
+    ['1 A @', '2 B @'],
+  ],
+])('the list %j', (text, rows) => {
+  const fragment = 's=2.a-b&t=1';
+  const list = readList(text.replaceAll('@', `https://lab.example/#${fragment}`));
+  expect(list.map(({ line, name, link }) => `${line} ${name} ${link === fragment ? '@' : link}`)).toEqual(rows);
+});

@@ -1,0 +1,101 @@
+/** `move`: which keys change hands when the nodes change, beside the share that loads by weight need. */
+import { asBadInput } from '#library/place.ts';
+import { modMoved } from '#placement/closed-forms.ts';
+import { built } from '#placement/build.ts';
+import { disruptionOf, movedKeys, type Assigned } from '#placement/measures.ts';
+import { parsed } from '#cli/arguments.ts';
+import { BadInput, EXIT, table, writeJson, type Command } from '#cli/command.ts';
+import { memberLists } from './nodes.ts';
+import { printableKey } from './place.ts';
+import { withFailures, keysOf, withFailureDomains, PLACING, schemeOf, settingsOf, warnAbout } from './placing.ts';
+import { cli } from '#cli/strings/strings.ts';
+import type { MoveDocument } from '#cli/documents.ts';
+
+const words = cli.place;
+const SHOWN = 20;
+
+const OPTIONS = { ...PLACING, from: { type: 'string' }, to: { type: 'string' } } as const;
+
+export const move: Command = {
+  usage:
+    'move <scheme> --from a,b,… [--to a,b,c,…] [--down a,…] --keys FILE|- [--hash NAME] [--set key=value]… [--json]',
+  about: words.move.about,
+  options: [
+    ['--from LIST', words.move.options.from],
+    ['--to LIST', words.move.options.to],
+    ['--down a,…', words.move.options.down],
+    ['--keys FILE|-', words.options.keys],
+    ['--racks a=r1,…', words.options.racks],
+    ['--zones a=z1,…', words.options.zones],
+    ['--hash NAME', words.options.hash],
+    ['--set key=value', words.options.set],
+    ['--json', words.move.options.json],
+  ],
+  async run(given, context) {
+    const { values: flags, positionals } = parsed(given, OPTIONS);
+    const scheme = schemeOf(positionals);
+    if (flags.from === undefined) throw new BadInput(cli.wrong.missing('--from'));
+    if (flags.to === undefined && flags.down === undefined) throw new BadInput(words.wrong.noChange);
+    const settings = settingsOf(scheme, flags);
+    const lists = memberLists([
+      ['--from', flags.from],
+      ['--to', flags.to ?? flags.from],
+    ]);
+    const known = lists.flat().map(({ id }) => id);
+    const [before, after] = lists.map((members) => withFailureDomains(members, flags, known)) as [
+      Assigned['members'],
+      Assigned['members'],
+    ];
+    const changed = withFailures(after, flags);
+    warnAbout(context, scheme, [...before, ...after]);
+    const keys = keysOf(context, flags);
+    const document = asBadInput(() => {
+      const was = built(scheme, before, settings, { keys, before: null });
+      const is = built(scheme, changed, settings, { keys, before: was });
+      return documentOf(
+        scheme.id,
+        keys,
+        { members: before, owners: was.assign(keys) },
+        { members: changed, owners: is.assign(keys) },
+      );
+    });
+    if (flags.json === true) writeJson(context, document);
+    else context.write(report(document, keys.length));
+    return EXIT.ok;
+  },
+};
+
+function documentOf(scheme: string, keys: readonly string[], before: Assigned, after: Assigned): MoveDocument {
+  const { moved, share, least, fromSurvivors, pairs } = disruptionOf(before, after);
+  const name = ({ members, owners }: Assigned, key: number): string | null => members[owners[key]!]?.id ?? null;
+  const ups = [before, after].map(({ members }) => members.filter(({ up }) => up).length) as [number, number];
+  return {
+    scheme,
+    moved,
+    share,
+    least,
+    modulo: ups.includes(0) ? 1 : modMoved(...ups),
+    fromSurvivors,
+    pairs,
+    keys: Object.fromEntries(
+      [...movedKeys(before, after)].map((key) => [keys[key]!, [name(before, key), name(after, key)]]),
+    ),
+  };
+}
+
+/** For people: the keys that move, between whom, how many beside how many must. */
+function report(
+  { scheme, moved, share, least, modulo, fromSurvivors, pairs, keys }: MoveDocument,
+  count: number,
+): string {
+  const shown = Object.entries(keys);
+  return [
+    table(shown.slice(0, SHOWN).map(([key, [from, to]]) => [printableKey(key), words.move.step(from, to)])),
+    shown.length > SHOWN ? `${words.hidden(shown.length - SHOWN)}\n` : '',
+    shown.length > 0 ? '\n' : '',
+    table(pairs.slice(0, SHOWN).map(({ from, to, keys: of }) => [words.move.step(from, to), String(of)])),
+    pairs.length > SHOWN ? `${words.hidden(pairs.length - SHOWN)}\n` : '',
+    pairs.length > 0 ? '\n' : '',
+    `${words.move.answer(scheme, moved, count, share, least, modulo, fromSurvivors)}\n`,
+  ].join('');
+}

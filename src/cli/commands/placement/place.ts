@@ -1,0 +1,113 @@
+/** `place`: whose each key is under a scheme, where its copies are, and how even that is. */
+import { apartOf, asBadInput, resultOf } from '#library/place.ts';
+import { built } from '#placement/build.ts';
+import type { Placement } from '#placement/placement.ts';
+import type { ReplicaSeparation } from '#placement/replicas.ts';
+import { placementWords } from '#placement/strings/strings.ts';
+import { parsed, wholeNumber } from '#cli/arguments.ts';
+import { BadInput, EXIT, table, writeJson, type Command } from '#cli/command.ts';
+import type { PlaceDocument, Points } from '#cli/documents.ts';
+import { memberLists } from './nodes.ts';
+import { withFailures, keysOf, withFailureDomains, PLACING, schemeOf, settingsOf, warnAbout } from './placing.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+
+const words = cli.place;
+const APARTS: readonly ReplicaSeparation[] = ['nothing', 'rack', 'zone', 'hdfs'];
+/** Of the lists for people. */
+const SHOWN = 20;
+
+const OPTIONS = {
+  ...PLACING,
+  nodes: { type: 'string' },
+  replicas: { type: 'string' },
+  apart: { type: 'string' },
+  points: { type: 'boolean' },
+} as const;
+
+export const place: Command = {
+  usage:
+    'place <scheme> --nodes a:weight,b,… --keys FILE|- [--replicas N] [--racks a=r1,…] [--hash NAME] [--set key=value]… [--points] [--json]',
+  about: words.about,
+  options: [
+    ['--nodes LIST', words.options.nodes],
+    ['--keys FILE|-', words.options.keys],
+    ['--replicas N', words.options.replicas],
+    ['--racks a=r1,…', words.options.racks],
+    ['--zones a=z1,…', words.options.zones],
+    ['--apart NAME', words.options.apart(APARTS)],
+    ['--down a,…', words.options.down],
+    ['--hash NAME', words.options.hash],
+    ['--set key=value', words.options.set],
+    ['--points', words.options.points],
+    ['--json', words.options.json],
+  ],
+  async run(given, context) {
+    const { values: flags, positionals } = parsed(given, OPTIONS);
+    const scheme = schemeOf(positionals);
+    if (flags.nodes === undefined) throw new BadInput(cli.wrong.missing('--nodes'));
+    const settings = settingsOf(scheme, flags);
+    const listed = memberLists([['--nodes', flags.nodes]])[0]!;
+    const members = withFailures(
+      withFailureDomains(
+        listed,
+        flags,
+        listed.map(({ id }) => id),
+      ),
+      flags,
+    );
+    const count = wholeNumber('--replicas', flags.replicas, 1, 999_999) ?? null;
+    const apart = flags.apart === undefined ? apartOf(members) : apartNamed(flags.apart);
+    warnAbout(context, scheme, members);
+    const keys = keysOf(context, flags);
+    const document = asBadInput((): PlaceDocument => {
+      const placement = built(scheme, members, settings, { keys, before: null });
+      const { measures, loads, ...placed } = resultOf(placement, keys, count, apart);
+      return { ...placed, ...(flags.points === true ? { points: pointsOf(placement) } : {}), measures, loads };
+    });
+    if (flags.json === true) writeJson(context, document);
+    else context.write(report(document));
+    return EXIT.ok;
+  },
+};
+
+function apartNamed(name: string): ReplicaSeparation {
+  const found = APARTS.find((apart) => apart === name.toLowerCase());
+  if (found === undefined) throw new BadInput(words.wrong.noApart(name, APARTS));
+  return found;
+}
+
+function pointsOf(placement: Placement): Points {
+  const { figure, members } = placement;
+  const points = placement.points();
+  if (points !== null || figure.shape === 'scores' || figure.shape === 'ring') return points;
+  return Array.from(
+    figure.owners,
+    (owner, i) => [figure.shape === 'ranges' ? figure.bounds[i]! : String(i), members[owner]!.id] as const,
+  );
+}
+
+/** For people: the first keys, every node, the four numbers. */
+function report({ scheme, settings, owners, replicas, points, measures, loads }: PlaceDocument): string {
+  const keys = Object.keys(owners);
+  const { name, text } = placementWords[LANGUAGE].schemes[scheme]!;
+  const chosen = Object.entries(settings).map(([key, value]) => `${key}=${String(value)}`);
+  const total = Object.values(loads).reduce((sum, load) => sum + load, 0);
+  return [
+    `${name}: ${text}${chosen.length === 0 ? '' : ` (${chosen.join(', ')})`}\n\n`,
+    shortened(keys, (key) => [printableKey(key), (replicas?.[key] ?? [owners[key] ?? words.nobody]).join(' ')]),
+    points == null ? '' : `\n${shortened(points, ([position, node]) => [position, node])}`,
+    '\n',
+    table(Object.entries(loads).map(([node, load]) => [node, words.load(load, total === 0 ? 0 : load / total)])),
+    `\n${words.measures(measures)}\n`,
+  ].join('');
+}
+
+/** A key in which something would not be seen is quoted. */
+export function printableKey(key: string): string {
+  return key === '' || /[\s\p{C}"]/u.test(key) ? JSON.stringify(key) : key;
+}
+
+function shortened<T>(items: readonly T[], row: (item: T) => readonly string[]): string {
+  const hidden = items.length - SHOWN;
+  return `${table(items.slice(0, SHOWN).map(row))}${hidden > 0 ? `${words.hidden(hidden)}\n` : ''}`;
+}

@@ -1,0 +1,86 @@
+/** What `place` and `move` share: a scheme with its settings, members with racks, keys, and what is wrong with any of them. */
+import { matchName } from '#base/names.ts';
+import { schemeOf as schemeNamed, settingsOf as allSettings } from '#library/place.ts';
+import type { Member, Scheme, Settings } from '#placement/placement.ts';
+import { SCHEMES } from '#placement/schemes/schemes.ts';
+import { settingsIn } from '#cli/arguments.ts';
+import { BadInput, type Context } from '#cli/command.ts';
+import { textOf } from '#cli/input.ts';
+import { domains, namesOf } from './nodes.ts';
+import { cli } from '#cli/strings/strings.ts';
+
+const { wrong } = cli.place;
+
+/** The flags that both commands take. */
+export const PLACING = {
+  keys: { type: 'string' },
+  racks: { type: 'string' },
+  zones: { type: 'string' },
+  down: { type: 'string' },
+  hash: { type: 'string' },
+  set: { type: 'string', multiple: true },
+  json: { type: 'boolean' },
+} as const;
+
+export interface PlacingFlags {
+  readonly keys?: string | undefined;
+  readonly racks?: string | undefined;
+  readonly zones?: string | undefined;
+  readonly down?: string | undefined;
+  readonly hash?: string | undefined;
+  readonly set?: string[] | undefined;
+}
+
+export function schemeOf(positionals: readonly string[]): Scheme {
+  const known = SCHEMES.map(({ id }) => id);
+  const [name, extra] = positionals;
+  if (name === undefined) throw new BadInput(wrong.noScheme(known));
+  if (extra !== undefined) throw new BadInput(cli.wrong.tooMuch(extra, wrong.aScheme));
+  return schemeNamed(matchName(name, known));
+}
+
+/** All settings of the scheme: those of --hash and --set, and defaults. */
+export function settingsOf(scheme: Scheme, { hash, set = [] }: PlacingFlags): Settings {
+  const given = settingsIn(scheme.settings, [...(hash === undefined ? [] : [`hash=${hash}`]), ...set]);
+  if (Object.keys(given).length > 0 && scheme.settings.length === 0) throw new BadInput(wrong.noSettings(scheme.id));
+  return allSettings(scheme, given);
+}
+
+/** The members with what --racks and --zones say of them. `known`: names that may be said, of other lists too. */
+export function withFailureDomains(
+  members: readonly Member[],
+  { racks, zones }: PlacingFlags,
+  known: readonly string[],
+): readonly Member[] {
+  const [rackOf, zoneOf] = [domains('--racks', racks, known), domains('--zones', zones, known)];
+  return members.map((one) => ({ ...one, rack: rackOf.get(one.id) ?? '', zone: zoneOf.get(one.id) ?? '' }));
+}
+
+/** The members, those of --down down. */
+export function withFailures(members: readonly Member[], { down }: PlacingFlags): readonly Member[] {
+  const failed = namesOf(
+    '--down',
+    down,
+    members.map(({ id }) => id),
+  );
+  return members.map((one) => ({ ...one, up: !failed.has(one.id) }));
+}
+
+/** What is no error but probably not meant: weights that the scheme ignores, names such as `a;b`, `5` or `b:50%`. */
+export function warnAbout(context: Context, scheme: Scheme, members: readonly Member[]): void {
+  if (!scheme.weights && members.some(({ weight }) => weight !== 1)) context.warn(cli.place.noWeights(scheme.id));
+  const names = [...new Set(members.map(({ id }) => id))];
+  // Numbers alone may be names; among others one is a decimal comma.
+  const isNumber = (name: string): boolean => /^\d+$/.test(name);
+  const odd = names.filter((name) => /[;%\s]/.test(name) || (isNumber(name) && !names.every(isNumber)));
+  if (odd.length > 0) context.warn(cli.place.oddNames(odd));
+}
+
+/** Every line is a key, literally: blanks, empty lines, even a carriage return. Only the end of the last line is none. */
+export function keysOf(context: Context, { keys }: PlacingFlags): readonly string[] {
+  if (keys === undefined) throw new BadInput(cli.wrong.missing('--keys'));
+  const text = textOf(context, keys);
+  const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
+  if (lines.length > 0 && lines.every((line) => line.endsWith('\r'))) context.warn(cli.place.carriageReturns(keys));
+  return lines;
+}

@@ -1,0 +1,201 @@
+/** `run`: a scenario from flags, a name or a file, played on a clock to a time or a number of events. */
+import { encodeLink } from '#app/share/codec.ts';
+import { writeFile } from '#app/share/file.ts';
+import { assemble, type ScenarioParts } from '#app/share/scenario.ts';
+import type { Shared } from '#app/share/shared.ts';
+import { signature } from '#app/share/signature.ts';
+import { matchName } from '#base/names.ts';
+import { play } from '#kernel/replay.ts';
+import { clockSchedulerUntil } from '#kernel/schedule.ts';
+import { badInputOf, withSuggestion } from '#library/input.ts';
+import { RunRecord } from '#library/record.ts';
+import { DEFAULT_UNTIL, partsOf } from '#library/run.ts';
+import { lessonNamed, lessonUnderName, type Exhibit } from '#model/plugin.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import { LIMITS } from '#model/world.ts';
+import { splitList, parsed, rulesIn, settingsIn, time, wholeNumber, type Parsed } from '#cli/arguments.ts';
+import { BadInput, exhibitOf, exhibitsOf, EXIT, type Command, type Context } from '#cli/command.ts';
+import { printReport } from '#cli/document.ts';
+import { fileProblem, openScenario, planIn } from '#cli/input.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+
+export const SCENARIO_OPTIONS = {
+  servers: { type: 'string' },
+  clients: { type: 'string' },
+  seed: { type: 'string' },
+  plan: { type: 'string' },
+  off: { type: 'string', multiple: true },
+  set: { type: 'string', multiple: true },
+  scenario: { type: 'string' },
+  latency: { type: 'string' },
+  loss: { type: 'string' },
+  duplication: { type: 'string' },
+  reorder: { type: 'string' },
+} as const;
+
+const OPTIONS = {
+  ...SCENARIO_OPTIONS,
+  until: { type: 'string' },
+  events: { type: 'string' },
+  save: { type: 'string' },
+  json: { type: 'boolean' },
+} as const;
+
+type Flags = Parsed<typeof OPTIONS>['values'];
+
+export const run: Command = {
+  usage:
+    'run <protocol> [--servers 5] [--clients 1] [--seed 7] [--until 10s | --events N] [--plan FILE] [--off RULE]… [--set key=value]…',
+  about: cli.commands.run.about,
+  options: [
+    ['--scenario NAME|FILE', cli.commands.run.options.scenario],
+    ['--servers N | n1,n2,…', cli.commands.run.options.servers],
+    ['--clients N | c1,c2,…', cli.commands.run.options.clients],
+    ['--seed N', cli.commands.run.options.seed],
+    ['--until TIME', cli.commands.run.options.until],
+    ['--events N', cli.commands.run.options.events],
+    ['--plan FILE', cli.commands.run.options.plan],
+    ['--off RULE', cli.commands.run.options.off],
+    ['--set key=value', cli.commands.run.options.set],
+    ['--latency 5-40ms', cli.commands.run.options.latency],
+    ['--loss 10%', cli.commands.run.options.loss],
+    ['--reorder off', cli.commands.run.options.reorder],
+    ['--save FILE', cli.commands.run.options.save],
+    ['--json', cli.commands.run.options.json],
+  ],
+  async run(words, context) {
+    const { values: flags, positionals } = parsed(words, OPTIONS);
+    const base = await baseOf(context, flags, positionals);
+    const { exhibit } = base;
+    const scenario = scenarioOf(context, flags, base);
+    if (flags.save === '-' && flags.json === true) throw new BadInput(cli.wrong.saveAndJson);
+    return played(context, flags, exhibit, scenario, endOf(context, flags, base.until));
+  },
+};
+
+/** What the flags are laid over: nothing, a lesson's scenario, or a file's. */
+interface Base {
+  readonly exhibit: Exhibit;
+  readonly parts: ScenarioParts;
+  readonly until: Millis;
+}
+
+export async function baseOf(context: Context, flags: Flags, positionals: readonly string[]): Promise<Base> {
+  const [protocol, extra] = positionals;
+  if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'run'));
+  const { scenario: typed } = flags;
+  if (typed === undefined) {
+    if (protocol === undefined) throw new BadInput(cli.wrong.noProtocol(context.exhibits.map(({ name }) => name)));
+    return { exhibit: await exhibitOf(context, protocol), parts: {}, until: DEFAULT_UNTIL };
+  }
+  const exhibits = await exhibitsOf(context, protocol);
+  const known = exhibits.flatMap(({ lessons }) => lessons.flatMap(({ id, also = [] }) => [id, ...also]));
+  const name = matchName(typed, [...new Set(known)]);
+  const named = exhibits.flatMap((exhibit) => {
+    const lesson = lessonNamed(exhibit, name);
+    return lesson === undefined ? [] : [{ exhibit, lesson: lessonUnderName(lesson, name) }];
+  });
+  if (named.length > 1)
+    throw new BadInput(
+      cli.wrong.severalScenarios(
+        name,
+        named.map(({ lesson }) => lesson.scenario.protocol),
+      ),
+    );
+  const [only] = named;
+  if (only !== undefined)
+    return { exhibit: only.exhibit, parts: partsOf(only.lesson.scenario), until: only.lesson.until };
+  if (!/[./\\]|^-$/.test(name)) {
+    const offered = exhibits.flatMap(({ lessons }) => lessons.map(({ id }) => id));
+    throw new BadInput(withSuggestion(cli.wrong.unknownScenario(name, offered), name, offered));
+  }
+  const { exhibit, shared } = await openScenario(context, name);
+  const { scenario } = shared.trace;
+  if (protocol !== undefined && scenario.protocol !== exhibits[0]!.protocol.name)
+    throw new BadInput(cli.wrong.otherProtocol(name, scenario.protocol, protocol));
+  return { exhibit, parts: partsOf(scenario), until: DEFAULT_UNTIL };
+}
+
+export function scenarioOf(context: Context, flags: Flags, { exhibit, parts: base }: Omit<Base, 'until'>): Scenario {
+  const plan = flags.plan === undefined ? undefined : planIn(context, flags.plan);
+  const {
+    scenario,
+    flaws: [flaw],
+  } = assemble(exhibit, {
+    ...base,
+    servers: flags.servers === undefined ? base.servers : namesOrNumber('--servers', flags.servers),
+    clients: flags.clients === undefined ? base.clients : namesOrNumber('--clients', flags.clients),
+    seed: wholeNumber('--seed', flags.seed) ?? base.seed,
+    network: {
+      ...base.network,
+      ...given('latency', flags.latency),
+      ...given('loss', flags.loss),
+      ...given('duplicate', flags.duplication),
+      ...(flags.reorder === undefined ? {} : { reorder: onOrOff('--reorder', flags.reorder) }),
+    },
+    settings: { ...base.settings, ...settingsIn(exhibit.protocol.settings, flags.set) },
+    off: [...(base.off ?? []), ...rulesIn(exhibit, flags.off)],
+    plan: plan ?? base.plan,
+  });
+  if (flaw?.kind === 'bad-plan' && flags.plan !== undefined)
+    throw new BadInput(`${flags.plan}:${flaw.line}: ${flaw.detail[LANGUAGE]}`);
+  if (flaw !== undefined) throw badInputOf(flaw);
+  return scenario;
+}
+
+/** The last time and the number of events; whichever comes first ends the run. */
+function endOf(context: Context, flags: Flags, otherwise: Millis): readonly [until: Millis, events: number] {
+  if (flags.until !== undefined && flags.events !== undefined) throw new BadInput(cli.wrong.untilAndEvents);
+  if (flags.events !== undefined) return [Infinity, wholeNumber('--events', flags.events, 0, LIMITS.moments)];
+  return [flags.until === undefined ? otherwise : time(context, '--until', flags.until), LIMITS.moments];
+}
+
+async function played(
+  context: Context,
+  flags: Flags,
+  exhibit: Exhibit,
+  scenario: Scenario,
+  [until, events]: readonly [until: Millis, events: number],
+): Promise<number> {
+  const scheduler = clockSchedulerUntil(scenario, until);
+  const record = new RunRecord(exhibit, scenario);
+  for (const moment of play(exhibit.protocol, scenario, scheduler, events)) record.add(moment);
+  const { world } = record;
+  const shared: Shared = {
+    trace: { version: 1, scenario, script: [], length: world.seq },
+    position: world.seq,
+    checksum: signature(world),
+  };
+  if (world.seq === LIMITS.moments && scheduler(world) !== null)
+    context.warn(cli.wrong.longest(world.now, LIMITS.moments));
+  const link = `#${(await encodeLink(exhibit, shared)).fragment}`;
+  if (flags.save !== '-') {
+    if (flags.save !== undefined) save(context, flags.save, writeFile(exhibit, shared));
+    return printReport(context, exhibit, scenario, record, { link, json: flags.json === true });
+  }
+  context.write(writeFile(exhibit, shared));
+  return record.verdicts().broken.length > 0 ? EXIT.broken : EXIT.ok;
+}
+
+function save(context: Context, path: string, text: string): void {
+  try {
+    context.save(path, text);
+  } catch (error) {
+    throw new BadInput(`--save: ${path}: ${fileProblem(error, cli.wrong.noFolder)}`);
+  }
+}
+
+function given<K extends string>(key: K, value: string | undefined): { readonly [key in K]?: string } {
+  return value === undefined ? {} : ({ [key]: value } as { readonly [key in K]: string });
+}
+
+function namesOrNumber(flag: string, text: string): number | readonly string[] {
+  return text.includes(',') ? splitList(text) : wholeNumber(flag, text);
+}
+
+function onOrOff(flag: string, text: string): boolean {
+  const value = text.toLowerCase();
+  if (value !== 'on' && value !== 'off') throw new BadInput(cli.wrong.notOnOff(flag, text));
+  return value === 'on';
+}

@@ -1,0 +1,91 @@
+/** `trace`: every event of a run, in one of the formats that others read; and of a trace that others have written. */
+import { runOf, type Format, type Run } from '#app/exports/events.ts';
+import { formatNamed, formatNames, formats, lacksOf } from '#app/exports/formats.ts';
+import { eventObject } from '#app/exports/ndjson.ts';
+import { fileKindOf } from '#app/files/files.ts';
+import { replayWithMoments } from '#app/share/replaying.ts';
+import { explain } from '#app/share/strings/strings.ts';
+import { matchName } from '#base/names.ts';
+import { badInputOf, withSuggestion } from '#library/input.ts';
+import { RunRecord } from '#library/record.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
+import type { Moment } from '#model/world.ts';
+import { singleArgument, parsed } from '#cli/arguments.ts';
+import { BadInput, EXIT, writeJson, writeJsonList, type Command, type Context } from '#cli/command.ts';
+import { printForeignTrace } from './foreign-trace.ts';
+import { isLink, openRun, textOf } from '#cli/input.ts';
+import { cli, LANGUAGE } from '#cli/strings/strings.ts';
+
+const NAMES = Object.keys(formats);
+
+const OPTIONS = { format: { type: 'string' }, expression: { type: 'string' }, json: { type: 'boolean' } } as const;
+
+export const trace: Command = {
+  usage: `trace <link|file> [--format ${NAMES.join('|')}] [--expression REGEX]`,
+  about: cli.commands.trace.about,
+  options: [
+    ['--format NAME', cli.commands.trace.format(NAMES)],
+    ['--expression REGEX', cli.commands.trace.options.expression],
+    ['--json', cli.commands.trace.options.json],
+  ],
+  async run(words, context) {
+    const { values: flags, positionals } = parsed(words, OPTIONS);
+    const word = singleArgument(positionals, cli.wrong.runOrFile);
+    const text = isLink(word) ? null : textOf(context, word);
+    if (text !== null && (flags.expression !== undefined || isForeign(text)))
+      return printForeignTrace(context, word, text, {
+        format: flags.format,
+        expression: flags.expression,
+        json: flags.json === true,
+      });
+    const { exhibit, shared } = await openRun({ ...context, read: () => text ?? '' }, word);
+    const { scenario } = shared.trace;
+    const [name, format] = await formatOf(context, scenario.protocol, flags.format ?? 'text');
+    const { moments, flaw } = replayWithMoments(exhibit, shared);
+    const differed = flaw?.kind === 'differs' || flaw?.kind === 'ended-early';
+    if (flaw !== null && !differed) throw badInputOf(flaw);
+    const run = runOf(exhibit, scenario, moments, LANGUAGE);
+    if (flags.json !== true) {
+      for (const line of format(run)) context.write(`${line}\n`);
+    } else if (flags.format === undefined || name === 'ndjson') {
+      const nothingToJudge = nothingToJudgeIn(exhibit, scenario, moments);
+      writeJsonList(context, { protocol: scenario.protocol, nothingToJudge }, 'events', eventObjects(run));
+    } else {
+      writeJson(context, { protocol: scenario.protocol, format: name, text: [...format(run)].join('\n') });
+    }
+    for (const lack of lacksOf(name, run)) context.warn(lack);
+    if (flaw !== null) context.warn(explain(flaw, LANGUAGE));
+    return differed || run.events.some(({ broken }) => broken.length > 0) ? EXIT.broken : EXIT.ok;
+  },
+};
+
+/** Laws that hold only because nothing happened that they could judge. */
+function nothingToJudgeIn(exhibit: Exhibit, scenario: Scenario, moments: readonly Moment[]): readonly string[] {
+  const record = new RunRecord(exhibit, scenario);
+  for (const moment of moments) record.add(moment);
+  return record.nothingToJudge();
+}
+
+function* eventObjects(run: Run): Generator<object> {
+  for (const event of run.events) yield eventObject(run, event);
+}
+
+/** Written by another tool, or lines of which nobody knows yet how they are read. */
+function isForeign(text: string): boolean {
+  const kind = fileKindOf(text);
+  return kind === 'trace' || kind === 'log';
+}
+
+async function formatOf(
+  context: Context,
+  protocol: string,
+  typed: string,
+): Promise<readonly [name: string, format: Format]> {
+  const source = context.exhibits.find((other) => other.name === protocol) ?? {};
+  const known = formatNames(source);
+  const name = matchName(typed, known);
+  const found = await formatNamed(source, name);
+  if (found === null) throw new BadInput(withSuggestion(cli.wrong.unknownFormat(name, known), name, known));
+  return [name, found];
+}

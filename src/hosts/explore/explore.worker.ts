@@ -1,0 +1,17 @@
+/** A worker that searches: the loop, and the subject that it has to open; exhibits are fetched when they are needed. */
+import { exploreLoop } from './loop.ts';
+import { openSubject, checkLiveness } from './subject.ts';
+import type { ToExplorer } from './wire.ts';
+
+const load = async (name: string) => {
+  const { exhibits } = await import('#protocols/index.ts');
+  const source = exhibits.find((known) => known.name === name);
+  if (source === undefined) throw new Error(`there is no protocol ${name}`);
+  return source.load();
+};
+const receive = exploreLoop(
+  (subject) => openSubject(subject, load),
+  (question) => checkLiveness(question, load),
+  (message) => self.postMessage(message),
+);
+self.onmessage = (event: MessageEvent<ToExplorer>) => receive(event.data);

@@ -1,0 +1,80 @@
+import { describe, expect, test } from 'vitest';
+import { setupFor } from '#checks/explore/plugin/find.ts';
+import { MODEL_SIZES } from '#checks/explore/models/models.ts';
+import { NO_BOUNDS } from '#checks/explore/search.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { exhibits } from '#protocols/index.ts';
+import { explorerInPlace } from './in-place.ts';
+import { Exploration } from './pool.ts';
+import { openSubject } from './subject.ts';
+import type { ExploreOptions, Subject } from './wire.ts';
+
+const all = await Promise.all(exhibits.map(({ load }) => load()));
+const exhibitOf = (name: string): Exhibit => all.find(({ protocol }) => protocol.name === name)!;
+
+function without(protocol: string, ...off: string[]): Subject {
+  return { type: 'exhibit', setup: setupFor(exhibitOf(protocol), off), symmetric: true };
+}
+
+/** The others join as early as they can. */
+async function search(subject: Subject, workers: number, options: Partial<ExploreOptions> = {}) {
+  let spawned = 0;
+  const spawn = () => {
+    spawned++;
+    return explorerInPlace((wanted) => openSubject(wanted, async (name) => exhibitOf(name)));
+  };
+  const usual = { subject, order: 'breadth', bounds: NO_BOUNDS, all: false, seed: 1, workers, opening: 2 } as const;
+  const result = await new Exploration({ ...usual, ...options }, () => {}, spawn, 0).result;
+  expect([result.error, spawned]).toEqual([null, workers]);
+  return result;
+}
+
+/** The laws that one worker finds broken, after it is shown that two and three report the same to the last step. */
+async function brokenAlike(subject: Subject, options: Partial<ExploreOptions> = {}): Promise<readonly string[]> {
+  const { violations, end } = await search(subject, 1, options);
+  for (const { stages, length } of violations) expect(stages).toHaveLength(length);
+  for (const workers of [2, 3]) {
+    const shared = await search(subject, workers, options);
+    expect(shared.violations).toEqual(violations);
+    expect(shared.end).toBe(end);
+  }
+  return violations.map(({ law }) => law);
+}
+
+describe('workers that share out the states report the traces of one worker', () => {
+  test.each([
+    ['raft', 'count-own-term-votes', 'ElectionSafety'],
+    ['raft', 'removed-leader-not-counted', 'CommittedOnQuorum'],
+    ['paxos', 'separate-ballot-variables', 'MsgInv'],
+    ['multi-paxos', 'majority-quorum', 'PromisedByQuorum'],
+    ['zab', 'persist-accepted-epoch', 'MessageOnDisk'],
+    ['two-phase', 'presume-rightly', 'ForgetSafe'],
+    ['three-phase', 'unanimous', 'AC2'],
+    ['ring', 'read-quorum', 'Fresh'],
+    ['sharded', 'install-before-serve', 'ServedByOne'],
+  ])('%s without %s', { tags: 'slow' }, async (protocol, rule, law) => {
+    expect(await brokenAlike(without(protocol, rule))).toEqual([law]);
+  });
+
+  test('when they join later', async () => {
+    expect(await brokenAlike(without('two-phase', 'force-prepared-record'), { opening: 40 })).toEqual(['WAL']);
+  });
+
+  test('of a model, whose states are judged and not its steps', async () => {
+    const size = { ...MODEL_SIZES['single-copy'], servers: 2 };
+    expect(await brokenAlike({ type: 'model', name: 'single-copy', size })).toEqual(['linearizable']);
+  });
+
+  test('in the same order, where the search goes on after a violation', async () => {
+    const subject = without('raft', 'vote-once', 'persist-vote', 'fsync-before-ack');
+    const laws = await brokenAlike(subject, { all: true, bounds: { ...NO_BOUNDS, depth: 6 } });
+    expect(laws.length).toBeGreaterThan(2);
+  });
+});
+
+test('the worker that ends a search at a violation does not finish the level', async () => {
+  const subject = without('raft', 'count-own-term-votes');
+  const { generated, violations } = await search(subject, 2);
+  const whole = await search(subject, 2, { all: true, bounds: { ...NO_BOUNDS, depth: violations[0]!.length } });
+  expect(generated).toBeLessThan(whole.generated);
+});

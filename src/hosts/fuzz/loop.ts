@@ -1,0 +1,75 @@
+/** What a fuzzing worker does: it works in slices, so that it receives messages in between, and reports its progress. */
+import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
+import { Shrink } from '#checks/fuzz/shrink.ts';
+import type { Exhibit } from '#model/plugin.ts';
+import { atMostEvery, Pausable } from '#hosts/event-loop.ts';
+import type { FromFuzzer, FuzzerState, SeedRange, ToFuzzer } from './wire.ts';
+
+/** Events of a slice: some hundredths of a second. */
+const SLICE = 2_000;
+/** Real milliseconds between two reports of progress. */
+const REPORT_INTERVAL = 200;
+
+/** `load` finds an exhibit by its protocol's name; `post` carries answers out. */
+export function fuzzLoop(
+  load: (protocol: string) => Promise<Exhibit>,
+  post: (message: FromFuzzer) => void,
+): (message: ToFuzzer) => void {
+  const work = new Pausable();
+  let last = Infinity;
+  let hunt: Fuzzer | null = null;
+
+  const runHunt = async (exhibit: Exhibit, { last: end, ...terms }: SeedRange): Promise<void> => {
+    last = Math.min(last, end ?? Infinity);
+    const running = new Fuzzer(exhibit, await exhibit.randomTests(), terms);
+    hunt = running;
+    const report = atMostEvery(REPORT_INTERVAL, () => post({ type: 'hunting', state: stateOf(running) }));
+    for (await work.nextSlice(); running.seed <= last; await work.nextSlice()) {
+      running.last = last;
+      const found = running.advance(SLICE);
+      if (found !== null) return post({ type: 'hunted', state: stateOf(running), found });
+      report();
+    }
+    post({ type: 'hunted', state: stateOf(running), found: null });
+  };
+
+  const runShrink = async (exhibit: Exhibit, { trace, law }: Extract<ToFuzzer, { type: 'shrink' }>): Promise<void> => {
+    const shrink = new Shrink(exhibit, trace, law);
+    const report = atMostEvery(REPORT_INTERVAL, () => post({ type: 'shrinking', progress: shrink.progress }));
+    while (!shrink.advance(SLICE)) {
+      report();
+      await work.nextSlice();
+    }
+    post({ type: 'shrunk', progress: shrink.progress, trace: shrink.trace });
+  };
+
+  const run = async (protocol: string, task: (exhibit: Exhibit) => Promise<void>): Promise<void> => {
+    try {
+      await task(await load(protocol));
+    } catch (error) {
+      // Posted, because a page does not learn of unhandled errors in its workers.
+      const why = `a worker failed: ${error instanceof Error ? error.message : String(error)}`;
+      post({ type: 'failed', why, state: hunt === null ? null : stateOf(hunt) });
+    }
+  };
+
+  return (message) => {
+    switch (message.type) {
+      case 'hunt':
+        return void run(message.lane.protocol, (exhibit) => runHunt(exhibit, message.lane));
+      case 'shrink':
+        return void run(message.protocol, (exhibit) => runShrink(exhibit, message));
+      case 'until':
+        last = Math.min(last, message.last);
+        return;
+      case 'pause':
+        return work.pause();
+      case 'resume':
+        return work.resume();
+    }
+  };
+}
+
+function stateOf({ tally, seed, fired }: Fuzzer): FuzzerState {
+  return { tally, next: seed, fired: [...fired] };
+}

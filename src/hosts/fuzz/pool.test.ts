@@ -1,0 +1,160 @@
+/** Workers share the seeds, and what comes of it is what one alone would find. */
+import { workerThread } from '#cli/thread.ts';
+import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
+import { Shrink } from '#checks/fuzz/shrink.ts';
+import type { Trace } from '#model/trace.ts';
+import raft from '#protocols/raft/index.ts';
+import { raftTests } from '#protocols/raft/verify/random-tests.ts';
+import { gossipExhibit, gossipTests } from '#testing/gossip-plugin.ts';
+import { expect, test } from 'vitest';
+import { fuzzerInPlace } from './in-place.ts';
+import { FuzzPool, shrinkInWorker, type FuzzProgress, type FuzzTerms } from './pool.ts';
+import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
+
+const QUIET: FuzzTerms = { protocol: 'gossip', off: [], from: 1, last: 12, laws: [] };
+const PLANTED: FuzzTerms = { ...QUIET, laws: ['Short Lists'] };
+const inPlace = () => fuzzerInPlace(async () => gossipExhibit);
+
+/** Runs until it ends by itself; `each` gets all progress and may interfere. */
+function fuzzed(
+  terms: FuzzTerms,
+  workers: number,
+  spawn: () => WorkerLike,
+  each: (pool: FuzzPool, progress: FuzzProgress) => void = () => {},
+): Promise<FuzzProgress> {
+  return new Promise((resolve) => {
+    const pool: FuzzPool = new FuzzPool(
+      terms,
+      workers,
+      (progress) => {
+        queueMicrotask(() => each(pool, progress));
+        if (!['running', 'paused'].includes(progress.state)) resolve(progress);
+      },
+      spawn,
+    );
+  });
+}
+
+test('threads find what is found here, and count what was played', { tags: 'slow' }, async () => {
+  const terms: FuzzTerms = {
+    protocol: 'raft',
+    off: ['majority-quorum'],
+    from: 1,
+    last: 60,
+    laws: ['CommittedOnQuorum'],
+  };
+  const hunt = new Fuzzer(raft, raftTests, { off: terms.off, from: 1, step: 1, laws: terms.laws! });
+  const found = hunt.advance(Infinity)!;
+  const { state, found: theirs, tally } = await fuzzed(terms, 2, () => workerThread('hosts/fuzz/fuzz.worker.ts'));
+  expect(state).toBe('found');
+  expect(theirs).toEqual(found);
+  expect(tally.runs).toBeGreaterThanOrEqual(hunt.tally.runs);
+  const small = await shrinkInWorker(
+    { protocol: 'raft', trace: found.trace, law: found.verdict.law },
+    () => {},
+    new AbortController().signal,
+    () => workerThread('hosts/fuzz/fuzz.worker.ts'),
+  );
+  const shrink = new Shrink(raft, found.trace, found.verdict.law);
+  while (!shrink.advance(Infinity));
+  expect(small).toEqual(shrink.trace);
+});
+
+test.each([1, 2, 5])('of %i workers the earliest violation counts, whoever comes first', async (workers) => {
+  const late: typeof gossipExhibit = {
+    ...gossipExhibit,
+    randomTests: async () => (seed, off) => ({ ...gossipTests(seed, off), until: seed < 4 ? 10 : 2_000 }),
+  };
+  const { state, found } = await fuzzed(PLANTED, workers, () => fuzzerInPlace(async () => late));
+  expect([state, found?.seed]).toEqual(['found', 4]);
+});
+
+test('without a violation every seed is played once, and the end is said', async () => {
+  const { state, tally, found, failures } = await fuzzed(QUIET, 3, inPlace);
+  expect([state, tally.runs, found, failures]).toEqual(['ended', 12, null, []]);
+  expect(tally.millis).toBeGreaterThan(12 * 1_000);
+});
+
+test('a pause is heard, and nothing is played until it ends', { tags: 'slow' }, async () => {
+  const heard: string[] = [];
+  let end = () => {};
+  const ended = new Promise<void>((resolve) => {
+    end = resolve;
+  });
+  const pool = new FuzzPool(
+    { ...QUIET, last: 30 },
+    2,
+    ({ state }) => {
+      if (heard.at(-1) !== state) heard.push(state);
+      if (state === 'ended') end();
+    },
+    inPlace,
+  );
+  pool.pause();
+  const { worked } = pool.progress;
+  // One that began later and has as much to do takes turns with it.
+  expect(await fuzzed({ ...QUIET, last: 30 }, 2, inPlace)).toMatchObject({ state: 'ended' });
+  expect(pool.progress).toMatchObject({ state: 'paused', worked, tally: { runs: 0 } });
+  pool.resume();
+  await ended;
+  expect([heard, pool.progress.tally.runs]).toEqual([['paused', 'running', 'ended'], 30]);
+});
+
+test('it runs until it is stopped, and what is known stays', async () => {
+  const { state, tally } = await fuzzed({ ...QUIET, last: null }, 2, inPlace, (pool, progress) => {
+    if (progress.state === 'running') pool.stop();
+  });
+  expect(state).toBe('stopped');
+  expect(tally.runs).toBeGreaterThan(0);
+});
+
+test('a worker that fails is replaced; its run is tried once more and then left out', async () => {
+  const clumsy: typeof gossipExhibit = {
+    ...gossipExhibit,
+    observer: { initial: ({ seed }) => seed, observe: (observed) => observed },
+    laws: [
+      {
+        name: 'clumsy',
+        kind: 'always',
+        source: 'here',
+        check(_moment, _was, seed) {
+          if (seed === 5) throw new Error('not judged');
+          return null;
+        },
+      },
+    ],
+  };
+  const { state, tally, failures } = await fuzzed({ ...QUIET, laws: ['clumsy'] }, 2, () =>
+    fuzzerInPlace(async () => clumsy),
+  );
+  expect([state, tally.runs, failures]).toEqual([
+    'ended',
+    11,
+    ['a worker failed: not judged', 'a worker failed: not judged'],
+  ]);
+});
+
+test('a worker that cannot load the protocol has failed, and says why; after three tries nobody is left', async () => {
+  const { state, failures } = await fuzzed(QUIET, 1, () =>
+    fuzzerInPlace(() => Promise.reject(new Error('no such protocol'))),
+  );
+  expect([state, failures]).toEqual(['failed', Array.from({ length: 3 }, () => 'a worker failed: no such protocol')]);
+});
+
+test('where workers are forbidden it fails with a word', async () => {
+  const { state, failures } = await fuzzed(QUIET, 1, () => {
+    throw new Error('not in this frame');
+  });
+  expect([state, failures[0]]).toEqual(['failed', 'workers are not allowed here: Error: not in this frame']);
+});
+
+test('shrinking that is given up ends its worker and says so', async () => {
+  const trace: Trace = { version: 1, scenario: gossipTests(1, []).scenario, script: [], length: 40 };
+  const [now, soon] = [AbortSignal.abort(), new AbortController()];
+  await expect(
+    shrinkInWorker({ protocol: 'gossip', trace, law: 'Short Lists' }, () => {}, now, inPlace),
+  ).rejects.toThrow('stopped');
+  const waiting = shrinkInWorker({ protocol: 'gossip', trace, law: 'Short Lists' }, () => {}, soon.signal, inPlace);
+  soon.abort();
+  await expect(waiting).rejects.toThrow('stopped');
+});

@@ -1,0 +1,217 @@
+/**
+ * Fuzzing in the background: workers share the seeds, each every so many-th. What comes of it depends on the seeds alone
+ * and not on the workers: when one finds something, the others finish the earlier seeds, and the earliest violation counts.
+ */
+import type { FoundViolation, Tally } from '#checks/fuzz/fuzzer.ts';
+import type { ShrinkProgress } from '#checks/fuzz/shrink.ts';
+import type { Trace } from '#model/trace.ts';
+import type { FromFuzzer, FuzzerState, SeedRange, ToFuzzer } from './wire.ts';
+import { startWorker, type BackgroundWorker } from '#hosts/pool.ts';
+import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
+
+/** A worker that runs `fuzz.worker.ts`. Throws a SecurityError in frames that forbid it. */
+export function spawnFuzzer(): Worker {
+  return new Worker(new URL('./fuzz.worker.ts', import.meta.url), { type: 'module' });
+}
+
+/** What to fuzz; the pool cuts it into lanes. */
+export type FuzzTerms = Omit<SeedRange, 'step'>;
+
+export interface FuzzProgress {
+  readonly state: 'running' | 'paused' | 'stopped' | 'found' | 'ended' | 'failed';
+  readonly tally: Tally;
+  /** Real milliseconds of work, pauses aside. */
+  readonly worked: number;
+  /** Notes and `sometimes` laws seen so far. */
+  readonly fired: ReadonlySet<string>;
+  /** The violation with the lowest seed so far; final once the state is `found`. */
+  readonly found: FoundViolation | null;
+  /** What became of workers that failed, in English: their seeds were given to others. `failed`: nobody is left. */
+  readonly failures: readonly string[];
+}
+
+interface LaneWorker {
+  readonly lane: SeedRange;
+  worker: BackgroundWorker<ToFuzzer> | null;
+  state: FuzzerState;
+  done: boolean;
+  /** What earlier workers of this lane did. */
+  before: Tally;
+  failures: number;
+}
+
+const NOTHING: Tally = { runs: 0, events: 0, millis: 0 };
+/** A lane that has failed so often is given up. */
+const TRIES = 3;
+
+export class FuzzPool {
+  private readonly spawn: () => WorkerLike;
+  private readonly changed: (progress: FuzzProgress) => void;
+  private readonly crew: LaneWorker[];
+  private readonly failures: string[] = [];
+  private readonly fired = new Set<string>();
+  private found: FoundViolation | null = null;
+  private state: FuzzProgress['state'] = 'running';
+  private worked = 0;
+  private since = performance.now();
+
+  /** Begins at once. `changed` is called some times a second, and at every change of the state. */
+  constructor(
+    terms: FuzzTerms,
+    workers: number,
+    changed: (progress: FuzzProgress) => void,
+    spawn: () => WorkerLike = spawnFuzzer,
+  ) {
+    this.spawn = spawn;
+    this.changed = changed;
+    this.crew = Array.from({ length: workers }, (_, index): LaneWorker => {
+      const lane = { ...terms, from: terms.from + index, step: workers };
+      return {
+        lane,
+        worker: null,
+        state: { tally: NOTHING, next: lane.from, fired: [] },
+        done: false,
+        before: NOTHING,
+        failures: 0,
+      };
+    });
+    for (const one of this.crew) this.begin(one);
+  }
+
+  get progress(): FuzzProgress {
+    const { state, fired, found, failures } = this;
+    const parts = this.crew.flatMap(({ before, state: { tally } }) => [before, tally]);
+    const sum = (of: (tally: Tally) => number) => parts.reduce((all, tally) => all + of(tally), 0);
+    const worked = this.worked + (state === 'running' ? performance.now() - this.since : 0);
+    return {
+      state,
+      tally: {
+        runs: sum(({ runs }) => runs),
+        events: sum(({ events }) => events),
+        millis: sum(({ millis }) => millis),
+      },
+      worked,
+      fired,
+      found,
+      failures,
+    };
+  }
+
+  pause(): void {
+    if (this.state === 'running') this.become('paused');
+    this.postAll({ type: 'pause' });
+  }
+
+  resume(): void {
+    if (this.state !== 'paused') return;
+    this.become('running');
+    this.postAll({ type: 'resume' });
+  }
+
+  /** Ends it at once; what is known so far stays. */
+  stop(): void {
+    for (const { worker } of this.crew) worker?.stop();
+    if (this.state === 'running' || this.state === 'paused') this.become(this.found === null ? 'stopped' : 'found');
+  }
+
+  private begin(one: LaneWorker): void {
+    one.worker = startWorker<ToFuzzer, FromFuzzer>(this.spawn, {
+      receive: (message) => this.receive(one, message),
+      failed: (why) => this.failed(one, why),
+    });
+    const last = this.found === null ? one.lane.last : Math.min(this.found.seed, one.lane.last ?? Infinity);
+    one.worker.post({ type: 'hunt', lane: { ...one.lane, from: one.state.next, last } });
+    if (this.state === 'paused') one.worker.post({ type: 'pause' });
+  }
+
+  private receive(one: LaneWorker, message: FromFuzzer): void {
+    if (message.type === 'failed') {
+      one.state = message.state ?? one.state;
+      return this.failed(one, message.why);
+    }
+    if (message.type !== 'hunting' && message.type !== 'hunted') return;
+    one.state = message.state;
+    for (const name of message.state.fired) this.fired.add(name);
+    if (message.type === 'hunted') {
+      one.done = true;
+      one.worker?.stop();
+      if (message.found !== null && (this.found === null || message.found.seed < this.found.seed))
+        this.take(message.found);
+    }
+    this.settle();
+  }
+
+  private take(found: FoundViolation): void {
+    this.found = found;
+    this.postAll({ type: 'until', last: found.seed });
+  }
+
+  /** A worker that fails loses its current run; another one repeats it, and the third leaves it out. */
+  private failed(one: LaneWorker, why: string): void {
+    one.worker?.stop();
+    this.failures.push(why);
+    one.failures += 1;
+    const { tally, next } = one.state;
+    one.before = {
+      runs: one.before.runs + tally.runs,
+      events: one.before.events + tally.events,
+      millis: one.before.millis + tally.millis,
+    };
+    one.state = { tally: NOTHING, next: one.failures === TRIES - 1 ? next + one.lane.step : next, fired: [] };
+    one.done = one.failures >= TRIES;
+    if (!one.done && (this.state === 'running' || this.state === 'paused')) this.begin(one);
+    this.settle();
+  }
+
+  private settle(): void {
+    if (this.state !== 'running' && this.state !== 'paused') return;
+    if (!this.crew.every(({ done }) => done)) return this.changed(this.progress);
+    this.become(
+      this.found !== null ? 'found' : this.crew.every(({ failures }) => failures >= TRIES) ? 'failed' : 'ended',
+    );
+  }
+
+  private become(state: FuzzProgress['state']): void {
+    if (this.state === 'running') this.worked += performance.now() - this.since;
+    this.since = performance.now();
+    this.state = state;
+    this.changed(this.progress);
+  }
+
+  private postAll(message: ToFuzzer): void {
+    for (const { worker, done } of this.crew) if (!done) worker?.post(message);
+  }
+}
+
+/**
+ * Makes a violation small in a worker of its own. Rejects if the worker fails or is stopped; `changed` gets the
+ * progress.
+ */
+export function shrinkInWorker(
+  { protocol, trace, law }: Omit<Extract<ToFuzzer, { type: 'shrink' }>, 'type'>,
+  changed: (progress: ShrinkProgress) => void,
+  signal: AbortSignal,
+  spawn: () => WorkerLike = spawnFuzzer,
+): Promise<Trace> {
+  return new Promise((resolve, reject) => {
+    const worker = startWorker<ToFuzzer, FromFuzzer>(spawn, {
+      receive: (message) => {
+        if (message.type === 'shrinking') return changed(message.progress);
+        if (message.type === 'shrunk') {
+          changed(message.progress);
+          resolve(message.trace);
+        } else if (message.type === 'failed') reject(new Error(message.why));
+        else return;
+        worker.stop();
+      },
+      failed: (why) => reject(new Error(why)),
+    });
+    const abandon = (): void => {
+      worker.stop();
+      reject(new Error('stopped'));
+    };
+    if (signal.aborted) return abandon();
+    signal.addEventListener('abort', abandon, { once: true });
+    worker.post({ type: 'shrink', protocol, trace, law });
+  });
+}

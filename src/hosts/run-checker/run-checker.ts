@@ -1,0 +1,57 @@
+/** Judges what clients saw of a run beside the page. Where no worker can be had, the page does it in turns. */
+import type { HistoryEvent } from '#checks/histories/event.ts';
+import type { RunJudgement } from '#checks/whole-run.ts';
+import type { Scenario } from '#model/trace.ts';
+import { yieldToEventLoop } from '#hosts/event-loop.ts';
+import { startWorker } from '#hosts/pool.ts';
+import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
+
+export interface RunQuestion {
+  readonly protocol: string;
+  readonly disks: Scenario['disks'];
+  readonly events: readonly HistoryEvent[];
+  /** Looked at before the answer is 'unknown'. */
+  readonly configurations: number;
+}
+
+/** A worker that runs `run-checker.worker.ts`. Throws a SecurityError in frames that forbid it. */
+function spawnJudge(): Worker {
+  return new Worker(new URL('./run-checker.worker.ts', import.meta.url), { type: 'module' });
+}
+
+/** Longest stretch of work before the page gets its turn, real ms. */
+const SLICE = 12;
+
+/** `here`: the same work, for a page without workers. null: the signal said that nobody waits any more. */
+export function judgeInWorker(
+  question: RunQuestion,
+  here: () => Generator<unknown, RunJudgement>,
+  signal: AbortSignal,
+  spawn: () => WorkerLike = spawnJudge,
+): Promise<RunJudgement | null> {
+  return new Promise((resolve, reject) => {
+    const worker = startWorker<RunQuestion, RunJudgement>(spawn, {
+      receive: (judgement) => {
+        worker.stop();
+        resolve(judgement);
+      },
+      failed: () => inTurns(here(), signal).then(resolve, reject),
+    });
+    signal.addEventListener('abort', () => {
+      worker.stop();
+      resolve(null);
+    });
+    worker.post(question);
+  });
+}
+
+async function inTurns<T>(work: Generator<unknown, T>, signal: AbortSignal): Promise<T | null> {
+  for (let deadline = performance.now() + SLICE; !signal.aborted;) {
+    const next = work.next();
+    if (next.done === true) return next.value;
+    if (performance.now() < deadline) continue;
+    await yieldToEventLoop();
+    deadline = performance.now() + SLICE;
+  }
+  return null;
+}

@@ -1,0 +1,79 @@
+/**
+ * `npm run rules`: the shortest violation known of every rule that can be switched off, for the rule lab. Fuzzes each
+ * rule, makes what it finds small, does the same with the lessons that switch the rule off, and keeps whichever is the
+ * shortest, what was known before included. `npm run rules -- raft paxos/back-off` does only those; with a link
+ * (`zab/truncate=#s=…`) it takes that run, a plan written by hand, if nothing else is known, and does not hunt.
+ * `npm run rules -- recheck raft`, when a protocol has a new rule: hunts only where what is known breaks nothing with it on.
+ */
+import { writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import type { KnownViolation } from '#app/rule-lab/violation.ts';
+import { VIOLATIONS } from '#app/rule-lab/violations.ts';
+import { startWorker, type BackgroundWorker } from '#hosts/pool.ts';
+import { exhibits } from '#protocols/index.ts';
+import type { RuleTask } from './rule-worker.ts';
+import { workerThread } from '#cli/thread.ts';
+import { violationsFile } from './violations-file.ts';
+
+const FILE = new URL('../app/rule-lab/violations.ts', import.meta.url);
+
+const recheck = process.argv.includes('recheck');
+
+/** Every rule there is, in the order of the exhibits and of each one's own list. */
+async function allRules(): Promise<readonly RuleTask[]> {
+  const loaded = await Promise.all(exhibits.map(({ load }) => load()));
+  return loaded.flatMap(({ protocol: { name }, rules }) =>
+    rules.map(({ id }) => ({
+      protocol: name,
+      rule: id,
+      before: VIOLATIONS.find((one) => one.protocol === name && one.rule === id) ?? null,
+      link: null,
+      recheck,
+    })),
+  );
+}
+
+/** Each task is given to whichever thread is free. */
+function done(
+  tasks: readonly RuleTask[],
+  finished: (task: RuleTask, found: KnownViolation | null) => void,
+): Promise<void> {
+  const waiting = [...tasks];
+  const work = () =>
+    new Promise<void>((resolve, reject) => {
+      let task: RuleTask | undefined;
+      const next = (worker: BackgroundWorker<RuleTask>): void => {
+        task = waiting.shift();
+        if (task !== undefined) return worker.post(task);
+        worker.stop();
+        resolve();
+      };
+      const worker = startWorker<RuleTask, KnownViolation | null>(() => workerThread('tools/rule-worker.ts'), {
+        receive: (found) => {
+          finished(task!, found);
+          next(worker);
+        },
+        failed: (why) => reject(new Error(`${task?.protocol}/${task?.rule}: ${why}`)),
+      });
+      next(worker);
+    });
+  return Promise.all(Array.from({ length: Math.min(tasks.length, availableParallelism()) }, work)).then(() => {});
+}
+
+const wanted = process.argv.slice(2).filter((word) => word !== 'recheck');
+const rules = await allRules();
+const rows = new Map(rules.map(({ protocol, rule, before }) => [`${protocol}/${rule}`, before]));
+const tasks = rules.flatMap((task): RuleTask[] => {
+  const [protocol, name] = [task.protocol, `${task.protocol}/${task.rule}`];
+  const links = wanted
+    .filter((word) => word.startsWith(`${name}=`))
+    .map((word) => ({ ...task, link: word.slice(name.length + 1) }));
+  return wanted.length === 0 || wanted.includes(protocol) || wanted.includes(name) ? [task, ...links] : links;
+});
+await done(tasks, ({ protocol, rule }, found) => {
+  rows.set(`${protocol}/${rule}`, found);
+  console.log(
+    `${protocol}/${rule}: ${found === null ? 'not found' : `${found.law}, ${found.events} events, ${found.choices} choices (${found.found}, seed ${found.seed}, ${found.seconds} s)`}`,
+  );
+  writeFileSync(FILE, violationsFile([...rows.values()].filter((one) => one !== null)));
+});
