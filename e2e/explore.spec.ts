@@ -1,11 +1,11 @@
 // Searches from the screen: every schedule within bounds, random tests, the rule lab; what they find opens as a run.
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 
-const { laws, rules } = raft.words.en;
+const { properties, rules } = raft.strings.en;
 
 async function openSearch(lab: Lab, off: readonly string[] = []): Promise<void> {
   await lab.open('#search');
@@ -34,14 +34,14 @@ test(
       ),
     ).toBeVisible();
     await expect(
-      page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['ElectionSafety']!.title }),
+      page.getByRole('dialog').getByRole('listitem').filter({ hasText: properties['ElectionSafety']!.title }),
     ).toContainText('holds');
     await expect(page.getByText(/13 laws hold, 3 had nothing to judge\.$/)).toBeVisible();
     await expect(
-      page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['ReadSafety']!.title }),
+      page.getByRole('dialog').getByRole('listitem').filter({ hasText: properties['ReadSafety']!.title }),
     ).toContainText('nothing to judge');
     await expect(
-      page.getByRole('dialog').getByRole('listitem').filter({ hasText: laws['LeaderInTime']!.title }),
+      page.getByRole('dialog').getByRole('listitem').filter({ hasText: properties['LeaderInTime']!.title }),
     ).toContainText('not tried: time stands still in a search');
     await expect(page.getByText('vote granted', { exact: true })).toBeVisible();
     await page.getByText('What this does not cover').click();
@@ -134,7 +134,7 @@ test('it is asked whether it can go on for ever: an answer where it cannot, a ru
   await ask.click();
   await expect(page.getByText(/^Every fair run reaches: /)).toBeVisible({ timeout: 60_000 });
   await page.getByText('Safety rules').click();
-  await page.getByLabel(paxos.words.en.rules['back-off']!.title, { exact: true }).uncheck();
+  await page.getByLabel(paxos.strings.en.rules['back-off']!.title, { exact: true }).uncheck();
   await page.getByRole('spinbutton', { name: 'Clients' }).fill('2');
   await page.getByLabel('Clients ask, in this order').fill('propose x\npropose y');
   await start(lab);
@@ -156,13 +156,13 @@ test('without a rule the search ends with the shortest run that breaks a law, an
   await start(lab);
   await status(lab, 'Done');
   const finding = page.getByRole('heading', { name: /breaks$/ });
-  const law = (await finding.textContent())!.replace(' breaks', '');
+  const property = (await finding.textContent())!.replace(' breaks', '');
   await expect(page.getByText('No shorter schedule breaks a law within these bounds.')).toBeVisible();
   expect(await findingsLightAndDark(lab, '[role=dialog]')).toEqual([]);
   await page.getByRole('button', { name: 'Watch it' }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(lab.root).toHaveAttribute('data-status', 'violated', { timeout: 30_000 });
-  await expect(lab.why).toContainText(law);
+  await expect(lab.why).toContainText(property);
 });
 
 test('random tests go on until they are stopped, rest in between, and leave the lab as it was', async ({
@@ -200,8 +200,8 @@ test('the rule lab finds a rule by its words, shows its violation, and searches 
   await lab.settles();
   await lab.press('u');
   const rows = page.getByRole('dialog').getByRole('listitem');
-  const count = (await Promise.all(exhibits.map(({ load }) => load()))).flatMap((exhibit) =>
-    Object.keys(exhibit.words.en.rules),
+  const count = (await Promise.all(plugins.map(({ load }) => load()))).flatMap((plugin) =>
+    Object.keys(plugin.strings.en.rules),
   ).length;
   await expect(rows).toHaveCount(count, { timeout: 30_000 });
   await expect(page.getByRole('dialog').getByRole('status')).toHaveText(

@@ -78,15 +78,15 @@ test('stage, time line and grid explain their words, and are clicked and dragged
 
 test('the line of laws explains names and words to a pointer, and to keys in its popover', async ({ lab, page }) => {
   await lab.openAt(150);
-  const [law, verdict] = [
+  const [property, verdict] = [
     page.getByText(/^Two servers never lead/),
     page.getByText(/The answers look as if there were one server/),
   ];
   await lab.strip.getByRole('listitem').first().hover();
-  await expect(law).toBeVisible();
+  await expect(property).toBeVisible();
   await lab.strip.getByText('linearizable').hover();
   await expect(verdict).toBeVisible();
-  await expect(law).toHaveCount(0);
+  await expect(property).toHaveCount(0);
 
   await lab.strip.getByRole('button', { name: /laws hold/ }).press('Enter');
   const details = page.getByRole('dialog', { name: 'Laws, history and cost so far' });
@@ -103,9 +103,9 @@ test('all words stand on one page of the help: those of the protocol, and the la
   await lab.openAt(20);
   await lab.press('Shift+?');
   await page.getByRole('button', { name: 'Terms, explained' }).click();
-  const terms = page.getByRole('dialog', { name: 'Terms' });
-  await expect(terms.getByRole('region', { name: 'In Raft' })).toContainText(MEANING);
-  await expect(terms.getByRole('region', { name: 'In the lab' })).toContainText('linearizable');
+  const params = page.getByRole('dialog', { name: 'Terms' });
+  await expect(params.getByRole('region', { name: 'In Raft' })).toContainText(MEANING);
+  await expect(params.getByRole('region', { name: 'In the lab' })).toContainText('linearizable');
   expect(await findingsLightAndDark(lab, '[role=dialog]')).toEqual([]);
 });
 

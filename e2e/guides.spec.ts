@@ -59,17 +59,17 @@ test('what the reader does otherwise is noticed, and can be taken back; without 
 });
 
 test('a rule of the rule lab: where it is missed, what breaks, and the same run with it', async ({ lab, page }) => {
-  const { rules, laws } = raft.words.en;
+  const { rules, properties } = raft.strings.en;
   await lab.press('u');
   await page.getByRole('button', { name: `Watch the violation without “${rules['vote-once']!.title}”` }).click();
   const guide = page.getByRole('region', { name: 'Guide' });
   const next = guide.getByRole('button', { name: 'Next' });
   await expect(guide).toContainText(rules['vote-once']!.title);
-  while (!(await guide.textContent())!.includes(laws['VoteOnce']!.title)) await next.click();
+  while (!(await guide.textContent())!.includes(properties['VoteOnce']!.title)) await next.click();
   await next.click();
   await guide.getByRole('button', { name: 'Switch the rule on' }).click();
   while (!(await guide.textContent())!.includes('What you saw')) await next.click();
-  await expect(guide).toContainText(`the law “${laws['VoteOnce']!.title}” holds`);
+  await expect(guide).toContainText(`the law “${properties['VoteOnce']!.title}” holds`);
   await guide.getByRole('button', { name: 'All rules, and what breaks without them' }).click();
   await expect(page).toHaveURL(/#rules$/);
 });

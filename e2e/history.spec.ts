@@ -1,16 +1,22 @@
 // What clients saw: the verdict at every moment, the way to the first wrong operation, and histories from elsewhere.
 import type { Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 /** So many events of a lesson, the one at `position` on screen. */
-async function openLesson(lab: Lab, exhibit: Exhibit, id: string, length: number, position = length): Promise<void> {
-  const { scenario } = exhibit.lessons.find((known) => known.id === id)!;
-  const { fragment } = await encodeLink(exhibit, {
+async function openScenario(
+  lab: Lab,
+  plugin: ProtocolPlugin,
+  id: string,
+  length: number,
+  position = length,
+): Promise<void> {
+  const { scenario } = plugin.scenarios.find((known) => known.id === id)!;
+  const { fragment } = await encodeLink(plugin, {
     trace: { version: 1, scenario, script: [], length },
     position,
     checksum: null,
@@ -22,7 +28,7 @@ async function openLesson(lab: Lab, exhibit: Exhibit, id: string, length: number
 
 /** In event 184 an append is executed twice, in event 289 a client gets the result. */
 const openTwice = (lab: Lab, position: number): Promise<void> =>
-  openLesson(lab, raft, 'duplicate-request-broken', 300, position);
+  openScenario(lab, raft, 'duplicate-request-broken', 300, position);
 
 const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict on what clients saw' });
 
@@ -82,7 +88,7 @@ test('an order that explains the operations is drawn when it is asked for', asyn
 });
 
 test('a weaker promise is judged as such', async ({ lab, page }) => {
-  await openLesson(lab, zab, 'stale-read', 110);
+  await openScenario(lab, zab, 'stale-read', 110);
   await expect(lab.strip.getByRole('button', { name: 'not linearizable, not promised' })).toBeVisible();
   await page.getByRole('tab', { name: 'Clients' }).click();
   await expect(verdict(page)).toContainText('Linearizability is not promised here.');

@@ -55,7 +55,7 @@ interface Point {
 export class Lab {
   readonly page: Page;
   /** What the page has said on the console or thrown. */
-  readonly complaints = new Set<string>();
+  readonly errors = new Set<string>();
   /** Addresses. One that has come once counts as come: a worker that ends early never says what became of its requests. */
   private readonly requested = new Set<string>();
   private readonly loaded = new Set<string>();
@@ -63,12 +63,12 @@ export class Lab {
   constructor(page: Page) {
     this.page = page;
     page.on('console', (message) => {
-      if (['error', 'warning'].includes(message.type())) this.complaints.add(message.text());
+      if (['error', 'warning'].includes(message.type())) this.errors.add(message.text());
     });
     page.on('request', (request) => this.requested.add(request.url()));
     page.on('requestfinished', (request) => this.loaded.add(request.url()));
     page.on('requestfailed', (request) => this.loaded.add(request.url()));
-    page.on('pageerror', (error) => this.complaints.add(String(error)));
+    page.on('pageerror', (error) => this.errors.add(String(error)));
   }
 
   /** `fragment` with its `#`; without one the lab opens as for a stranger. */
@@ -357,7 +357,7 @@ export const test = base.extend<{ lab: Lab }>({
   lab: async ({ page }, provide) => {
     const lab = new Lab(page);
     await provide(lab);
-    expect([...lab.complaints]).toEqual([]);
+    expect([...lab.errors]).toEqual([]);
   },
 });
 
@@ -366,7 +366,7 @@ export async function elsewhere(browser: Browser, visit: (lab: Lab) => Promise<v
   await borrow(browser, 'somebody else', async (context) => {
     const lab = new Lab(await context.newPage());
     await visit(lab);
-    expect([...lab.complaints]).toEqual([]);
+    expect([...lab.errors]).toEqual([]);
   });
 }
 

@@ -1,6 +1,6 @@
 // The picture of locks, on the simplest service: a holder that is paused, and the question that must not be given away.
 import { encodeLink } from '#app/share/codec.ts';
-import { lessonNamed } from '#model/plugin.ts';
+import { presetNamed } from '#model/plugin.ts';
 import chubby from '#protocols/chubby/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import { findingsLightAndDark } from './axe.ts';
@@ -14,7 +14,7 @@ const BOTH_BELIEVE = 33;
 const END = 53;
 
 async function openPausedHolder(lab: Lab, position: number): Promise<void> {
-  const { scenario } = lessonNamed(rowLock, 'paused-holder')!;
+  const { scenario } = presetNamed(rowLock, 'paused-holder')!;
   const trace = { version: 1, scenario, script: [], length: END } as const;
   await lab.open(`#${(await encodeLink(rowLock, { trace, position, checksum: null })).fragment}`);
   await lab.rests(position);
@@ -55,7 +55,7 @@ test('while a question is open the bars stay, and what would answer it is hidden
 });
 
 test('Chubby’s KeepAlives are drawn, and two masters differ in more than colour', async ({ lab, page }) => {
-  const { scenario } = lessonNamed(chubby, 'two-masters')!;
+  const { scenario } = presetNamed(chubby, 'two-masters')!;
   const trace = { version: 1, scenario, script: [], length: 480 } as const;
   await lab.open(`#${(await encodeLink(chubby, { trace, position: trace.length, checksum: null })).fragment}`);
   await lab.rests(trace.length);

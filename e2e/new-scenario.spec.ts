@@ -1,5 +1,5 @@
 // A scenario of one's own: one to nine nodes, a plan that is checked as it is typed.
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { expect, test } from './lab.ts';
 
@@ -55,7 +55,7 @@ test('every protocol can be chosen, with the settings and rules that it has', as
   await lab.openRun({ length: 60, plan: '' });
   await lab.press('n');
   const dialog = page.getByRole('dialog', { name: 'New scenario' });
-  for (const { name, load } of exhibits.toReversed()) {
+  for (const { name, load } of plugins.toReversed()) {
     const { protocol, rules } = await load();
     await dialog.getByRole('combobox', { name: 'Protocol' }).selectOption(name);
     await expect(dialog.getByRole('button', { name: 'Start' })).toBeEnabled();
@@ -63,7 +63,7 @@ test('every protocol can be chosen, with the settings and rules that it has', as
     await expect(settings.locator('label')).toHaveCount(protocol.settings.length);
     await expect(switches.locator('label')).toHaveCount(rules.length);
   }
-  const { title } = raft.words.en.rules['vote-once']!;
+  const { title } = raft.strings.en.rules['vote-once']!;
   for (const part of ['Settings', 'Safety rules']) await dialog.getByText(part).click();
   await dialog.getByRole('spinbutton', { name: /^Heartbeat/ }).fill('70');
   await dialog.getByRole('checkbox', { name: title }).uncheck();

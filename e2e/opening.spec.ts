@@ -4,14 +4,14 @@ import { expect, linkTo } from './lab.ts';
 
 const test = base.extend<{ visit: (address?: string) => Promise<void> }>({
   visit: async ({ page }, provide) => {
-    const complaints: string[] = [];
+    const errors: string[] = [];
     page.on('console', (message) => {
-      if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
+      if (['error', 'warning'].includes(message.type())) errors.push(message.text());
     });
-    page.on('pageerror', (error) => complaints.push(String(error)));
+    page.on('pageerror', (error) => errors.push(String(error)));
     await page.clock.install(); // It goes on by itself, and by `comes`.
     await provide(async (address = './') => void (await page.goto(address)));
-    expect(complaints).toEqual([]);
+    expect(errors).toEqual([]);
   },
 });
 

@@ -1,7 +1,7 @@
 /** The page and a link of each protocol in Firefox and WebKit, where the machine has them. */
 import { expect, test } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { findOthers, type OtherBrowser } from './other-browsers.ts';
 
 /** So many events each first scenario has. */
@@ -24,17 +24,17 @@ for (const { name, launch, needs } of findOthers())
     await expect.poll(() => attribute('seq').then(Number)).toBeGreaterThan(0);
     expect(await attribute('host')).toBe('workers');
     // Lock services share their code: the first stands for all.
-    const firstService = exhibits.find(({ group }) => group === 'locks');
-    for (const { load } of exhibits.filter((one) => one.group === undefined || one === firstService)) {
-      const exhibit = await load();
-      const { fragment } = await encodeLink(exhibit, {
-        trace: { version: 1, scenario: exhibit.lessons[0]!.scenario, script: [], length: LENGTH },
+    const firstService = plugins.find(({ group }) => group === 'locks');
+    for (const { load } of plugins.filter((one) => one.group === undefined || one === firstService)) {
+      const plugin = await load();
+      const { fragment } = await encodeLink(plugin, {
+        trace: { version: 1, scenario: plugin.scenarios[0]!.scenario, script: [], length: LENGTH },
         position: LENGTH,
         checksum: null,
       });
       await browser.open(`${baseURL!}favicon.svg`); // Else only the fragment changes.
       await browser.open(`${baseURL!}#${fragment}`);
-      await expect.poll(() => attribute('protocol')).toBe(exhibit.protocol.name);
+      await expect.poll(() => attribute('protocol')).toBe(plugin.protocol.name);
       await expect.poll(() => attribute('seq')).toBe(String(LENGTH));
       expect(await browser.evaluate(`document.querySelector('[role=alert]')?.textContent ?? ''`)).toBe('');
     }

@@ -1,11 +1,11 @@
 // What an exhibit shows of itself: every tab of every protocol without a serious finding, and read by keyboard.
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { expectNotScrolling, findingsLightAndDark } from './axe.ts';
 import { expect, test, type Lab } from './lab.ts';
 
-const loaded = await Promise.all(exhibits.map(({ load }) => load()));
+const loaded = await Promise.all(plugins.map(({ load }) => load()));
 
 /** Whose first scenario is over before there is something in every panel. */
 const FULLER: { readonly [protocol: string]: string } = {
@@ -23,10 +23,10 @@ const FULLER: { readonly [protocol: string]: string } = {
 const LONG_PANELS = ['two-phase', 'three-phase', 'sharded'];
 
 /** Rests at an event of a lesson; if none is named, of the first. */
-async function openLesson(lab: Lab, protocol: string, length: number, id?: string): Promise<void> {
-  const exhibit = loaded.find((candidate) => candidate.protocol.name === protocol)!;
-  const { scenario } = exhibit.lessons.find((lesson) => lesson.id === id) ?? exhibit.lessons[0]!;
-  const { fragment } = await encodeLink(exhibit, {
+async function openScenario(lab: Lab, protocol: string, length: number, id?: string): Promise<void> {
+  const plugin = loaded.find((candidate) => candidate.protocol.name === protocol)!;
+  const { scenario } = plugin.scenarios.find((preset) => preset.id === id) ?? plugin.scenarios[0]!;
+  const { fragment } = await encodeLink(plugin, {
     trace: { version: 1, scenario, script: [], length },
     position: length,
     checksum: null,
@@ -45,15 +45,15 @@ function focused(page: Page): Promise<string | null> {
 // Lock services share their kinds of panels: the first stands for all.
 const leftOut = [
   'raft',
-  ...exhibits
+  ...plugins
     .filter(({ group }) => group === 'locks')
     .slice(1)
     .map(({ name }) => name),
 ];
-for (const { protocol, words } of loaded.filter(({ protocol: { name } }) => !leftOut.includes(name))) {
-  test(`${words.en.name}: every panel of its own, light and dark`, async ({ lab, page }) => {
+for (const { protocol, strings } of loaded.filter(({ protocol: { name } }) => !leftOut.includes(name))) {
+  test(`${strings.en.name}: every panel of its own, light and dark`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 1100, height: LONG_PANELS.includes(protocol.name) ? 6_000 : 2_500 });
-    await openLesson(lab, protocol.name, protocol.name === 'zookeeper-lock' ? 300 : 120, FULLER[protocol.name]);
+    await openScenario(lab, protocol.name, protocol.name === 'zookeeper-lock' ? 300 : 120, FULLER[protocol.name]);
     for (const tab of await page.getByRole('tab').all()) {
       const name = (await tab.textContent()) ?? '';
       if (['Clients', 'Selected', 'Rules', 'Laws'].includes(name)) continue;
@@ -77,7 +77,7 @@ test('arrow keys move through the acceptors, and what has the focus says what a 
   lab,
   page,
 }) => {
-  await openLesson(lab, 'paxos', 96, 'three-wishes');
+  await openScenario(lab, 'paxos', 96, 'three-wishes');
   const votes = page.getByRole('grid', { name: /^Acceptors/ }).getByRole('gridcell', { name: /^n1 .*tea/ });
   await votes.first().focus();
   const name = await focused(page);
@@ -92,7 +92,7 @@ test('arrow keys move through the acceptors, and what has the focus says what a 
 });
 
 test('arrow keys move along the lanes of a transaction and across them', async ({ lab, page }) => {
-  await openLesson(lab, 'two-phase', 40, 'coordinator-crash');
+  await openScenario(lab, 'two-phase', 40, 'coordinator-crash');
   const coordinator = page.getByRole('list', { name: 'n1, coordinator' });
   await coordinator.getByRole('listitem').first().focus();
   expect(await focused(page)).toMatch(/^n1, /);
@@ -104,7 +104,7 @@ test('arrow keys move along the lanes of a transaction and across them', async (
 });
 
 test('an operator decides at a server in doubt, from its menu', async ({ lab, page }) => {
-  await openLesson(lab, 'two-phase', 60, 'coordinator-crash');
+  await openScenario(lab, 'two-phase', 60, 'coordinator-crash');
   await lab.rightClick(lab.node('n2'));
   await page.getByRole('menuitem', { name: 'As an operator: heuristic abort c1.1' }).click();
   await lab.rests(61);
@@ -116,7 +116,7 @@ test('legends have the colours of their picture, term after term', async ({ lab,
     mark.evaluate((element, name) => getComputedStyle(element).getPropertyValue(name), property);
   const seen = new Set<string>();
   for (const length of [110, 330]) {
-    await openLesson(lab, 'raft', length, 'leader-crash');
+    await openScenario(lab, 'raft', length, 'leader-crash');
     const entry = page.getByRole('gridcell', { name: /, committed and applied$/ }).last();
     const logs = page.getByRole('tabpanel', { name: 'Logs' }).getByRole('list', { name: 'Legend' });
     const applied = logs.getByRole('listitem').filter({ hasText: 'committed and applied' }).locator('[data-state]');
@@ -133,7 +133,7 @@ test('legends have the colours of their picture, term after term', async ({ lab,
 });
 
 test('an operator stops the leader from its menu: it hands over and is gone', async ({ lab, page }) => {
-  await openLesson(lab, 'raft', 120, 'replication');
+  await openScenario(lab, 'raft', 120, 'replication');
   await lab.rightClick(lab.node('n1'));
   await page.getByRole('menuitem', { name: 'As an operator: stop' }).click();
   await lab.rests(121);

@@ -2,14 +2,14 @@
 import raft from '#protocols/raft/index.ts';
 import { expect, test, type Lab } from './lab.ts';
 
-const { laws, lessons } = raft.words.en;
+const { properties, scenarios } = raft.strings.en;
 
 /** Plays Figure 8 without its rule, up to where the law breaks that it is about. */
 async function figure8(lab: Lab): Promise<void> {
   await lab.open();
   await lab.settles();
   await lab.page.getByRole('combobox', { name: 'Speed' }).selectOption('Maximum');
-  await lab.choose(lessons['figure-8-broken']!.title);
+  await lab.choose(scenarios['figure-8-broken']!.title);
   await expect(lab.root).toHaveAttribute('data-status', 'violated');
 }
 
@@ -17,11 +17,11 @@ test('Figure 8 with its rule off stops at the violation that it is about, and na
   await figure8(lab);
   const seq = await lab.seq();
   const broken = lab.strip.getByRole('listitem').filter({ hasText: 'violated' });
-  const itsOwn = broken.filter({ hasText: laws['LeaderCompleteness']!.title });
+  const itsOwn = broken.filter({ hasText: properties['LeaderCompleteness']!.title });
   await expect(itsOwn).toHaveCount(1);
 
   await expect(lab.why).toContainText(/violated/i);
-  await expect(lab.why).toContainText(laws['LeaderCompleteness']!.title);
+  await expect(lab.why).toContainText(properties['LeaderCompleteness']!.title);
   await expect(lab.why).toContainText(/n\d.*term \d/);
 
   await lab.press(',');
@@ -43,7 +43,7 @@ test('the same run with the rule switched on breaks nothing', async ({ lab, page
   await figure8(lab);
   const until = Number(await lab.root.getAttribute('data-now'));
   await page.getByRole('tab', { name: 'Rules' }).click();
-  const rule = page.getByRole('switch', { name: new RegExp(raft.words.en.rules['current-term-commit']!.title) });
+  const rule = page.getByRole('switch', { name: new RegExp(raft.strings.en.rules['current-term-commit']!.title) });
   await expect(rule).not.toBeChecked();
   await rule.click();
   await page.getByRole('button', { name: 'Change this run instead' }).click();

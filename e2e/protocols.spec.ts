@@ -3,7 +3,7 @@
  * row of the table: a scenario that is over soon, the tab of its own panel, and how that panel begins to speak.
  */
 import { encodeLink } from '#app/share/codec.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import type { Locator } from '@playwright/test';
 import { elsewhere, expect, Lab, literal, test } from './lab.ts';
 
@@ -40,7 +40,7 @@ const ROWS: { readonly [protocol: string]: Row } = {
   'row-lock': { scenario: 'two-clients', tab: 'Locks', reads: ['listitem', /^write of x by c2 .*: accepted$/] },
 };
 
-const loaded = await Promise.all(exhibits.map(({ load }) => load()));
+const loaded = await Promise.all(plugins.map(({ load }) => load()));
 
 /** Pictures move with the frames of the page; null: this one did not within so many. */
 const framesUntilChange = (picture: Locator, most: number): Promise<number | null> =>
@@ -54,25 +54,23 @@ const framesUntilChange = (picture: Locator, most: number): Promise<number | nul
   }, most);
 
 /** They share clients and picture: the simplest one has a row, and `locks.spec.ts` looks at the picture. */
-const lockServices = exhibits.filter(({ group }) => group === 'locks').map(({ name }) => name);
+const lockServices = plugins.filter(({ group }) => group === 'locks').map(({ name }) => name);
 
 /** Cards are all made alike: the first and the last of each group stand for them. */
 const sample = loaded.filter((_, index) =>
-  [index - 1, index + 1].some(
-    (next) => exhibits[next] === undefined || exhibits[next].group !== exhibits[index]!.group,
-  ),
+  [index - 1, index + 1].some((next) => plugins[next] === undefined || plugins[next].group !== plugins[index]!.group),
 );
 
 test('each protocol has its row', () => {
-  for (const { protocol, lessons } of loaded.filter((one) => !lockServices.includes(one.protocol.name)))
-    expect(lessons.map(({ id }) => id)).toContain(ROWS[protocol.name]?.scenario);
+  for (const { protocol, scenarios } of loaded.filter((one) => !lockServices.includes(one.protocol.name)))
+    expect(scenarios.map(({ id }) => id)).toContain(ROWS[protocol.name]?.scenario);
 });
 
-for (const { protocol, lessons, words } of loaded) {
-  const { name, lessons: lessonWords } = words.en;
+for (const { protocol, scenarios, strings } of loaded) {
+  const { name, scenarios: scenarioStrings } = strings.en;
   const row = ROWS[protocol.name];
-  const lesson = lessons.find(({ id }) => id === row?.scenario);
-  if (row === undefined || lesson === undefined) continue;
+  const preset = scenarios.find(({ id }) => id === row?.scenario);
+  if (row === undefined || preset === undefined) continue;
 
   test(`${name}: from the list, to the end in workers, its own panel, and its link elsewhere`, async ({
     lab,
@@ -85,7 +83,7 @@ for (const { protocol, lessons, words } of loaded) {
     const card = page.getByRole('article', { name, exact: true });
     await card.getByText(/^\d+ scenarios?$/).click();
     await card
-      .getByRole('button', { name: new RegExp(`^${literal(lessonWords[lesson.id]!.title)}`) })
+      .getByRole('button', { name: new RegExp(`^${literal(scenarioStrings[preset.id]!.title)}`) })
       .first()
       .click();
     await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -95,7 +93,7 @@ for (const { protocol, lessons, words } of loaded) {
     await page.waitForFunction((until) => {
       const { now, status } = document.documentElement.dataset;
       return Number(now) >= until || status === 'stuck'; // Where nothing more can happen, the run is over.
-    }, lesson.until);
+    }, preset.until);
     await pause(lab);
     await expect(lab.root).toHaveAttribute('data-host', 'workers');
     await expect(lab.root).toHaveAttribute('data-workers', /[1-9]/);
@@ -142,13 +140,13 @@ test('the list: every protocol as a cluster that runs, with what it promises, su
   await expect(page.getByRole('region', { name: 'Lock services' }).getByRole('article')).toHaveCount(
     lockServices.length,
   );
-  for (const { words, lessons } of sample) {
-    const { name, promise, survives, fails } = words.en;
+  for (const { strings, scenarios } of sample) {
+    const { name, promise, survives, fails } = strings.en;
     const card = page.getByRole('article', { name, exact: true });
     await expect(card.getByRole('heading', { name, exact: true })).toBeVisible();
     for (const text of [promise, ...survives, ...fails])
       await expect(card.getByText(text, { exact: true })).toBeVisible();
-    await expect(card.getByText(`${lessons.length} scenarios`)).toBeVisible();
+    await expect(card.getByText(`${scenarios.length} scenarios`)).toBeVisible();
     const picture = card.getByRole('img', {
       name: new RegExp(`^${literal(name)}: \\d+ servers? and \\d clients? exchange messages`),
     });
@@ -239,9 +237,9 @@ test('the name in the bar opens the other protocols and the sizes of the cluster
   const protocol = page.getByRole('banner').getByRole('button', { name: /^Protocol: / });
   await expect(protocol).toHaveAccessibleName('Protocol: Raft · 3 nodes');
   await protocol.click();
-  for (const { words } of loaded)
+  for (const { strings } of loaded)
     await expect(
-      page.getByRole('menuitemradio', { name: new RegExp(`^${literal(words.en.name)}(?!\\w)`) }),
+      page.getByRole('menuitemradio', { name: new RegExp(`^${literal(strings.en.name)}(?!\\w)`) }),
     ).toBeVisible();
   await page.getByRole('menuitemradio', { name: '5 servers' }).click();
   await expect(protocol).toHaveAccessibleName('Protocol: Raft · 5 nodes');
@@ -250,7 +248,7 @@ test('the name in the bar opens the other protocols and the sizes of the cluster
   await expect(lab.picker).toContainText('Your own scenario');
   await protocol.click();
   const last = loaded.at(-1)!;
-  await page.getByRole('menuitemradio', { name: new RegExp(`^${literal(last.words.en.name)}(?!\\w)`) }).click();
+  await page.getByRole('menuitemradio', { name: new RegExp(`^${literal(last.strings.en.name)}(?!\\w)`) }).click();
   await expect(lab.root).toHaveAttribute('data-protocol', last.protocol.name);
   await lab.plays();
 });
@@ -280,12 +278,12 @@ test.describe('without a connection', () => {
   }) => {
     const lab = new Lab(page);
     let connected = false;
-    const { protocol, lessons } = loaded.at(-1)!;
+    const { protocol, scenarios } = loaded.at(-1)!;
     await page.route('**/*.js', (route) =>
       connected || !route.request().url().includes(`/${protocol.name}-`) ? route.continue() : route.abort(),
     );
     const { fragment } = await encodeLink(loaded.at(-1)!, {
-      trace: { version: 1, scenario: lessons[0]!.scenario, script: [], length: 30 },
+      trace: { version: 1, scenario: scenarios[0]!.scenario, script: [], length: 30 },
       position: 30,
       checksum: null,
     });
@@ -310,7 +308,7 @@ test.describe('without a connection', () => {
     await lab.settles();
     await expect(page.getByRole('banner').getByRole('button', { name: /^Protocol: / })).toBeEnabled();
     connected = false;
-    const last = exhibits.at(-1)!.name;
+    const last = plugins.at(-1)!.name;
     await page
       .getByRole('banner')
       .getByRole('button', { name: /^Protocol: / })
@@ -325,7 +323,7 @@ test.describe('without a connection', () => {
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await lab.plays();
     connected = true;
-    await lab.command(`Protocol: ${loaded.at(-1)!.words.en.name}`);
+    await lab.command(`Protocol: ${loaded.at(-1)!.strings.en.name}`);
     await expect(lab.root).toHaveAttribute('data-protocol', last);
     await lab.plays();
   });

@@ -3,8 +3,8 @@ import raft from '#protocols/raft/index.ts';
 import { expect, test } from './lab.ts';
 
 const {
-  lessons,
-  words: { en },
+  scenarios,
+  strings: { en },
 } = raft;
 
 // Without workers, which others have tried: in place a run takes a moment.
@@ -21,16 +21,16 @@ for (const part of PARTS) {
     await lab.fromMenu('menuitemcheckbox', 'Stop where a law breaks');
     await lab.press('Escape');
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('Maximum');
-    for (const lesson of lessons.filter((_, index) => index % PARTS.length === part)) {
-      await test.step(lesson.id, async () => {
-        await lab.choose(en.lessons[lesson.id]!.title);
-        await expect(lab.picker).toContainText(en.lessons[lesson.id]!.title);
-        await page.waitForFunction((until) => Number(document.documentElement.dataset['now']) >= until, lesson.until);
+    for (const preset of scenarios.filter((_, index) => index % PARTS.length === part)) {
+      await test.step(preset.id, async () => {
+        await lab.choose(en.scenarios[preset.id]!.title);
+        await expect(lab.picker).toContainText(en.scenarios[preset.id]!.title);
+        await page.waitForFunction((until) => Number(document.documentElement.dataset['now']) >= until, preset.until);
         await lab.plays();
         await page.getByRole('button', { name: 'Play or pause' }).click(); // Flat out it leaves nobody else the time to look.
         const broken = lab.strip.getByRole('listitem').filter({ hasText: 'violated' });
-        if (lesson.breaks === null) await expect(broken).toHaveCount(0);
-        else await expect(broken.filter({ hasText: en.laws[lesson.breaks]!.title })).toHaveCount(1);
+        if (preset.violates === null) await expect(broken).toHaveCount(0);
+        else await expect(broken.filter({ hasText: en.properties[preset.violates]!.title })).toHaveCount(1);
       });
     }
   });

@@ -3,20 +3,20 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 
 test('the page runs without a complaint', { tag: '@smoke' }, async ({ page, baseURL }) => {
-  const complaints: string[] = [];
+  const errors: string[] = [];
   page.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
+    if (['error', 'warning'].includes(message.type())) errors.push(message.text());
   });
-  page.on('pageerror', (error) => complaints.push(String(error)));
-  page.on('requestfailed', (request) => complaints.push(`${request.url()} failed`));
+  page.on('pageerror', (error) => errors.push(String(error)));
+  page.on('requestfailed', (request) => errors.push(`${request.url()} failed`));
   page.on('response', (response) => {
-    if (response.status() >= 400) complaints.push(`${response.url()} is ${response.status()}`);
-    if (!response.url().startsWith(baseURL!)) complaints.push(`${response.url()} is not ours`);
+    if (response.status() >= 400) errors.push(`${response.url()} is ${response.status()}`);
+    if (!response.url().startsWith(baseURL!)) errors.push(`${response.url()} is not ours`);
   });
   await page.goto('./');
   await expect(page.locator('html')).toHaveAttribute('data-status', 'playing');
   await expect(page.locator('html')).toHaveAttribute('data-seq', /[1-9]/);
-  expect(complaints).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
 /** On a first visit nothing is fetched after the first event; the lab gets its panels after the first picture. */

@@ -2,19 +2,19 @@
 import { encodeLink } from '#app/share/codec.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 /** Opens a lesson at this virtual time, ms; nothing plays. */
-async function openLesson(lab: Lab, protocol: string, id: string, until: number): Promise<void> {
-  const exhibit = await exhibits.find(({ name }) => name === protocol)!.load();
-  const { scenario } = exhibit.lessons.find((lesson) => lesson.id === id)!;
+async function openScenario(lab: Lab, protocol: string, id: string, until: number): Promise<void> {
+  const plugin = await plugins.find(({ name }) => name === protocol)!.load();
+  const { scenario } = plugin.scenarios.find((preset) => preset.id === id)!;
   let length = 0;
-  for (const { world } of play(exhibit.protocol, scenario, clockScheduler(scenario), 100_000)) {
+  for (const { world } of play(plugin.protocol, scenario, clockScheduler(scenario), 100_000)) {
     if (world.now > until) break;
     length = world.seq;
   }
-  const { fragment } = await encodeLink(exhibit, {
+  const { fragment } = await encodeLink(plugin, {
     trace: { version: 1, scenario, script: [], length },
     position: length,
     checksum: null,
@@ -31,7 +31,7 @@ test('both sides of a partition accept: after the heal left and right stand side
   lab,
   page,
 }) => {
-  await openLesson(lab, 'ring', 'partition-siblings', 1_500);
+  await openScenario(lab, 'ring', 'partition-siblings', 1_500);
   await expect(items(lab, 'Ring', /^x, stored by n3, n4 and n2: several concurrent values$/)).toBeVisible();
   await page.getByRole('tab', { name: 'Copies' }).click();
   for (const value of ['left', 'right']) await expect(panel(lab, 'Copies')).toContainText(value);
@@ -46,7 +46,7 @@ test('a shard moves while clients write: each is served by one group at every mo
   lab,
   page,
 }) => {
-  await openLesson(lab, 'sharded', 'second-join', 690);
+  await openScenario(lab, 'sharded', 'second-join', 690);
   await expect(items(lab, 'Placement', /^shard \d: g1, /)).toHaveCount(10);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('1×');
   await page.keyboard.press('k');
@@ -58,7 +58,7 @@ test('a shard moves while clients write: each is served by one group at every mo
 });
 
 test('a group is one to look at: its row leads to its leader', async ({ lab }) => {
-  await openLesson(lab, 'sharded', 'second-join', 1_400);
+  await openScenario(lab, 'sharded', 'second-join', 1_400);
   await panel(lab, 'Placement')
     .getByRole('button', { name: /^g2, leader n6/ })
     .click();

@@ -230,7 +230,7 @@ function write(path: string, text: string): void {
 }
 
 /** The standard output of a tool that is expected to complain. */
-function complaints(name: string, parameters: readonly string[]): string {
+function errors(name: string, parameters: readonly string[]): string {
   const { bin } = JSON.parse(readFileSync(join(root, 'node_modules', name, 'package.json'), 'utf8'));
   const script = join(root, 'node_modules', name, typeof bin === 'string' ? bin : Object.values<string>(bin)[0]!);
   try {
@@ -270,7 +270,7 @@ function plant(): void {
 const source = (path: string) => path.replaceAll('\\', '/').replace(/^.*?src\//, '');
 
 function runLint(): void {
-  const { diagnostics } = JSON.parse(complaints('oxlint', ['-f', 'json'])) as {
+  const { diagnostics } = JSON.parse(errors('oxlint', ['-f', 'json'])) as {
     diagnostics: { code: string; filename: string; labels: { span: { line: number } }[] }[];
   };
   lint = new Map();
@@ -282,7 +282,7 @@ function runLint(): void {
 
 function runCompiler(): void {
   types = new Map();
-  for (const [, path = '', code = ''] of complaints('typescript', ['-b', '--pretty', 'false']).matchAll(
+  for (const [, path = '', code = ''] of errors('typescript', ['-b', '--pretty', 'false']).matchAll(
     /^(\S+)\(\d+,\d+\): error (TS\d+)/gm,
   )) {
     types.set(source(path), [...(types.get(source(path)) ?? []), code]);

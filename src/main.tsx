@@ -2,12 +2,12 @@
 import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
 import { isFirstVisit } from '#app/address/opening.ts';
-import { beginLesson } from '#app/scenarios/open-scenario.ts';
+import { beginScenario } from '#app/scenarios/open-scenario.ts';
 import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import { openHost } from '#hosts/nodes/open-host.ts';
-import { attachedSource, exhibits as released } from '#protocols/index.ts';
-import { provideExhibits } from '#ui/shell/plugins.ts';
+import { attachedSource, plugins as released } from '#protocols/index.ts';
+import { providePlugins } from '#ui/shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';
@@ -20,18 +20,18 @@ async function begin(): Promise<void> {
   const element = document.getElementById('root')!;
   if (query.has('live')) return (await import('#ui/attach/live-page.tsx')).showLive(attachedSource, element);
   const development = import.meta.env.DEV ? (await import('#protocols/development.ts')).development : [];
-  const exhibits = [...released, ...development, attachedSource];
+  const plugins = [...released, ...development, attachedSource];
   const embedded = query.get('embed') === '1';
   const presenting = query.has('present');
   const first = !presenting && isFirstVisit(location, embedded);
   if (!first) void app(); // On its way while the first protocol is.
-  const exhibit = exhibits[0]!.early ?? (await exhibits[0]!.load());
-  const { scenario, id } = exhibit.lessons[0]!;
-  provideExhibits(exhibits);
+  const plugin = plugins[0]!.early ?? (await plugins[0]!.load());
+  const { scenario, id } = plugin.scenarios[0]!;
+  providePlugins(plugins);
   const preferences = embedded ? DEFAULT_PREFERENCES : storedPreferences();
   // The first picture does not wait for workers: until they are there, nothing moves.
-  const lab = new Lab(openHost, exhibit, scenario, {
-    lesson: id,
+  const lab = new Lab(openHost, plugin, scenario, {
+    scenarioId: id,
     embedded,
     presenting,
     preferences,
@@ -42,7 +42,7 @@ async function begin(): Promise<void> {
   const root = createRoot(element);
   if (first) {
     const { firstVisit } = await import('#ui/opening/first-visit.tsx');
-    return firstVisit(lab, exhibits, root);
+    return firstVisit(lab, plugins, root);
   }
   const { App } = await app();
   const whole = new Promise<void>((come) => {
@@ -53,24 +53,24 @@ async function begin(): Promise<void> {
     );
   });
   const links = location.hash === '' ? null : await lab.fetched('', import('#app/address/address.ts'));
-  const opened = links !== null && (await links.openFragment(lab, exhibits, location.hash));
+  const opened = links !== null && (await links.openFragment(lab, plugins, location.hash));
   if (!opened) {
     const { problem } = lab.store.getState();
-    await beginLesson(lab, exhibit, exhibit.lessons[0]!, whole);
+    await beginScenario(lab, plugin, plugin.scenarios[0]!, whole);
     lab.showProblem(problem); // A damaged link's: the lab is there all the same.
   }
   // What keeps the address true: of a run that has just begun there is nothing to say yet.
   const begun = lab.store.getState();
-  if (embedded) await hearPage(lab, exhibits);
+  if (embedded) await hearPage(lab, plugins);
   else keepPreferences(lab);
   const { syncAddress } = await import('#app/address/sync-address.ts');
-  syncAddress(lab, exhibits, { opened, since: begun });
+  syncAddress(lab, plugins, { opened, since: begun });
 }
 
 /** The page around the frame says who it is, or has nothing to say. */
-async function hearPage(lab: Lab, exhibits: typeof released): Promise<void> {
+async function hearPage(lab: Lab, plugins: typeof released): Promise<void> {
   const origin = new URLSearchParams(location.search).get('origin');
-  if (origin !== null) (await import('#app/address/embedding.ts')).connectPage(lab, exhibits, window.parent, origin);
+  if (origin !== null) (await import('#app/address/embedding.ts')).connectPage(lab, plugins, window.parent, origin);
 }
 
 void begin();

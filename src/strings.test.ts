@@ -17,11 +17,11 @@ test('no text refers to an article, which readers do not have', () => {
 const folders = [...new Set(Object.keys(modules).map((path) => path.slice(0, path.lastIndexOf('/'))))];
 
 /** What a folder exports a language at a time: `shellWords`, `raftComplaints`. */
-function catalogues(folder: string): readonly (readonly [name: string, value: unknown])[] {
+function translations(folder: string): readonly (readonly [name: string, value: unknown])[] {
   const exported = Object.entries(modules)
     .filter(([path]) => path.startsWith(`${folder}/`))
     .flatMap(([, module]) => Object.entries(module));
-  return exported.filter(([name]) => /(?:Words|Complaints)$/.test(name));
+  return exported.filter(([name]) => /Strings$/.test(name));
 }
 
 test('there are folders of words and components to look at', () => {
@@ -31,9 +31,9 @@ test('there are folders of words and components to look at', () => {
 
 test.each(folders)('%s has a catalogue for every language, and a file for each', (folder) => {
   for (const language of LANGUAGES) expect(Object.keys(modules)).toContain(`${folder}/${language}.ts`);
-  const [first] = catalogues(folder);
+  const [first] = translations(folder);
   expect(first).toBeDefined();
-  for (const [name, value] of catalogues(folder)) expect(Object.keys(value as object), name).toEqual([...LANGUAGES]);
+  for (const [name, value] of translations(folder)) expect(Object.keys(value as object), name).toEqual([...LANGUAGES]);
 });
 
 const SPOKEN =

@@ -4,20 +4,20 @@ import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { replay } from '#kernel/replay.ts';
 import type { Choice } from '#model/choice.ts';
 import { parse, print } from '#model/text.ts';
-import exhibit from '#protocols/raft/index.ts';
+import plugin from '#protocols/raft/index.ts';
 import { Lab } from './lab.ts';
-import { landmarks } from './run/key-events.ts';
+import { keyEvents } from './run/key-events.ts';
 import type { OpenHost } from './run/run.ts';
 
 /** Five servers and a client, and nothing that fails by itself. */
-const { scenario, id } = exhibit.lessons.find((lesson) => lesson.id === 'replication')!;
+const { scenario, id } = plugin.scenarios.find((preset) => preset.id === 'replication')!;
 const inPlace: OpenHost = async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null });
 
 /** A lab whose run has `events` events, paused at the newest. */
 async function labAt(events: number, openHost: OpenHost = inPlace): Promise<Lab> {
-  const lab = new Lab(openHost, exhibit, scenario, {});
+  const lab = new Lab(openHost, plugin, scenario, {});
   await lab.openShared(
-    exhibit,
+    plugin,
     { trace: { version: 1, scenario, script: [], length: events }, position: events, checksum: null },
     id,
   );
@@ -98,7 +98,7 @@ test('what was lived and done by hand replays to the same moments', async () => 
     expect(await lab.choose(parse(line))).toBe(true);
   }
   const lived = at(lab).branch.moments;
-  expect(replay(exhibit.protocol, lab.trace())).toEqual(lived);
+  expect(replay(plugin.protocol, lab.trace())).toEqual(lived);
   expect(lived.length).toBe(61 + 6 * 16);
 });
 
@@ -138,13 +138,13 @@ test('steps, rounds and landmarks go both ways and agree', async () => {
   const lab = await labAt(200);
   lab.landmark(-1);
   await settled(lab, () => expect(at(lab).cursor).toBeLessThan(200));
-  const landmark = at(lab).cursor;
-  expect(landmarks.after(at(lab).branch, landmark - 1)).toBe(landmark);
+  const keyEvent = at(lab).cursor;
+  expect(keyEvents.after(at(lab).branch, keyEvent - 1)).toBe(keyEvent);
   lab.step(-1);
   lab.landmark(1);
-  await settled(lab, () => expect(at(lab).cursor).toBe(landmark));
+  await settled(lab, () => expect(at(lab).cursor).toBe(keyEvent));
   lab.round(-1);
-  await settled(lab, () => expect(at(lab).cursor).toBeLessThan(landmark));
+  await settled(lab, () => expect(at(lab).cursor).toBeLessThan(keyEvent));
   const round = at(lab).cursor;
   lab.step(-1);
   lab.round(1);
@@ -153,7 +153,7 @@ test('steps, rounds and landmarks go both ways and agree', async () => {
 
 test('where nothing new comes the way to the next landmark ends at once, and the run is as it was', async () => {
   const lab = await labAt(0);
-  await lab.open(exhibit, { ...scenario, clients: [], plan: [] }, null);
+  await lab.open(plugin, { ...scenario, clients: [], plan: [] }, null);
   for (let seq = 0, problem = null; problem === null;) {
     lab.landmark(1);
     await settled(lab, () => expect(at(lab).problem !== null || at(lab).cursor > seq).toBe(true));
@@ -189,15 +189,15 @@ test('a host that fails is replaced at the same moment, and the page is told', a
   for (let i = 0; i < 20; i++) lab.step(1);
   await settled(lab, () => expect(at(lab).cursor).toBe(60));
   expect(at(lab)).toMatchObject({ host: { kind: 'in-place', reason: 'crash' }, problem: { kind: 'host' } });
-  expect(replay(exhibit.protocol, lab.trace())).toEqual(at(lab).branch.moments);
+  expect(replay(plugin.protocol, lab.trace())).toEqual(at(lab).branch.moments);
 });
 
 test('another scenario begins with a fresh time line; the same one again keeps its markers', async () => {
   const lab = await labAt(20);
   lab.timeline.setState({ markers: [40], follow: false });
-  await lab.open(exhibit, scenario, id);
+  await lab.open(plugin, scenario, id);
   expect(lab.timeline.getState()).toMatchObject({ markers: [40], follow: false });
-  await lab.open(exhibit, { ...scenario, seed: 2 }, null);
+  await lab.open(plugin, { ...scenario, seed: 2 }, null);
   expect(lab.timeline.getState()).toMatchObject({ markers: [], follow: true });
 });
 
@@ -208,10 +208,10 @@ test('a lab that is disposed while its nodes are being made ends them too', asyn
       lab.dispose();
       return { host: Object.assign(new InPlaceHost(protocol), { dispose: () => (living -= 1) }), fallback: null };
     },
-    exhibit,
+    plugin,
     scenario,
     {},
   );
-  await lab.open(exhibit, scenario, id);
+  await lab.open(plugin, scenario, id);
   expect(living).toBe(0);
 });

@@ -4,20 +4,21 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { isAttached, LOOK_AHEAD, stepFrom, type BranchId, type Stops } from './run/branch.ts';
 import type { Outcome } from './screen/playback.ts';
+import { releasedNames } from './released-names.ts';
 import { Run, type OpenHost } from './run/run.ts';
 import { Screen } from './screen/screen.ts';
 import type { Shared } from './share/shared.ts';
-import type { Flaw } from './share/strings/load-error.ts';
+import type { LoadError } from './share/strings/load-error.ts';
 import type { Dialog, LabState, Preferences, Problem, RunState, ScreenState, Selection } from './state.ts';
 import { createTimeline, resetTimeline } from './screen/timeline.ts';
-import { appWords } from './strings/strings.ts';
+import { appStrings } from './strings/strings.ts';
 
 export type Direction = 1 | -1;
 
@@ -27,7 +28,7 @@ export interface PairedControls extends Pick<Run, 'seek' | 'leap' | 'choose' | '
 }
 
 /** `Kind`: another kind of run than the one whose nodes live in the page. */
-type Options = Partial<ScreenState> & { readonly lesson?: string | null; readonly Kind?: typeof Run };
+type Options = Partial<ScreenState> & { readonly scenarioId?: string | null; readonly Kind?: typeof Run };
 
 export class Lab {
   /** To be read: what stands here is written by the run and the screen. */
@@ -42,19 +43,19 @@ export class Lab {
   /** The run stands at its beginning, in place; `open` and `openShared` bring nodes of their own. */
   constructor(
     openHost: OpenHost,
-    exhibit: Exhibit,
+    plugin: ProtocolPlugin,
     scenario: Scenario,
-    { lesson = null, Kind = Run, ...change }: Options,
+    { scenarioId = null, Kind = Run, ...change }: Options,
     screen = new Screen(change),
   ) {
     this.screen = screen;
-    this.run = new Kind(openHost, exhibit, scenario, lesson, {
+    this.run = new Kind(openHost, plugin, scenario, scenarioId, {
       replaced: (before) => {
         if (this.run.store.getState().branch.scenario !== before) resetTimeline(this.timeline);
         screen.store.setState({ fetching: null, problem: null, dialog: null });
       },
       hostLost: (why) => {
-        const { problems } = this.words;
+        const { problems } = this.strings;
         this.showProblem({ kind: 'host', title: problems.host, detail: problems.hostDetail(problems.hostWhy[why]) });
       },
     });
@@ -66,8 +67,8 @@ export class Lab {
     this.run.store.subscribe(follow);
   }
 
-  private get words() {
-    return appWords[this.screen.store.getState().language];
+  private get strings() {
+    return appStrings[this.screen.store.getState().language];
   }
 
   private get controls() {
@@ -105,13 +106,13 @@ export class Lab {
 
   /** To the next event that matters, or back to the last. */
   landmark(direction: Direction): void {
-    this.leap(direction, async () => (await import('./run/key-events.ts')).landmarks);
+    this.leap(direction, async () => (await import('./run/key-events.ts')).keyEvents);
   }
 
   private leap(direction: Direction, load: () => Promise<Stops>): void {
     this.go(async () => {
       const outcome = await this.controls.leap(direction, await load());
-      const { problems } = this.words;
+      const { problems } = this.strings;
       const detail = isAttached(this.store.getState()) ? '' : problems.noStopDetail(LOOK_AHEAD);
       if (outcome === 'stuck') this.showProblem({ kind: 'choice', title: problems.noStop, detail });
       return outcome;
@@ -137,7 +138,7 @@ export class Lab {
       const { language } = this.store.getState();
       this.showProblem({
         kind: 'choice',
-        title: this.words.problems.choice(print(choice)),
+        title: this.strings.problems.choice(print(choice)),
         detail: explainRefusal(why, language),
       });
       return false;
@@ -168,7 +169,7 @@ export class Lab {
   /** Moves a choice made by hand or planned (at moment `seq`) to another virtual time, as a branch of its own. */
   reschedule(seq: number, to: Millis): void {
     const at = Math.max(0, Math.round(to));
-    this.act(() => this.controls.reschedule(seq, at, (what) => this.words.moved(what, at)));
+    this.act(() => this.controls.reschedule(seq, at, (what) => this.strings.moved(what, at)));
   }
 
   private go(task: () => Outcome | Promise<Outcome>): void {
@@ -182,13 +183,13 @@ export class Lab {
   // Runs
 
   /** Begins a scenario; `lesson`: whose it is, for the picker. */
-  open(exhibit: Exhibit, scenario: Scenario, lesson: string | null): Promise<void> {
-    return this.screen.act(this.run, () => this.run.open(exhibit, scenario, lesson), undefined);
+  open(plugin: ProtocolPlugin, scenario: Scenario, scenarioId: string | null): Promise<void> {
+    return this.screen.act(this.run, () => this.run.open(plugin, scenario, scenarioId), undefined);
   }
 
   /** Replays a run and shows it where it was shared. Returns why it could not be replayed whole, if it could not. */
-  openShared(exhibit: Exhibit, shared: Shared, lesson: string | null): Promise<Flaw | null> {
-    return this.screen.act(this.run, () => this.run.openShared(exhibit, shared, lesson), null);
+  openShared(plugin: ProtocolPlugin, shared: Shared, scenarioId: string | null): Promise<LoadError | null> {
+    return this.screen.act(this.run, () => this.run.openShared(plugin, shared, scenarioId), null);
   }
 
   /** Waits for an exhibit's code, and says so meanwhile. null: something else was asked for or opened before it came. */
@@ -227,5 +228,5 @@ export class Lab {
 
 /** At rest the status says what the moment on screen is. */
 function shown({ rest, ...run }: RunState, { mode, ...screen }: ScreenState): LabState {
-  return { ...run, ...screen, status: mode === 'paused' ? rest : mode };
+  return { ...run, ...releasedNames(run), ...screen, status: mode === 'paused' ? rest : mode };
 }

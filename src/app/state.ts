@@ -2,7 +2,7 @@
 import type { Fallback } from '#hosts/nodes/open-host.ts';
 import { refusal } from '#kernel/permits.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { LinkId, PacketId } from '#model/ids.ts';
@@ -78,13 +78,13 @@ export interface Preferences {
 
 /** One run: its branches, and the moment at which it stands. */
 export interface RunState {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   /** The lesson that is on, or null for a scenario of the user's own. */
-  readonly lesson: string | null;
+  readonly scenarioId: string | null;
   /** What its file says of it, in plain text; '': nothing. */
   readonly about: string;
   /** The only law at which playing stops, that which the lesson is about; null: every one. */
-  readonly law: string | null;
+  readonly property: string | null;
   /** All branches of this run, in the order in which they came to be. */
   readonly branches: readonly Branch[];
   /**
@@ -101,7 +101,7 @@ export interface RunState {
   /** What the moment on screen is: one at which something is broken, the end, or one like others. */
   readonly rest: 'violated' | 'stuck' | 'paused';
   /** How often something was found out about moments that had been: their columns have changed. */
-  readonly judgements: number;
+  readonly checkRevision: number;
   readonly selection: Selection;
   readonly undoable: number;
   readonly redoable: number;
@@ -150,14 +150,14 @@ export const DEFAULT_PREFERENCES: Preferences = {
 };
 
 /** A saved run of attached programs: they are not there, so it can only be looked at. */
-export function isRecording(state: Pick<RunState, 'exhibit' | 'live'>): boolean {
+export function isRecording(state: Pick<RunState, 'plugin' | 'live'>): boolean {
   return isAttached(state) && state.live === undefined;
 }
 
 /** Why a hand may not do this at the moment on screen. */
 export function refusalOf(state: Omit<RunState, 'rest'>, choice: Choice): Refusal | null {
   if (isRecording(state)) return { kind: 'recording' };
-  return refusal(state.branch.scenario, momentOf(state).world, choice, state.exhibit.protocol);
+  return refusal(state.branch.scenario, momentOf(state).world, choice, state.plugin.protocol);
 }
 
 /** The moment on screen. */

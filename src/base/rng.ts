@@ -1,7 +1,7 @@
 /** Dice that remember where they are: for whatever is drawn once by a seed and then written down. Worlds hold a `Prng` instead. */
 import { draw, seeded, type Prng } from './prng.ts';
 
-export class Dice {
+export class Rng {
   private prng: Prng;
 
   constructor(seed: number) {

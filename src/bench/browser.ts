@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { encodeLink } from '#app/share/codec.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { firstLoad } from '#setup/first-load.mjs';
 import { busyCluster, loadProtocol } from './cluster.ts';
 import { figure, type Figure } from './figures.ts';
@@ -12,12 +12,12 @@ import { SITE, withSite, type InPage } from './site.ts';
 const FOREIGN = '../shared/histories/traces/shiviz/tsviz_shared_var_4_threads.log';
 
 export async function full(): Promise<readonly Figure[]> {
-  const exhibit = await loadProtocol('raft');
+  const plugin = await loadProtocol('raft');
   return withSite(async (inPage) => [
-    ...(await headlineFigures(inPage, exhibit)),
+    ...(await headlineFigures(inPage, plugin)),
     figure(
       'panning 10,000 events, 95th percentile of frames',
-      await inPage((page) => panning(page, exhibit)),
+      await inPage((page) => panning(page, plugin)),
       'ms',
       16.7,
       'at most',
@@ -42,11 +42,11 @@ export async function full(): Promise<readonly Figure[]> {
 }
 
 export async function summary(): Promise<readonly Figure[]> {
-  const exhibit = await loadProtocol('raft');
-  return withSite((inPage) => headlineFigures(inPage, exhibit));
+  const plugin = await loadProtocol('raft');
+  return withSite((inPage) => headlineFigures(inPage, plugin));
 }
 
-async function headlineFigures(inPage: InPage, exhibit: Exhibit): Promise<readonly Figure[]> {
+async function headlineFigures(inPage: InPage, plugin: ProtocolPlugin): Promise<readonly Figure[]> {
   return [
     figure('JavaScript of the first load, gzip', firstLoad('dist').bytes / 1000, 'KB', 200, 'at most'),
     figure(
@@ -57,8 +57,8 @@ async function headlineFigures(inPage: InPage, exhibit: Exhibit): Promise<readon
       'at most',
     ),
     ...(await inPage(flatOut)),
-    ...(await inPage((page) => seeks(page, exhibit))),
-    figure('a link of 10,000 events, opened', await inPage((page) => opening(page, exhibit)), 'ms', 1_000, 'at most'),
+    ...(await inPage((page) => seeks(page, plugin))),
+    figure('a link of 10,000 events, opened', await inPage((page) => opening(page, plugin)), 'ms', 1_000, 'at most'),
   ];
 }
 
@@ -121,9 +121,9 @@ async function flatOut(page: Page): Promise<readonly Figure[]> {
   ];
 }
 
-async function openRun(page: Page, exhibit: Exhibit, length: number): Promise<number> {
-  const trace = { version: 1 as const, scenario: busyCluster(exhibit.protocol.name, 7), script: [], length };
-  const { fragment } = await encodeLink(exhibit, { trace, position: length, checksum: null });
+async function openRun(page: Page, plugin: ProtocolPlugin, length: number): Promise<number> {
+  const trace = { version: 1 as const, scenario: busyCluster(plugin.protocol.name, 7), script: [], length };
+  const { fragment } = await encodeLink(plugin, { trace, position: length, checksum: null });
   await page.goto(SITE);
   await page.waitForFunction(() => Number(document.documentElement.dataset['seq']) > 5);
   await page.evaluate(() => window.lab.pause());
@@ -142,12 +142,12 @@ async function openRun(page: Page, exhibit: Exhibit, length: number): Promise<nu
   );
 }
 
-async function opening(page: Page, exhibit: Exhibit): Promise<number> {
-  return openRun(page, exhibit, 10_000);
+async function opening(page: Page, plugin: ProtocolPlugin): Promise<number> {
+  return openRun(page, plugin, 10_000);
 }
 
-async function seeks(page: Page, exhibit: Exhibit): Promise<readonly Figure[]> {
-  await openRun(page, exhibit, 50_000);
+async function seeks(page: Page, plugin: ProtocolPlugin): Promise<readonly Figure[]> {
+  await openRun(page, plugin, 50_000);
   await page.waitForTimeout(3_000); // The timeline loads a long run over several frames.
   const times = await page.evaluate(async () => {
     const painted = () =>
@@ -180,8 +180,8 @@ async function seeks(page: Page, exhibit: Exhibit): Promise<readonly Figure[]> {
 }
 
 /** Drags a timeline of 10,000 events for two seconds. */
-async function panning(page: Page, exhibit: Exhibit): Promise<number> {
-  await openRun(page, exhibit, 10_000);
+async function panning(page: Page, plugin: ProtocolPlugin): Promise<number> {
+  await openRun(page, plugin, 10_000);
   const box = (await page.getByRole('region', { name: 'Time line' }).boundingBox())!;
   const [y, left, width] = [box.y + box.height / 2, box.x + 150, box.width - 300];
   await page.evaluate(() => {

@@ -1,8 +1,8 @@
 /** The cluster that several parts measure, and the protocols that run in it. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 
 /** Five servers and one client, which sends a command every 400 ms of virtual time. */
 export function busyCluster(protocol: string, seed: number): Scenario {
@@ -19,11 +19,11 @@ export function busyCluster(protocol: string, seed: number): Scenario {
   };
 }
 
-export function loadProtocol(protocol: string): Promise<Exhibit> {
-  return exhibits.find(({ name }) => name === protocol)!.load();
+export function loadProtocol(protocol: string): Promise<ProtocolPlugin> {
+  return plugins.find(({ name }) => name === protocol)!.load();
 }
 
 /** Raft is the first of the list. */
-export function loadAllProtocols(): Promise<readonly Exhibit[]> {
-  return Promise.all(exhibits.map(({ load }) => load()));
+export function loadAllProtocols(): Promise<readonly ProtocolPlugin[]> {
+  return Promise.all(plugins.map(({ load }) => load()));
 }

@@ -29,9 +29,9 @@ export function summary(): Promise<readonly Figure[]> {
 }
 
 async function measureComparison(rounds: number): Promise<readonly Figure[]> {
-  const exhibit = await loadProtocol('raft');
-  const trace = { version: 1 as const, scenario: busyCluster(exhibit.protocol.name, 7), script: [], length: START };
-  const { fragment } = await encodeLink(exhibit, { trace, position: START, checksum: null });
+  const plugin = await loadProtocol('raft');
+  const trace = { version: 1 as const, scenario: busyCluster(plugin.protocol.name, 7), script: [], length: START };
+  const { fragment } = await encodeLink(plugin, { trace, position: START, checksum: null });
   const visits: { readonly one: Load; readonly two: Load; readonly wait: number }[] = [];
   await withSite(async (inPage) => {
     const visit = <T>(measure: (page: Page) => Promise<T>) =>

@@ -6,7 +6,7 @@ import { items } from '#base/sequence.ts';
 import { NO_HISTORY, recordMoment } from '#checks/history.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -25,35 +25,35 @@ const LATENCY: Millis = 10;
 const HEADLINE_PROTOCOLS = ['raft', 'paxos', 'zab'];
 
 export async function full(): Promise<readonly string[]> {
-  return (await loadAllProtocols()).flatMap((exhibit) =>
-    (COST_CASES[exhibit.protocol.name] ?? []).map((chosen) => measureCase(exhibit, chosen)),
+  return (await loadAllProtocols()).flatMap((plugin) =>
+    (COST_CASES[plugin.protocol.name] ?? []).map((chosen) => measureCase(plugin, chosen)),
   );
 }
 
 export async function summary(): Promise<readonly string[]> {
   const headline = await Promise.all(HEADLINE_PROTOCOLS.map(loadProtocol));
-  return headline.map((exhibit) => measureCase(exhibit, COST_CASES[exhibit.protocol.name]![0]!));
+  return headline.map((plugin) => measureCase(plugin, COST_CASES[plugin.protocol.name]![0]!));
 }
 
-function measureCase(exhibit: Exhibit, chosen: Case): string {
-  return costLine(exhibit.words[FIXED_LANGUAGE].name, chosen, costOf(exhibit, chosen));
+function measureCase(plugin: ProtocolPlugin, chosen: Case): string {
+  return costLine(plugin.strings[FIXED_LANGUAGE].name, chosen, costOf(plugin, chosen));
 }
 
 /** Returns the mean messages and writes and the median delays of ten runs. Throws if a command gets no response. */
-function costOf(exhibit: Exhibit, chosen: Case): Cost {
-  const runs = Array.from({ length: RUNS }, (_, seed) => costOfRun(exhibit, chosen, seed + 1));
+function costOf(plugin: ProtocolPlugin, chosen: Case): Cost {
+  const runs = Array.from({ length: RUNS }, (_, seed) => costOfRun(plugin, chosen, seed + 1));
   const total = (value: (run: Cost) => number): number => runs.reduce((sum, run) => sum + value(run), 0);
   const delays = runs.map((run) => run.delays).toSorted((a, b) => a - b)[RUNS / 2]!;
   return { messages: total(({ messages }) => messages) / RUNS, forced: total(({ forced }) => forced) / RUNS, delays };
 }
 
-function costOfRun(exhibit: Exhibit, { scenario, command, commands, to }: Case, seed: number): Cost {
+function costOfRun(plugin: ProtocolPlugin, { scenario, command, commands, to }: Case, seed: number): Cost {
   const plan = Array.from({ length: commands }, (_, n): Planned => [
     WARM + n * EVERY,
     { type: 'request', node: 'c1', ...(to === undefined ? {} : { to }), command: command(n) },
   ]);
   const whole: Scenario = {
-    protocol: exhibit.protocol.name,
+    protocol: plugin.protocol.name,
     servers: ['n1', 'n2', 'n3', 'n4', 'n5'],
     clients: ['c1'],
     config: {},
@@ -67,11 +67,11 @@ function costOfRun(exhibit: Exhibit, { scenario, command, commands, to }: Case, 
   let history = NO_HISTORY;
   let messages = 0;
   let forced = 0;
-  for (const moment of play(exhibit.protocol, whole, clockScheduler(whole), 200_000)) {
+  for (const moment of play(plugin.protocol, whole, clockScheduler(whole), 200_000)) {
     if (moment.world.now >= WARM + commands * EVERY) break;
     history = recordMoment(history, moment);
     if (moment.world.now < WARM) continue;
-    messages += messagesIn(exhibit, moment);
+    messages += messagesIn(plugin, moment);
     forced += whole.clients.includes(moment.node ?? '')
       ? 0
       : moment.effects.filter(({ type }) => type === 'persist').length;
@@ -80,7 +80,7 @@ function costOfRun(exhibit: Exhibit, { scenario, command, commands, to }: Case, 
     invoked.at < WARM || returned?.outcome !== 'ok' ? [] : [(returned.at - invoked.at) / LATENCY - 2],
   );
   if (waits.length !== commands)
-    throw new Error(`${exhibit.protocol.name}: ${waits.length} of ${commands} commands were answered`);
+    throw new Error(`${plugin.protocol.name}: ${waits.length} of ${commands} commands were answered`);
   return {
     messages: messages / commands,
     forced: forced / commands,
@@ -89,7 +89,7 @@ function costOfRun(exhibit: Exhibit, { scenario, command, commands, to }: Case, 
 }
 
 /** Leaves out heartbeats, which are sent with or without requests, and client messages, which are not part of the protocol. */
-function messagesIn({ views }: Exhibit, { effects }: Moment): number {
+function messagesIn({ views }: ProtocolPlugin, { effects }: Moment): number {
   const counted = ['request', 'reply', 'snapshot'];
   return effects.filter(
     (effect) => effect.type === 'send' && counted.includes(views[FIXED_LANGUAGE].message(effect.message).kind),

@@ -12,7 +12,7 @@ const DETECTION_SECONDS = 60;
 
 export async function full(): Promise<readonly Figure[]> {
   const speed = await measureSpeed(3);
-  const rules = (await loadAllProtocols()).reduce((count, exhibit) => count + exhibit.rules.length, 0);
+  const rules = (await loadAllProtocols()).reduce((count, plugin) => count + plugin.rules.length, 0);
   return [
     speed,
     figure(

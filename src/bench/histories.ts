@@ -122,11 +122,11 @@ function busyStore(stale: boolean): readonly HistoryEvent[] {
     processes: 50,
     operations: 1_700,
     lost: 0,
-    request: (dice, operation, process) => ({
-      key: String(dice.below(10)),
-      ...(dice.once(2)
+    request: (rng, operation, process) => ({
+      key: String(rng.below(10)),
+      ...(rng.once(2)
         ? { f: 'get', asked: null }
-        : { f: dice.once(9) ? 'put' : 'append', asked: `x ${process} ${operation} y` }),
+        : { f: rng.once(9) ? 'put' : 'append', asked: `x ${process} ${operation} y` }),
     }),
     object: ({ f, asked, key }) => {
       const was = texts.get(key) ?? '';

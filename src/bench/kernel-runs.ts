@@ -1,8 +1,8 @@
 /** Runs the busy cluster on the main thread, and measures the speed and memory use of such runs. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { busyCluster } from './cluster.ts';
@@ -14,17 +14,17 @@ export const CHECKED_EVENTS_PER_SECOND = 40_000;
 type Run = () => readonly Moment[];
 
 /** Returns two functions that play the same run: `plain` only plays it, and `checked` also checks every property. */
-export function createRuns(exhibit: Exhibit, events = EVENTS): { readonly plain: Run; readonly checked: Run } {
-  const scenario = busyCluster(exhibit.protocol.name, 7);
-  const plain = () => [...play(exhibit.protocol, scenario, clockScheduler(scenario), events)];
-  return { plain, checked: () => checkAll(exhibit, scenario, plain()) };
+export function createRuns(plugin: ProtocolPlugin, events = EVENTS): { readonly plain: Run; readonly checked: Run } {
+  const scenario = busyCluster(plugin.protocol.name, 7);
+  const plain = () => [...play(plugin.protocol, scenario, clockScheduler(scenario), events)];
+  return { plain, checked: () => checkAll(plugin, scenario, plain()) };
 }
 
-function checkAll(exhibit: Exhibit, scenario: Scenario, moments: readonly Moment[]): readonly Moment[] {
-  let judgement = initialJudgement(exhibit, scenario);
+function checkAll(plugin: ProtocolPlugin, scenario: Scenario, moments: readonly Moment[]): readonly Moment[] {
+  let checkState = initialCheckState(plugin, scenario);
   for (let i = 1; i < moments.length; i++)
-    judgement = judgeMoment(exhibit, judgement, moments[i]!, moments[i - 1]!.world);
-  if (judgement.broken.length > 0) throw new Error(`the bench run violated ${judgement.broken[0]!.law}`);
+    checkState = checkMoment(plugin, checkState, moments[i]!, moments[i - 1]!.world);
+  if (checkState.violated.length > 0) throw new Error(`the bench run violated ${checkState.violated[0]!.property}`);
   return moments;
 }
 

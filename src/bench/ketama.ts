@@ -16,12 +16,12 @@ function ketamaMapping(): string {
   const placement = built(ketamaOriginal, SERVERS);
   const text = createHash('md5').update('\n');
   for (let i = 0; i < 1_000_000; i += 1) {
-    const terms = Object.assign({}, ...placement.lookup(String(i)).map((step) => step.with)) as {
+    const params = Object.assign({}, ...placement.lookup(String(i)).map((step) => step.with)) as {
       value: string;
       point: string;
       member: string;
     };
-    text.update(`${terms.value} ${terms.point} ${terms.member}\n`);
+    text.update(`${params.value} ${params.point} ${params.member}\n`);
   }
   return text.digest('hex');
 }

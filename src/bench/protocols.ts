@@ -1,5 +1,5 @@
 /** How fast the protocols other than Raft run in the cluster that the `kernel` part measures. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { loadAllProtocols } from './cluster.ts';
 import { figure, lineWithoutTarget, median, medianOf, type Figure } from './figures.ts';
@@ -16,11 +16,11 @@ const SUMMARY_EVENTS = 140_000;
 export async function full(): Promise<readonly Figure[]> {
   const [raft, ...others] = await loadAllProtocols();
   // V8 optimizes the kernel for the protocols it has seen, so run all of them before measuring any.
-  for (const exhibit of [raft!, ...others]) createRuns(exhibit).checked();
+  for (const plugin of [raft!, ...others]) createRuns(plugin).checked();
   const raftSpeed = measureSpeeds(raft!).plain;
-  return others.flatMap((exhibit) => {
-    const { name } = exhibit.words[FIXED_LANGUAGE];
-    const { plain, checked } = measureSpeeds(exhibit);
+  return others.flatMap((plugin) => {
+    const { name } = plugin.strings[FIXED_LANGUAGE];
+    const { plain, checked } = measureSpeeds(plugin);
     return [
       figure(`${name}, 5 servers, laws off`, plain, 'events/s', raftSpeed / 2, 'at least'),
       figure(`${name}, 5 servers, all laws on`, checked, 'events/s', CHECKED_EVENTS_PER_SECOND, 'at least'),
@@ -31,10 +31,10 @@ export async function full(): Promise<readonly Figure[]> {
 export async function summary(): Promise<readonly string[]> {
   const others = (await loadAllProtocols()).slice(1);
   const events = Math.floor(SUMMARY_EVENTS / others.length);
-  for (const exhibit of others) createRuns(exhibit, events).checked();
-  const results = others.map((exhibit) => ({
-    name: exhibit.words[FIXED_LANGUAGE].name,
-    speed: eventsPerSecond(createRuns(exhibit, events).checked),
+  for (const plugin of others) createRuns(plugin, events).checked();
+  const results = others.map((plugin) => ({
+    name: plugin.strings[FIXED_LANGUAGE].name,
+    speed: eventsPerSecond(createRuns(plugin, events).checked),
   }));
   const slowest = results.toSorted((a, b) => a.speed - b.speed)[0]!;
   const typical = medianOf(results.map(({ speed }) => speed));
@@ -45,8 +45,8 @@ export async function summary(): Promise<readonly string[]> {
   ];
 }
 
-function measureSpeeds(exhibit: Exhibit): { readonly plain: number; readonly checked: number } {
-  const { plain, checked } = createRuns(exhibit);
+function measureSpeeds(plugin: ProtocolPlugin): { readonly plain: number; readonly checked: number } {
+  const { plain, checked } = createRuns(plugin);
   return {
     plain: median(ROUNDS, () => eventsPerSecond(plain)),
     checked: median(ROUNDS, () => eventsPerSecond(checked)),

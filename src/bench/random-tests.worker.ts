@@ -1,7 +1,7 @@
 /** Runs random tests in their own thread, so that V8 optimizes the kernel for a single protocol. */
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import type { Exhibit, RandomTests } from '#model/plugin.ts';
+import type { ProtocolPlugin, RandomTests } from '#model/plugin.ts';
 import { loadProtocol } from './cluster.ts';
 import { median } from './figures.ts';
 
@@ -15,27 +15,27 @@ const RANDOM_TESTS = 120;
 
 /** Responds with the simulated hours per minute, as the median of the rounds that follow one warm-up round. */
 self.onmessage = async ({ data: { protocol, rounds } }: MessageEvent<FuzzRequest>) => {
-  const exhibit = await loadProtocol(protocol);
-  const randomTests = await exhibit.randomTests();
-  played(exhibit, randomTests, 1);
+  const plugin = await loadProtocol(protocol);
+  const randomTests = await plugin.randomTests();
+  played(plugin, randomTests, 1);
   let from = 1_000;
   self.postMessage(
     median(rounds, () => {
       from += 1_000;
-      return played(exhibit, randomTests, from);
+      return played(plugin, randomTests, from);
     }),
   );
 };
 
 /** Returns the simulated hours per minute. All rules are enabled, so it throws if a property is violated. */
-function played(exhibit: Exhibit, randomTests: RandomTests, from: number): number {
+function played(plugin: ProtocolPlugin, randomTests: RandomTests, from: number): number {
   let [millis, runs] = [0, 0];
   const begun = performance.now();
   for (let seed = from; runs < RANDOM_TESTS; seed += 1) {
     const randomTest = randomTests(seed, []);
     if (randomTest.scenario.servers.length !== 5) continue;
-    const { now, violation } = new Run(exhibit, randomTest, withTornSteps(randomTest)).advance(Infinity)!;
-    if (violation !== null) throw new Error(`${exhibit.protocol.name}, seed ${seed}: ${violation.law} is broken`);
+    const { now, violation } = new Run(plugin, randomTest, withTornSteps(randomTest)).advance(Infinity)!;
+    if (violation !== null) throw new Error(`${plugin.protocol.name}, seed ${seed}: ${violation.property} is broken`);
     millis += now;
     runs += 1;
   }

@@ -1,10 +1,10 @@
 /** The model checker's speed and memory per state, for reference models and for Raft with every property checked. */
 import { spawnSync } from 'node:child_process';
-import { ExhibitSpace } from '#checks/explore/plugin/space.ts';
+import { PluginSpace } from '#checks/explore/plugin/space.ts';
 import { modelSpace, MODEL_SIZES } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { Space } from '#checks/explore/space.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setup } from '#model/search-config.ts';
 import { loadProtocol } from './cluster.ts';
 import { figure, median, medianOf, type Figure } from './figures.ts';
@@ -30,7 +30,7 @@ export async function full(): Promise<readonly Figure[]> {
     3,
   );
   const withoutSymmetry = raftFigures(raft, 3);
-  const withSymmetry = searched(() => new ExhibitSpace(raft, fewFaults(raft), true), null, 3);
+  const withSymmetry = searched(() => new PluginSpace(raft, fewFaults(raft), true), null, 3);
   const both = twoWorkers(`${RAFT} --states ${SHARED}`);
   const small = twoWorkers(`${RAFT} --states ${SMALL}`, SMALL_ROUNDS);
   const commitBoth = twoWorkers('2pc --servers 9');
@@ -77,8 +77,8 @@ function commitFigures(rounds: number): readonly Figure[] {
   ];
 }
 
-function raftFigures(raft: Exhibit, rounds: number): readonly Figure[] {
-  const { speed, bytes } = searched(() => new ExhibitSpace(raft, fewFaults(raft), false), null, rounds);
+function raftFigures(raft: ProtocolPlugin, rounds: number): readonly Figure[] {
+  const { speed, bytes } = searched(() => new PluginSpace(raft, fewFaults(raft), false), null, rounds);
   return [
     figure('explorer, the Raft exhibit, 3 servers', speed, 'states/s', 200_000, 'at least'),
     figure('a state of it, all tables counted', bytes, 'bytes', 256, 'at most'),
@@ -90,7 +90,7 @@ function twoWorkerFigure(speed: number): Figure {
   return figure(name, speed, 'states/s', 320_000, 'at least');
 }
 
-function fewFaults(raft: Exhibit): Setup {
+function fewFaults(raft: ProtocolPlugin): Setup {
   const setup = raft.search!.setup(3, 1, []);
   return { ...setup, bounds: { ...setup.bounds, epochs: 2, timeouts: 3, crashes: 1, requests: 1 } };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import { lessonNamed, type Exhibit } from '#model/plugin.ts';
+import { presetNamed, type ProtocolPlugin } from '#model/plugin.ts';
 import type { OpId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
@@ -11,8 +11,8 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import { lostWrites, NO_WRITES, written } from './lost-writes.ts';
 
 /** Of a scenario, what is lost when and at its end. */
-function lostIn({ protocol, spec, lessons }: Exhibit, name: string) {
-  const { scenario, until } = lessonNamed({ lessons }, name)!;
+function lostIn({ protocol, spec, scenarios }: ProtocolPlugin, name: string) {
+  const { scenario, until } = presetNamed({ scenarios }, name)!;
   const { servers } = scenario;
   let [writes, was] = [NO_WRITES, null as World | null];
   let since: number | null = null;
@@ -36,8 +36,8 @@ test.each([
   [ring, 'persist-off', ['c1.1']],
   [twoPhase, 'prepared-in-memory', ['c1.1']],
   [threePhase, 'naive-partition', ['c1.1']],
-] as const)('wherever a write can be lost: %#', (exhibit, name, lost) => {
-  expect(lostIn(exhibit, name).lost).toEqual(lost);
+] as const)('wherever a write can be lost: %#', (plugin, name, lost) => {
+  expect(lostIn(plugin, name).lost).toEqual(lost);
 });
 
 test.each([
@@ -45,6 +45,6 @@ test.each([
   [raft, 'figure-8'],
   [ring, 'hinted-handoff'],
   [twoPhase, 'presumed-abort'],
-] as const)('what was overwritten, or stands on one disk only, is not lost: %#', (exhibit, name) => {
-  expect(lostIn(exhibit, name).lost).toEqual([]);
+] as const)('what was overwritten, or stands on one disk only, is not lost: %#', (plugin, name) => {
+  expect(lostIn(plugin, name).lost).toEqual([]);
 });

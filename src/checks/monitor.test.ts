@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { canonical } from '#base/fingerprint.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Effect, OpId, Outcome, Plain } from '#model/protocol.ts';
@@ -252,9 +252,9 @@ test('at every event it says what trying all orders says', { tags: 'slow' }, () 
 
 /** Several clients and a store that keeps to its promise: what it is asked takes effect at some time before it is answered, if at all. */
 function lived(seed: number): readonly ClientEffect[] {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const clients = Array.from(
-    { length: 2 + dice.below(4) },
+    { length: 2 + rng.below(4) },
     (): { op: OpId; command: Plain; done: { readonly result: Plain } | null } | null => null,
   );
   const [late, effects]: [Plain[], ClientEffect[]] = [[], []];
@@ -265,15 +265,15 @@ function lived(seed: number): readonly ClientEffect[] {
     return result;
   };
   for (let turn = 0; turn < 90; turn++) {
-    if (late.length > 0 && dice.once(12)) lives(late.pop()!);
-    const client = dice.below(clients.length);
+    if (late.length > 0 && rng.once(12)) lives(late.pop()!);
+    const client = rng.below(clients.length);
     const asking = clients[client]!;
     if (asking === null) {
       const op: OpId = `c${client}.${turn}`;
-      const command = keyValueCommands.parse(dice.pick(COMMANDS));
+      const command = keyValueCommands.parse(rng.pick(COMMANDS));
       effects.push({ type: 'invoke', op, command });
       clients[client] = { op, command, done: null };
-    } else if (asking.done === null && !dice.once(6)) asking.done = { result: lives(asking.command) };
+    } else if (asking.done === null && !rng.once(6)) asking.done = { result: lives(asking.command) };
     else {
       if (asking.done === null) late.push(asking.command);
       effects.push(reply(asking.op, asking.done?.result ?? null, asking.done === null ? 'unknown' : 'ok'));
@@ -288,12 +288,10 @@ const COMMANDS =
 
 /** One client in so many gets the answer of another one. */
 function misled(events: readonly ClientEffect[], seed: number): readonly ClientEffect[] {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const results = events.flatMap((event) => (event.type === 'reply' && event.outcome === 'ok' ? [event.result] : []));
   return events.map((event) =>
-    event.type === 'reply' && event.outcome === 'ok' && dice.once(12)
-      ? { ...event, result: dice.pick(results) }
-      : event,
+    event.type === 'reply' && event.outcome === 'ok' && rng.once(12) ? { ...event, result: rng.pick(results) } : event,
   );
 }
 

@@ -1,14 +1,14 @@
 /** Every law, judged at every moment: a fold, so that any moment of any branch can be judged from the one before it. */
-import type { Exhibit, Guarantee, Law } from '#model/plugin.ts';
-import type { Terms } from '#model/protocol.ts';
+import type { ProtocolPlugin, Guarantee, Property } from '#model/plugin.ts';
+import type { Params } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 
 /** Where a law was first broken (or, for a `sometimes` law, first seen), with the terms that the catalogue puts into words. */
 export interface Verdict {
-  readonly law: string;
+  readonly property: string;
   readonly seq: number;
-  readonly terms: Terms;
+  readonly params: Params;
 }
 
 /** What stands where a law does: a promise to clients (`Exhibit.guarantee`) is broken. What else is promised is a law. */
@@ -20,56 +20,56 @@ export const PROMISES = { linearizable: 'linearizability', sequential: 'sequenti
 export type HistoryPromise = keyof typeof PROMISES;
 
 /** What is known once a moment has been judged. Shared with the moment before it where nothing changed. */
-export interface Judged {
+export interface CheckState {
   readonly observed: unknown;
-  readonly broken: readonly Verdict[];
+  readonly violated: readonly Verdict[];
   readonly sighted: readonly Verdict[];
   readonly asked: Asked;
 }
 
 /** The laws that are still asked: neither broken nor, if they need only be seen once, seen. */
 interface Asked {
-  readonly all: readonly Law[];
+  readonly all: readonly Property[];
   /** Those that wait for something to be observed, and whether it is. */
-  readonly waiting: readonly Law[];
+  readonly waiting: readonly Property[];
   readonly ready: readonly boolean[];
   /** Whom a moment concerns, by what happened in it. */
-  readonly of: { readonly [change in ChangeKind]: readonly Law[] };
+  readonly of: { readonly [change in ChangeKind]: readonly Property[] };
 }
 
-export function initialJudgement(exhibit: Exhibit, scenario: Scenario): Judged {
-  const observed = exhibit.observer.initial(scenario);
-  return { observed, broken: [], sighted: [], asked: askedOf(exhibit.laws, observed) };
+export function initialCheckState(plugin: ProtocolPlugin, scenario: Scenario): CheckState {
+  const observed = plugin.observer.initial(scenario);
+  return { observed, violated: [], sighted: [], asked: askedOf(plugin.properties, observed) };
 }
 
 /** The judgement of `moment`, given that of the moment before it. A law that is broken stays broken and is not asked again. */
-export function judgeMoment(exhibit: Exhibit, before: Judged, moment: Moment, was: World): Judged {
-  const observed = exhibit.observer.observe(before.observed, moment, was);
-  let { broken, sighted, asked } = before;
+export function checkMoment(plugin: ProtocolPlugin, before: CheckState, moment: Moment, was: World): CheckState {
+  const observed = plugin.observer.observe(before.observed, moment, was);
+  let { violated, sighted, asked } = before;
   if (observed !== before.observed) asked = stillAsked(asked, observed);
-  for (const law of asked.of[changeKind(moment, was)]) {
-    const terms = law.check(moment, was, observed);
-    if (terms === null) continue;
-    const verdict: Verdict = { law: law.name, seq: moment.world.seq, terms };
-    if (law.kind === 'always') broken = [...broken, verdict];
+  for (const property of asked.of[changeKind(moment, was)]) {
+    const params = property.check(moment, was, observed);
+    if (params === null) continue;
+    const verdict: Verdict = { property: property.name, seq: moment.world.seq, params };
+    if (property.kind === 'always') violated = [...violated, verdict];
     else sighted = [...sighted, verdict];
     asked = askedOf(
-      asked.all.filter((other) => other !== law),
+      asked.all.filter((other) => other !== property),
       observed,
     );
   }
-  return observed === before.observed && asked === before.asked ? before : { observed, broken, sighted, asked };
+  return observed === before.observed && asked === before.asked ? before : { observed, violated, sighted, asked };
 }
 
 /** Sorted beforehand, not at every moment: most moments concern few laws. */
-function askedOf(all: readonly Law[], observed: unknown): Asked {
-  const ready = all.filter((law) => law.waits?.(observed) !== false);
-  const affected = (change: ChangeKind) => ready.filter((law) => isAffected(law, change));
-  const waiting = all.filter((law) => law.waits !== undefined);
+function askedOf(all: readonly Property[], observed: unknown): Asked {
+  const ready = all.filter((property) => property.waits?.(observed) !== false);
+  const affected = (change: ChangeKind) => ready.filter((property) => isAffected(property, change));
+  const waiting = all.filter((property) => property.waits !== undefined);
   return {
     all,
     waiting,
-    ready: waiting.map((law) => ready.includes(law)),
+    ready: waiting.map((property) => ready.includes(property)),
     of: { facts: ready, disks: affected('disks'), states: affected('states'), moments: affected('moments') },
   };
 }
@@ -82,20 +82,25 @@ function stillAsked(asked: Asked, observed: unknown): Asked {
 }
 
 /** Whether a law had something to judge in this moment, so that finding no violation means that it holds. */
-export function hasCase(law: Law, moment: Moment, was: World, observed: unknown): boolean {
-  if (law.judges !== undefined) return law.judges(moment, was, observed);
+export function hasCase(property: Property, moment: Moment, was: World, observed: unknown): boolean {
+  if (property.appliesTo !== undefined) return property.appliesTo(moment, was, observed);
   const change = changeKind(moment, was);
-  return change !== 'moments' && isAffected(law, change);
+  return change !== 'moments' && isAffected(property, change);
 }
 
 /** Laws that must hold and have had nothing to judge so far, given those before the moment. */
-export function lawsWithoutCase(laws: readonly Law[], moment: Moment, was: World, observed: unknown): readonly Law[] {
-  const left = laws.filter((law) => !hasCase(law, moment, was, observed));
-  return left.length === laws.length ? laws : left;
+export function propertiesWithoutCase(
+  properties: readonly Property[],
+  moment: Moment,
+  was: World,
+  observed: unknown,
+): readonly Property[] {
+  const left = properties.filter((property) => !hasCase(property, moment, was, observed));
+  return left.length === properties.length ? properties : left;
 }
 
 /** What happened at most; laws that look at less are not asked. */
-export type ChangeKind = NonNullable<Law['of']>;
+export type ChangeKind = NonNullable<Property['of']>;
 
 export function changeKind({ effects, node, world }: Moment, was: World): ChangeKind {
   for (const effect of effects) if (effect.type === 'fact') return 'facts';
@@ -107,7 +112,7 @@ export function changeKind({ effects, node, world }: Moment, was: World): Change
 }
 
 /** False: nothing happened on which this law could change its mind. */
-export function isAffected({ of }: Law, news: ChangeKind): boolean {
+export function isAffected({ of }: Property, news: ChangeKind): boolean {
   switch (of) {
     case 'facts':
       return news === 'facts';

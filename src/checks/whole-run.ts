@@ -19,7 +19,7 @@ export interface ClientHistory {
 }
 
 /** unknown: the search ended at its limit. `states`: those in which the first wrong operation can have found the object. */
-export type RunJudgement =
+export type RunCheckResult =
   | { readonly verdict: true; readonly order: readonly OpId[] }
   | {
       readonly verdict: false;
@@ -53,12 +53,12 @@ export function clientHistory(spec: Spec, moments: Iterable<Moment>): ClientHist
 }
 
 /** Piece by piece, for those who must not stay away for long. `configurations`: looked at before the answer is 'unknown'. */
-export function* judgeRunInSlices(
+export function* checkRunInSlices(
   spec: Spec,
   disks: Scenario['disks'],
   events: readonly HistoryEvent[],
   configurations: number,
-): Generator<number, RunJudgement> {
+): Generator<number, RunCheckResult> {
   const model = specModel(spec, spec.given?.(disks) ?? spec.initial);
   const { verdict, operations, order, firstBad } = yield* checking(events, model, { configurations });
   const nameOf = (place: number): OpId => String(operations[place]!.process);

@@ -1,6 +1,6 @@
 /** Command lines as people type them: what is accepted, and the messages for what is not. */
 import { expect, test } from 'vitest';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 
 const OTHERS = {
@@ -11,7 +11,7 @@ const OTHERS = {
   'run.json': '{"consensusLab": 2, "protocol": "raft"}',
 };
 const FILES = { ...OTHERS, 'keys.txt': 'alpha\nbeta\n', 'crlf.txt': 'alpha\r\nbeta\r\n', 'empty.json': '\n' };
-const call = (line: string, files: { [path: string]: string } = { ...FILES }) => commandLine(line, { exhibits, files });
+const call = (line: string, files: { [path: string]: string } = { ...FILES }) => commandLine(line, { plugins, files });
 
 test.each([
   ['run raft --server 3', /^lab run: there is no option '--server'; one of: --servers, .*; did you mean --servers\?$/],
@@ -100,9 +100,9 @@ test('control characters of a command never reach the terminal', async () => {
 
 test('run says what clients saw, as check does', async () => {
   const promised = await call('run raft --scenario duplicate-request-broken --json');
-  const { laws, linearizable, link } = JSON.parse(promised.out);
+  const { laws: properties, linearizable, link } = JSON.parse(promised.out);
   expect([promised.code, linearizable]).toEqual([1, false]);
-  expect(laws.linearizability).toMatch(/^event \d+, \d+ms: No order of the operations/);
+  expect(properties.linearizability).toMatch(/^event \d+, \d+ms: No order of the operations/);
   expect((await call(`check ${link}`)).code).toBe(1);
   const stale = await call('run zab --scenario stale-read');
   expect([stale.code, stale.out]).toEqual([

@@ -2,7 +2,7 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { matchName } from '#base/names.ts';
 import { withSuggestion, readText } from '#library/input.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, Setting } from '#model/protocol.ts';
 import { parseMillis } from '#model/text.ts';
 import { BadInput, type Context } from './command.ts';
@@ -16,17 +16,17 @@ export type Parsed<O extends Options> = ReturnType<
 >;
 
 /** The flags and the other words of a command line. */
-export function parsed<const O extends Options>(words: readonly string[], options: O): Parsed<O> {
-  return parseArgs({ args: flagged(words, options), options, allowPositionals: true, strict: true });
+export function parseFlags<const O extends Options>(args: readonly string[], options: O): Parsed<O> {
+  return parseArgs({ args: flagged(args, options), options, allowPositionals: true, strict: true });
 }
 
 /** Every flag as it is declared, with `=` before its value: a value may begin with `-`, as in --seed -3. */
-function flagged(words: readonly string[], options: Options): string[] {
+function flagged(argv: readonly string[], options: Options): string[] {
   const known = Object.keys(options).map((name) => `--${name}`);
   const args: string[] = [];
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at]!;
-    if (word === '--') return [...args, ...words.slice(at)];
+  for (let at = 0; at < argv.length; at += 1) {
+    const word = argv[at]!;
+    if (word === '--') return [...args, ...argv.slice(at)];
     if (!/^-./.test(word)) {
       args.push(word);
       continue;
@@ -40,7 +40,7 @@ function flagged(words: readonly string[], options: Options): string[] {
       continue;
     }
     if (value === undefined) at += 1;
-    const its = value ?? words[at];
+    const its = value ?? argv[at];
     if (its === undefined || (value === undefined && its.startsWith('--'))) throw new BadInput(cli.wrong.noValue(flag));
     args.push(`${flag}=${its}`);
   }
@@ -82,7 +82,7 @@ export function splitList(text: string): readonly string[] {
 }
 
 /** The rules of --off, which may be given again or have commas in between. */
-export function rulesIn({ rules }: Exhibit, off: readonly string[] = []): readonly string[] {
+export function rulesIn({ rules }: ProtocolPlugin, off: readonly string[] = []): readonly string[] {
   const known = rules.map(({ id }) => id);
   return off.flatMap(splitList).map((name) => matchName(name, known));
 }

@@ -6,7 +6,7 @@ import type { RunDocument } from './documents.ts';
 import { cli } from './strings/strings.ts';
 
 const call = (line: string, files: { [path: string]: string } = {}) =>
-  commandLine(line, { exhibits: [gossipSource], files });
+  commandLine(line, { plugins: [gossipSource], files });
 
 async function documentOf(
   line: string,
@@ -62,8 +62,8 @@ test('run: the document has exactly the fields that are promised', async () => {
 });
 
 test('run: a broken law is exit code 1, with where and why', async () => {
-  const { code, laws } = await documentOf('run gossip --servers 2 --clients 0 --until 1s');
-  expect([code, laws['Short Lists']]).toEqual([
+  const { code, laws: properties } = await documentOf('run gossip --servers 2 --clients 0 --until 1s');
+  expect([code, properties['Short Lists']]).toEqual([
     1,
     expect.stringMatching(/^event \d+, \d+ms: n\d said a list in slot 3$/),
   ]);

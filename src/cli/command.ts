@@ -1,8 +1,8 @@
 /** What a command of the lab is, and how it fails: bad input is one line, and never a stack. */
-import { exhibitNamed } from '#app/plugins/plugins.ts';
+import { pluginNamed } from '#app/plugins/plugins.ts';
 import { matchName } from '#base/names.ts';
 import { badInputOf } from '#library/input.ts';
-import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 
 /** Ends the program with code 2. */
 export { BadInput } from '#library/bad-input.ts';
@@ -12,7 +12,7 @@ export const EXIT = { ok: 0, broken: 1, badInput: 2, failure: 3, undecided: 4 } 
 
 /** What the command line may touch; tests bring their own. */
 export interface Environment {
-  readonly exhibits: readonly ExhibitSource[];
+  readonly plugins: readonly PluginSource[];
   /** Where the user stands; absent: the working directory. */
   readonly folder?: string;
   /** To stdout, as it is. */
@@ -35,20 +35,24 @@ export interface Command {
   readonly about: string;
   readonly options: readonly (readonly [flag: string, about: string])[];
   /** Returns the exit code; throws BadInput. */
-  run(words: readonly string[], context: Context): Promise<number>;
+  run(args: readonly string[], context: Context): Promise<number>;
 }
 
 /** The exhibit of that name; BadInput says which there are. `others`: what may stand there too. */
-export async function exhibitOf({ exhibits }: Context, name: string, others: readonly string[] = []): Promise<Exhibit> {
-  const known = exhibits.map((source) => source.name);
-  const found = await exhibitNamed(exhibits, matchName(name, known));
+export async function pluginOf(
+  { plugins }: Context,
+  name: string,
+  others: readonly string[] = [],
+): Promise<ProtocolPlugin> {
+  const known = plugins.map((source) => source.name);
+  const found = await pluginNamed(plugins, matchName(name, known));
   if (!('kind' in found)) return found;
   throw badInputOf(found.kind === 'unknown-protocol' ? { ...found, known: [...known, ...others] } : found);
 }
 
 /** The one of that name, or all of them, in their order. */
-export function exhibitsOf(context: Context, name: string | undefined): Promise<readonly Exhibit[]> {
-  return Promise.all(name === undefined ? context.exhibits.map(({ load }) => load()) : [exhibitOf(context, name)]);
+export function pluginsOf(context: Context, name: string | undefined): Promise<readonly ProtocolPlugin[]> {
+  return Promise.all(name === undefined ? context.plugins.map(({ load }) => load()) : [pluginOf(context, name)]);
 }
 
 export function writeJson(context: Context, value: unknown): void {

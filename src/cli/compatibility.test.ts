@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parsePlan, printPlan } from '#model/text.ts';
-import { attachedSource, exhibits } from '#protocols/index.ts';
+import { attachedSource, plugins } from '#protocols/index.ts';
 import { blocksOfKind, fieldMismatches, parseBlocks } from '#testing/saved-runs/fields.ts';
 import { savedFiles } from '#testing/saved-runs/saved.ts';
 import { documentsIn, runInShell, type Output } from '#testing/saved-runs/shell.ts';
@@ -98,7 +98,7 @@ test('plan lines are parsed and printed as before', () => {
 });
 
 test.each(blocksOfKind(BLOCKS, 'commands'))('commands of %s are parsed and printed as before', async (name, lines) => {
-  const { commands } = await [...exhibits, attachedSource].find((one) => one.name === name)!.load();
+  const { commands } = await [...plugins, attachedSource].find((one) => one.name === name)!.load();
   for (const line of lines) {
     const [text, printed, means] = line.split(' => ') as [string, string, string];
     const command = commands.parse(text);

@@ -13,7 +13,7 @@ export interface RunDocument
   /** Servers, under the names of the paper. */
   readonly nodes: RunResult['servers'];
   /** Each law, and what clients were promised: 'holds', 'unjudged', or what broke it and when. */
-  readonly laws: { readonly [law: string]: string };
+  readonly laws: { readonly [property: string]: string };
   /** The fragment of a link to this run. */
   readonly link: string;
 }
@@ -41,16 +41,16 @@ export interface ExploreDocument {
   readonly complete: boolean;
   readonly end: ExploreResult['end'];
   /** Of each law that must hold and was tried: 'holds' as far as was searched, or the terms of its violation. */
-  readonly laws: { readonly [law: string]: Plain };
+  readonly laws: { readonly [property: string]: Plain };
   /** How many servers could be exchanged for each other but were not, because they have too many orders; 0: none. */
   readonly toldApart: number;
   /** In how many situations each of them had something to judge; a law of which nothing was counted is in `nothingToJudge`. */
-  readonly cases: { readonly [law: string]: number };
+  readonly cases: { readonly [property: string]: number };
   readonly nothingToJudge: readonly string[];
   /** Laws that must hold and speak of time, which stands still in a search. */
   readonly notTried: readonly string[];
   /** Whether what should happen sometimes was seen. */
-  readonly sometimes: { readonly [law: string]: boolean };
+  readonly sometimes: { readonly [property: string]: boolean };
   readonly coverage: { readonly fired: readonly string[]; readonly never: readonly string[] };
   /** The link of the first violation; null: none, or of a model, which has no links. */
   readonly violation: string | null;

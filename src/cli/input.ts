@@ -41,20 +41,20 @@ export function isLink(word: string): boolean {
   return /^(?:https?:|#|s=)/.test(word) || /#(?:.*&)?s=/.test(word);
 }
 
-export type Whole = Extract<Opened, { readonly exhibit: object }>;
+export type Whole = Extract<Opened, { readonly plugin: object }>;
 
 /** The run of a link or file, without a flaw. */
 export async function openScenario(context: Context, word: string): Promise<Whole> {
   const text = isLink(word) ? null : textOf(context, word);
   if (text !== null) refuseOtherKinds(word, text, 'run');
-  const exhibits = [...context.exhibits, attachedSource];
-  return flawless(word, await (text === null ? decodeLink(exhibits, word) : readFile(exhibits, text)));
+  const plugins = [...context.plugins, attachedSource];
+  return requireLoaded(word, await (text === null ? decodeLink(plugins, word) : readFile(plugins, text)));
 }
 
 /** `word`: the link or the path that it came from. */
-export function flawless(word: string, answer: Opened): Whole {
-  if (answer.exhibit === null) throw refused(word, explain(answer.flaw, LANGUAGE));
-  if (answer.flaw !== null) throw refused(word, explain(answer.flaw, LANGUAGE));
+export function requireLoaded(word: string, answer: Opened): Whole {
+  if (answer.plugin === null) throw refused(word, explain(answer.loadError, LANGUAGE));
+  if (answer.loadError !== null) throw refused(word, explain(answer.loadError, LANGUAGE));
   return answer;
 }
 

@@ -5,7 +5,7 @@ import { escapeControls } from '#base/escape-controls.ts';
 import { withSuggestion } from '#library/input.ts';
 import { attach } from './commands/attach/attach.ts';
 import { check } from './commands/check.ts';
-import { parsed } from './arguments.ts';
+import { parseFlags } from './arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command, type Context, type Environment } from './command.ts';
 import { compare } from './commands/compare/compare.ts';
 import { explore } from './commands/explore/explore.ts';
@@ -28,11 +28,11 @@ const help: Command = {
   usage: 'help [<command> | plan | file | nodes | document]',
   about: cli.commands.help.about,
   options: [['--json', cli.commands.help.options.json]],
-  async run(words, context) {
+  async run(args, context) {
     const {
       values: flags,
       positionals: [name],
-    } = parsed(words, { json: { type: 'boolean' } });
+    } = parseFlags(args, { json: { type: 'boolean' } });
     const topic = name === undefined ? undefined : topicNamed(name.toLowerCase());
     if (topic !== undefined) {
       if (flags.json === true) writeJson(context, topic);
@@ -70,8 +70,8 @@ const COMMANDS: { readonly [name: string]: Command } = {
 };
 
 /** Runs a command line without its first two words; returns the exit code. */
-export async function lab(words: readonly string[], surroundings: Environment): Promise<number> {
-  const [first, ...rest] = words;
+export async function lab(args: readonly string[], surroundings: Environment): Promise<number> {
+  const [first, ...rest] = args;
   let name = '';
   const warn = (line: string): void => surroundings.log(escapeControls(`lab${name}: ${line}`));
   const context: Context = { ...surroundings, warn, write: (text) => surroundings.write(escapeControls(text)) };
@@ -150,7 +150,7 @@ function overview(context: Context): string {
   return [
     `${cli.help.title}\n\n`,
     table(Object.entries(COMMANDS).map(([name, { about }]) => [`  ${name}`, about])),
-    `\n${cli.help.more(context.exhibits.map((source) => source.name))}\n`,
+    `\n${cli.help.more(context.plugins.map((source) => source.name))}\n`,
     `${cli.help.exitCodes}\n`,
   ].join('');
 }

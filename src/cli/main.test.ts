@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { readFile, writeFile } from '#app/share/file.ts';
@@ -66,10 +66,12 @@ test(
 );
 
 test('a broken law is code 1, bad input code 2 and one line', { tags: 'slow', timeout: BUSY }, () => {
-  const broken = spawned(...'run raft --off vote-once --until 5s --loss 5% --clients 2 --json'.split(' '));
-  expect(broken.status).toBe(1);
+  const violated = spawned(...'run raft --off vote-once --until 5s --loss 5% --clients 2 --json'.split(' '));
+  expect(violated.status).toBe(1);
   expect(
-    Object.values((JSON.parse(broken.stdout) as RunDocument).laws).filter((said) => /^event \d+, \d+ms: ./.test(said)),
+    Object.values((JSON.parse(violated.stdout) as RunDocument).laws).filter((said) =>
+      /^event \d+, \d+ms: ./.test(said),
+    ),
   ).not.toEqual([]);
   const path = file('bad.txt', '1s heal\n2s crash n9\n');
   expect(spawned('run', 'raft', '--plan', path)).toEqual({
@@ -104,7 +106,7 @@ test('files are meant from where the user stands, and are UTF-8', { tags: 'slow'
 
 test('what help says of plans and files is true', async () => {
   const plan = PLAN.map(([line]) => line);
-  expect(assemble(raft, { plan }).flaws).toEqual([]);
+  expect(assemble(raft, { plan }).loadErrors).toEqual([]);
   const verbs = new Set(parsePlan(plan.join('\n')).map(([, choice]) => choice.type));
   expect(verbs.size).toBe(PLAN.length);
   // Only the scheduler makes the choice `plan`, and only a program `say`.
@@ -114,23 +116,23 @@ test('what help says of plans and files is true', async () => {
       Object.keys(CATEGORY).flatMap((type) => (type === 'plan' || type === 'say' ? [] : [type.replace('Link', '')])),
     ),
   );
-  expect(await readFile(exhibits, FILE)).toMatchObject({
-    flaw: null,
+  expect(await readFile(plugins, FILE)).toMatchObject({
+    loadError: null,
     shared: { trace: { scenario: { off: ['pre-vote'] } } },
   });
 });
 
-sweep(exhibits)('every scenario of $name survives a link and a file', async ({ load }) => {
-  const exhibit = await load();
-  for (const { id, scenario } of exhibit.lessons) {
-    const whole = { ...scenario, config: completeSettings(exhibit.protocol, scenario.config) };
+sweep(plugins)('every scenario of $name survives a link and a file', async ({ load }) => {
+  const plugin = await load();
+  for (const { id, scenario } of plugin.scenarios) {
+    const whole = { ...scenario, config: completeSettings(plugin.protocol, scenario.config) };
     const shared = {
       trace: { version: 1 as const, scenario: whole, script: [], length: 3 },
       position: 1,
       checksum: null,
     };
-    const opened = { exhibit, shared, flaw: null };
-    expect(await decodeLink(exhibits, (await encodeLink(exhibit, shared)).fragment), id).toEqual(opened);
-    expect(await readFile(exhibits, writeFile(exhibit, shared)), id).toEqual(opened);
+    const opened = { plugin, shared, loadError: null };
+    expect(await decodeLink(plugins, (await encodeLink(plugin, shared)).fragment), id).toEqual(opened);
+    expect(await readFile(plugins, writeFile(plugin, shared)), id).toEqual(opened);
   }
 });

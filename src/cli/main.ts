@@ -2,7 +2,7 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { admitFile, textOfFile } from '#app/files/file-text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import type { Environment } from './command.ts';
 import { lab } from './lab.ts';
 
@@ -10,7 +10,7 @@ import { lab } from './lab.ts';
 const folder = import.meta.url.endsWith('.ts') ? (process.env['INIT_CWD'] ?? '.') : '.';
 
 const surroundings: Environment = {
-  exhibits,
+  plugins,
   folder,
   write: (text) => {
     process.stdout.write(text);

@@ -1,6 +1,6 @@
 /** The pages on the command line, of what `help --json` says. */
 import { lab } from '#cli/lab.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { block, code, page, table } from './markdown.ts';
 
 interface Described {
@@ -72,7 +72,7 @@ async function help<T>(...topic: readonly string[]): Promise<T> {
   const refuse = (): never => {
     throw new Error('help reads and saves no files');
   };
-  const context = { exhibits, write: (text: string) => written.push(text), read: refuse, save: refuse };
+  const context = { plugins, write: (text: string) => written.push(text), read: refuse, save: refuse };
   const exit = await lab(['help', ...topic, '--json'], { ...context, log: (line) => written.push(line) });
   if (exit !== 0) throw new Error(written.join(''));
   return JSON.parse(written.join('')) as T;

@@ -1,7 +1,7 @@
 /** Every command that the pages show is run, one after the other, on small files of the names that they use. */
 import { expect, test } from 'vitest';
 import { lab } from '#cli/lab.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { written } from './written.ts';
 
 /** Minutes would be minutes, and the servers of pages, of Maelstrom and of attached programs run until they are stopped. */
@@ -42,7 +42,7 @@ test.each([{ path: 'a file that others read', line: 'run raft --until 1s --save 
     const exit = await lab(
       words.filter((word) => word !== '').map((word) => word.replaceAll("'", '')),
       {
-        exhibits,
+        plugins,
         write: (text) => void said.push(text),
         log: (text) => void warned.push(text),
         read: (path) => files.get(path) ?? missing(path),

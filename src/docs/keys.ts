@@ -1,18 +1,18 @@
 /** The page on keys, from the lists that the keys are bound from. */
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { FAULT_KEYS, sampleNodes } from '#ui/dialogs/fault-keys.ts';
-import { dialogWords } from '#ui/dialogs/strings/strings.ts';
-import { faultWords } from '#ui/faults/strings/strings.ts';
+import { dialogStrings } from '#ui/dialogs/strings/strings.ts';
+import { faultStrings } from '#ui/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/presentation/presenter-keys.ts';
 import { commands } from '#ui/shell/commands.ts';
 import { shownKey } from '#ui/shell/time-commands.ts';
-import { shellWords } from '#ui/shell/strings/strings.ts';
+import { shellStrings } from '#ui/shell/strings/strings.ts';
 import { code, page, table } from './markdown.ts';
 
 export function keysPage(): string {
-  const shell = shellWords[FIXED_LANGUAGE];
-  const { help } = dialogWords[FIXED_LANGUAGE];
-  const faults = faultWords[FIXED_LANGUAGE];
+  const shell = shellStrings[FIXED_LANGUAGE];
+  const { help } = dialogStrings[FIXED_LANGUAGE];
+  const faults = faultStrings[FIXED_LANGUAGE];
   const bound = commands.filter(({ keys }) => keys.length > 0);
   return page(
     'Keys',

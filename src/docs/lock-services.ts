@@ -1,20 +1,20 @@
 /** The table of lock services under the same faults, from their runs. */
 import { EXPERIMENT_IDS, EXPERIMENTS, LOCK_SERVICES } from '#app/lock-services/experiments.ts';
 import { measure } from '#app/lock-services/measure.ts';
-import { lockServiceWords } from '#app/lock-services/strings/strings.ts';
+import { lockServiceStrings } from '#app/lock-services/strings/strings.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { block, page, table } from './markdown.ts';
 
 export async function lockServicesPage(): Promise<string> {
-  const { experiments, finding } = lockServiceWords[FIXED_LANGUAGE];
-  const services = await Promise.all(LOCK_SERVICES.map((name) => exhibits.find((one) => one.name === name)!.load()));
+  const { experiments, finding } = lockServiceStrings[FIXED_LANGUAGE];
+  const services = await Promise.all(LOCK_SERVICES.map((name) => plugins.find((one) => one.name === name)!.load()));
   const sections = EXPERIMENT_IDS.map((id) => {
     const { title, text, expected } = experiments[id];
-    const rows = services.map((exhibit, i) => [
-      exhibit.words[FIXED_LANGUAGE].name,
-      finding(runToEnd(measure(exhibit, EXPERIMENTS[id])).finding),
+    const rows = services.map((plugin, i) => [
+      plugin.strings[FIXED_LANGUAGE].name,
+      finding(runToEnd(measure(plugin, EXPERIMENTS[id])).finding),
       expected[LOCK_SERVICES[i]!],
     ]);
     const plan = block(EXPERIMENTS[id].plan.replaceAll(/\n\s+/g, '\n'));

@@ -1,12 +1,12 @@
 /** A page for each protocol: its scenarios, settings, rules and laws, under the names that plans, files and commands use. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Setting } from '#model/protocol.ts';
 import { cited } from './references.ts';
 import { code, page, table, type Section } from './markdown.ts';
 
-export function protocolPage({ protocol, words, rules, laws, lessons, commands }: Exhibit): string {
-  const says = words[FIXED_LANGUAGE];
+export function protocolPage({ protocol, strings, rules, properties, scenarios, commands }: ProtocolPlugin): string {
+  const says = strings[FIXED_LANGUAGE];
   const list = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
   const sections: readonly Section[] = [
     { title: 'It survives', text: list(says.survives) },
@@ -33,7 +33,12 @@ export function protocolPage({ protocol, words, rules, laws, lessons, commands }
         ['name', '', 'from', 'laws that notice'],
         rules.map(({ id, source, guards }) => {
           const { title, text } = says.rules[id]!;
-          return [code(id), `**${title}.** ${text}`, cited(source), guards.map((law) => code(law)).join(', ')];
+          return [
+            code(id),
+            `**${title}.** ${text}`,
+            cited(source),
+            guards.map((property) => code(property)).join(', '),
+          ];
         }),
       ),
     },
@@ -41,11 +46,11 @@ export function protocolPage({ protocol, words, rules, laws, lessons, commands }
       title: 'Laws',
       text: table(
         ['name', '', 'from'],
-        laws
+        properties
           .filter(({ kind }) => kind === 'always')
           .map(({ name, source }) => [
             code(name),
-            `**${says.laws[name]!.title}.** ${says.laws[name]!.text}`,
+            `**${says.properties[name]!.title}.** ${says.properties[name]!.text}`,
             cited(source),
           ]),
       ),
@@ -54,7 +59,7 @@ export function protocolPage({ protocol, words, rules, laws, lessons, commands }
       title: 'Scenarios',
       text: table(
         ['name', 'what to watch for'],
-        lessons.map(({ id }) => [code(id), `**${says.lessons[id]!.title}.** ${says.lessons[id]!.watch}`]),
+        scenarios.map(({ id }) => [code(id), `**${says.scenarios[id]!.title}.** ${says.scenarios[id]!.watch}`]),
       ),
     },
   ];

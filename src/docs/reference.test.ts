@@ -1,7 +1,7 @@
 /** The generated pages are those that the program would write now. `npm run docs` writes them. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { commandsPage, plansPage } from './commands.ts';
 import { keysPage } from './keys.ts';
@@ -27,6 +27,6 @@ test.each([
   await expect(await written()).toMatchFileSnapshot(pageOf(name));
 });
 
-test.each(exhibits)('$name', async ({ name, load }) => {
+test.each(plugins)('$name', async ({ name, load }) => {
   await expect(protocolPage(await load())).toMatchFileSnapshot(pageOf(name));
 });

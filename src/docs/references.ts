@@ -1,7 +1,7 @@
 /** The page of all works that are cited, and the way to it from a citation. */
 import { partsOf, REFERENCES, type Reference } from '#app/references/references.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { referenceWords } from '#ui/references/strings/strings.ts';
+import { referenceStrings } from '#ui/references/strings/strings.ts';
 import { anchorOf, page } from './markdown.ts';
 
 /** Each work that the citation names is a link to its entry. */
@@ -12,12 +12,12 @@ export function cited(citation: string): string {
 }
 
 export function referencesPage(): string {
-  const words = referenceWords[FIXED_LANGUAGE];
+  const strings = referenceStrings[FIXED_LANGUAGE];
   return page(
-    words.title,
-    words.text,
+    strings.title,
+    strings.text,
     (['works', 'reports'] as const).map((kind) => ({
-      title: words[kind],
+      title: strings[kind],
       text: REFERENCES[kind].map((reference) => entry(reference)).join('\n\n'),
     })),
   );

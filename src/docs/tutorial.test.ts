@@ -56,7 +56,7 @@ test.concurrent.for(LANGUAGES)(
       for (const { words, passes } of commandsOf(step)) {
         let said = '';
         const write = (text: string) => void (said += text);
-        const environment = { exhibits: [], folder: place, write, log: write, read: () => '', save: () => undefined };
+        const environment = { plugins: [], folder: place, write, log: write, read: () => '', save: () => undefined };
         const code = await lab([...words, ...PATIENCE[passes ? 'pass' : 'fail'], '--', ...program], environment);
         context.expect(code, `${words.join(' ')}\n${said}`).toBe(passes ? 0 : 1);
         if (!passes) context.expect(said).toMatch(/lacks/);

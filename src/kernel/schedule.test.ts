@@ -5,19 +5,19 @@ import { play } from './replay.ts';
 import { scriptScheduler, clockScheduler, type Scheduler } from './schedule.ts';
 
 const scenario = toyScenario();
-const words = (scheduler: Scheduler, length: number) =>
+const strings = (scheduler: Scheduler, length: number) =>
   [...play(toy, scenario, scheduler, length)].slice(1).map(({ choice }) => print(choice!));
 
 test('timed: time never runs backwards, and equal seeds give equal runs', () => {
   const moments = [...play(toy, scenario, clockScheduler(scenario), 200)];
   for (const [i, { world }] of moments.entries())
     expect(world.now).toBeGreaterThanOrEqual(moments[Math.max(0, i - 1)]!.world.now);
-  expect(words(clockScheduler(scenario), 200)).toEqual(words(clockScheduler(scenario), 200));
+  expect(strings(clockScheduler(scenario), 200)).toEqual(strings(clockScheduler(scenario), 200));
 });
 
 test('scripted: the script goes first at its places', () => {
   expect(
-    words(
+    strings(
       scriptScheduler(
         [
           [4, 10, parse('crash n2')],

@@ -4,11 +4,11 @@
  */
 import { exploreProtocol } from './explore.ts';
 import { ExploreForm, FuzzForm, JudgeForm, PlaceForm, RunForm, ShrinkForm } from './forms.ts';
-import { fuzzProtocol, shortenRun } from './fuzz.ts';
+import { fuzzProtocol, shrinkRun } from './fuzz.ts';
 import { checkedOptions } from './input.ts';
-import { judgeText } from './judge.ts';
+import { checkText } from './judge.ts';
 import { placeKeys } from './place.ts';
-import { exhibitOf, sources } from './protocols.ts';
+import { pluginOf, sources } from './protocols.ts';
 import { linkTo, playRun, replayRun, savedRun } from './run.ts';
 import type {
   ExploreOptions,
@@ -30,7 +30,7 @@ export type * from './types.ts';
 
 /** Runs a cluster and judges every event. The same options give the same run on every machine. */
 export function run(protocol: ProtocolName, options: RunOptions = {}): RunResult {
-  return playRun(exhibitOf(protocol), checkedOptions('run', RunForm, options));
+  return playRun(pluginOf(protocol), checkedOptions('run', RunForm, options));
 }
 
 /** Replays a run event by event: that of a link (the address or its part from `#` on), of a saved file's text, or of a result. */
@@ -45,25 +45,25 @@ export async function link(run: Trace): Promise<string> {
 
 /** Searches every order of events in a small cluster, within bounds, for one that breaks a law. */
 export async function explore(protocol: ProtocolName, options: ExploreOptions = {}): Promise<Result> {
-  return exploreProtocol(exhibitOf(protocol), checkedOptions('explore', ExploreForm, options));
+  return exploreProtocol(pluginOf(protocol), checkedOptions('explore', ExploreForm, options));
 }
 
 /** Plays random runs with faults until one breaks a law, and shortens that one. */
 export async function fuzz(protocol: ProtocolName, options: FuzzOptions = {}): Promise<Result> {
-  return fuzzProtocol(exhibitOf(protocol), checkedOptions('fuzz', FuzzForm, options));
+  return fuzzProtocol(pluginOf(protocol), checkedOptions('fuzz', FuzzForm, options));
 }
 
 /** Shortens a run that breaks a law: fewer faults, requests, servers and events that still break it. */
 export async function shrink(run: string | Trace, options: ShrinkOptions = {}): Promise<RunResult> {
-  const { law } = checkedOptions('shrink', ShrinkForm, options);
-  const { exhibit, shared } = await savedRun(sources, run);
-  const { trace } = shortenRun(exhibit, shared.trace, law);
-  return replayRun({ exhibit, shared: { trace, position: trace.length, checksum: null } });
+  const { law: property } = checkedOptions('shrink', ShrinkForm, options);
+  const { plugin, shared } = await savedRun(sources, run);
+  const { trace } = shrinkRun(plugin, shared.trace, property);
+  return replayRun({ plugin, shared: { trace, position: trace.length, checksum: null } });
 }
 
 /** Judges what clients saw: a history of Jepsen and others, as text. */
 export function judge(history: string, options: JudgeOptions = {}): JudgeResult {
-  return judgeText(history, checkedOptions('judge', JudgeForm, options));
+  return checkText(history, checkedOptions('judge', JudgeForm, options));
 }
 
 /** Places keys on nodes by a scheme such as `ketama` or `jump`. */

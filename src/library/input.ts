@@ -1,40 +1,40 @@
 /** What is given to the library: checked before anything is done with it. */
 import type * as v from 'valibot';
 import { validated } from '#app/share/checked.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { nearestName } from '#base/names.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { TextError } from '#model/sentence.ts';
 import { BadInput } from './bad-input.ts';
-import { libraryWords } from './strings/strings.ts';
+import { libraryStrings } from './strings/strings.ts';
 
 /** Programs read it, so it always has the same language. */
 export const LANGUAGE = FIXED_LANGUAGE;
-export const words = libraryWords[LANGUAGE];
+export const strings = libraryStrings[LANGUAGE];
 
-export function badInputOf(flaw: Flaw): BadInput {
-  const text = explain(flaw, LANGUAGE);
-  return new BadInput('known' in flaw ? withSuggestion(text, flaw.name, flaw.known) : text);
+export function badInputOf(loadError: LoadError): BadInput {
+  const text = explain(loadError, LANGUAGE);
+  return new BadInput('known' in loadError ? withSuggestion(text, loadError.name, loadError.known) : text);
 }
 
 /** The text of an error about a name that does not exist, with the name that was probably meant. */
 export function withSuggestion(text: string, name: string, known: readonly string[]): string {
   const meant = nearestName(name, known);
-  return meant === null || known.length === 1 ? text : `${text}; ${words.didYouMean(meant)}`;
+  return meant === null || known.length === 1 ? text : `${text}; ${strings.didYouMean(meant)}`;
 }
 
 /** Throws if the exhibit has no rule of such a name. */
-export function knownRules({ rules }: Exhibit, off: readonly string[]): void {
+export function knownRules({ rules }: ProtocolPlugin, off: readonly string[]): void {
   const known = rules.map(({ id }) => id);
   for (const name of off) if (!known.includes(name)) throw badInputOf({ kind: 'unknown-rule', name, known });
 }
 
 /** Throws the first flaw, if there is one. */
-export function throwFirstFlaw(flaws: readonly Flaw[]): void {
-  const [flaw] = flaws;
-  if (flaw !== undefined) throw badInputOf(flaw);
+export function throwFirstLoadError(loadErrors: readonly LoadError[]): void {
+  const [loadError] = loadErrors;
+  if (loadError !== undefined) throw badInputOf(loadError);
 }
 
 /** The options of that function. JavaScript would pass over those that do not exist, and take a text for a number. */

@@ -1,7 +1,7 @@
 /** Whether a history is what clients were promised. */
 import { runToEnd } from '#base/run-to-end.ts';
 import { NEMESIS, type HistoryEvent } from '#checks/histories/event.ts';
-import { judgeFor, type JudgeFor } from '#checks/histories/choose-checker.ts';
+import { chooseChecker, type CheckerChoice } from '#checks/histories/choose-checker.ts';
 import { readHistory, type ReadHistory } from '#checks/histories/read.ts';
 import { check, checking, type CheckOptions } from '#checks/linearizability/check.ts';
 import type { Consistency, HistoryVerdict } from '#checks/linearizability/result.ts';
@@ -16,16 +16,16 @@ import { findingsOf } from './transactions.ts';
 import type { JudgeOptions, JudgeResult } from './types.ts';
 
 /** Of a history in one of the formats that are known. */
-export function judgeText(
+export function checkText(
   text: string,
   { model: name, format, consistency, initial, budget }: JudgeOptions,
 ): JudgeResult {
   return readText(() => {
     const read = readHistory(text, format);
-    const judge = judgeFor(read.events, name, consistency, initial);
-    if (judge.workload !== null) return judgedTransactions(read, judge);
+    const checker = chooseChecker(read.events, name, consistency, initial);
+    if (checker.workload !== null) return checkTransactionHistory(read, checker);
     const options = budget === undefined ? {} : { configurations: budget };
-    const { verdict, firstBad, operations } = judgementOf(read.events, judge.model, judge.consistency, options);
+    const { verdict, firstBad, operations } = checkResultOf(read.events, checker.model, checker.consistency, options);
     const isEmpty = operations === 0;
     return {
       ok: verdict === true && !isEmpty,
@@ -34,26 +34,26 @@ export function judgeText(
         verdict !== false
           ? null
           : firstBad === null
-            ? judge.consistency
-            : `${judge.consistency}: ${eventText(firstBad.end)}`,
+            ? checker.consistency
+            : `${checker.consistency}: ${eventText(firstBad.end)}`,
       examined: operations,
       complete: verdict !== 'unknown',
-      model: judge.model.name,
+      model: checker.model.name,
       format: read.format,
-      consistency: judge.consistency,
+      consistency: checker.consistency,
     };
   });
 }
 
-function judgedTransactions(
+function checkTransactionHistory(
   read: ReadHistory,
-  { workload, consistency }: Extract<JudgeFor, { workload: Workload }>,
+  { workload, consistency }: Extract<CheckerChoice, { workload: Workload }>,
 ): JudgeResult {
-  const judgement = runToEnd(checkingTransactions(read.events, workload, consistency));
-  const { verdict, unknown, transactions } = judgement;
-  const findings = findingsOf(judgement, read);
-  const worst = judgement.counts.findIndex(([name]) => isRuledOut(consistency, name));
-  const broken = findings.anomalies[worst];
+  const checkResult = runToEnd(checkingTransactions(read.events, workload, consistency));
+  const { verdict, unknown, transactions } = checkResult;
+  const findings = findingsOf(checkResult, read);
+  const worst = checkResult.counts.findIndex(([name]) => isRuledOut(consistency, name));
+  const violated = findings.anomalies[worst];
   return {
     ok: verdict === true,
     reason:
@@ -64,7 +64,7 @@ function judgedTransactions(
           : unknown === 'unrelated'
             ? 'nothing-to-judge'
             : 'limit',
-    violation: broken === undefined ? null : `${broken.name}: ${broken.examples[0]!.reasons.join('; ')}`,
+    violation: violated === undefined ? null : `${violated.name}: ${violated.examples[0]!.reasons.join('; ')}`,
     examined: transactions.length,
     complete: unknown !== 'limit',
     model: workload,
@@ -74,7 +74,7 @@ function judgedTransactions(
   };
 }
 
-export interface Judgement {
+export interface CheckResult {
   readonly verdict: HistoryVerdict;
   /** The return of the first operation that no order explains, and the states before it, as far as they are known. */
   readonly firstBad: { readonly end: HistoryEvent; readonly states: readonly Plain[] } | null;
@@ -83,13 +83,13 @@ export interface Judgement {
 }
 
 /** `until`: the time (`performance.now()`) at which the search ends without an answer. */
-export function judgementOf(
+export function checkResultOf(
   events: readonly HistoryEvent[],
   model: Model,
   consistency: Consistency,
   options: CheckOptions,
   until = Infinity,
-): Judgement {
+): CheckResult {
   const operations = events.filter(({ type, process }) => type === 'invoke' && process !== NEMESIS).length;
   if (consistency !== 'linearizable') {
     check(events, model, { configurations: 0 }); // Refuses what is no history.

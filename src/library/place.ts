@@ -1,6 +1,6 @@
 /** Which node keeps which key. */
 import { chosenSettings } from '#app/share/scenario.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 import { built, completeSettings } from '#placement/build.ts';
 import { balanceOf, measuresOf } from '#placement/measures.ts';
 import {
@@ -15,7 +15,7 @@ import { replicasOf, type ReplicaSeparation } from '#placement/replicas.ts';
 import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
 import { errorText } from '#placement/strings/strings.ts';
 import { BadInput } from './bad-input.ts';
-import { throwFirstFlaw, LANGUAGE, withSuggestion, words } from './input.ts';
+import { throwFirstLoadError, LANGUAGE, withSuggestion, strings } from './input.ts';
 import type { PlaceOptions, PlaceResult } from './types.ts';
 
 export function placeKeys(name: string, { nodes, keys, replicas, settings = {} }: PlaceOptions): PlaceResult {
@@ -34,14 +34,14 @@ export function schemeOf(name: string): Scheme {
   const scheme = schemeNamed(name);
   if (scheme !== undefined) return scheme;
   const known = SCHEMES.map(({ id }) => id);
-  throw new BadInput(withSuggestion(words.unknownScheme(name, known), name, known));
+  throw new BadInput(withSuggestion(strings.unknownScheme(name, known), name, known));
 }
 
 /** All settings of the scheme: those that are given, and defaults. */
 export function settingsOf(scheme: Scheme, given: Settings): Settings {
-  const flaws: Flaw[] = [];
-  const chosen = chosenSettings(flaws, scheme.settings, given);
-  throwFirstFlaw(flaws);
+  const loadErrors: LoadError[] = [];
+  const chosen = chosenSettings(loadErrors, scheme.settings, given);
+  throwFirstLoadError(loadErrors);
   return completeSettings(scheme, chosen);
 }
 

@@ -1,5 +1,5 @@
 /** All protocols at once, for functions that answer at once. Commands load the one that they need. */
-import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import chubby from '#protocols/chubby/index.ts';
 import consulLock from '#protocols/consul-lock/index.ts';
 import etcdLock from '#protocols/etcd-lock/index.ts';
@@ -18,7 +18,7 @@ import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
 import { badInputOf } from './input.ts';
 import type { ProtocolName } from './types.ts';
 
-const exhibits: { readonly [name in ProtocolName]: Exhibit } = {
+const plugins: { readonly [name in ProtocolName]: ProtocolPlugin } = {
   raft,
   paxos,
   'multi-paxos': multiPaxos,
@@ -37,14 +37,13 @@ const exhibits: { readonly [name in ProtocolName]: Exhibit } = {
 };
 
 /** For code that loads them by name. */
-export const sources: readonly ExhibitSource[] = [
-  ...Object.entries(exhibits).map(([name, exhibit]) => ({ name, load: async () => exhibit })),
+export const sources: readonly PluginSource[] = [
+  ...Object.entries(plugins).map(([name, plugin]) => ({ name, load: async () => plugin })),
   { name: 'attached', unlisted: true, load: async () => (await import('#protocols/attached/index.ts')).default },
 ];
 
 /** Throws BadInput: a program may have been given any text. */
-export function exhibitOf(name: string): Exhibit {
-  if (!Object.hasOwn(exhibits, name))
-    throw badInputOf({ kind: 'unknown-protocol', name, known: Object.keys(exhibits) });
-  return exhibits[name as ProtocolName];
+export function pluginOf(name: string): ProtocolPlugin {
+  if (!Object.hasOwn(plugins, name)) throw badInputOf({ kind: 'unknown-protocol', name, known: Object.keys(plugins) });
+  return plugins[name as ProtocolName];
 }

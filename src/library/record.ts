@@ -7,43 +7,43 @@ import { Clients } from '#checks/fuzz/clients.ts';
 import { NODE_THREW } from '#checks/fuzz/run.ts';
 import { NO_HISTORY, recordMoment, type History, type Operation as Recorded } from '#checks/history.ts';
 import {
-  judgeMoment,
+  checkMoment,
   PROMISES,
-  initialJudgement,
-  lawsWithoutCase,
+  initialCheckState,
+  propertiesWithoutCase,
   type HistoryPromise,
-  type Judged,
+  type CheckState,
   type Verdict,
 } from '#checks/properties.ts';
 import { lostWrites, NO_WRITES, written, type Writes } from '#checks/lost-writes.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
-import { judgingIsolation } from '#checks/transactions/run.ts';
-import { exhibitFor, type Exhibit, type Law } from '#model/plugin.ts';
+import { checkingIsolation } from '#checks/transactions/run.ts';
+import { pluginFor, type ProtocolPlugin, type Property } from '#model/plugin.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { Moment, World } from '#model/world.ts';
 import { LANGUAGE } from './input.ts';
-import { lawsOf } from './result.ts';
+import { propertiesOf } from './result.ts';
 import type { Operation, RunReport, RunResult } from './types.ts';
 
 interface Verdicts extends Pick<RunResult, 'laws' | 'nothingToJudge' | 'linearizable' | 'undecided' | 'lostWrites'> {
   /** Laws, and the promise to clients; each where it broke first. */
-  readonly broken: readonly Verdict[];
+  readonly violated: readonly Verdict[];
 }
 
 /** Looked at before the answer is 'unknown': some seconds, where a run is not decided sooner. */
 const CONFIGURATIONS = 100_000;
 
 export class RunRecord {
-  private readonly exhibit: Exhibit;
+  private readonly plugin: ProtocolPlugin;
   private readonly scenario: Scenario;
-  private judgement: Judged;
+  private checkState: CheckState;
   private history: History = NO_HISTORY;
   private costs: Costs = NO_COSTS;
   private writes: Writes = NO_WRITES;
   /** Laws that have had nothing to judge. */
-  private untried: readonly Law[];
+  private untried: readonly Property[];
   private readonly idle: RunResult['withoutEffect'][number][] = [];
   private readonly leaders = new Map<number, NodeId>();
   private readonly decided = new Map<number, Plain>();
@@ -52,30 +52,30 @@ export class RunRecord {
   private readonly clients: Clients | null;
   private failure: Verdict | null = null;
 
-  constructor(general: Exhibit, scenario: Scenario) {
-    const exhibit = exhibitFor(general, scenario);
-    this.exhibit = exhibit;
+  constructor(general: ProtocolPlugin, scenario: Scenario) {
+    const plugin = pluginFor(general, scenario);
+    this.plugin = plugin;
     this.scenario = scenario;
-    this.judgement = initialJudgement(exhibit, scenario);
-    this.clients = Clients.of(exhibit, scenario);
-    this.untried = exhibit.laws.filter(({ kind }) => kind === 'always');
+    this.checkState = initialCheckState(plugin, scenario);
+    this.clients = Clients.of(plugin, scenario);
+    this.untried = plugin.properties.filter(({ kind }) => kind === 'always');
   }
 
   add(moment: Moment): void {
     this.clients?.see(moment);
     if (this.last !== null) {
-      this.judgement = judgeMoment(this.exhibit, this.judgement, moment, this.last.world);
-      this.untried = lawsWithoutCase(this.untried, moment, this.last.world, this.judgement.observed);
+      this.checkState = checkMoment(this.plugin, this.checkState, moment, this.last.world);
+      this.untried = propertiesWithoutCase(this.untried, moment, this.last.world, this.checkState.observed);
       this.history = recordMoment(this.history, moment);
       this.costs = addCosts(this.costs, moment);
       const idle = idleLine(this.scenario, moment, this.last.world);
       if (idle !== null) this.idle.push({ line: idle.line, why: explainRefusal(idle.why, LANGUAGE) });
-      this.writes = written(this.exhibit.spec, this.scenario.servers, this.writes, moment, this.last.world);
+      this.writes = written(this.plugin.spec, this.scenario.servers, this.writes, moment, this.last.world);
       this.facts(moment);
     }
     const { node, world } = moment;
     const error = node === null ? null : world.nodes[node]?.error;
-    if (error != null) this.failure ??= { law: NODE_THREW, seq: world.seq, terms: { node, error } };
+    if (error != null) this.failure ??= { property: NODE_THREW, seq: world.seq, params: { node, error } };
     this.times.push(world.now);
     this.last = moment;
   }
@@ -116,21 +116,21 @@ export class RunRecord {
         ? 'unknown'
         : this.clients.verdict(what, what === 'linearizable' ? CONFIGURATIONS : undefined);
     const order = seen('linearizable');
-    const given = this.exhibit.guarantee(this.scenario);
+    const given = this.plugin.guarantee(this.scenario);
     const promise = given === 'convergent' ? null : given;
     const kept = promise === null ? null : promise === 'linearizable' ? order : seen(promise);
-    const isolation = runToEnd(judgingIsolation(this.exhibit, this.history, LANGUAGE));
-    const late = [kept, isolation?.broken ?? null].filter((verdict) => verdict !== null && verdict !== 'unknown');
-    const broken = [...this.judgement.broken, ...late];
+    const isolation = runToEnd(checkingIsolation(this.plugin, this.history, LANGUAGE));
+    const late = [kept, isolation?.violated ?? null].filter((verdict) => verdict !== null && verdict !== 'unknown');
+    const violated = [...this.checkState.violated, ...late];
     const state = kept === 'unknown' ? 'unjudged' : 'holds';
     return {
-      broken,
-      laws: lawsOf(
-        this.exhibit,
-        broken.map(({ law }) => law),
+      violated,
+      laws: propertiesOf(
+        this.plugin,
+        violated.map(({ property }) => property),
         {
           ...(promise === null ? {} : { [PROMISES[promise]]: state }),
-          ...(isolation?.unknown == null ? {} : { [isolation.law]: 'unjudged' }),
+          ...(isolation?.unknown == null ? {} : { [isolation.property]: 'unjudged' }),
         },
       ),
       nothingToJudge: this.nothingToJudge(),
@@ -142,28 +142,30 @@ export class RunRecord {
 
   /** Laws, and the promise to clients, that hold only because nothing happened that they could judge. */
   nothingToJudge(): readonly string[] {
-    const promise = this.exhibit.guarantee(this.scenario);
+    const promise = this.plugin.guarantee(this.scenario);
     const isAsked = promise === null || promise === 'convergent' || this.history.operations.length > 0;
-    const { broken } = this.judgement;
-    const laws = this.untried.map(({ name }) => name).filter((name) => !broken.some(({ law }) => law === name));
-    return isAsked ? laws : [...laws, PROMISES[promise]];
+    const { violated } = this.checkState;
+    const properties = this.untried
+      .map(({ name }) => name)
+      .filter((name) => !violated.some(({ property }) => property === name));
+    return isAsked ? properties : [...properties, PROMISES[promise]];
   }
 
   private whyUndecided(): RunResult['undecided'] {
     if (this.clients !== null) return 'limit';
-    return this.exhibit.spec === null ? 'no-specification' : 'starting-disks';
+    return this.plugin.spec === null ? 'no-specification' : 'starting-disks';
   }
 
   report(): RunReport {
-    const { exhibit, costs } = this;
+    const { plugin, costs } = this;
     return {
       now: this.world.now,
       leaders: Object.fromEntries(
         [...this.leaders]
           .sort(([a], [b]) => a - b)
-          .map(([epoch, id]) => [exhibit.epochKey?.(epoch) ?? exhibit.words[LANGUAGE].epochText(epoch), id]),
+          .map(([epoch, id]) => [plugin.epochKey?.(epoch) ?? plugin.strings[LANGUAGE].epochText(epoch), id]),
       ),
-      committed: [...this.decided].sort(([a], [b]) => a - b).map(([, value]) => valueText(exhibit, value)),
+      committed: [...this.decided].sort(([a], [b]) => a - b).map(([, value]) => valueText(plugin, value)),
       messages: { sent: costs.sent, delivered: costs.delivered, lost: costs.lost },
       forcedWrites: costs.forcedWrites,
       operations: items(this.history.operations).map((operation) => this.operation(operation)),
@@ -175,7 +177,7 @@ export class RunRecord {
     return Object.fromEntries(
       this.scenario.servers.map((id) => {
         const { status, error } = nodes[id]!;
-        return [id, { status, ...this.exhibit.report(nodes[id]!, id), ...(error === null ? {} : { error }) }];
+        return [id, { status, ...this.plugin.report(nodes[id]!, id), ...(error === null ? {} : { error }) }];
       }),
     );
   }
@@ -184,7 +186,7 @@ export class RunRecord {
     return {
       op,
       client,
-      command: valueText(this.exhibit, command),
+      command: valueText(this.plugin, command),
       invoked: invoked.at,
       returned: returned?.at ?? null,
       outcome: returned?.outcome ?? null,

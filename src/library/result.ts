@@ -2,19 +2,22 @@
 import { violationText } from '#app/explore/property-strings.ts';
 import { NODE_THREW } from '#checks/fuzz/run.ts';
 import type { Verdict } from '#checks/properties.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
 import type { Trace } from '#model/trace.ts';
 import { LANGUAGE } from './input.ts';
 import type { Result } from './types.ts';
 
 /** A violation in a sentence, after the name of what was broken. */
-export function violationOf(exhibit: Exhibit, { law, terms }: Pick<Verdict, 'law' | 'terms'>): string {
+export function violationOf(
+  plugin: ProtocolPlugin,
+  { property, params }: Pick<Verdict, 'property' | 'params'>,
+): string {
   const text =
-    law === NODE_THREW
-      ? `${String(terms['node'])}: ${String(terms['error'])}`
-      : violationText(exhibit, LANGUAGE, law, terms);
-  return `${law}: ${text}`;
+    property === NODE_THREW
+      ? `${String(params['node'])}: ${String(params['error'])}`
+      : violationText(plugin, LANGUAGE, property, params);
+  return `${property}: ${text}`;
 }
 
 /** The choices of a run up to an event at that time, in their order. */
@@ -27,8 +30,12 @@ export function stepsOf({ scenario, script }: Trace, event: number, now: number)
 }
 
 /** Of each law that must hold, what is known. `more`: what is no law of the exhibit, such as a promise to clients. */
-export function lawsOf(exhibit: Exhibit, broken: readonly string[], more: Result['laws'] = {}): Result['laws'] {
-  const laws = exhibit.laws.filter(({ kind }) => kind === 'always').map(({ name }) => name);
-  const known = Object.fromEntries(laws.map((name) => [name, 'holds'] as const));
-  return { ...known, ...more, ...Object.fromEntries(broken.map((name) => [name, 'broken'] as const)) };
+export function propertiesOf(
+  plugin: ProtocolPlugin,
+  violated: readonly string[],
+  more: Result['laws'] = {},
+): Result['laws'] {
+  const properties = plugin.properties.filter(({ kind }) => kind === 'always').map(({ name }) => name);
+  const known = Object.fromEntries(properties.map((name) => [name, 'holds'] as const));
+  return { ...known, ...more, ...Object.fromEntries(violated.map((name) => [name, 'broken'] as const)) };
 }

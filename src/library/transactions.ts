@@ -1,18 +1,18 @@
 /** What was found in a history of transactions, as plain data. */
 import type { ReadHistory } from '#checks/histories/read.ts';
-import type { TransactionJudgement } from '#checks/transactions/check.ts';
+import type { TransactionCheckResult } from '#checks/transactions/check.ts';
 import { explained } from '#checks/transactions/explain.ts';
 import { LANGUAGE } from './input.ts';
 import type { TransactionFindings } from './types.ts';
 
 /** The worst first. */
 export function findingsOf(
-  judgement: TransactionJudgement,
+  checkResult: TransactionCheckResult,
   history: Pick<ReadHistory, 'events' | 'lines'>,
 ): TransactionFindings {
-  const examples = explained(judgement, history, LANGUAGE);
+  const examples = explained(checkResult, history, LANGUAGE);
   return {
-    anomalies: judgement.counts.map(([name, count]) => ({
+    anomalies: checkResult.counts.map(([name, count]) => ({
       name,
       count,
       examples: examples
@@ -22,7 +22,7 @@ export function findingsOf(
           reasons: reasons.map(({ text }) => text),
         })),
     })),
-    not: judgement.not,
-    alsoNot: judgement.alsoNot,
+    not: checkResult.not,
+    alsoNot: checkResult.alsoNot,
   };
 }

@@ -2,10 +2,10 @@
  * An exhibit: a protocol with its looks, laws, rules, lessons and words: all that a folder under `protocols/` exports.
  * The rest of the lab knows no protocol by name.
  */
-import type { Millis, NodeId, Outcome, Plain, Protocol, RuleId, Terms } from './protocol.ts';
+import type { Millis, NodeId, Outcome, Plain, Protocol, RuleId, Params } from './protocol.ts';
 import type { Guides } from './guide.ts';
 import type { Language } from './language.ts';
-import type { SearchTerms } from './search-config.ts';
+import type { SearchConfig } from './search-config.ts';
 import type { Scenario } from './trace.ts';
 import type { NodeRecord, Moment, World } from './world.ts';
 import type { View, Why } from './view.ts';
@@ -21,7 +21,7 @@ export interface Observer<S = unknown, M = unknown, D = unknown, G = unknown> {
  * before. By induction a law need only look at what changed. null: nothing to say; for `always`: the terms of the
  * violation (nodes, terms, indices); for `sometimes`: the terms of the sighting that the run is expected to have.
  */
-export interface Law<S = unknown, M = unknown, D = unknown, G = unknown> {
+export interface Property<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly name: string;
   readonly kind: 'always' | 'sometimes';
   /** 'Raft §5.2, Election Safety' */
@@ -44,12 +44,12 @@ export interface Law<S = unknown, M = unknown, D = unknown, G = unknown> {
    * Whether there is anything in a moment for it to judge: a law about reads has nothing to say while nobody reads. Absent:
    * whatever changes what it looks at (see `of`).
    */
-  judges?(moment: Moment<S, M, D>, was: World<S, M, D>, observed: G): boolean;
+  appliesTo?(moment: Moment<S, M, D>, was: World<S, M, D>, observed: G): boolean;
   /** False: by what is observed it has nothing to say; it is not asked until something else is observed. Absent: it may always have. */
   waits?(observed: G): boolean;
   /** It has not held, after a fault under which it is not promised: that is said, and is no violation. */
   excused?(observed: G): boolean;
-  check(moment: Moment<S, M, D>, was: World<S, M, D>, observed: G): Terms | null;
+  check(moment: Moment<S, M, D>, was: World<S, M, D>, observed: G): Params | null;
 }
 
 /** A safety rule that a scenario may switch off, to see what breaks. */
@@ -100,25 +100,28 @@ export interface CommandLanguage {
 }
 
 /** A run worth showing, replayed in tests to the end that its words claim. */
-export interface Lesson {
+export interface ScenarioPreset {
   readonly id: string;
   readonly scenario: Scenario;
   /** Where the scenario ends, virtual ms. */
   readonly until: number;
   /** The law that it breaks, if it was made to break one. */
-  readonly breaks: string | null;
+  readonly violates: string | null;
   /** The names of scenarios that it took the place of, in which all its rules were on: they still open. */
   readonly also?: readonly string[];
 }
 
 /** The lesson of that name, or the one that took its place. */
-export function lessonNamed({ lessons }: Pick<Exhibit, 'lessons'>, name: string): Lesson | undefined {
-  return lessons.find(({ id, also }) => id === name || also?.includes(name));
+export function presetNamed(
+  { scenarios }: Pick<ProtocolPlugin, 'scenarios'>,
+  name: string,
+): ScenarioPreset | undefined {
+  return scenarios.find(({ id, also }) => id === name || also?.includes(name));
 }
 
 /** The same run as under that name: under an earlier one all rules are on. */
-export function lessonUnderName(lesson: Lesson, name: string): Lesson {
-  return lesson.id === name ? lesson : { ...lesson, scenario: { ...lesson.scenario, off: [] }, breaks: null };
+export function presetUnderName(preset: ScenarioPreset, name: string): ScenarioPreset {
+  return preset.id === name ? preset : { ...preset, scenario: { ...preset.scenario, off: [] }, violates: null };
 }
 
 /** A term of the field, explained for newcomers. */
@@ -156,12 +159,12 @@ export type RandomTests = (seed: number, off: readonly RuleId[]) => RandomTest;
  * The text for terms at a node, in a run whose rules `off` are switched off (absent: none), because a rule's promise
  * does not hold without it. A method, so that an exhibit's catalogue can have exact types for its own terms and rules.
  */
-export interface Explanation<T = Terms, R extends RuleId = RuleId> {
-  say(terms: T, node: NodeId, off?: readonly R[]): Why;
+export interface Explanation<T = Params, R extends RuleId = RuleId> {
+  say(params: T, node: NodeId, off?: readonly R[]): Why;
 }
 
 /** A language's words for one exhibit. */
-export interface Catalogue {
+export interface ProtocolStrings {
   /** 'Raft' */
   readonly name: string;
   /** 'term' */
@@ -175,11 +178,11 @@ export interface Catalogue {
   readonly survives: readonly string[];
   readonly fails: readonly string[];
   readonly rules: { readonly [rule: RuleId]: { readonly title: string; readonly text: string } };
-  readonly laws: {
-    readonly [law: string]: { readonly title: string; readonly text: string; violation(terms: Terms): string };
+  readonly properties: {
+    readonly [property: string]: { readonly title: string; readonly text: string; violation(params: Params): string };
   };
   readonly notes: { readonly [note: string]: Explanation['say'] };
-  readonly lessons: { readonly [lesson: string]: { readonly title: string; readonly watch: string } };
+  readonly scenarios: { readonly [scenarioId: string]: { readonly title: string; readonly watch: string } };
   readonly settings: { readonly [key: string]: { readonly title: string; readonly text: string } };
   /** What settings may be, and their units. Symbols are the same in every language, and have none. */
   readonly values: { readonly [value: string]: string };
@@ -188,17 +191,17 @@ export interface Catalogue {
 }
 
 /** A timer in words. Of a kind of which there are many, such as `votes:c1.3`, the catalogue knows the kind. */
-export function timerText({ timers }: Pick<Catalogue, 'timers'>, timer: string): string {
+export function timerText({ timers }: Pick<ProtocolStrings, 'timers'>, timer: string): string {
   const colon = timer.indexOf(':');
   const kind = colon < 0 ? undefined : timers[timer.slice(0, colon)];
   return timers[timer] ?? (kind === undefined ? timer : `${kind} ${timer.slice(colon + 1)}`);
 }
 
-export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
+export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly protocol: Protocol<S, M, D>;
   /** Looks and words, a language at a time. */
   readonly views: { readonly [language in Language]: View<S, M, D, G> };
-  readonly words: { readonly [language in Language]: Catalogue };
+  readonly strings: { readonly [language in Language]: ProtocolStrings };
   /** Where each note comes from, and the switch that turns its rule off, if there is one. `notable`: the way from landmark to landmark stops at it. */
   readonly notes: {
     readonly [note: string]: {
@@ -210,11 +213,11 @@ export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
     };
   };
   readonly observer: Observer<S, M, D, G>;
-  readonly laws: readonly Law<S, M, D, G>[];
+  readonly properties: readonly Property<S, M, D, G>[];
   readonly rules: readonly Rule[];
   readonly spec: Spec | null;
   readonly commands: CommandLanguage;
-  readonly lessons: readonly Lesson[];
+  readonly scenarios: readonly ScenarioPreset[];
   /** For scenarios with a written guide; fetched when one is opened. */
   readonly guides?: () => Promise<{ readonly [language in Language]: Guides }>;
   /** The words that its headings and labels take for granted; fetched once there is a label to explain. */
@@ -227,7 +230,7 @@ export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
   guarantee(scenario: Scenario): Guarantee | null;
   /** Fetched by random tests: the page does not need it before. */
   readonly randomTests: () => Promise<RandomTests>;
-  readonly search: SearchTerms<S, M, D, G>;
+  readonly search: SearchConfig<S, M, D, G>;
   /** How programs know an epoch that people read otherwise: a ballot's '3.2'. */
   readonly epochKey?: (epoch: number) => string;
   /** For the command line and exports: a node under the names of the paper. */
@@ -235,11 +238,11 @@ export interface Exhibit<S = unknown, M = unknown, D = unknown, G = unknown> {
   /** An operation in an exported history, at its call (`outcome` null) and its return; null: it is left out. Absent: see `Spec`. */
   readonly exported?: (command: Plain, outcome: Outcome | null, result: Plain) => ExportedOperation | null;
   /** Where settings decide which laws, specification and commands a run has. Ask `exhibitFor`. */
-  readonly variant?: (scenario: Scenario) => Exhibit;
+  readonly variant?: (scenario: Scenario) => ProtocolPlugin;
 }
 
 /** The exhibit as a run of this scenario has it. */
-export function exhibitFor(general: Exhibit, scenario: Scenario): Exhibit {
+export function pluginFor(general: ProtocolPlugin, scenario: Scenario): ProtocolPlugin {
   return general.variant?.(scenario) ?? general;
 }
 
@@ -247,21 +250,21 @@ export function exhibitFor(general: Exhibit, scenario: Scenario): Exhibit {
 export type OwnFormat = (scenario: Scenario, beginning: World, moments: Iterable<Moment>) => Iterable<string>;
 
 /** An exhibit by its protocol's name, fetched when it is asked for: the page begins with one and has many. */
-export interface ExhibitSource {
+export interface PluginSource {
   readonly name: string;
   /** In lists it stands under this heading, after those without one. */
   readonly group?: 'locks';
   /** Its saved runs open, but it cannot be chosen. */
   readonly unlisted?: true;
   /** Rejects if its code cannot be fetched; may be asked again. */
-  readonly load: () => Promise<Exhibit>;
+  readonly load: () => Promise<ProtocolPlugin>;
   /** Of the first one: the exhibit that `load` gives, there at once, and until then without the explanations of its notes. */
-  readonly early?: Exhibit;
+  readonly early?: ProtocolPlugin;
   /** Beside the formats that every run has. */
   readonly formats?: { readonly [name: string]: () => Promise<OwnFormat> };
 }
 
 /** The one place where a protocol's types are forgotten. */
-export function exhibit<S, M, D, G>(parts: Exhibit<S, M, D, G>): Exhibit {
-  return parts as unknown as Exhibit;
+export function definePlugin<S, M, D, G>(parts: ProtocolPlugin<S, M, D, G>): ProtocolPlugin {
+  return parts as unknown as ProtocolPlugin;
 }

@@ -59,15 +59,15 @@ export type Effect<M, D> =
   /** For observers: read by laws and views, never by nodes. */
   | { readonly type: 'fact'; readonly fact: Fact }
   /** Why: the rule that fired or refused, with its terms. The words for it stand in the exhibit's catalogue. */
-  | { readonly type: 'note'; readonly note: string; readonly with: Terms };
+  | { readonly type: 'note'; readonly note: string; readonly with: Params };
 
-export type Terms = { readonly [name: string]: Plain };
+export type Params = { readonly [name: string]: Plain };
 
 /** Claims that all protocols share come first, so that one check serves them all. */
 export type Fact =
   | { readonly type: 'leads'; readonly epoch: number }
   | { readonly type: 'decides'; readonly slot: number; readonly value: Plain; readonly epoch: number }
-  | { readonly type: 'claims'; readonly claim: string; readonly with: Terms };
+  | { readonly type: 'claims'; readonly claim: string; readonly with: Params };
 
 export type Step<S, M, D> = readonly [state: S, effects: readonly Effect<M, D>[]];
 
@@ -223,8 +223,8 @@ export class Turn<S extends object, M, D> {
   fact(fact: Fact): void {
     this.effects.push({ type: 'fact', fact });
   }
-  note(note: string, terms: Terms = {}): void {
-    this.effects.push({ type: 'note', note, with: terms });
+  note(note: string, params: Params = {}): void {
+    this.effects.push({ type: 'note', note, with: params });
   }
 
   /** The effects as a list of exactly their number: one that grew keeps room for more, in every moment there is. */

@@ -65,7 +65,7 @@ export function startingBounds({ bounds, scenario: { off } }: Setup): Bounds {
 }
 
 /** Names of fields mean fields anywhere in states, disks, messages and observations. */
-export interface SearchTerms<S = unknown, M = unknown, D = unknown, G = unknown> {
+export interface SearchConfig<S = unknown, M = unknown, D = unknown, G = unknown> {
   /** Settings that deserve a search of their own, too. `variant` is the place of one of them; without it the exhibit's usual ones. */
   readonly variants?: readonly Scenario['config'][];
   /** The smallest cluster in which the lack of these rules can be seen, or, if none is off, all of them at work. */

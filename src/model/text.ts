@@ -8,8 +8,8 @@ import type { Millis } from './protocol.ts';
 import { sentence, TextError } from './sentence.ts';
 import { millisIn } from './time-text.ts';
 import type { Planned } from './trace.ts';
-import type { TextWords } from './strings/types.ts';
-import { modelWords } from './strings/strings.ts';
+import type { TextStrings } from './strings/types.ts';
+import { modelStrings } from './strings/strings.ts';
 import type { LinkId } from './ids.ts';
 
 export function print(choice: Choice): string {
@@ -97,7 +97,7 @@ export function parsePlan(text: string): readonly Planned[] {
     } catch (error) {
       if (!(error instanceof TextError)) throw error;
       const { said } = error;
-      throw wrong((words, language) => words.line(index + 1, said[language]));
+      throw wrong((strings, language) => strings.line(index + 1, said[language]));
     }
   });
   return plan.sort(([a], [b]) => a - b);
@@ -116,8 +116,8 @@ export function printPlan(plan: readonly Planned[]): string {
   return plan.map(([at, choice]) => `${at}ms ${print(choice)}`).join('\n');
 }
 
-function wrong(say: (words: TextWords, language: Language) => string): TextError {
-  return new TextError(sentence((language) => say(modelWords[language].text, language)));
+function wrong(say: (strings: TextStrings, language: Language) => string): TextError {
+  return new TextError(sentence((language) => say(modelStrings[language].text, language)));
 }
 
 type Read = (words: readonly string[], line: string) => Choice;
@@ -189,7 +189,7 @@ function partition(text: string): Choice {
       .filter((id) => id !== ''),
   );
   if (groups.length < 2 || groups.some((group) => group.length === 0)) {
-    throw wrong((words) => words.oneGroup);
+    throw wrong((strings) => strings.oneGroup);
   }
   return { type: 'partition', groups: groups.map((group) => group.map(node)) };
 }
@@ -232,7 +232,7 @@ function whole(word: string): number {
   return Number(word);
 }
 
-function name(word: string | undefined, what: keyof TextWords['missing']): string {
+function name(word: string | undefined, what: keyof TextStrings['missing']): string {
   if (word === undefined || word === '') throw wrong((text) => text.missing[what]);
   return word;
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { VECTORS_ABSENT, vectors } from '#testing/vectors.ts';
 import { built } from './build.ts';
 import { betaAtMost, expectedShares, modMoved, ringCv, shareForm } from './closed-forms.ts';
@@ -168,8 +168,8 @@ describe('closed forms', () => {
 
   /** The largest distance between what was counted and what was expected (Kolmogorov & Smirnov). */
   function distance(scheme: typeof ring, points: number, count: number, keyCount: number): number {
-    const dice = new Dice(11);
-    const keys = Array.from({ length: keyCount }, () => `k${dice.below(2 ** 31)}`);
+    const rng = new Rng(11);
+    const keys = Array.from({ length: keyCount }, () => `k${rng.below(2 ** 31)}`);
     const placement = built(
       scheme,
       Array.from({ length: count }, (_, i) => member(`n${i}`)),

@@ -3,7 +3,7 @@
  * for some members gives a `Placement`, a pure function of keys. What a picture, a measure or a node of the lab wants to
  * know, it asks here, so that all of them speak of the same object. Read this file first.
  */
-import type { Plain, Setting, Terms } from '#model/protocol.ts';
+import type { Plain, Setting, Params } from '#model/protocol.ts';
 
 /** One that keeps keys: a server, a shard's group, a bucket. */
 export interface Member {
@@ -42,7 +42,7 @@ export type Figure =
 /** One step of a lookup, in the order in which it is made; words stand in the catalogue under its name. */
 export interface LookupStep {
   readonly step: string;
-  readonly with: Terms;
+  readonly with: Params;
   /** Where in the figure it looks: a share of a turn, the number of a slot or a range, or a member; null: nowhere. */
   readonly at: number | null;
 }
@@ -96,11 +96,11 @@ export interface Scheme {
 /** What is wrong with members, settings or keys: an id of the catalogue and its terms. */
 export class PlacementError extends Error {
   readonly id: string;
-  readonly terms: Terms;
-  constructor(id: string, terms: Terms = {}) {
+  readonly params: Params;
+  constructor(id: string, params: Params = {}) {
     super(id);
     this.name = 'PlacementError';
     this.id = id;
-    this.terms = terms;
+    this.params = params;
   }
 }

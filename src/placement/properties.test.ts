@@ -1,7 +1,7 @@
 /** What each scheme promises when members come and go, and what all of them promise of a lookup. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { sweep } from '#testing/sweep.ts';
 import { built } from './build.ts';
 import { modMoved } from './closed-forms.ts';
@@ -16,8 +16,8 @@ import { SCHEMES } from './schemes/schemes.ts';
 const nodes = (count: number): readonly Member[] => Array.from({ length: count }, (_, i) => member(`node-${i}`));
 /** Of a fixed seed, without order. */
 const STREWN = (() => {
-  const dice = new Dice(5);
-  return Array.from({ length: 20_000 }, () => `k${dice.below(2 ** 31)}`);
+  const rng = new Rng(5);
+  return Array.from({ length: 20_000 }, () => `k${rng.below(2 ** 31)}`);
 })();
 
 function moved(

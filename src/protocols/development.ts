@@ -1,6 +1,6 @@
 /** Exhibits that are in the page during development only. */
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 
-export const development: readonly ExhibitSource[] = [
+export const development: readonly PluginSource[] = [
   { name: 'skeleton', load: async () => (await import('./skeleton/index.ts')).default },
 ];

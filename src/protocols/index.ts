@@ -2,10 +2,10 @@
  * Every exhibit of the lab by its protocol's name. The page begins with the first and fetches another when it is asked
  * for. A new protocol is one more line here.
  */
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import { earlyRaft } from './raft/early.ts';
 
-const protocols: readonly ExhibitSource[] = [
+const protocols: readonly PluginSource[] = [
   {
     name: 'raft',
     early: earlyRaft,
@@ -21,7 +21,7 @@ const protocols: readonly ExhibitSource[] = [
   { name: 'sharded', load: async () => (await import('./sharded/index.ts')).default },
 ];
 
-const lockServices: readonly ExhibitSource[] = [
+const lockServices: readonly PluginSource[] = [
   { name: 'zookeeper-lock', load: async () => (await import('./zookeeper-lock/index.ts')).default },
   { name: 'etcd-lock', load: async () => (await import('./etcd-lock/index.ts')).default },
   { name: 'consul-lock', load: async () => (await import('./consul-lock/index.ts')).default },
@@ -31,13 +31,13 @@ const lockServices: readonly ExhibitSource[] = [
   { name: 'row-lock', load: async () => (await import('./row-lock/index.ts')).default },
 ];
 
-export const exhibits: readonly ExhibitSource[] = [
+export const plugins: readonly PluginSource[] = [
   ...protocols,
   ...lockServices.map((source) => ({ ...source, group: 'locks' as const })),
 ];
 
 /** Users' own programs (`lab attach`). Whoever opens links and files adds it to the exhibits. */
-export const attachedSource: ExhibitSource = {
+export const attachedSource: PluginSource = {
   name: 'attached',
   unlisted: true,
   load: async () => (await import('./attached/index.ts')).default,

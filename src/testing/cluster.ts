@@ -8,7 +8,7 @@ import { apply } from '#kernel/kernel.ts';
 import { refusal } from '#kernel/permits.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Effect, NodeId, Plain, Protocol, Terms } from '#model/protocol.ts';
+import type { Effect, NodeId, Plain, Protocol, Params } from '#model/protocol.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { parse, parseMillis } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
@@ -27,7 +27,7 @@ export function cluster<S, M, D>(protocol: Protocol<S, M, D>, looks: ClusterText
   return (line) => it.answer(line);
 }
 
-type Words = readonly string[];
+type Strings = readonly string[];
 
 class Cluster<S, M, D> {
   private readonly protocol: Protocol<S, M, D>;
@@ -97,7 +97,7 @@ class Cluster<S, M, D> {
   }
 
   /** Every node starts: servers are called n…, clients otherwise. */
-  private begin(nodes: Words): string {
+  private begin(nodes: Strings): string {
     const servers = nodes.filter((id) => id.startsWith('n'));
     this.be({ servers, clients: nodes.filter((id) => !servers.includes(id)) });
     this.world = initialWorld(this.protocol, this.scenario);
@@ -170,13 +170,13 @@ class Cluster<S, M, D> {
     return joined(lines);
   }
 
-  private state(ids: Words): string {
+  private state(ids: Strings): string {
     const nodes = Object.entries(this.world.nodes).filter(([id]) => ids.length === 0 || ids.includes(id));
     return nodes.map(([id, record]) => `${id} ${this.looks.node(record)}`).join('\n');
   }
 }
 
-function joined(answers: Words): string {
+function joined(answers: Strings): string {
   return answers.filter((answer) => answer !== '').join('\n');
 }
 
@@ -200,14 +200,14 @@ function effectLine<S, M, D>(node: NodeId, effect: Effect<M, D>, looks: ClusterT
     case 'reply':
       return `${node} ends ${effect.op} ${effect.outcome} ${JSON.stringify(effect.result)}`;
     case 'note':
-      return `${node} * ${effect.note}${termsLine(effect.with)}`;
+      return `${node} * ${effect.note}${paramsLine(effect.with)}`;
     case 'fact':
-      return `${node} ! ${effect.fact.type === 'claims' ? `${effect.fact.claim}${termsLine(effect.fact.with)}` : effect.fact.type === 'leads' ? `leads ${effect.fact.epoch}` : `decides ${effect.fact.slot} ${JSON.stringify(effect.fact.value)} of ${effect.fact.epoch}`}`;
+      return `${node} ! ${effect.fact.type === 'claims' ? `${effect.fact.claim}${paramsLine(effect.fact.with)}` : effect.fact.type === 'leads' ? `leads ${effect.fact.epoch}` : `decides ${effect.fact.slot} ${JSON.stringify(effect.fact.value)} of ${effect.fact.epoch}`}`;
   }
 }
 
-function termsLine(terms: Terms): string {
-  return Object.entries(terms)
+function paramsLine(params: Params): string {
+  return Object.entries(params)
     .map(
       ([name, value]) =>
         ` ${name}=${typeof value === 'string' && !value.includes(' ') ? value : JSON.stringify(value)}`,

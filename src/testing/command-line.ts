@@ -3,7 +3,7 @@ import type { Environment as Context } from '#cli/command.ts';
 import { lab } from '#cli/lab.ts';
 
 interface Surroundings {
-  readonly exhibits?: Context['exhibits'];
+  readonly plugins?: Context['plugins'];
   /** By path; what is saved goes here. */
   readonly files?: { [path: string]: string };
   /** Nothing can be printed, as on a full disk. */
@@ -13,11 +13,11 @@ interface Surroundings {
 /** `line`: what follows `lab`; words with blanks in double quotes. */
 export async function commandLine(
   line: string,
-  { exhibits = [], files = {}, full = false }: Surroundings = {},
+  { plugins = [], files = {}, full = false }: Surroundings = {},
 ): Promise<{ readonly code: number; readonly out: string; readonly err: string }> {
   const [out, err]: [string[], string[]] = [[], []];
   const code = await lab(splitArguments(line), {
-    exhibits,
+    plugins,
     write(text) {
       if (full) throw new Error('no space left on device');
       out.push(text);

@@ -1,12 +1,18 @@
 /** Gossip as an exhibit: settings, a rule, a law that can be broken by hand, words. For tests of what shows, shares and exports. */
-import { exhibit, type Catalogue, type Exhibit, type ExhibitSource, type RandomTests } from '#model/plugin.ts';
+import {
+  definePlugin,
+  type ProtocolStrings,
+  type ProtocolPlugin,
+  type PluginSource,
+  type RandomTests,
+} from '#model/plugin.ts';
 import { inEachLanguage } from '#model/language.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { View } from '#model/view.ts';
 import { setupOf } from '#protocols/kit/verify/search.ts';
 import { gossip, gossipScenario, type Disk, type Gossip, type GossipState } from './gossip.ts';
 
-const words: Catalogue = {
+const strings: ProtocolStrings = {
   name: 'Gossip',
   epoch: 'boot',
   epochText: String,
@@ -14,7 +20,7 @@ const words: Catalogue = {
   fails: [],
   promise: 'nothing',
   rules: { listen: { title: 'Listen', text: 'A node hears what it is told.' } },
-  laws: {
+  properties: {
     'Short Lists': {
       title: 'Short lists',
       text: 'Nobody says a list.',
@@ -25,7 +31,7 @@ const words: Catalogue = {
     kept: ({ count }, node) => ({ title: 'Kept', text: `${node} kept ${String(count)} new lines.` }),
     old: ({ from }, node) => ({ title: 'Old news', text: `${node} heard nothing new from ${String(from)}.` }),
   },
-  lessons: { quiet: { title: 'Quiet', watch: 'nobody is told anything' } },
+  scenarios: { quiet: { title: 'Quiet', watch: 'nobody is told anything' } },
   settings: {
     pace: { title: 'Pace', text: 'How fast.' },
     loud: { title: 'Loud', text: 'How loud.' },
@@ -56,7 +62,7 @@ export const gossipTests: RandomTests = (seed, off) => ({
   tears: 0,
 });
 
-export const gossipExhibit: Exhibit = exhibit<GossipState, Gossip, Disk, null>({
+export const gossipPlugin: ProtocolPlugin = definePlugin<GossipState, Gossip, Disk, null>({
   protocol: {
     ...gossip,
     settings: [
@@ -72,10 +78,10 @@ export const gossipExhibit: Exhibit = exhibit<GossipState, Gossip, Disk, null>({
     },
   },
   views: inEachLanguage(() => view),
-  words: inEachLanguage(() => words),
+  strings: inEachLanguage(() => strings),
   notes: { kept: { source: 'here', rule: 'listen' }, old: { source: 'here', rule: null } },
   observer: { initial: () => null, observe: (observed) => observed },
-  laws: [
+  properties: [
     {
       name: 'Short Lists',
       kind: 'always',
@@ -101,11 +107,11 @@ export const gossipExhibit: Exhibit = exhibit<GossipState, Gossip, Disk, null>({
     print: (command) => (typeof command === 'string' ? command : JSON.stringify(command)),
     examples: ['hello'],
   },
-  lessons: [
+  scenarios: [
     {
       id: 'quiet',
       until: 500,
-      breaks: null,
+      violates: null,
       scenario: {
         protocol: 'gossip',
         servers: ['n1', 'n2'],
@@ -136,7 +142,7 @@ export const gossipExhibit: Exhibit = exhibit<GossipState, Gossip, Disk, null>({
   report: ({ state }) => ({ lines: state === null ? null : state.lines.length }),
 });
 
-export const gossipSource: ExhibitSource = { name: 'gossip', load: async () => gossipExhibit };
+export const gossipSource: PluginSource = { name: 'gossip', load: async () => gossipPlugin };
 
 function isList(value: Plain): boolean {
   return typeof value === 'object';

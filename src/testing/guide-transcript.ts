@@ -3,7 +3,7 @@ import type { Forecast } from '#app/guide/look-ahead.ts';
 import { withNames } from '#app/guide/names.ts';
 import { stopsAhead, advance, namedStops, STOP_TIMEOUT, solveTask, withoutPlan } from '#app/guide/solved.ts';
 import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Guide, Stop, Task } from '#model/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 
@@ -18,13 +18,13 @@ export interface GuideTranscript {
 }
 
 export function transcribe(
-  exhibit: Exhibit,
-  lesson: Pick<Lesson, 'scenario' | 'until'>,
+  plugin: ProtocolPlugin,
+  preset: Pick<ScenarioPreset, 'scenario' | 'until'>,
   guide: Guide,
 ): GuideTranscript {
   const [lines, faults]: [string[], string[]] = [[], []];
-  let branch = firstBranch(exhibit, lesson.scenario);
-  const { arrivals, answer } = stopsAhead(branch, guide.stops, lesson.until + STOP_TIMEOUT, guide.question);
+  let branch = firstBranch(plugin, preset.scenario);
+  const { arrivals, answer } = stopsAhead(branch, guide.stops, preset.until + STOP_TIMEOUT, guide.question);
   if (guide.question !== undefined) {
     const { ask, options } = guide.question;
     const right = answer === null ? undefined : options[answer.option];
@@ -37,7 +37,7 @@ export function transcribe(
     branch = withoutPlan(branch);
     lines.push(`task: ${withNames(task.ask, end(branch), {})} [${task.solution}]`);
     if (comes(branch, task, null, IDLE)) faults.push(`comes of doing nothing: ${task.ask}`);
-    const { done, on } = solveTask(exhibit, lesson.scenario, branch, task.solution);
+    const { done, on } = solveTask(plugin, preset.scenario, branch, task.solution);
     const stops = namedStops(task, on);
     const { now } = done.moments.at(-1)!.world;
     branch = said(done, stops, stopsAhead(done, stops, now + STOP_TIMEOUT).arrivals, on, lines, faults);

@@ -1,12 +1,12 @@
 /** A lab without a page, whose nodes live in place. */
 import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 
-export async function idleLab(exhibit: Exhibit, scenario: Scenario, time: Millis = 0): Promise<Lab> {
-  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), exhibit, scenario, {});
+export async function idleLab(plugin: ProtocolPlugin, scenario: Scenario, time: Millis = 0): Promise<Lab> {
+  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), plugin, scenario, {});
   await goTo(lab, time);
   return lab;
 }

@@ -1,34 +1,34 @@
 /** What is asked of every lock service: its scenarios end as they say, its rules are caught, its laws hold under random faults. */
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Moment } from '#model/world.ts';
 import type { LockObserved } from '#protocols/locks/verify/observed.ts';
 import { expect, test } from 'vitest';
-import { answersTo, expectVerdict, replayLesson, type LessonRun } from './scenario-run.ts';
+import { answersTo, expectVerdict, replayScenario, type ScenarioRun } from './scenario-run.ts';
 import { sweep } from './sweep.ts';
 
-export type LockRun<O = unknown> = LessonRun<LockObserved<O>>;
+export type LockRun<O = unknown> = ScenarioRun<LockObserved<O>>;
 
 const NONSENSE = /undefined|NaN|\[object|Infinity/;
 
-export function testLockService(exhibit: Exhibit): void {
-  const { lessons, rules } = exhibit;
-  const run = (id: string, changes = {}): LockRun => replayLesson(exhibit, id, changes);
+export function testLockService(plugin: ProtocolPlugin): void {
+  const { scenarios, rules } = plugin;
+  const run = (id: string, changes = {}): LockRun => replayScenario(plugin, id, changes);
 
-  sweep(lessons.map(({ id }) => id))('%s ends as it says, and with all rules on breaks nothing', (id) => {
-    const { off } = lessons.find((lesson) => lesson.id === id)!.scenario;
+  sweep(scenarios.map(({ id }) => id))('%s ends as it says, and with all rules on breaks nothing', (id) => {
+    const { off } = scenarios.find((preset) => preset.id === id)!.scenario;
     const played = run(id);
-    expectVerdict(exhibit, id, played);
+    expectVerdict(plugin, id, played);
     expect(Object.values(played.world.nodes).flatMap(({ error }) => error ?? [])).toEqual([]);
-    if (off.length > 0) expect(run(id, { off: [] }).broken).toEqual([]);
+    if (off.length > 0) expect(run(id, { off: [] }).violated).toEqual([]);
   });
 
   test('the second client reads what the first has written', () => {
     const played = run('two-clients');
-    expect([answersTo(exhibit, played, 'c1'), answersTo(exhibit, played, 'c2')]).toEqual([
+    expect([answersTo(plugin, played, 'c1'), answersTo(plugin, played, 'c2')]).toEqual([
       ['cycle x → null'],
       ['cycle x → c1.1'],
     ]);
@@ -43,43 +43,43 @@ export function testLockService(exhibit: Exhibit): void {
   });
 
   test('the lock of a crashed holder is handed on', () => {
-    expect(answersTo(exhibit, run('holder-crashes'), 'c2')).toEqual(['cycle x → null']);
+    expect(answersTo(plugin, run('holder-crashes'), 'c2')).toEqual(['cycle x → null']);
   });
 
   test('a scenario without a rule breaks a law that guards it', () => {
-    const unguarded = lessons.filter(
-      ({ scenario: { off }, breaks }) =>
-        breaks !== null && !rules.some(({ id, guards }) => off.includes(id) && guards.includes(breaks)),
+    const unguarded = scenarios.filter(
+      ({ scenario: { off }, violates }) =>
+        violates !== null && !rules.some(({ id, guards }) => off.includes(id) && guards.includes(violates)),
     );
     expect(unguarded.map(({ id }) => id)).toEqual([]);
   });
 
   test('no law breaks in the first random tests, and locks change hands', { tags: 'slow' }, async () => {
-    const fuzzer = new Fuzzer(exhibit, await exhibit.randomTests(), { off: [], from: 1, step: 1 });
+    const fuzzer = new Fuzzer(plugin, await plugin.randomTests(), { off: [], from: 1, step: 1 });
     fuzzer.last = 5;
     expect(fuzzer.advance(Infinity)?.verdict).toBeUndefined();
     expect([...fuzzer.fired]).toEqual(expect.arrayContaining(['HandedOver', 'NoLostUpdate', 'BeliefInside']));
   });
 
   test('all that a random test brings has words and a picture', { tags: 'slow' }, async () => {
-    const randomTests = await exhibit.randomTests();
+    const randomTests = await plugin.randomTests();
     for (const seed of [1, 2, 5]) {
       const randomTest = randomTests(seed, []);
-      let judged = initialJudgement(exhibit, randomTest.scenario);
+      let checkState = initialCheckState(plugin, randomTest.scenario);
       let before: Moment | null = null;
-      for (const moment of play(exhibit.protocol, randomTest.scenario, withTornSteps(randomTest), 1_200)) {
-        if (before !== null) judged = judgeMoment(exhibit, judged, moment, before.world);
-        expect(JSON.stringify(shownAt(exhibit, moment, judged.observed))).not.toMatch(NONSENSE);
+      for (const moment of play(plugin.protocol, randomTest.scenario, withTornSteps(randomTest), 1_200)) {
+        if (before !== null) checkState = checkMoment(plugin, checkState, moment, before.world);
+        expect(JSON.stringify(shownAt(plugin, moment, checkState.observed))).not.toMatch(NONSENSE);
         before = moment;
       }
     }
   });
 }
 
-function shownAt({ views: { en: view }, words: { en: words } }: Exhibit, moment: Moment, observed: unknown) {
+function shownAt({ views: { en: view }, strings: { en: strings } }: ProtocolPlugin, moment: Moment, observed: unknown) {
   const { node, effects, world } = moment;
   const said = effects.map((effect) => {
-    if (effect.type === 'note') return words.notes[effect.note]!(effect.with, node!);
+    if (effect.type === 'note') return strings.notes[effect.note]!(effect.with, node!);
     return effect.type === 'send' ? view.message(effect.message) : null;
   });
   const panels = world.seq % 25 === 0 ? view.panels(moment, observed) : [];

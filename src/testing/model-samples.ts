@@ -1,26 +1,26 @@
 /** For each model of histories: what clients ask, an object that keeps to it, and one that does not. */
-import type { Dice } from '#base/rng.ts';
+import type { Rng } from '#base/rng.ts';
 import type { RequestedOperation, Respond } from '#checks/linearizability/simulated.ts';
 import type { Plain } from '#model/protocol.ts';
 
 /** An object of which a model is the meaning, made anew without the model; and one that does not keep to it. */
 interface Sample {
-  readonly wish: (dice: Dice, operation: number) => RequestedOperation;
+  readonly request: (rng: Rng, operation: number) => RequestedOperation;
   readonly object: () => Respond;
   readonly broken: () => Respond;
 }
 
-const registerWish = (dice: Dice): RequestedOperation =>
-  dice.pick([
+const registerRequest = (rng: Rng): RequestedOperation =>
+  rng.pick([
     { f: 'read', asked: null },
-    { f: 'write', asked: dice.below(4) },
+    { f: 'write', asked: rng.below(4) },
   ]);
-const casWish = (dice: Dice): RequestedOperation =>
-  dice.once(2)
-    ? { f: 'cas', asked: [dice.below(3), dice.below(3)] }
-    : dice.once(2)
+const casRequest = (rng: Rng): RequestedOperation =>
+  rng.once(2)
+    ? { f: 'cas', asked: [rng.below(3), rng.below(3)] }
+    : rng.once(2)
       ? { f: 'read', asked: null }
-      : { f: 'write', asked: dice.below(3) };
+      : { f: 'write', asked: rng.below(3) };
 
 /** `careless`: a compare-and-set does not compare. */
 function registerObject(careless: boolean): Respond {
@@ -139,16 +139,20 @@ function listObject(forgetful: boolean): Respond {
   };
 }
 
-const queueWish = (dice: Dice, operation: number): RequestedOperation =>
-  dice.once(2) ? { f: 'enqueue', asked: operation } : { f: 'dequeue', asked: null };
+const queueRequest = (rng: Rng, operation: number): RequestedOperation =>
+  rng.once(2) ? { f: 'enqueue', asked: operation } : { f: 'dequeue', asked: null };
 
 export const SAMPLES: { readonly [model: string]: Sample } = {
-  register: { wish: registerWish, object: () => registerObject(false), broken: () => registerObject(true) },
-  'cas-register': { wish: casWish, object: () => registerObject(false), broken: () => registerObject(true) },
-  'cas-register-strict': { wish: casWish, object: () => registerObject(false), broken: () => registerObject(true) },
+  register: { request: registerRequest, object: () => registerObject(false), broken: () => registerObject(true) },
+  'cas-register': { request: casRequest, object: () => registerObject(false), broken: () => registerObject(true) },
+  'cas-register-strict': {
+    request: casRequest,
+    object: () => registerObject(false),
+    broken: () => registerObject(true),
+  },
   'key-value': {
-    wish: (dice, operation) => ({
-      ...dice.pick<RequestedOperation>([
+    request: (rng, operation) => ({
+      ...rng.pick<RequestedOperation>([
         { f: 'get', asked: null },
         { f: 'get', asked: null },
         { f: 'put', asked: 'p' },
@@ -156,27 +160,27 @@ export const SAMPLES: { readonly [model: string]: Sample } = {
         { f: 'delete', asked: null },
         { f: 'cas', asked: ['p', 'q'] },
       ]),
-      key: dice.pick(['x', 'y']),
+      key: rng.pick(['x', 'y']),
     }),
     object: () => storeObject(false),
     broken: () => storeObject(true),
   },
   mutex: {
-    wish: (dice) => ({ f: dice.pick(['acquire', 'release']), asked: null }),
+    request: (rng) => ({ f: rng.pick(['acquire', 'release']), asked: null }),
     object: () => lockObject(false),
     broken: () => lockObject(true),
   },
   'multi-register': {
-    wish: (dice) => ({
+    request: (rng) => ({
       f: 'txn',
-      asked: dice.once(2)
+      asked: rng.once(2)
         ? [
             ['read', 'x', null],
             ['read', 'y', null],
           ]
         : [
-            ['write', 'x', dice.below(3)],
-            ['write', 'y', dice.below(3)],
+            ['write', 'x', rng.below(3)],
+            ['write', 'y', rng.below(3)],
             ['read', 'x', null],
           ],
     }),
@@ -184,23 +188,23 @@ export const SAMPLES: { readonly [model: string]: Sample } = {
     broken: () => registersObject(true),
   },
   set: {
-    wish: (dice) => (dice.once(2) ? { f: 'read', asked: null } : { f: 'add', asked: dice.below(5) }),
+    request: (rng) => (rng.once(2) ? { f: 'read', asked: null } : { f: 'add', asked: rng.below(5) }),
     object: () => setObject(false),
     broken: () => setObject(true),
   },
   'fifo-queue': {
-    wish: queueWish,
+    request: queueRequest,
     object: () => queueObject(() => 0),
     broken: () => queueObject((length) => length - 1),
   },
   'unordered-queue': {
-    wish: queueWish,
+    request: queueRequest,
     object: () => queueObject((length) => length - 1),
     broken: () => queueObject(() => 0, true),
   },
   'transactional-store': {
-    wish: (dice) =>
-      dice.pick<RequestedOperation>([
+    request: (rng) =>
+      rng.pick<RequestedOperation>([
         {
           f: 'txn',
           asked: [
@@ -211,8 +215,8 @@ export const SAMPLES: { readonly [model: string]: Sample } = {
         {
           f: 'txn',
           asked: [
-            ['w', 'x', dice.below(3)],
-            ['w', 'y', dice.below(3)],
+            ['w', 'x', rng.below(3)],
+            ['w', 'y', rng.below(3)],
           ],
         },
         {
@@ -227,12 +231,12 @@ export const SAMPLES: { readonly [model: string]: Sample } = {
     broken: () => transactionsObject(true),
   },
   consensus: {
-    wish: (dice, operation) => (dice.once(3) ? { f: 'read', asked: null } : { f: 'propose', asked: operation }),
+    request: (rng, operation) => (rng.once(3) ? { f: 'read', asked: null } : { f: 'propose', asked: operation }),
     object: () => decisionObject(false),
     broken: () => decisionObject(true),
   },
   'get-and-append': {
-    wish: (_dice, operation) => ({ f: 'get-and-append', asked: operation }),
+    request: (_rng, operation) => ({ f: 'get-and-append', asked: operation }),
     object: () => listObject(false),
     broken: () => listObject(true),
   },

@@ -21,9 +21,9 @@ export class PageTexts {
     const { prototype } = CanvasRenderingContext2D;
     const fillText = Reflect.get(prototype, 'fillText');
     const see = (text: string): void => this.see(text, 'canvas');
-    prototype.fillText = function (this: CanvasRenderingContext2D, ...terms: Parameters<typeof fillText>) {
-      see(terms[0]);
-      fillText.apply(this, terms);
+    prototype.fillText = function (this: CanvasRenderingContext2D, ...params: Parameters<typeof fillText>) {
+      see(params[0]);
+      fillText.apply(this, params);
     };
   }
 

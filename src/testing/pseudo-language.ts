@@ -8,13 +8,13 @@ import { LANGUAGES, type Language } from '#model/language.ts';
 /** As Android calls English with marks. */
 export const MARKED = 'en-XA' as Language;
 
-const catalogues = import.meta.glob<{ readonly [name: string]: unknown }>(
+const translations = import.meta.glob<{ readonly [name: string]: unknown }>(
   ['/src/**/strings/{strings,errors,notes,group}.ts', '!/src/cli/**'],
   { eager: true },
 );
 
 /** The guides that lock services share are made for each of them. */
-type Written = Guides | ((...terms: readonly unknown[]) => Guides);
+type Written = Guides | ((...params: readonly unknown[]) => Guides);
 
 const guides = import.meta.glob<{ readonly [name: string]: { readonly en: Written } }>('/src/**/strings/guides.ts', {
   eager: true,
@@ -24,7 +24,7 @@ const guides = import.meta.glob<{ readonly [name: string]: { readonly en: Writte
 export const textsGiven = new Set<string>();
 
 (LANGUAGES as unknown as Language[]).push(MARKED);
-for (const module of Object.values(catalogues)) {
+for (const module of Object.values(translations)) {
   for (const list of Object.values(module)) {
     if (typeof list === 'object' && list !== null && 'en' in list) Object.assign(list, { [MARKED]: marked(list.en) });
   }
@@ -36,7 +36,7 @@ for (const module of Object.values(guides)) {
 }
 
 function markedGuides(written: Written): Written {
-  if (typeof written === 'function') return (...terms) => markedGuides(written(...terms)) as Guides;
+  if (typeof written === 'function') return (...params) => markedGuides(written(...params)) as Guides;
   return withTexts(written, (text) => marked(text) as string);
 }
 
@@ -44,9 +44,9 @@ function markedGuides(written: Written): Written {
 function marked(said: unknown): unknown {
   if (typeof said === 'string') return /\p{L}/u.test(said) ? `⟦${said}⟧` : said;
   if (typeof said === 'function')
-    return (...terms: readonly unknown[]) => {
-      for (const term of terms.flat()) if (typeof term === 'string') textsGiven.add(term);
-      return marked(Reflect.apply(said, null, terms));
+    return (...params: readonly unknown[]) => {
+      for (const term of params.flat()) if (typeof term === 'string') textsGiven.add(term);
+      return marked(Reflect.apply(said, null, params));
     };
   if (typeof said !== 'object' || said === null) return said;
   if (Array.isArray(said)) return said.map(marked);

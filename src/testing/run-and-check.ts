@@ -1,38 +1,38 @@
 /** A judge that follows a run to the first broken law. */
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 
-export interface Judgement extends Judged {
+export interface CheckResult extends CheckState {
   readonly world: World;
   readonly moments: number;
   /** The moment that broke the first law, if one did. */
-  readonly broke: Moment | null;
+  readonly violatedAt: Moment | null;
 }
 
 /** Plays and judges until a law breaks, nothing can happen any more, or the limits are reached. */
-export function judge(
-  exhibit: Exhibit,
+export function runAndCheck(
+  plugin: ProtocolPlugin,
   scenario: Scenario,
   until: Millis,
   scheduler: Scheduler = clockScheduler(scenario),
-  stop: (judged: Judged) => boolean = (now) => now.broken.length > 0,
-): Judgement {
-  let verdict = initialJudgement(exhibit, scenario);
+  stop: (checkState: CheckState) => boolean = (now) => now.violated.length > 0,
+): CheckResult {
+  let verdict = initialCheckState(plugin, scenario);
   let was: World | null = null;
   let moments = 0;
-  for (const moment of play(exhibit.protocol, scenario, scheduler, LIMIT)) {
+  for (const moment of play(plugin.protocol, scenario, scheduler, LIMIT)) {
     if (moment.world.now > until) break;
-    if (was !== null) verdict = judgeMoment(exhibit, verdict, moment, was);
+    if (was !== null) verdict = checkMoment(plugin, verdict, moment, was);
     was = moment.world;
     moments += 1;
-    if (stop(verdict)) return { ...verdict, world: was, moments, broke: moment };
+    if (stop(verdict)) return { ...verdict, world: was, moments, violatedAt: moment };
   }
-  return { ...verdict, world: was!, moments, broke: null };
+  return { ...verdict, world: was!, moments, violatedAt: null };
 }
 
 const LIMIT = 200_000;

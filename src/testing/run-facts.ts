@@ -27,8 +27,8 @@ export class RunFacts {
     return Object.values(this.world.links).some(({ cut }) => cut);
   }
 
-  get broken() {
-    return this.branch.judgements.at(-1)!.broken;
+  get violated() {
+    return this.branch.checkStates.at(-1)!.violated;
   }
 
   get linearizable(): boolean {
@@ -54,11 +54,11 @@ export class RunFacts {
 
   /** An operation that has ended. `began` and `seq` are events. */
   op(name: string) {
-    const { exhibit, histories } = this.branch;
+    const { plugin, histories } = this.branch;
     const { command, invoked, returned } = items(histories.at(-1)!.operations).find(({ op }) => op === name)!;
     return {
       ...returned!,
-      command: exhibit.commands.print(command),
+      command: plugin.commands.print(command),
       began: invoked.seq,
       took: returned!.at - invoked.at,
     };
@@ -71,13 +71,13 @@ export class RunFacts {
   }
 
   sent(type: string, after = 0) {
-    const view = this.branch.exhibit.views.en;
+    const view = this.branch.plugin.views.en;
     return this.effects.flatMap((it) =>
       it.type === 'send' && it.seq > after && view.message(it.message).type === type ? [it] : [],
     );
   }
 
   report(node: NodeId) {
-    return this.branch.exhibit.report(this.world.nodes[node]!, node);
+    return this.branch.plugin.report(this.world.nodes[node]!, node);
   }
 }

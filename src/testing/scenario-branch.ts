@@ -2,16 +2,16 @@
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 
-export function lessonBranch(exhibit: Exhibit, lesson: string, events: number): Branch {
-  const { scenario } = exhibit.lessons.find(({ id }) => id === lesson)!;
-  const branch = firstBranch(exhibit, scenario);
+export function scenarioBranch(plugin: ProtocolPlugin, scenarioId: string, events: number): Branch {
+  const { scenario } = plugin.scenarios.find(({ id }) => id === scenarioId)!;
+  const branch = firstBranch(plugin, scenario);
   while (branch.moments.length <= events) {
     const { world } = branch.moments.at(-1)!;
     const next = clockScheduler(scenario)(world);
     if (next === null) break;
-    extend(branch, apply(exhibit.protocol, scenario, world, next[1], next[0]));
+    extend(branch, apply(plugin.protocol, scenario, world, next[1], next[0]));
   }
   return branch;
 }

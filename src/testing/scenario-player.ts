@@ -2,18 +2,18 @@
  * Reads a lesson aloud in a golden test: `lesson ID`, `until TIME [quietly]`, `laws`, `why`, and what an exhibit has to
  * show at that moment under words of its own. What comes out is what the why card said meanwhile.
  */
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { parseMillis, print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import type { Answer } from './datadriven.ts';
-import { lessonOf } from './scenario-run.ts';
+import { presetOf } from './scenario-run.ts';
 
 /**
  * `quiet`: notes that are left out, because they only report success and would hide the rest. `shows`: further
@@ -25,31 +25,31 @@ export interface PlayerOptions {
 }
 
 /** Answers the lines of a golden file. */
-export function lessonPlayer(exhibit: Exhibit, options: PlayerOptions): Answer {
-  const it = new LessonPlayer(exhibit, options);
+export function scenarioPlayer(plugin: ProtocolPlugin, options: PlayerOptions): Answer {
+  const it = new LessonPlayer(plugin, options);
   return (line) => it.answer(line);
 }
 
 class LessonPlayer {
-  private readonly exhibit: Exhibit;
+  private readonly plugin: ProtocolPlugin;
   private readonly options: PlayerOptions;
   private moments: Iterator<Moment> = [][Symbol.iterator]();
   private next: Moment | null = null;
   private last: Moment | null = null;
-  private judgement: Judged | null = null;
+  private checkState: CheckState | null = null;
   private card = '';
   private off: Scenario['off'] = [];
 
-  constructor(exhibit: Exhibit, options: PlayerOptions) {
-    this.exhibit = exhibit;
+  constructor(plugin: ProtocolPlugin, options: PlayerOptions) {
+    this.plugin = plugin;
     this.options = options;
   }
 
   answer(command: string): string {
     const [verb = '', argument = '', quietly] = command.split(' ');
     const {
-      words: { en },
-    } = this.exhibit;
+      strings: { en },
+    } = this.plugin;
     switch (verb) {
       case 'lesson':
         return this.begin(argument);
@@ -57,8 +57,8 @@ class LessonPlayer {
         return this.until(parseMillis(argument)).slice(0, quietly === undefined ? undefined : 0);
       case 'laws':
         return (
-          (this.judgement?.broken ?? [])
-            .map(({ law, terms }) => `${law}: ${en.laws[law]!.violation(terms)}`)
+          (this.checkState?.violated ?? [])
+            .map(({ property, params }) => `${property}: ${en.properties[property]!.violation(params)}`)
             .join('\n') || 'all laws hold'
         );
       case 'why':
@@ -71,20 +71,20 @@ class LessonPlayer {
               () => `'${verb}' is not lesson, until, laws, why, ${Object.keys(this.options.shows).join(' or ')}`,
             ),
           );
-        return show(this.last!, this.judgement!.observed);
+        return show(this.last!, this.checkState!.observed);
       }
     }
   }
 
   private begin(name: string): string {
-    const { protocol, words } = this.exhibit;
-    const { id, scenario } = lessonOf(this.exhibit, name);
+    const { protocol, strings } = this.plugin;
+    const { id, scenario } = presetOf(this.plugin, name);
     this.moments = play(protocol, scenario, clockScheduler(scenario), 100_000);
     this.next = this.moments.next().value as Moment;
     this.last = null;
     this.off = scenario.off;
-    this.judgement = initialJudgement(this.exhibit, scenario);
-    return words[FIXED_LANGUAGE].lessons[id]!.title;
+    this.checkState = initialCheckState(this.plugin, scenario);
+    return strings[FIXED_LANGUAGE].scenarios[id]!.title;
   }
 
   private until(time: number): string {
@@ -98,10 +98,10 @@ class LessonPlayer {
   }
 
   private see(moment: Moment): readonly string[] {
-    const { notes: about, words } = this.exhibit;
-    const before = this.judgement!;
-    const { broken } =
-      this.last === null ? before : (this.judgement = judgeMoment(this.exhibit, before, moment, this.last.world));
+    const { notes: about, strings } = this.plugin;
+    const before = this.checkState!;
+    const { violated } =
+      this.last === null ? before : (this.checkState = checkMoment(this.plugin, before, moment, this.last.world));
     this.last = moment;
     const {
       choice,
@@ -112,11 +112,15 @@ class LessonPlayer {
     const done = choice !== null && isDeed(choice, now) ? [`${now}ms > ${print(choice)}`] : [];
     const notes = effects.flatMap((effect) => {
       if (effect.type !== 'note' || this.options.quiet.includes(effect.note)) return [];
-      const { title, text, then } = words[FIXED_LANGUAGE].notes[effect.note]!(effect.with, node!, this.off);
+      const { title, text, then } = strings[FIXED_LANGUAGE].notes[effect.note]!(effect.with, node!, this.off);
       this.card = `${title}: ${text}${then === undefined ? '' : ` ${then}`} [${about[effect.note]!.source}]`;
       return [`${now}ms ${title}`];
     });
-    return [...done, ...notes, ...broken.slice(before.broken.length).map(({ law }) => `${now}ms !! ${law}`)];
+    return [
+      ...done,
+      ...notes,
+      ...violated.slice(before.violated.length).map(({ property }) => `${now}ms !! ${property}`),
+    ];
   }
 }
 

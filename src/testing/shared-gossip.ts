@@ -10,22 +10,22 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import { parse } from '#model/text.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { gossipScenario } from './gossip.ts';
-import { gossipExhibit } from './gossip-plugin.ts';
+import { gossipPlugin } from './gossip-plugin.ts';
 
-const { protocol } = gossipExhibit;
+const { protocol } = gossipPlugin;
 export const CONFIG = completeSettings(protocol, {});
 
 /** A run of gossip with a hand in it: each index says when the hand acts next and what it does. */
-export function runByHand(
-  dice: readonly number[],
+export function runManually(
+  rng: readonly number[],
   length: number,
   scenario = { ...gossipScenario, config: CONFIG },
 ): Trace {
   const script: Scripted[] = [];
   const scheduler = clockScheduler(scenario);
   let { world } = initialMoment(initialWorld(protocol, scenario));
-  for (const [index, die] of dice.entries()) {
-    const due = Math.floor(((index + 1) * length) / (dice.length + 1));
+  for (const [index, die] of rng.entries()) {
+    const due = Math.floor(((index + 1) * length) / (rng.length + 1));
     while (world.seq < due) {
       const next = scheduler(world)!;
       ({ world } = apply(protocol, scenario, world, next[1], next[0]));
@@ -66,11 +66,11 @@ export function shared(trace: Trace, position = trace.length): Shared {
   return {
     trace,
     position,
-    checksum: signature(replayWithMoments(gossipExhibit, { trace, position, checksum: null }).moments.at(-1)!.world),
+    checksum: signature(replayWithMoments(gossipPlugin, { trace, position, checksum: null }).moments.at(-1)!.world),
   };
 }
 
 /** What is wrong with something that was opened, in words; null: nothing. */
-export function flawText({ flaw }: Opened): string | null {
-  return flaw === null ? null : `${flaw.kind}: ${explain(flaw, 'en')}`;
+export function loadErrorText({ loadError }: Opened): string | null {
+  return loadError === null ? null : `${loadError.kind}: ${explain(loadError, 'en')}`;
 }

@@ -1,14 +1,14 @@
 /** A space drawn by hand: states are names, edges are listed; for tests of searches. */
 import { Interner } from '#checks/explore/intern.ts';
-import type { BrokenLaw, Space, Successors } from '#checks/explore/space.ts';
-import type { Plain, Terms } from '#model/protocol.ts';
+import type { ViolatedProperty, Space, Successors } from '#checks/explore/space.ts';
+import type { Plain, Params } from '#model/protocol.ts';
 
 export interface ToyEdge {
   readonly from: string;
   readonly to: string;
   readonly action: string;
   /** The law that the step breaks. */
-  readonly breaks?: string;
+  readonly violates?: string;
 }
 
 export interface Toy {
@@ -30,7 +30,7 @@ export class ToySpace implements Space {
   private readonly toy: Toy;
   private readonly actions = new Interner<string>();
   private readonly shapes = new Interner<string>();
-  private readonly breaches = new Interner<BrokenLaw>();
+  private readonly breaches = new Interner<ViolatedProperty>();
   private readonly edges = new Map<string, ToyEdge[]>();
 
   constructor(toy: Toy) {
@@ -43,23 +43,23 @@ export class ToySpace implements Space {
   }
 
   expand(states: Int32Array, at: number, out: Successors): void {
-    for (const { to, action, breaks } of this.edges.get(this.names.value(states[at]!)) ?? []) {
-      this.put(out, to, this.actions.id(action), breaks === undefined ? 0 : this.verdict(breaks));
+    for (const { to, action, violates } of this.edges.get(this.names.value(states[at]!)) ?? []) {
+      this.put(out, to, this.actions.id(action), violates === undefined ? 0 : this.verdict(violates));
     }
   }
 
-  judge(states: Int32Array, at: number): number {
-    const law = this.toy.bad?.[this.names.value(states[at]!)];
-    return law === undefined ? 0 : this.verdict(law);
+  check(states: Int32Array, at: number): number {
+    const property = this.toy.bad?.[this.names.value(states[at]!)];
+    return property === undefined ? 0 : this.verdict(property);
   }
 
   describe(_states: Int32Array, _at: number, action: number): string {
     return this.actions.value(action);
   }
-  breach(verdict: number): BrokenLaw {
+  breach(verdict: number): ViolatedProperty {
     return this.breaches.value(verdict - 1);
   }
-  sightings(): ReadonlyMap<string, Terms> {
+  sightings(): ReadonlyMap<string, Params> {
     return new Map();
   }
   coverage(): ReadonlyMap<string, number> {
@@ -85,7 +85,7 @@ export class ToySpace implements Space {
     out.words[at] = this.names.id(name);
   }
 
-  private verdict(law: string): number {
-    return this.breaches.id({ law, terms: {} }) + 1;
+  private verdict(property: string): number {
+    return this.breaches.id({ property, params: {} }) + 1;
   }
 }

@@ -3,15 +3,15 @@ import { EXAMPLES } from '#app/placement/examples.ts';
 import { partsOf, REFERENCES } from '#app/references/references.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
 import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS } from '#checks/traces/expressions.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, LANGUAGES } from '#model/language.ts';
 import { parse, print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 
-const loaded: readonly Exhibit[] = await Promise.all(exhibits.map(({ load }) => load()));
+const loaded: readonly ProtocolPlugin[] = await Promise.all(plugins.map(({ load }) => load()));
 
 /** Each of them is a link. */
 function citationsIn(source: string): readonly string[] {
@@ -23,8 +23,8 @@ const texts = new Set([
   // What languages call themselves.
   ...LANGUAGES.map((language) => new Intl.DisplayNames([language], { type: 'language' }).of(language)!),
   // Where a rule stands in the literature.
-  ...loaded.flatMap(({ laws, rules, notes }) =>
-    [...laws, ...rules, ...Object.values(notes)].flatMap(({ source }) => [source, ...citationsIn(source)]),
+  ...loaded.flatMap(({ properties, rules, notes }) =>
+    [...properties, ...rules, ...Object.values(notes)].flatMap(({ source }) => [source, ...citationsIn(source)]),
   ),
   ...SCHEMES.flatMap(({ source }) => [source, ...citationsIn(source)]),
   // Works: who wrote them, their titles, where they appeared.
@@ -38,7 +38,7 @@ const texts = new Set([
       new URL(url).pathname.slice(1),
     ]),
   // Names: of exhibits whose code has not come, hash functions, members of placements; regular expressions.
-  ...exhibits.map(({ name }) => name),
+  ...plugins.map(({ name }) => name),
   ...HASHES.keys(),
   ...EXAMPLES.flatMap(({ plan }) => plan.members.map(({ id }) => id)),
   ...KNOWN_EXPRESSIONS.map(({ lines }) => lines),
@@ -61,7 +61,7 @@ const LOGGED =
 const verbs = new Set(['commit', 'abort', ...LOGGED]);
 
 /** Learns from a run what its messages are called, what they carry, and what its clients write. */
-export function learnNames({ commands, views }: Exhibit, moments: readonly Moment[]): void {
+export function learnNames({ commands, views }: ProtocolPlugin, moments: readonly Moment[]): void {
   const view = views[FIXED_LANGUAGE];
   for (const { world, choice, effects } of moments) {
     for (const { message, reset } of world.packets) {

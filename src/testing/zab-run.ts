@@ -2,13 +2,13 @@
 import { items } from '#base/sequence.ts';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import zab from '#protocols/zab/index.ts';
-import type { NoteTerms } from '#protocols/zab/node/notes.ts';
+import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
-import { answersTo, notesIn, type LessonRun } from './scenario-run.ts';
+import { answersTo, notesIn, type ScenarioRun } from './scenario-run.ts';
 
-export type Run = LessonRun<ZabObserved>;
+export type Run = ScenarioRun<ZabObserved>;
 
-export const notes = notesIn<NoteTerms>();
+export const notes = notesIn<NoteParams>();
 
 /** A server as the command line reports it, its history as text. */
 export function server({ world }: Run, id: string) {

@@ -10,7 +10,7 @@ import { availableParallelism } from 'node:os';
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
 import { VIOLATIONS } from '#app/rule-lab/violations.ts';
 import { startWorker, type BackgroundWorker } from '#hosts/pool.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import type { RuleTask } from './rule-worker.ts';
 import { workerThread } from '#cli/thread.ts';
 import { violationsFile } from './violations-file.ts';
@@ -21,7 +21,7 @@ const recheck = process.argv.includes('recheck');
 
 /** Every rule there is, in the order of the exhibits and of each one's own list. */
 async function allRules(): Promise<readonly RuleTask[]> {
-  const loaded = await Promise.all(exhibits.map(({ load }) => load()));
+  const loaded = await Promise.all(plugins.map(({ load }) => load()));
   return loaded.flatMap(({ protocol: { name }, rules }) =>
     rules.map(({ id }) => ({
       protocol: name,
@@ -73,7 +73,7 @@ const tasks = rules.flatMap((task): RuleTask[] => {
 await done(tasks, ({ protocol, rule }, found) => {
   rows.set(`${protocol}/${rule}`, found);
   console.log(
-    `${protocol}/${rule}: ${found === null ? 'not found' : `${found.law}, ${found.events} events, ${found.choices} choices (${found.found}, seed ${found.seed}, ${found.seconds} s)`}`,
+    `${protocol}/${rule}: ${found === null ? 'not found' : `${found.property}, ${found.events} events, ${found.choices} choices (${found.found}, seed ${found.seed}, ${found.seconds} s)`}`,
   );
   writeFileSync(FILE, violationsFile([...rows.values()].filter((one) => one !== null)));
 });

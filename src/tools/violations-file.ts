@@ -12,8 +12,18 @@ ${rows.map(rowText).join('')}];
 `;
 }
 
-function rowText({ protocol, rule, law, events, choices, found, seconds, seed, fragment }: KnownViolation): string {
-  const fields = { protocol, rule, law, events, choices, found, seconds, seed, fragment };
+function rowText({
+  protocol,
+  rule,
+  property,
+  events,
+  choices,
+  found,
+  seconds,
+  seed,
+  fragment,
+}: KnownViolation): string {
+  const fields = { protocol, rule, property, events, choices, found, seconds, seed, fragment };
   const lines = Object.entries(fields).map(([name, value]) => {
     const text = typeof value === 'string' ? `'${value}'` : String(value);
     const line = `    ${name}: ${text},\n`;

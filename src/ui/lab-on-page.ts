@@ -4,18 +4,18 @@ import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
 import type { OpenHost } from '#app/run/run.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import { App } from '#ui/shell/App.tsx';
-import { provideExhibits } from './shell/plugins.ts';
+import { providePlugins } from './shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';
 
 /** Begins with the first scenario of the first exhibit. */
-export async function labOnPage(exhibits: readonly ExhibitSource[], openHost: OpenHost): Promise<Lab> {
-  provideExhibits(exhibits);
-  const exhibit = await exhibits[0]!.load();
-  const lab = new Lab(openHost, exhibit, exhibit.lessons[0]!.scenario, {
+export async function labOnPage(plugins: readonly PluginSource[], openHost: OpenHost): Promise<Lab> {
+  providePlugins(plugins);
+  const plugin = await plugins[0]!.load();
+  const lab = new Lab(openHost, plugin, plugin.scenarios[0]!.scenario, {
     preferences: { ...DEFAULT_PREFERENCES, guides: false },
   });
   const element = document.createElement('div');

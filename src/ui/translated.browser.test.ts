@@ -16,30 +16,30 @@ import { text } from '#app/exports/text.ts';
 import { Lab } from '#app/lab.ts';
 import type { OpenHost } from '#app/run/run.ts';
 import { followKey, openPlan, placement, select } from '#app/placement/placement-store.ts';
-import { courseLesson } from '#app/course/course.ts';
-import { openCourseLesson } from '#app/course/open.ts';
+import { lessonNamed } from '#app/course/course.ts';
+import { openLesson } from '#app/course/open.ts';
 import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';
 import { EXAMPLES } from '#app/placement/examples.ts';
-import { searching } from '#app/explore/explore.ts';
+import { exploration } from '#app/explore/explore.ts';
 import { languageFor } from '#app/screen/preferences.ts';
 import { DEFAULT_PREFERENCES, type Dialog } from '#app/state.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { linkId } from '#model/world.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { all, button, clickAll, drawn, seen, until } from '#testing/page-walk.ts';
 import { EVERYTHING, HISTORY, LOG, PAUSED_HOLDER } from '#testing/translation-inputs.ts';
 import { learnNames, allowTexts } from '#testing/untranslated.ts';
-import { exercisePageWords } from './exercises/strings/strings.ts';
+import { exercisePageStrings } from './exercises/strings/strings.ts';
 import { nowOf } from '#ui/panels/now.ts';
 import { describeMoment } from '#ui/panels/why/describe-moment.ts';
-import { presentationWords } from './presentation/strings/strings.ts';
-import { searchWords } from './explore/strings/strings.ts';
+import { presentationStrings } from './presentation/strings/strings.ts';
+import { exploreStrings } from './explore/strings/strings.ts';
 import { App } from '#ui/shell/App.tsx';
-import { shellWords } from './shell/strings/strings.ts';
-import { provideExhibits } from './shell/plugins.ts';
+import { shellStrings } from './shell/strings/strings.ts';
+import { providePlugins } from './shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
-import { worksheetWords } from './worksheet/strings/strings.ts';
+import { worksheetStrings } from './worksheet/strings/strings.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';
 
@@ -53,10 +53,10 @@ let remove: () => void;
 
 beforeEach(async () => {
   await page.viewport(1_600, 1_000);
-  provideExhibits(exhibits);
-  const exhibit = await exhibits[0]!.load();
-  const { scenario, id } = exhibit.lessons[0]!;
-  lab = new Lab(openHost, exhibit, scenario, { lesson: id, language: MARKED });
+  providePlugins(plugins);
+  const plugin = await plugins[0]!.load();
+  const { scenario, id } = plugin.scenarios[0]!;
+  lab = new Lab(openHost, plugin, scenario, { scenarioId: id, language: MARKED });
   const element = document.createElement('div');
   document.body.append(element);
   const root = createRoot(element);
@@ -66,7 +66,7 @@ beforeEach(async () => {
     lab.dispose();
     element.remove();
   };
-  await run(exhibits[0]!.name, 150);
+  await run(plugins[0]!.name, 150);
   await expect.element(page.getByRole('separator').first()).toBeVisible();
 });
 
@@ -77,12 +77,12 @@ afterEach(() => {
 
 /** So many events of a protocol's first lesson, or of a plan on its cluster. */
 async function run(protocol: string, length: number, plan?: string): Promise<void> {
-  const exhibit = await exhibits.find(({ name }) => name === protocol)!.load();
-  const { id, scenario: first } = exhibit.lessons[0]!;
+  const plugin = await plugins.find(({ name }) => name === protocol)!.load();
+  const { id, scenario: first } = plugin.scenarios[0]!;
   const scenario = plan === undefined ? first : { ...first, plan: parsePlan(plan) };
   const trace = { version: 1, scenario, script: [], length } as const;
-  await lab.openShared(exhibit, { trace, position: length, checksum: null }, id);
-  learnNames(exhibit, lab.store.getState().branch.moments);
+  await lab.openShared(plugin, { trace, position: length, checksum: null }, id);
+  learnNames(plugin, lab.store.getState().branch.moments);
   await drawn();
 }
 
@@ -103,15 +103,15 @@ test('the page speaks what the reader chose, else the first of the browser’s l
   expect([browser('de', MARKED, 'en'), browser('de', 'en-GB'), browser()]).toEqual([MARKED, 'en', 'en']);
   expect(languageFor({ ...DEFAULT_PREFERENCES, language: MARKED }, ['en'])).toBe(MARKED);
   expect(document.documentElement.lang).toBe(MARKED);
-  await button(shellWords[MARKED].more).click();
+  await button(shellStrings[MARKED].more).click();
   await page.getByRole('menuitemradio', { name: 'English', exact: true }).click();
   await until(() => expect(document.documentElement.lang).toBe('en'));
   expect(lab.store.getState().preferences.language).toBe('en');
-  await expect.element(button(shellWords.en.share)).toBeVisible();
+  await expect.element(button(shellStrings.en.share)).toBeVisible();
 });
 
 test('the panels of every protocol, and whatever can be selected', async () => {
-  for (const { name } of exhibits) {
+  for (const { name } of plugins) {
     seen.place = name;
     await run(name, 150);
     await clickAll('[role=tab]');
@@ -147,16 +147,16 @@ test('the picture of locks, with two clients that believe and a write that is re
 });
 
 test('what happened and why, event by event; as text and as a diagram', async () => {
-  for (const { name } of exhibits) {
+  for (const { name } of plugins) {
     seen.place = name;
     await run(name, 400, name === 'raft' ? EVERYTHING : undefined);
-    const { exhibit, branch } = lab.store.getState();
+    const { plugin, branch } = lab.store.getState();
     for (const { world } of branch.moments) {
       const { said, notes, sent, lost, changes } = describeMoment(nowOf(branch, world.seq), MARKED);
       for (const one of [said, ...notes]) seen.see(`${one.title} ${one.text ?? ''}`, 'why');
       for (const line of [...sent, ...lost, ...(changes ?? [])]) seen.see(line, 'why');
     }
-    const exported = runOf(exhibit, branch.scenario, branch.moments, MARKED);
+    const exported = runOf(plugin, branch.scenario, branch.moments, MARKED);
     for (const line of text(exported)) seen.see(line, 'line');
     for (const line of mermaid(exported))
       seen.see(line.replace('-x', ' ').replace(/^sequence.*|^ *(?:actor|participant|Note over) /, ''), 'line');
@@ -230,36 +230,36 @@ test('two runs side by side', async () => {
 });
 
 test('searches: every schedule, a violation, random faults', async () => {
-  const words = searchWords[MARKED];
-  const job = () => searching.store.getState().job;
+  const strings = exploreStrings[MARKED];
+  const job = () => exploration.store.getState().job;
   seen.place = 'every schedule';
   lab.openDialog({ type: 'search' });
-  await expect.element(button(words.start)).toBeVisible();
-  searching.change({ bounds: { timeouts: 1, crashes: 0 }, commands: [] });
+  await expect.element(button(strings.start)).toBeVisible();
+  exploration.change({ bounds: { timeouts: 1, crashes: 0 }, commands: [] });
   await drawn();
-  await button(words.start).click();
+  await button(strings.start).click();
   await until(() => expect(job()?.status).toBe('done'));
   await drawn();
   await clickAll('[role=dialog] summary');
-  await button(words.graph.draw).click();
+  await button(strings.graph.draw).click();
   await until(() => expect(all('[role=application] circle').length).toBeGreaterThan(5));
   for (const state of document.querySelectorAll('[role=application] circle:nth-child(9n)')) {
     state.dispatchEvent(new MouseEvent('click', { bubbles: true }));
     await drawn(1);
   }
-  await button(words.forever.ask).click();
+  await button(strings.forever.ask).click();
   await until(() => expect(job()?.forever).toBeTypeOf('object'));
   for (const kind of ['explore', 'fuzz'] as const) {
     seen.place = kind;
-    searching.turnTo('raft', ['vote-once']);
-    searching.change({ kind });
+    exploration.turnTo('raft', ['vote-once']);
+    exploration.change({ kind });
     await drawn();
-    await searching.start(lab.store.getState().exhibit);
+    await exploration.start(lab.store.getState().plugin);
     await until(() => expect(job()?.finding ?? null).not.toBe(null));
     await drawn();
   }
-  searching.stop();
-  searching.change({ kind: 'explore', commands: ['nonsense'] });
+  exploration.stop();
+  exploration.change({ kind: 'explore', commands: ['nonsense'] });
   await drawn();
   expect(seen.untranslated()).toEqual([]);
 });
@@ -284,7 +284,7 @@ test('the list of lessons, and the question of one', async () => {
   lab.openDialog({ type: 'learn' });
   await until(() => expect(document.querySelector('a[href^="#lesson="]')).not.toBeNull());
   await drawn();
-  await openCourseLesson(lab, exhibits, courseLesson('no-vote')!, { atQuestion: true });
+  await openLesson(lab, plugins, lessonNamed('no-vote')!, { atQuestion: true });
   await until(() => expect(document.querySelector('[data-step=question]')).not.toBeNull());
   await drawn();
   (guideOf(lab).getState() as GuideControls).end();
@@ -307,7 +307,7 @@ test('pictures, worksheets and the presentation', async () => {
   await choose('[role=dialog] select', 'gif');
   seen.place = 'worksheet';
   lab.openDialog({ type: 'learn' });
-  await button(worksheetWords[MARKED].button).click();
+  await button(worksheetStrings[MARKED].button).click();
   await readPictures(3);
   for (const id of ['figure-7', 'adding-a-node']) {
     await choose('[role=dialog] select', id);
@@ -316,7 +316,7 @@ test('pictures, worksheets and the presentation', async () => {
   seen.place = 'presentation';
   lab.openDialog(null);
   lab.screen.store.setState({ presenting: true });
-  await button(presentationWords[MARKED].results).click();
+  await button(presentationStrings[MARKED].results).click();
   for (const view of ['stage', 'panels', 'timeline']) await choose('select', view);
   expect(seen.untranslated()).toEqual([]);
 });
@@ -327,7 +327,7 @@ test('a link to a lesson may name a language; an unknown one is ignored', async 
     ['en', 'en'],
     [MARKED, MARKED],
   ]) {
-    await openFragment(lab, exhibits, `#lesson=no-vote&lang=${asked}`);
+    await openFragment(lab, plugins, `#lesson=no-vote&lang=${asked}`);
     expect(lab.store.getState()).toMatchObject({ language: used, problem: null, preferences: { language: null } });
     const { guide } = guideOf(lab).getState() as GuideControls;
     expect(guide.question!.ask.startsWith('⟦')).toBe(used === MARKED);
@@ -336,9 +336,9 @@ test('a link to a lesson may name a language; an unknown one is ignored', async 
 
 test('the bar of a challenge', async () => {
   seen.place = 'challenge';
-  await openFragment(lab, exhibits, '#challenge=first-leader');
+  await openFragment(lab, plugins, '#challenge=first-leader');
   await until(() => expect(all('[data-phase=task]')).toHaveLength(1));
-  await button(exercisePageWords[MARKED].bar.hint).click();
+  await button(exercisePageStrings[MARKED].bar.hint).click();
   await lab.choose(parse('fire n3 election'));
   await lab.run.reach(100);
   await until(() => expect(all('[data-phase=ended]')).toHaveLength(1));
@@ -348,7 +348,7 @@ test('the bar of a challenge', async () => {
 test('files of others, good and bad', async () => {
   const open = async (place: string, content: string): Promise<void> => {
     seen.place = place;
-    await openFileText(lab, exhibits, content, '1');
+    await openFileText(lab, plugins, content, '1');
     await expect.element(page.getByRole('dialog')).toBeVisible();
     await drawn(12);
   };
@@ -377,8 +377,8 @@ test('the list of protocols, the rule lab, the lock services, the time line as a
   await drawn(10);
   for (const [place, wrong] of [
     ['choice', () => lab.choose(parse('crash n9'))],
-    ['link', () => openFragment(lab, exhibits, '#s=1.xyz')],
-    ['file', () => openFileText(lab, exhibits, '{"consensusLab": 1}', '1')],
+    ['link', () => openFragment(lab, plugins, '#s=1.xyz')],
+    ['file', () => openFileText(lab, plugins, '{"consensusLab": 1}', '1')],
   ] as const) {
     seen.place = place;
     lab.showProblem(null);

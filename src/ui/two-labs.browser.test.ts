@@ -6,9 +6,9 @@ import { page, userEvent } from 'vitest/browser';
 import { Lab } from '#app/lab.ts';
 import type { OpenHost } from '#app/run/run.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { App } from '#ui/shell/App.tsx';
-import { provideExhibits } from './shell/plugins.ts';
+import { providePlugins } from './shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';
@@ -24,15 +24,15 @@ const openHost: OpenHost = async (protocol) => ({ host: new InPlaceHost(protocol
 const mounted: Mounted[] = [];
 
 async function mount(name: string): Promise<Mounted> {
-  const exhibit = await exhibits.find((other) => other.name === name)!.load();
-  const { scenario, id } = exhibit.lessons[1]!; // The first is over after a dozen events.
-  const lab = new Lab(openHost, exhibit, scenario, { lesson: id });
+  const plugin = await plugins.find((other) => other.name === name)!.load();
+  const { scenario, id } = plugin.scenarios[1]!; // The first is over after a dozen events.
+  const lab = new Lab(openHost, plugin, scenario, { scenarioId: id });
   const element = document.createElement('div');
   element.dataset['testid'] = name;
   document.body.append(element);
   const root = createRoot(element);
   root.render(createElement(LabContext, { value: lab }, createElement(App)));
-  await lab.open(exhibit, scenario, id);
+  await lab.open(plugin, scenario, id);
   const remove = (): void => {
     root.unmount();
     lab.dispose();
@@ -59,7 +59,7 @@ let paxos: Mounted;
 beforeEach(async () => {
   await page.viewport(1_800, 900);
   document.body.style.cssText = 'display: grid; grid-template-columns: repeat(2, minmax(0, 1fr))';
-  provideExhibits(exhibits);
+  providePlugins(plugins);
   // One after the other: the keys are for the first, until another is used.
   raft = await mount('raft');
   await expect.element(button(raft, 'Follow the present')).toBeVisible();

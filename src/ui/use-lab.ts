@@ -6,7 +6,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
-import type { Catalogue } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/plugin.ts';
 import type { View } from '#model/view.ts';
 
 export const LabContext = createContext<Lab | null>(null);
@@ -28,15 +28,15 @@ export function useTimeline<T>(selector: (state: TimelineState) => T): T {
 
 /** The exhibit's way of looking, in the reader's language; it also knows the messages that the kernel sends. */
 export function useView(): View {
-  return useLabState(({ exhibit, language }) => viewOf(exhibit, language));
+  return useLabState(({ plugin, language }) => viewOf(plugin, language));
 }
 
 /** The exhibit's words, in the reader's language. */
-export function useCatalogue(): Catalogue {
-  return useLabState(({ exhibit, language }) => exhibit.words[language]);
+export function useProtocolStrings(): ProtocolStrings {
+  return useLabState(({ plugin, language }) => plugin.strings[language]);
 }
 
 /** A folder's own words, in the reader's language. */
-export function useWords<W>(words: { readonly [language in LabState['language']]: W }): W {
-  return words[useLabState(({ language }) => language)];
+export function useStrings<W>(strings: { readonly [language in LabState['language']]: W }): W {
+  return strings[useLabState(({ language }) => language)];
 }

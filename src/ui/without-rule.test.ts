@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import { breaksWithoutRule } from './without-rule.ts';
+import { violatesWithoutRule } from './without-rule.ts';
 
 test('of the two scenarios of Figure 8 one is marked as being without a rule', () => {
-  const marked = raft.lessons
+  const marked = raft.scenarios
     .filter(({ id }) => id.startsWith('figure-8'))
-    .map((lesson) => [lesson.id, breaksWithoutRule(lesson)]);
+    .map((preset) => [preset.id, violatesWithoutRule(preset)]);
   expect(marked).toEqual([
     ['figure-8', false],
     ['figure-8-broken', true],

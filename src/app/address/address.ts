@@ -1,5 +1,5 @@
 /** The run on screen as a link and a file, and back: opens what they contain, or reports what is wrong with them. */
-import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
 import { comparisonOf } from '#app/compare/comparison-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
@@ -9,12 +9,12 @@ import type { Lab } from '#app/lab.ts';
 import type { Link } from '#app/share/codec.ts';
 import type { Opened, Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 
 /** Reading and writing links is not needed for the first picture, nor is saying what is wrong with one. */
 const codec = () => import('#app/share/codec.ts');
 const pairs = () => import('#app/compare/address.ts');
-const wordsOfFlaws = () => import('#app/share/strings/strings.ts');
+const loadShareStrings = () => import('#app/share/strings/strings.ts');
 
 /** The branch on screen and the position, as links and files carry them. */
 export function sharedRun(lab: Lab): Shared {
@@ -34,7 +34,7 @@ export async function linkTo(lab: Lab): Promise<Link> {
   const guide = guideOf(lab).getState();
   const standing = typeof guide === 'object' ? guide?.standing : undefined;
   const place = standing === undefined ? null : placeOf(lab.store.getState(), standing);
-  const link = await encodeLink(lab.store.getState().exhibit, sharedRun(lab));
+  const link = await encodeLink(lab.store.getState().plugin, sharedRun(lab));
   if (isExercisePlayer(guide)) return { ...link, fragment: `${link.fragment}&${guide.address}` };
   if (isLessonPlayer(guide)) return { ...link, fragment: link.fragment + guide.address };
   return place === null ? link : { ...link, fragment: `${link.fragment}&g=${place}` };
@@ -46,7 +46,7 @@ export async function linkTo(lab: Lab): Promise<Link> {
  */
 export async function openFileText(
   lab: Lab,
-  exhibits: readonly ExhibitSource[],
+  plugins: readonly PluginSource[],
   text: string,
   name: string,
 ): Promise<void> {
@@ -54,7 +54,7 @@ export async function openFileText(
   switch (fileKindOf(text)) {
     case 'run':
     case null:
-      return openRun(lab, exhibits, text);
+      return openRun(lab, plugins, text);
     case 'plan':
       return lab.openDialog({ type: 'scenario', plan: text.replaceAll('\r\n', '\n').trim() });
     case 'history':
@@ -65,31 +65,31 @@ export async function openFileText(
   }
 }
 
-async function openRun(lab: Lab, exhibits: readonly ExhibitSource[], text: string): Promise<void> {
+async function openRun(lab: Lab, plugins: readonly PluginSource[], text: string): Promise<void> {
   const { readFile } = await import('#app/share/file.ts');
-  const opened = await lab.fetched('', readFile(exhibits, text));
+  const opened = await lab.fetched('', readFile(plugins, text));
   if (opened !== null && (await openWhatCanBe(lab, opened, 'file')) && text.includes('"comparison"'))
-    await (await pairs()).openSecondRun(lab, exhibits, 'file', text);
+    await (await pairs()).openSecondRun(lab, plugins, 'file', text);
 }
 
 /** Opens a link's fragment. False: no run came of it, and if one was meant, what was wrong has been said. */
-export async function openFragment(lab: Lab, exhibits: readonly ExhibitSource[], fragment: string): Promise<boolean> {
+export async function openFragment(lab: Lab, plugins: readonly PluginSource[], fragment: string): Promise<boolean> {
   const parameters = new URLSearchParams(fragment.slice(1));
   if (parameters.has('challenge') || parameters.has('exercise')) {
     const { openExercise } = await import('#app/exercises/open.ts');
     const run = new URLSearchParams([...parameters].filter(([key]) => key === 's' || key === 't'));
-    return openExercise(lab, exhibits, fragment, () => openFragment(lab, exhibits, `#${run}`));
+    return openExercise(lab, plugins, fragment, () => openFragment(lab, plugins, `#${run}`));
   }
   if (parameters.has('lesson')) {
     const { openLessonLink } = await import('#app/course/open.ts');
-    return openLessonLink(lab, exhibits, parameters, (run) => openFragment(lab, exhibits, run));
+    return openLessonLink(lab, plugins, parameters, (run) => openFragment(lab, plugins, run));
   }
   if (!parameters.has('s')) return false;
   const { decodeLink } = await codec();
-  const opened = await lab.fetched('', decodeLink(exhibits, fragment));
+  const opened = await lab.fetched('', decodeLink(plugins, fragment));
   if (opened === null) return true;
   const shown = await openWhatCanBe(lab, opened, 'link', parameters.get('g'));
-  if (shown && parameters.has('b')) await (await pairs()).openSecondRun(lab, exhibits, 'link', fragment);
+  if (shown && parameters.has('b')) await (await pairs()).openSecondRun(lab, plugins, 'link', fragment);
   return shown;
 }
 
@@ -101,28 +101,28 @@ async function openWhatCanBe(
   led: string | null = null,
 ): Promise<boolean> {
   const { language } = lab.store.getState();
-  const { explain, shareWords } = await wordsOfFlaws();
-  const { kept } = shareWords[language];
-  const { problems, sentence } = appWords[language];
-  const report = (flaw: NonNullable<Opened['flaw']>, rest: string): void =>
+  const { explain, shareStrings } = await loadShareStrings();
+  const { kept } = shareStrings[language];
+  const { problems, sentence } = appStrings[language];
+  const report = (loadError: NonNullable<Opened['loadError']>, rest: string): void =>
     lab.showProblem({
       kind,
       title: problems[kind],
-      detail: `${sentence(explain(flaw, language))} ${rest}`,
+      detail: `${sentence(explain(loadError, language))} ${rest}`,
     });
-  if (opened.exhibit === null) {
-    report(opened.flaw, kept.nothing);
+  if (opened.plugin === null) {
+    report(opened.loadError, kept.nothing);
     return false;
   }
-  const { exhibit, shared } = opened;
+  const { plugin, shared } = opened;
   const guide = guideOf(lab).getState();
   if (isExercisePlayer(guide)) guide.end();
-  const place = placeIn(exhibit, shared.trace.scenario, led);
-  const lesson = place?.lesson ?? lessonOf(exhibit, shared);
-  const flaw = (await lab.openShared(exhibit, shared, lesson)) ?? opened.flaw;
+  const place = placeIn(plugin, shared.trace.scenario, led);
+  const scenarioId = place?.scenarioId ?? scenarioIdOf(plugin, shared);
+  const loadError = (await lab.openShared(plugin, shared, scenarioId)) ?? opened.loadError;
   const { length } = lab.store.getState();
-  if (flaw !== null)
-    report(flaw, flaw.kind === 'differs' ? kept.whole : length > 1 ? kept.upTo(length - 1) : kept.scenario);
+  if (loadError !== null)
+    report(loadError, loadError.kind === 'differs' ? kept.whole : length > 1 ? kept.upTo(length - 1) : kept.scenario);
   else if (place !== null) await leadOn(lab, place);
   return true;
 }
@@ -137,10 +137,10 @@ async function leadOn(lab: Lab, place: GuidePlace): Promise<void> {
 }
 
 /** A link to a lesson is that lesson, so that the picker says so. */
-function lessonOf(exhibit: Exhibit, { trace }: Shared): string | null {
+function scenarioIdOf(plugin: ProtocolPlugin, { trace }: Shared): string | null {
   // Also one that was saved before its protocol had the latest corrections, and goes on without them.
-  const corrections = exhibit.rules.filter(({ since }) => since !== undefined).map(({ id }) => id);
+  const corrections = plugin.rules.filter(({ since }) => since !== undefined).map(({ id }) => id);
   const text = ({ seed, plan, servers, off, disks }: Shared['trace']['scenario']) =>
     JSON.stringify([seed, plan, servers, off.filter((id) => !corrections.includes(id)), disks]);
-  return exhibit.lessons.find(({ scenario }) => text(scenario) === text(trace.scenario))?.id ?? null;
+  return plugin.scenarios.find(({ scenario }) => text(scenario) === text(trace.scenario))?.id ?? null;
 }

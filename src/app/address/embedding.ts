@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { withLeaderName } from '#kernel/plan.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import { parse } from '#model/text.ts';
 import { openFragment } from './address.ts';
 import type { Lab } from '#app/lab.ts';
@@ -23,13 +23,13 @@ type Request = v.InferOutput<typeof Request>;
 type Page = Pick<Window, 'postMessage'>;
 
 /** Returns how to stop. `origin`: of the page around the frame, as the frame's own address names it. */
-export function connectPage(lab: Lab, exhibits: readonly ExhibitSource[], page: Page, origin: string): () => void {
+export function connectPage(lab: Lab, plugins: readonly PluginSource[], page: Page, origin: string): () => void {
   if (!isOrigin(origin)) throw new Error(`origin=${origin} is no origin; write it as in https://example.org`);
   const post = (message: object): void => page.postMessage({ from: 'consensus-lab', ...message }, origin);
   const onMessage = ({ source, origin: sender, data }: MessageEvent<unknown>): void => {
     if (source !== page || sender !== origin || !isForLab(data)) return;
     const request = v.safeParse(Request, data);
-    if (request.success) void obey(lab, exhibits, request.output).catch((error: Error) => refuse(error.message));
+    if (request.success) void obey(lab, plugins, request.output).catch((error: Error) => refuse(error.message));
     else refuse(v.summarize(request.issues));
   };
   const refuse = (why: string): void => post({ type: 'refused', why });
@@ -58,10 +58,10 @@ function isForLab(data: unknown): boolean {
   return typeof data === 'object' && data !== null && 'to' in data && data.to === 'consensus-lab';
 }
 
-async function obey(lab: Lab, exhibits: readonly ExhibitSource[], request: Request): Promise<void> {
+async function obey(lab: Lab, plugins: readonly PluginSource[], request: Request): Promise<void> {
   switch (request.type) {
     case 'open': {
-      const opened = await openFragment(lab, exhibits, request.link.replace(/^[^#]*/, ''));
+      const opened = await openFragment(lab, plugins, request.link.replace(/^[^#]*/, ''));
       if (!opened) throw new Error(lab.store.getState().problem?.detail ?? `the link has no run: ${request.link}`);
       return;
     }
@@ -73,7 +73,7 @@ async function obey(lab: Lab, exhibits: readonly ExhibitSource[], request: Reque
       return lab.seek(request.event);
     case 'choose': {
       const state = lab.store.getState();
-      const choice = withLeaderName(state.exhibit.protocol, momentOf(state).world, parse(request.line));
+      const choice = withLeaderName(state.plugin.protocol, momentOf(state).world, parse(request.line));
       if (!(await lab.choose(choice))) throw new Error(lab.store.getState().problem?.detail ?? request.line);
     }
   }
@@ -81,14 +81,14 @@ async function obey(lab: Lab, exhibits: readonly ExhibitSource[], request: Reque
 
 /** `broken`: the laws that are broken at this moment. */
 function stateOf(state: LabState): object {
-  const { exhibit, cursor, length, status, branch } = state;
+  const { plugin, cursor, length, status, branch } = state;
   return {
     type: 'state',
-    protocol: exhibit.protocol.name,
+    protocol: plugin.protocol.name,
     event: cursor,
     events: length,
     milliseconds: Math.floor(momentOf(state).world.now),
     status,
-    broken: branch.judgements[cursor]!.broken.map(({ law }) => law),
+    broken: branch.checkStates[cursor]!.violated.map(({ property }) => property),
   };
 }

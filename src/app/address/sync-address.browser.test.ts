@@ -1,22 +1,22 @@
 /** The address bar says what is on screen, also if the reader was quicker than the code that writes it. */
 import { expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { syncAddress } from './sync-address.ts';
 import { Lab } from '#app/lab.ts';
 
 test('what was done before the address was followed is in it', async () => {
-  const exhibit = await exhibits[0]!.load();
-  const { scenario, id } = exhibit.lessons[0]!;
-  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), exhibit, scenario, {
-    lesson: id,
+  const plugin = await plugins[0]!.load();
+  const { scenario, id } = plugin.scenarios[0]!;
+  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), plugin, scenario, {
+    scenarioId: id,
   });
-  await lab.open(exhibit, scenario, id);
+  await lab.open(plugin, scenario, id);
   const since = lab.store.getState();
   lab.step(1);
   await vi.waitFor(() => expect(lab.store.getState().cursor).toBe(1));
   const before = location.href;
-  const stop = syncAddress(lab, exhibits, { opened: false, since });
+  const stop = syncAddress(lab, plugins, { opened: false, since });
   await vi.waitFor(() => expect(new URLSearchParams(location.hash.slice(1)).get('t')).toBe('1'), { timeout: 20_000 });
   stop();
   history.replaceState(null, '', before);

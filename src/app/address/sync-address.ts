@@ -3,7 +3,7 @@
  * something else adds a step to the browser's history; everything else rewrites the current one. What covers the whole run
  * (the list of protocols, a search, a file from elsewhere) has an address and a step of its own.
  */
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { linkTo, openFragment } from './address.ts';
 import type { Branch } from '#app/run/branch.ts';
@@ -25,10 +25,10 @@ interface Beginning {
 /** Keeps the address true from now on; returns how to stop. */
 export function syncAddress(
   lab: Lab,
-  exhibits: readonly ExhibitSource[],
+  plugins: readonly PluginSource[],
   { opened, since }: Beginning = { opened: false, since: lab.store.getState() },
 ): () => void {
-  const follower = new Follower(lab, exhibits, since.branch.scenario, !opened && namesRun());
+  const follower = new Follower(lab, plugins, since.branch.scenario, !opened && namesRun());
   follower.changed(lab.store.getState(), since);
   const stop = lab.store.subscribe((state, before) => follower.changed(state, before));
   const leave = followGuide(lab, () => follower.led());
@@ -78,7 +78,7 @@ function followComparison(lab: Lab, call: () => void): () => void {
 
 class Follower {
   private readonly lab: Lab;
-  private readonly exhibits: readonly ExhibitSource[];
+  private readonly plugins: readonly PluginSource[];
   private timer: ReturnType<typeof setTimeout> | null = null;
   /** What the address says. */
   private written = location.hash;
@@ -90,10 +90,10 @@ class Follower {
   /** The run under a view; `own`: the view's step in the browser's history is ours to take back. */
   private under: { readonly branch: Branch; readonly own: boolean } | null = null;
 
-  constructor(lab: Lab, exhibits: readonly ExhibitSource[], scenario: Scenario, unread: boolean) {
+  constructor(lab: Lab, plugins: readonly PluginSource[], scenario: Scenario, unread: boolean) {
     this.unread = unread;
     this.lab = lab;
-    this.exhibits = exhibits;
+    this.plugins = plugins;
     this.scenario = scenario;
   }
 
@@ -129,7 +129,7 @@ class Follower {
     if (location.hash === this.written) return;
     this.written = location.hash;
     this.opening += 1;
-    void openFragment(this.lab, this.exhibits, location.hash)
+    void openFragment(this.lab, this.plugins, location.hash)
       .then((opened) => {
         this.unread = !opened && namesRun();
       })

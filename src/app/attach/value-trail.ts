@@ -10,7 +10,7 @@ import type { Language } from '#model/language.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import { linkId, type Moment, type Packet } from '#model/world.ts';
 import type { Fate } from './strings/types.ts';
-import { trailWords } from './strings/strings.ts';
+import { trailStrings } from './strings/strings.ts';
 
 /** `seq`: the moment that it is about; null: none. */
 export interface TrailLine {
@@ -39,17 +39,17 @@ const SHOWN = 6;
 const OF_VALUES = ['NothingLost', 'NoRecordLost', 'NoRecordSkipped'];
 
 /** For a violation in a run of attached programs; null: nothing that can be followed is missing. */
-export function valueTrail(branch: Branch, { law, seq, terms }: Verdict, language: Language): ValueTrail | null {
-  if (!OF_VALUES.includes(law) && law !== 'CounterAddsUp') return null;
-  const words = trailWords[language];
+export function valueTrail(branch: Branch, { property, seq, params }: Verdict, language: Language): ValueTrail | null {
+  if (!OF_VALUES.includes(property) && property !== 'CounterAddsUp') return null;
+  const strings = trailStrings[language];
   const moments = branch.moments.slice(0, seq + 1);
   const journeys = journeysIn(moments, branch.scenario.clients);
   const listed = (some: readonly Journey[]): readonly TrailLine[] => [
     ...some.slice(0, SHOWN).map(({ packet: { id, message, sent }, fate, seq: at }) => ({
-      text: words.message(id, message.type, sent, fate),
+      text: strings.message(id, message.type, sent, fate),
       seq: at,
     })),
-    ...(some.length > SHOWN ? [{ text: words.more(some.length - SHOWN), seq: null }] : []),
+    ...(some.length > SHOWN ? [{ text: strings.more(some.length - SHOWN), seq: null }] : []),
   ];
   const crashes = (since: (node: NodeId) => number | undefined, say: (node: NodeId, at: Millis) => string) =>
     moments.flatMap(({ choice, world }) =>
@@ -57,17 +57,17 @@ export function valueTrail(branch: Branch, { law, seq, terms }: Verdict, languag
         ? [{ text: say(choice.node, world.now), seq: world.seq }]
         : [],
     );
-  const server = terms['server'] as NodeId;
-  if (law === 'CounterAddsUp') {
+  const server = params['server'] as NodeId;
+  if (property === 'CounterAddsUp') {
     // A sum does not show which additions are in it.
     const missed = journeys.filter(({ packet, fate }) => packet.to === server && fate.kind !== 'arrived');
     const servers = (node: NodeId) => (branch.scenario.servers.includes(node) ? 0 : undefined);
-    const lines = [...listed(missed), ...crashes(servers, words.crashed).slice(0, SHOWN)];
-    return lines.length === 0 ? null : { title: words.missed(server), lines };
+    const lines = [...listed(missed), ...crashes(servers, strings.crashed).slice(0, SHOWN)];
+    return lines.length === 0 ? null : { title: strings.missed(server), lines };
   }
   const operations = items(branch.histories[seq]!.operations);
-  const { command, invoked } = operations.find(({ op }) => op === terms['by'])!;
-  const value = canonical(terms['value']);
+  const { command, invoked } = operations.find(({ op }) => op === params['by'])!;
+  const value = canonical(params['value']);
   const added = new Map<string, number>();
   for (const one of operations.toReversed()) {
     const { message, element, msg } = (one.command as { readonly body: Body }).body;
@@ -84,12 +84,12 @@ export function valueTrail(branch: Branch, { law, seq, terms }: Verdict, languag
   const stranded = carriers.filter(({ packet }) => !holders.has(packet.to));
   const others = [...holders.keys()].filter((node) => node !== origin);
   return {
-    title: words.title(value),
+    title: strings.title(value),
     lines: [
-      { text: words.origin(origin, String(terms['by']), invoked.at), seq: invoked.seq },
-      ...(direct.length > 0 ? listed(direct) : isReached ? [] : [{ text: words.notSent(server, others), seq: null }]),
+      { text: strings.origin(origin, String(params['by']), invoked.at), seq: invoked.seq },
+      ...(direct.length > 0 ? listed(direct) : isReached ? [] : [{ text: strings.notSent(server, others), seq: null }]),
       ...(direct.length > 0 || isReached ? [] : listed(stranded)),
-      ...crashes((node) => (isReached && node !== server ? undefined : holders.get(node)), words.crashedWithIt).slice(
+      ...crashes((node) => (isReached && node !== server ? undefined : holders.get(node)), strings.crashedWithIt).slice(
         0,
         SHOWN,
       ),

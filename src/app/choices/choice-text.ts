@@ -1,32 +1,32 @@
 /** What the choice of a moment did, in words: for the why card, and for guides. */
 import type { Choice } from '#model/choice.ts';
-import { timerText, type Exhibit } from '#model/plugin.ts';
+import { timerText, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Moment, World } from '#model/world.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
-import { choiceWords } from './strings/strings.ts';
+import { choiceStrings } from './strings/strings.ts';
 import type { ChoiceContext, ChoiceDescription } from './strings/types.ts';
 
 /** Of any moment but the beginning. `was`: the world before. */
-export function choiceText(exhibit: Exhibit, language: Language, moment: Moment, was: World): ChoiceDescription {
-  const own = viewOf(exhibit, language).event?.(moment, was);
+export function choiceText(plugin: ProtocolPlugin, language: Language, moment: Moment, was: World): ChoiceDescription {
+  const own = viewOf(plugin, language).event?.(moment, was);
   if (own != null) return own;
   const choice = moment.choice!;
-  const words = choiceWords[language];
+  const strings = choiceStrings[language];
   const packet = moment.packet ?? ('packet' in choice ? was.packets.find(({ id }) => id === choice.packet) : undefined);
-  const look = packet === undefined ? null : viewOf(exhibit, language).message(packet.message);
+  const look = packet === undefined ? null : viewOf(plugin, language).message(packet.message);
   const about: ChoiceContext = {
     message: look?.type ?? ('packet' in choice ? choice.packet : ''),
     answer: look?.kind === 'client' && look.answer !== null ? look.label : null,
     from: packet?.from ?? '',
     to: packet?.to ?? '',
-    timer: choice.type === 'fire' ? timerText(exhibit.words[language], choice.timer) : '',
+    timer: choice.type === 'fire' ? timerText(plugin.strings[language], choice.timer) : '',
     first: 'node' in choice && was.nodes[choice.node]?.boots === 0,
   };
   if (choice.type === 'deliver' && moment.losses.some((loss) => loss.packet.id === choice.packet))
-    return words.undelivered(about);
-  if (choice.type === 'deliver' && moment.packet?.reset === true) return words.reset(about);
+    return strings.undelivered(about);
+  if (choice.type === 'deliver' && moment.packet?.reset === true) return strings.reset(about);
   const sayings: { readonly [type in Choice['type']]: (choice: never, about: ChoiceContext) => ChoiceDescription } =
-    words.choices;
+    strings.choices;
   return sayings[choice.type](choice as never, about);
 }

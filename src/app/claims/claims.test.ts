@@ -3,22 +3,22 @@ import { expect, test } from 'vitest';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { traceUntil } from '#model/trace.ts';
-import { Surveyor, type Survey } from '#placement/lab/stats.ts';
-import { exhibits } from '#protocols/index.ts';
+import { PlacementWorker, type PlacementStats } from '#placement/lab/stats.ts';
+import { plugins } from '#protocols/index.ts';
 import { RunFacts } from '#testing/run-facts.ts';
 import { sweep } from '#testing/sweep.ts';
 import type { PlacementEvidence } from './claim.ts';
 import { CLAIM_IDS, CLAIMS, runsOf } from './claims.ts';
 import { claimsContradictedAt } from './contradictions.ts';
 import { planOf, playEvidence } from './evidence.ts';
-import { claimWords } from './strings/strings.ts';
+import { claimStrings } from './strings/strings.ts';
 
 type Check = (run: RunFacts) => string;
 
 /** A template in which any value of a run may stand. */
 const text = (raw: TemplateStringsArray, ...values: readonly unknown[]): string => String.raw({ raw }, ...values);
 const downOf = (run: RunFacts) => `${run.down.length} of ${run.servers.length}`;
-const nameOf = (run: RunFacts) => run.branch.exhibit.words.en.name;
+const nameOf = (run: RunFacts) => run.branch.plugin.strings.en.name;
 const valueOf = (run: RunFacts, op: string) => run.op(op).command.split(' ').at(-1);
 const timeOf = (run: RunFacts, note: string) => run.at(run.notes(note)[0]!.seq).world.now;
 const crashTime = (run: RunFacts) => run.branch.moments.find(({ choice }) => choice?.type === 'crash')!.world.now;
@@ -51,7 +51,7 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
   },
   'own-value ignored'(run) {
     expect(run.branch.scenario.off).toHaveLength(1);
-    const { first, value } = run.broken.at(-1)!.terms;
+    const { first, value } = run.violated.at(-1)!.params;
     return text`With one rule off, ${run.notes('value-ignored')[0]!.node} ignores the vote that is reported to it and proposes its own value: both ${first} and ${value} are chosen.`;
   },
   'own-value adopted'(run) {
@@ -59,15 +59,15 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
     return text`With all rules on, ${run.notes('value-forced')[0]!.node} adopts the reported value: c2 asks for ${valueOf(run, 'c2.1')} and is told ${run.op('c2.1').result}.`;
   },
   'largest-value proposals'(run) {
-    const { node, with: terms } = run.notes('value-forced')[0]!;
-    expect(terms['ballot']).toBeGreaterThan(terms['vBal'] as number);
+    const { node, with: params } = run.notes('value-forced')[0]!;
+    expect(params['ballot']).toBeGreaterThan(params['vBal'] as number);
     expect(run.op('c1.1').result).toBe(run.op('c2.1').result);
     return text`c1 proposes ${valueOf(run, 'c1.1')}, then c2 proposes ${valueOf(run, 'c2.1')}. ${node} uses a higher ballot, and both clients are told ${run.op('c2.1').result}.`;
   },
   'three-roles mixed'(run) {
-    const { node, with: terms } = run.notes('learned')[0]!;
-    expect([terms['how'], run.branch.scenario.off.length]).toEqual(['mixed', 1]);
-    return text`With one rule off, the learner ${node} adds up votes of different ballots and learns ${terms['value']}, which is not chosen. Later ${run.later(400).op('c1.1').result} is chosen.`;
+    const { node, with: params } = run.notes('learned')[0]!;
+    expect([params['how'], run.branch.scenario.off.length]).toEqual(['mixed', 1]);
+    return text`With one rule off, the learner ${node} adds up votes of different ballots and learns ${params['value']}, which is not chosen. Later ${run.later(400).op('c1.1').result} is chosen.`;
   },
   'random-leader election'(run) {
     const { node } = run.branch.moments.find(({ choice }) => choice?.type === 'fire')!;
@@ -81,9 +81,9 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
     return text`The election timeout of ${node} runs out first, and it wins with ${votes.length} of ${run.servers.length} votes. From then on only ${[...senders]} sends heartbeats.`;
   },
   'all-followers twoDown'(run) {
-    const { node, with: terms } = run.notes('committed').at(-1)!;
+    const { node, with: params } = run.notes('committed').at(-1)!;
     expect(run.later(10).op('c1.1').outcome).toBe('ok');
-    return text`With ${downOf(run)} servers down, ${node} commits entry ${terms['index']} with ${(terms['holders'] as readonly string[]).length} copies and answers c1.`;
+    return text`With ${downOf(run)} servers down, ${node} commits entry ${params['index']} with ${(params['holders'] as readonly string[]).length} copies and answers c1.`;
   },
   'last-entry truncated'(run) {
     const { seq, with: entry } = run.notes('proposed', 'n1').at(-1)!;
@@ -94,18 +94,18 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
   },
   'zab-is-raft synchronisation'(run) {
     const [n1, n3, n2] = ['n1', 'n3', 'n2'].map((id) => {
-      const { seq, with: terms } = run.notes('sync-chosen').find((note) => note.with['learner'] === id)!;
+      const { seq, with: params } = run.notes('sync-chosen').find((note) => note.with['learner'] === id)!;
       expect(run.later(100).notes('serves', id)[0]!.seq).toBeGreaterThan(seq);
-      return terms['kind'];
+      return params['kind'];
     });
     return text`Before they serve clients, n1 is synchronised by ${n1}, n3 by ${n3} and n2 by ${n2}.`;
   },
   'zab-is-raft election'(run) {
-    const { node, with: terms } = run.notes('sync-chosen')[0]!;
-    const zxid = (name: string) => run.branch.exhibit.words.en.slotText!(terms[name] as number);
+    const { node, with: params } = run.notes('sync-chosen')[0]!;
+    const zxid = (name: string) => run.branch.plugin.strings.en.slotText!(params[name] as number);
     const epoch = (id: string) => run.at(run.notes('elected')[0]!.seq).report(id)['currentEpoch'] as number;
     expect(epoch('n2')).toBeGreaterThan(epoch('n1'));
-    return text`${node} is elected with last zxid ${zxid('zxid')}, although ${terms['learner']} has ${zxid('peerZxid')}: votes compare the epochs of the servers first.`;
+    return text`${node} is elected with last zxid ${zxid('zxid')}, although ${params['learner']} has ${zxid('peerZxid')}: votes compare the epochs of the servers first.`;
   },
   'snapshot-restores installed'(run) {
     const committed = run.report('n1')['commitIndex'] as number;
@@ -143,7 +143,7 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
     text`Multi-Paxos with a stable leader sends ${counts(run, 'Prepare', 'Accept', 'AcceptReply')} for a write. The client waits ${run.op('c1.1').took} ms.`,
   'protocols-are-models plain'(run) {
     expectAcknowledgedBefore(run, 'c1.2', 'c2.1');
-    expect([run.linearizable, run.broken]).toEqual([false, []]);
+    expect([run.linearizable, run.violated]).toEqual([false, []]);
     return text`In ZAB, c2 reads ${run.op('c2.1').result} after the write of ${valueOf(run, 'c1.2')} was acknowledged. That is not linearizable, and no law of ZAB is broken.`;
   },
   'protocols-are-models sync'(run) {
@@ -156,8 +156,8 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
     return text`All servers are up, in a partition. With a sloppy quorum the write of ${valueOf(run, 'c1.3')} is acknowledged, and the other side then reads ${run.op('c2.1').result}.`;
   },
   'two-of-three refuses'(run) {
-    const { exhibit, scenario } = run.branch;
-    expect(scenario.plan).toEqual(exhibit.lessons.find(({ id }) => id === 'sloppy-stale')!.scenario.plan);
+    const { plugin, scenario } = run.branch;
+    expect(scenario.plan).toEqual(plugin.scenarios.find(({ id }) => id === 'sloppy-stale')!.scenario.plan);
     expect([scenario.config['sloppy'], run.partitioned, run.later(1_000).op('c1.3').outcome]).toEqual([
       false,
       true,
@@ -184,7 +184,7 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
     return text`With W = ${run.branch.scenario.config['writeQuorum']}, ${holders} acknowledges a write that no other server has. It crashes and is removed, and a read finds nothing.`;
   },
   'check-then-lock twoOwners'(run) {
-    expect([run.op('c1.3').outcome, run.op('c2.2').outcome, run.broken]).toEqual(['ok', 'ok', []]);
+    expect([run.op('c1.3').outcome, run.op('c2.2').outcome, run.violated]).toEqual(['ok', 'ok', []]);
     expect(run.op('c1.2').result).toBe(run.op('c2.1').result);
     return text`Both clients read that the lock is ${run.op('c2.1').result}, and both set it successfully. No law is broken.`;
   },
@@ -198,7 +198,7 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
     return text`If the former owner writes by compare-and-set, it is refused: the file stays ${run.op('c2.3').result}.`;
   },
   'lock-service-suffices lost'(run) {
-    expect(run.broken.map(({ law }) => law)).not.toContain('OneHolder');
+    expect(run.violated.map(({ property }) => property)).not.toContain('OneHolder');
     const { client, overwritten } = run.notes('resource-written').at(-1)!.with;
     return text`${nameOf(run)} never has two holders. Still ${client} writes after its pause, and the update ${overwritten} is lost.`;
   },
@@ -216,12 +216,12 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
   },
   'replica-keeps-lock failover'(run) {
     const believers = ['c1', 'c2'].filter((client) => String(run.report(client)['believes']) === 'x');
-    expect(run.broken).toEqual([]);
+    expect(run.violated).toEqual([]);
     return text`${run.down} has answered c1 before its replica had the key. After the promotion, ${believers.join(' and ')} both believe they hold x.`;
   },
   'unlock-deletes late'(run) {
     expect(run.branch.scenario.off).toHaveLength(1);
-    const { by, client } = run.broken.find(({ law }) => law === 'EndsRightly')!.terms;
+    const { by, client } = run.violated.find(({ property }) => property === 'EndsRightly')!.params;
     return text`With one rule off, ${by} unlocks after a pause, and deletes the node of ${client}.`;
   },
   'session-on-node alive'(run) {
@@ -237,7 +237,7 @@ const CHECKS: { readonly [claimAndRun: string]: Check } = {
   'free-after-ttl crashed'(run) {
     const ended = timeOf(run, 'session-invalidated');
     expect(run.notes('delay-refuses')).not.toEqual([]);
-    return text`The TTL is ${run.branch.exhibit.protocol.settings.find(({ key }) => key === 'ttl')!.value} ms. The session of ${run.notes('session-invalidated')[0]!.with['client']} ends ${ended - crashTime(run)} ms after its crash, and c2 gets the lock ${run.world.now - ended} ms after that.`;
+    return text`The TTL is ${run.branch.plugin.protocol.settings.find(({ key }) => key === 'ttl')!.value} ms. The session of ${run.notes('session-invalidated')[0]!.with['client']} ends ${ended - crashTime(run)} ms after its crash, and c2 gets the lock ${run.world.now - ended} ms after that.`;
   },
 };
 
@@ -248,39 +248,42 @@ const RUNS = CLAIM_IDS.flatMap((id) =>
 sweep(RUNS)(
   '$id, $name: the run shows what the card says, and its Why card names the claim',
   async ({ id, name, evidence }) => {
-    const exhibit = await exhibits.find((source) => source.name === evidence.protocol)!.load();
-    const branch = runToEnd(playEvidence(exhibit, evidence));
+    const plugin = await plugins.find((source) => source.name === evidence.protocol)!.load();
+    const branch = runToEnd(playEvidence(plugin, evidence));
     expect(branch.moments.filter(({ refused }) => refused !== null)).toEqual([]);
-    expect(claimWords.en[id].runs[name]!.shows).toBe(CHECKS[`${id} ${name}`]!(new RunFacts(branch)));
+    expect(claimStrings.en[id].runs[name]!.shows).toBe(CHECKS[`${id} ${name}`]!(new RunFacts(branch)));
 
     const position = branch.moments.length - 1;
-    const link = await encodeLink(exhibit, {
+    const link = await encodeLink(plugin, {
       trace: traceUntil(branch.scenario, [], position),
       position,
       checksum: null,
     });
-    const { shared, flaw } = await decodeLink(exhibits, `#${link.fragment}`);
-    expect(flaw).toBe(null);
+    const { shared, loadError } = await decodeLink(plugins, `#${link.fragment}`);
+    expect(loadError).toBe(null);
     expect(claimsContradictedAt({ ...branch, scenario: shared!.trace.scenario }, position)).toContain(id);
   },
 );
 
 const percent = (share: number) => `${Math.round(share * 100)} %`;
-const surveys = (evidence: PlacementEvidence) =>
-  new Surveyor(() => 0).survey({ plan: planOf(evidence), at: 1, follow: null }) as readonly [Survey, Survey];
+const paneStats = (evidence: PlacementEvidence) =>
+  new PlacementWorker(() => 0).computeStats({ plan: planOf(evidence), at: 1, follow: null }) as readonly [
+    PlacementStats,
+    PlacementStats,
+  ];
 
 test('nearest-node: the placement lab shows what the card says', { tags: 'slow' }, () => {
-  const [nearest, { owners, before, members }] = surveys(CLAIMS['nearest-node'].runs.rings);
+  const [nearest, { owners, before, members }] = paneStats(CLAIMS['nearest-node'].runs.rings);
   const differing = owners.filter((owner, key) => owner !== nearest.owners[key]).length / owners.length;
   const receivers = [...new Set(owners.filter((owner, key) => owner !== before![key]))].map((i) => members[i]!.id);
-  expect(claimWords.en['nearest-node'].runs['rings']!.shows).toBe(
+  expect(claimStrings.en['nearest-node'].runs['rings']!.shows).toBe(
     text`The nearest node is not the next one clockwise for ${percent(differing)} of the keys. When node4 joins, every key that moves on the clockwise ring goes to ${receivers}.`,
   );
 });
 
 test('modulo-grows: the placement lab shows what the card says', { tags: 'slow' }, () => {
-  const [{ balance, members, moves }, jump] = surveys(CLAIMS['modulo-grows'].runs.grown);
-  expect(claimWords.en['modulo-grows'].runs['grown']!.shows).toBe(
+  const [{ balance, members, moves }, jump] = paneStats(CLAIMS['modulo-grows'].runs.grown);
+  expect(claimStrings.en['modulo-grows'].runs['grown']!.shows).toBe(
     text`The fullest node is only ${percent(balance.maxOverMean - 1)} above the mean, but going from ${members.length - 1} to ${members.length} nodes moves ${percent(moves!.share)} of the keys. Jump hash moves ${percent(jump.moves!.share)}.`,
   );
 });

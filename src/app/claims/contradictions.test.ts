@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { firstBranch } from '#app/run/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import { lessonNamed } from '#model/plugin.ts';
+import { presetNamed } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { claimsContradictedAt } from './contradictions.ts';
 
 /** With a seed that no card uses. */
 async function contradicted(opens: string, changes: Partial<Scenario> = {}): Promise<readonly string[]> {
   const [protocol, name] = opens.split('/');
-  const exhibit = await exhibits.find((source) => source.name === protocol)!.load();
-  const { scenario, until } = lessonNamed(exhibit, name!)!;
-  const branch = playOn(firstBranch(exhibit, { ...scenario, seed: 9, ...changes }), until);
+  const plugin = await plugins.find((source) => source.name === protocol)!.load();
+  const { scenario, until } = presetNamed(plugin, name!)!;
+  const branch = playOn(firstBranch(plugin, { ...scenario, seed: 9, ...changes }), until);
   return [...new Set(branch.moments.flatMap((_, seq) => claimsContradictedAt(branch, seq)))];
 }
 

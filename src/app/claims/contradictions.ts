@@ -1,8 +1,8 @@
 /** Which claims an event contradicts: that at which a card's run opens, and events of the same kind in any run. */
 import type { Branch } from '#app/run/branch.ts';
 import { firstEvent } from '#app/run/first-event.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import type { Terms } from '#model/protocol.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Params } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Evidence } from './claim.ts';
@@ -12,7 +12,7 @@ import { scenarioOf } from './scenario.ts';
 type Sign = (branch: Branch, seq: number) => boolean;
 
 const note =
-  (name: string, holds: (terms: Terms, branch: Branch, seq: number) => boolean = () => true): Sign =>
+  (name: string, holds: (params: Params, branch: Branch, seq: number) => boolean = () => true): Sign =>
   (branch, seq) =>
     branch.moments[seq]!.effects.some(
       (effect) => effect.type === 'note' && effect.note === name && holds(effect.with, branch, seq),
@@ -25,9 +25,9 @@ const count = (names: unknown): number => new Set(JSON.stringify(names ?? '').ma
 const SIGNS: { readonly [protocol: string]: { readonly [id in ClaimId]?: Sign } } = {
   raft: {
     'random-leader': note('election-won', ({ votes }) => count(votes) > 1),
-    'all-followers': note('committed', ({ holders }, { exhibit, moments }, seq) => {
+    'all-followers': note('committed', ({ holders }, { plugin, moments }, seq) => {
       const { node, world } = moments[seq]!;
-      return count(holders) < count(exhibit.report(world.nodes[node!]!, node!)['configuration']);
+      return count(holders) < count(plugin.report(world.nodes[node!]!, node!)['configuration']);
     }),
     'last-entry': note('log-truncated'),
   },
@@ -60,20 +60,20 @@ export function claimsContradictedAt(branch: Branch, seq: number): readonly Clai
 }
 
 function opensAt(evidence: Evidence, branch: Branch, seq: number): boolean {
-  const { exhibit, scenario, script } = branch;
+  const { plugin, scenario, script } = branch;
   return (
     'protocol' in evidence &&
     evidence.protocol === scenario.protocol &&
     firstEvent(branch, evidence.at, seq - 1, seq) !== null &&
     script.every(([before]) => before >= seq) &&
-    textOf(exhibit, scenario) === textOf(exhibit, scenarioOf(exhibit, evidence)) &&
+    textOf(plugin, scenario) === textOf(plugin, scenarioOf(plugin, evidence)) &&
     firstEvent(branch, evidence.at, 0, seq) === seq
   );
 }
 
 /** The same for a scenario that has come through a link, which leaves out defaults. */
 function textOf(
-  { protocol }: Exhibit,
+  { protocol }: ProtocolPlugin,
   { servers, clients, seed, off, disks, config, network, plan }: Scenario,
 ): string {
   const settings = protocol.settings.map(({ key, value }) => config[key] ?? value);

@@ -4,7 +4,7 @@ import { playOn } from '#app/exercises/play-on.ts';
 import { firstEvent } from '#app/run/first-event.ts';
 import { EXAMPLES } from '#app/placement/examples.ts';
 import { assert } from '#base/assert.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plan } from '#placement/lab/plan.ts';
 import { member } from '#placement/placement.ts';
 import type { PlacementEvidence, RunEvidence } from './claim.ts';
@@ -14,8 +14,8 @@ import { scenarioOf } from './scenario.ts';
 const LATEST = 8_000;
 
 /** The branch ends with that event. Yields after each event. */
-export function* playEvidence(exhibit: Exhibit, evidence: RunEvidence): Generator<undefined, Branch> {
-  const branch = firstBranch(exhibit, scenarioOf(exhibit, evidence));
+export function* playEvidence(plugin: ProtocolPlugin, evidence: RunEvidence): Generator<undefined, Branch> {
+  const branch = firstBranch(plugin, scenarioOf(plugin, evidence));
   for (let seq = 1; ; seq += 1) {
     assert(playOn(branch, LATEST, seq).moments.length > seq, `the run does not reach '${evidence.at}'`);
     if (firstEvent(branch, evidence.at, seq - 1, seq) !== null) return branch;

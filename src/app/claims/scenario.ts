@@ -1,13 +1,13 @@
 /** The scenario of a claim's run. */
-import { lessonNamed, lessonUnderName, type Exhibit } from '#model/plugin.ts';
+import { presetNamed, presetUnderName, type ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { RunEvidence } from './claim.ts';
 
 const names = (letter: string, count: number) => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 
-export function scenarioOf(exhibit: Exhibit, { protocol, scenario }: RunEvidence): Scenario {
-  if (typeof scenario === 'string') return lessonUnderName(lessonNamed(exhibit, scenario)!, scenario).scenario;
+export function scenarioOf(plugin: ProtocolPlugin, { protocol, scenario }: RunEvidence): Scenario {
+  if (typeof scenario === 'string') return presetUnderName(presetNamed(plugin, scenario)!, scenario).scenario;
   const { servers, clients = 1, config = {}, plan } = scenario;
   return {
     protocol,

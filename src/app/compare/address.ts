@@ -1,16 +1,16 @@
 /** The comparison on screen as a link or a file, and back. */
 import type { Lab } from '#app/lab.ts';
 import type { Link } from '#app/share/codec.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { appWords } from '#app/strings/strings.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import { appStrings } from '#app/strings/strings.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import type { Comparison } from './comparison.ts';
 import { secondRunInFile, writePair } from './pair-file.ts';
 import { encodePair, secondRunIn } from './pair-link.ts';
 import { mapPair } from './pair.ts';
 import { openBeside } from './start.ts';
-import { comparisonWords } from './strings/strings.ts';
+import { comparisonStrings } from './strings/strings.ts';
 
 type Source = 'link' | 'file';
 
@@ -30,18 +30,18 @@ function onScreen({ labs, store }: Comparison) {
 /** Run A of the link or file is on screen; it stays there whatever is wrong with B. */
 export async function openSecondRun(
   lab: Lab,
-  exhibits: readonly ExhibitSource[],
+  plugins: readonly PluginSource[],
   kind: Source,
   text: string,
 ): Promise<void> {
   const second = kind === 'link' ? secondRunIn(text) : secondRunInFile(text);
   if (second === null) return;
-  const opened = await lab.fetched('', second.open(exhibits));
+  const opened = await lab.fetched('', second.open(plugins));
   if (opened === null) return;
-  if (opened.exhibit === null) return report(lab, kind, opened.flaw);
+  if (opened.plugin === null) return report(lab, kind, opened.loadError);
   const task = async (): Promise<void> => {
     const { problem } = lab.store.getState();
-    const { comparison, flaw } = await openBeside(lab, opened.exhibit, opened.shared);
+    const { comparison, loadError } = await openBeside(lab, opened.plugin, opened.shared);
     comparison.setLocked(second.locked);
     const states = mapPair(comparison.labs, ({ store }) => store.getState());
     // The events count: the time lies between the later of them and whatever comes next.
@@ -49,14 +49,14 @@ export async function openSecondRun(
     await comparison.show([states[0].cursor, states[1].cursor], Math.max(next, states[0].time, states[1].time));
     await comparison.findFirst();
     lab.showProblem(problem);
-    report(lab, kind, flaw ?? opened.flaw);
+    report(lab, kind, loadError ?? opened.loadError);
   };
   await lab.screen.act(lab.run, task, undefined);
 }
 
-function report(lab: Lab, kind: Source, flaw: Flaw | null): void {
-  if (flaw === null) return;
+function report(lab: Lab, kind: Source, loadError: LoadError | null): void {
+  if (loadError === null) return;
   const { language } = lab.store.getState();
-  const detail = appWords[language].sentence(explain(flaw, language));
-  lab.showProblem({ kind, title: comparisonWords[language].problems.secondRun[kind], detail });
+  const detail = appStrings[language].sentence(explain(loadError, language));
+  lab.showProblem({ kind, title: comparisonStrings[language].problems.secondRun[kind], detail });
 }

@@ -20,7 +20,7 @@ export interface CarriedOver {
 /** While both runs make the same choices, one by hand keeps its place among the events; after that it keeps its time. */
 export async function carryOver(from: Branch, to: Setup): Promise<CarriedOver> {
   const { scenario } = to;
-  const { protocol } = to.exhibit;
+  const { protocol } = to.plugin;
   const [clock, pause, end] = [clockScheduler(scenario), slices(), from.moments.at(-1)!.world];
   const script: Scripted[] = [];
   const leftOut: string[] = [];

@@ -4,10 +4,10 @@ import type { Lab } from '#app/lab.ts';
 import { VIOLATIONS } from '#app/rule-lab/violations.ts';
 import { momentOf } from '#app/state.ts';
 import { leaderOf } from '#kernel/plan.ts';
-import { lessonNamed, type Exhibit } from '#model/plugin.ts';
+import { presetNamed, type ProtocolPlugin } from '#model/plugin.ts';
 import { parse, parsePlan, print } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
@@ -38,11 +38,11 @@ const calm: Scenario = {
 const at = (lab: Lab) => lab.store.getState();
 const done = (lab: Lab) => at(lab).branch.script.map(([, time, choice]) => `${time} ${print(choice)}`);
 
-async function beside(a: Lab, other: Exhibit | Partial<Scenario>) {
-  const { branch, exhibit } = at(a);
+async function beside(a: Lab, other: ProtocolPlugin | Partial<Scenario>) {
+  const { branch, plugin } = at(a);
   await compareWith(
     a,
-    'laws' in other ? forProtocol(branch, other) : { exhibit, scenario: { ...branch.scenario, ...other } },
+    'properties' in other ? forProtocol(branch, other) : { plugin, scenario: { ...branch.scenario, ...other } },
   );
   const comparison = comparisonOf(a).getState()!;
   const sentence = () => comparison.store.getState().finding?.difference?.sentence;
@@ -50,7 +50,7 @@ async function beside(a: Lab, other: Exhibit | Partial<Scenario>) {
 }
 
 test('a rule on and off: the first difference, the later ones in order, and the end of them', async () => {
-  const lab = await idleLab(raft, lessonNamed(raft, 'figure-8')!.scenario, 200);
+  const lab = await idleLab(raft, presetNamed(raft, 'figure-8')!.scenario, 200);
   const { a, b, comparison, sentence } = await beside(lab, {
     off: [...at(lab).branch.scenario.off, 'current-term-commit'],
   });
@@ -74,7 +74,7 @@ test('a rule on and off: the first difference, the later ones in order, and the 
 test('a rule that changes only what a node remembers has a first difference too', async () => {
   const { fragment } = VIOLATIONS.find(({ protocol, rule }) => protocol === 'three-phase' && rule === 'retake-locks')!;
   const lab = await idleLab(raft, calm);
-  await openFragment(lab, exhibits, `#${fragment}`);
+  await openFragment(lab, plugins, `#${fragment}`);
   const { cursor } = at(lab);
   const { comparison } = await beside(lab, { off: at(lab).branch.scenario.off.filter((id) => id !== 'retake-locks') });
   expect((await comparison.findFirst())?.events[0]).toBeLessThanOrEqual(cursor);
@@ -96,7 +96,7 @@ test('two settings: what was done by hand is done in B at the same time, or repo
 test('a fault goes to both, and `leader` is each run’s own; undo and redo too; unlocked it goes to one', async () => {
   const { a, b, comparison } = await beside(await idleLab(raft, calm), zab);
   await goTo(a, 700);
-  const leaders = [a, b].map((lab) => leaderOf(at(lab).exhibit.protocol, momentOf(at(lab)).world));
+  const leaders = [a, b].map((lab) => leaderOf(at(lab).plugin.protocol, momentOf(at(lab)).world));
   expect(new Set(leaders).size).toBe(2);
   await b.choose(parse('crash leader'));
   const both = leaders.map((leader) => [`700 crash ${leader}`]);
@@ -181,7 +181,7 @@ test('a change of either run keeps the comparison; B goes on alone; another scen
   await changeRun(comparison, 0, { off: ['vote-once'] });
   expect(comparison.branches.map(({ scenario }) => scenario.off)).toEqual([['vote-once'], []]);
   await comparison.keep(1);
-  expect([comparisonOf(a).getState(), at(a).exhibit, done(a)]).toEqual([null, multiPaxos, ['300 crash n1']]);
+  expect([comparisonOf(a).getState(), at(a).plugin, done(a)]).toEqual([null, multiPaxos, ['300 crash n1']]);
   await beside(a, zab);
   await a.open(raft, calm, null);
   expect([comparisonOf(a).getState(), a.paired, at(a).problem]).toEqual([null, null, null]);
@@ -191,20 +191,20 @@ sweep([
   {
     kind: 'link',
     save: async (lab: Lab) => `#${(await linkTo(lab)).fragment}`,
-    open: (lab: Lab, text: string) => openFragment(lab, exhibits, text),
+    open: (lab: Lab, text: string) => openFragment(lab, plugins, text),
     damage: (text: string) => text.replace(/(&b=.{20}).{5}/, '$1'),
   },
   ...['"three-phase"', '"unlocked"'].map((part) => ({
     kind: 'file',
     save: async (lab: Lab) => fileOfPair(comparisonOf(lab).getState()!),
-    open: (lab: Lab, text: string) => openFileText(lab, exhibits, text, 'pair.json'),
+    open: (lab: Lab, text: string) => openFileText(lab, plugins, text, 'pair.json'),
     damage: (text: string) => text.replace(part, '"other"'),
   })),
 ])(
   'a $kind holds both runs, the time and the lock; if B is damaged A opens alone',
   async ({ kind, save, open, damage }) => {
     const { a, b, comparison } = await beside(
-      await idleLab(twoPhase, lessonNamed(twoPhase, 'coordinator-crash')!.scenario),
+      await idleLab(twoPhase, presetNamed(twoPhase, 'coordinator-crash')!.scenario),
       threePhase,
     );
     comparison.setLocked(false);
@@ -214,13 +214,7 @@ sweep([
     const other = await idleLab(raft, calm);
     await open(other, text);
     const opened = comparisonOf(other).getState()!;
-    const seen = (lab: Lab) => [
-      at(lab).exhibit.protocol.name,
-      at(lab).cursor,
-      at(lab).time,
-      at(lab).problem,
-      done(lab),
-    ];
+    const seen = (lab: Lab) => [at(lab).plugin.protocol.name, at(lab).cursor, at(lab).time, at(lab).problem, done(lab)];
     expect(opened.labs.map(seen)).toEqual([a, b].map(seen));
     expect(opened.store.getState().locked).toBe(false);
     await open(other, damage(text));

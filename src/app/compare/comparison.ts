@@ -9,7 +9,7 @@ import { differences, type Difference } from './differences.ts';
 import { joinTimelines } from './joint-timelines.ts';
 import { LETTERS, mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
 import { PairedRuns } from './paired-runs.ts';
-import { comparisonWords } from './strings/strings.ts';
+import { comparisonStrings } from './strings/strings.ts';
 
 /** What a search for the first difference, or for a later one, has found up to a time. */
 export interface Finding {
@@ -55,7 +55,7 @@ export class Comparison {
         active: () => this.store.getState().active,
         notRepeated: (side, choice, why) => {
           const { language } = labs[0].store.getState();
-          const { problems } = comparisonWords[language];
+          const { problems } = comparisonStrings[language];
           labs[0].showProblem({
             kind: 'choice',
             title: problems.onlyIn(print(choice), LETTERS[otherSide(side)]),
@@ -124,8 +124,8 @@ export class Comparison {
   restart(): Promise<void> {
     return this.act(async () => {
       for (const { run } of this.labs) {
-        const { exhibit, branch, lesson } = run.store.getState();
-        await this.replacing(() => run.open(exhibit, branch.scenario, lesson));
+        const { plugin, branch, scenarioId } = run.store.getState();
+        await this.replacing(() => run.open(plugin, branch.scenario, scenarioId));
       }
     });
   }
@@ -134,13 +134,13 @@ export class Comparison {
   keep(side: Side): Promise<void> {
     const [a, b] = this.labs;
     return this.act(async () => {
-      const { exhibit, branch, cursor, time } = b.store.getState();
+      const { plugin, branch, cursor, time } = b.store.getState();
       const trace = b.trace();
       this.end();
       if (side === 0) return;
       // One of A's own branches is opened as such, so that the others are kept.
       const own = a.store.getState().branches.find((other) => isSameRun(other, branch));
-      if (own === undefined) await a.run.openShared(exhibit, { trace, position: cursor, checksum: null }, null);
+      if (own === undefined) await a.run.openShared(plugin, { trace, position: cursor, checksum: null }, null);
       else a.run.openBranch(own.id);
       if (a.store.getState().time !== time) await a.run.reach(time);
     });

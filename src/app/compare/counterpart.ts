@@ -3,13 +3,13 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { problemIn } from '#app/share/scenario.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, Packet, World } from '#model/world.ts';
 
 export interface Setup {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
 }
 
@@ -27,12 +27,12 @@ export function counterpart(choice: Choice, from: Situation, to: Situation): Cho
   return match === undefined ? null : { ...choice, packet: match.id };
 }
 
-export function isUnderstood({ exhibit, scenario }: Setup, choice: Choice): boolean {
-  return problemIn(() => planLineProblem(exhibit, scenario, choice)) === null;
+export function isUnderstood({ plugin, scenario }: Setup, choice: Choice): boolean {
+  return problemIn(() => planLineProblem(plugin, scenario, choice)) === null;
 }
 
-function kindOf({ exhibit }: Setup, { from, to, message }: Packet): string {
-  return `${from} ${to} ${viewOf(exhibit, FIXED_LANGUAGE).message(message).type}`;
+function kindOf({ plugin }: Setup, { from, to, message }: Packet): string {
+  return `${from} ${to} ${viewOf(plugin, FIXED_LANGUAGE).message(message).type}`;
 }
 
 /** The same was chosen at the same time, whatever came of it. */

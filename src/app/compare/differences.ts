@@ -13,7 +13,7 @@ import { eventTitle, isSameEvent, whatDiffers } from './first-event.ts';
 import { MILESTONE_KINDS, milestonesAt, type Milestone } from './milestones.ts';
 import { mapPair, otherSide, SIDES, type Pair, type Side } from './pair.ts';
 import { slices } from './slices.ts';
-import { comparisonWords } from './strings/strings.ts';
+import { comparisonStrings } from './strings/strings.ts';
 
 export interface Difference {
   readonly kind: 'event' | Milestone['kind'];
@@ -30,13 +30,13 @@ const STRIDE = 250;
 
 /** Computes a branch on in place, up to a time or to the most events that a run may have. */
 export async function computeUntil(branch: Branch, until: Millis): Promise<void> {
-  const { exhibit, scenario, moments } = branch;
+  const { plugin, scenario, moments } = branch;
   const [clock, pause] = [clockSchedulerUntil(scenario, until), slices()];
   while (moments.length <= LIMITS.moments) {
     const { world } = moments.at(-1)!;
     const next = clock(world);
     if (next === null) return;
-    extend(branch, apply(exhibit.protocol, scenario, world, next[1], next[0]));
+    extend(branch, apply(plugin.protocol, scenario, world, next[1], next[0]));
     if (needsCheck(branch)) await checkGuarantee(branch);
     await pause();
   }
@@ -65,7 +65,7 @@ class Scan {
   constructor(runs: Pair<Branch>, language: Language) {
     this.branches = mapPair(runs, (branch) => cutAfter(branch, branch.moments.length - 1));
     this.language = language;
-    this.sameProtocol = runs[0].exhibit === runs[1].exhibit;
+    this.sameProtocol = runs[0].plugin === runs[1].plugin;
   }
 
   /** Nothing is known of a run beyond the most events that it may have. */
@@ -120,28 +120,28 @@ class Scan {
           ? whatDiffers(branches, seq, language)
           : mapPair(branches, (branch, side) => (times[side] === at ? eventTitle(branch, seq, language) : null));
       const events = mapPair(times, (time) => (time === at ? seq : seq - 1));
-      return { kind: 'event', at, events, sentence: comparisonWords[language].difference(at, texts) };
+      return { kind: 'event', at, events, sentence: comparisonStrings[language].difference(at, texts) };
     }
   }
 
   private unmatched(milestone: Milestone, side: Side): Difference | null {
     const { kind, at, seq, value, text, absent } = milestone;
-    const words = comparisonWords[this.language];
+    const strings = comparisonStrings[this.language];
     const others = this.known[otherSide(side)].byTopic.get(topicOf(milestone)) ?? [];
-    const { laws } = this.branches[otherSide(side)].exhibit;
-    if (kind === 'sighting' && !laws.some(({ name }) => name === milestone.subject)) return null;
+    const { properties } = this.branches[otherSide(side)].plugin;
+    if (kind === 'sighting' && !properties.some(({ name }) => name === milestone.subject)) return null;
     const tolerance = this.latest === null ? 0 : TOLERANCE;
     // Each protocol writes its decisions in its own way.
     const anyValue = kind === 'decision' && !this.sameProtocol;
     if (others.some((other) => Math.abs(other.at - at) <= tolerance && (anyValue || other.value === value)))
       return null;
     const last = others.findLast((other) => other.at <= at);
-    const there = last === undefined ? absent : last.at === at ? last.text : words.earlier(last.text, last.at);
+    const there = last === undefined ? absent : last.at === at ? last.text : strings.earlier(last.text, last.at);
     return {
       kind,
       at,
       events: mapPair(this.branches, (branch, each) => (each === side ? seq : latestAt(branch, at))),
-      sentence: words.difference(at, side === 0 ? [text, there] : [there, text], side),
+      sentence: strings.difference(at, side === 0 ? [text, there] : [there, text], side),
     };
   }
 }

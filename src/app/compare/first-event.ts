@@ -3,14 +3,14 @@ import type { Branch } from '#app/run/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { notesOf } from '#app/guide/plain-moments.ts';
-import { lawTitle } from '#app/explore/property-strings.ts';
+import { propertyTitle } from '#app/explore/property-strings.ts';
 import { timerText } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Field } from '#model/panels.ts';
 import { isSameChoice } from './counterpart.ts';
 import { mapPair, otherSide, type Pair } from './pair.ts';
-import { brokenAt } from './summary.ts';
-import { comparisonWords } from './strings/strings.ts';
+import { violatedAt } from './summary.ts';
+import { comparisonStrings } from './strings/strings.ts';
 
 /** A field with a longer value does not fit into a sentence. */
 const LONGEST = 40;
@@ -18,18 +18,18 @@ const LONGEST = 40;
 /** Of an event that both runs have. A rule may change only what a node remembers, which fields show or laws notice. */
 export function isSameEvent([a, b]: Pair<Branch>, seq: number): boolean {
   const seen = (branch: Branch) =>
-    JSON.stringify([branch.moments[seq]!.effects, fieldsAt(branch, seq, FIXED_LANGUAGE), brokenAt(branch, seq)]);
+    JSON.stringify([branch.moments[seq]!.effects, fieldsAt(branch, seq, FIXED_LANGUAGE), violatedAt(branch, seq)]);
   return isSameChoice(a.moments[seq], b.moments[seq]) && seen(a) === seen(b);
 }
 
 /** Of the node that acted. */
-function fieldsAt({ exhibit, moments }: Branch, seq: number, language: Language): readonly Field[] {
+function fieldsAt({ plugin, moments }: Branch, seq: number, language: Language): readonly Field[] {
   const { node, world } = moments[seq]!;
-  return node === null ? [] : viewOf(exhibit, language).node(world.nodes[node]!, node).fields;
+  return node === null ? [] : viewOf(plugin, language).node(world.nodes[node]!, node).fields;
 }
 
-export function eventTitle({ exhibit, moments }: Branch, seq: number, language: Language): string {
-  return choiceText(exhibit, language, moments[seq]!, moments[seq - 1]!.world).title;
+export function eventTitle({ plugin, moments }: Branch, seq: number, language: Language): string {
+  return choiceText(plugin, language, moments[seq]!, moments[seq - 1]!.world).title;
 }
 
 /** For each run the most telling thing that only it does in an event; null: it only lacks what the other does. */
@@ -47,32 +47,34 @@ export function whatDiffers(branches: Pair<Branch>, seq: number, language: Langu
     return JSON.stringify(a) !== JSON.stringify(b);
   };
   const part = differ('persist', 'write') ? 'disk' : differ('send') ? 'message' : 'state';
-  return [eventTitle(branches[0], seq, language), comparisonWords[language].event.otherwise[part]];
+  return [eventTitle(branches[0], seq, language), comparisonStrings[language].event.otherwise[part]];
 }
 
 /** What is true of an event, from the most telling kind of statement to the least. */
 function statements(branch: Branch, seq: number, language: Language): readonly (readonly string[])[] {
-  const { exhibit, scenario } = branch;
+  const { plugin, scenario } = branch;
   const moment = branch.moments[seq]!;
   const { effects } = moment;
   const node = moment.node ?? '';
-  const words = comparisonWords[language].event;
-  const view = viewOf(exhibit, language);
+  const strings = comparisonStrings[language].event;
+  const view = viewOf(plugin, language);
   const sent = effects.flatMap((one) => (one.type === 'send' ? [{ ...view.message(one.message), to: one.to }] : []));
   const order = effects.map(({ type }) => type).filter((type) => type === 'persist' || type === 'send');
   const short = (fields: readonly Field[]) => fields.map((field) => ({ ...field, value: shortened(field.value) }));
   return [
     [eventTitle(branch, seq, language)],
     notesOf(branch, moment, scenario.off, language).map(({ title }) => title),
-    sent.map(({ type, to }) => words.sends(node, type, to)),
-    order.includes('persist') ? [words.forces(node)] : [],
-    order.includes('persist') && order[0] === 'send' ? [words.sendsFirst(node)] : [],
-    sent.flatMap(({ type, to, fields: all }) => short(all).map((field) => words.sendsField(node, type, to, field))),
+    sent.map(({ type, to }) => strings.sends(node, type, to)),
+    order.includes('persist') ? [strings.forces(node)] : [],
+    order.includes('persist') && order[0] === 'send' ? [strings.sendsFirst(node)] : [],
+    sent.flatMap(({ type, to, fields: all }) => short(all).map((field) => strings.sendsField(node, type, to, field))),
     effects.flatMap((one) =>
-      one.type === 'setTimer' ? [words.sets(node, timerText(exhibit.words[language], one.timer), one.after)] : [],
+      one.type === 'setTimer' ? [strings.sets(node, timerText(plugin.strings[language], one.timer), one.after)] : [],
     ),
-    short(fieldsAt(branch, seq, language)).map((field) => words.has(node, field)),
-    brokenAt(branch, seq).map((law) => comparisonWords[language].milestone.violated(lawTitle(exhibit, language, law))),
+    short(fieldsAt(branch, seq, language)).map((field) => strings.has(node, field)),
+    violatedAt(branch, seq).map((property) =>
+      comparisonStrings[language].milestone.violated(propertyTitle(plugin, language, property)),
+    ),
   ];
 }
 

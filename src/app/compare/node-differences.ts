@@ -1,9 +1,9 @@
 /** How the nodes of two runs differ at a moment. */
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { modelWords } from '#model/strings/strings.ts';
+import { modelStrings } from '#model/strings/strings.ts';
 import type { Position } from './summary.ts';
-import { comparisonWords } from './strings/strings.ts';
+import { comparisonStrings } from './strings/strings.ts';
 
 export interface NodeDifference {
   readonly node: NodeId;
@@ -17,7 +17,7 @@ export interface NodeDifference {
  * the node is down there. Two protocols have only status and role in common.
  */
 export function nodeDifferences(a: Position, b: Position, language: Language): readonly NodeDifference[] {
-  const whole = a.branch.exhibit === b.branch.exhibit;
+  const whole = a.branch.plugin === b.branch.plugin;
   const [here, there] = [shown(a, whole, language), shown(b, whole, language)];
   const down = new Set([...here.down, ...there.down]);
   return [...new Set([...here.fields.keys(), ...there.fields.keys()])].flatMap((key) => {
@@ -37,12 +37,12 @@ interface Shown {
 
 function shown({ branch, cursor }: Position, whole: boolean, language: Language): Shown {
   const { world } = branch.moments[cursor]!;
-  const view = branch.exhibit.views[language];
-  const names = comparisonWords[language].fields;
+  const view = branch.plugin.views[language];
+  const names = comparisonStrings[language].fields;
   const nodes = Object.entries(world.nodes);
   const fields = nodes.flatMap(([id, record]) => {
     const { role, fields } = view.node(record, id);
-    const status = [`${id} ${names.status}`, modelWords[language].statuses[record.status]] as const;
+    const status = [`${id} ${names.status}`, modelStrings[language].statuses[record.status]] as const;
     const own = (whole ? fields : []).map(({ name, value }) => [`${id} ${name}`, value] as const);
     return record.state === null ? [status, ...own] : [status, [`${id} ${names.role}`, role] as const, ...own];
   });

@@ -2,7 +2,7 @@
 import { chosenSettings } from '#app/share/scenario.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { kindOfTimer } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
@@ -14,33 +14,33 @@ export interface Translated extends Setup {
 }
 
 /** Starting disks and rules belong to one protocol. A changed setting is kept if the other has it too. */
-export function forProtocol(from: Setup, exhibit: Exhibit): Translated {
-  if (exhibit === from.exhibit) return { exhibit, scenario: from.scenario, leftOut: [] };
+export function forProtocol(from: Setup, plugin: ProtocolPlugin): Translated {
+  if (plugin === from.plugin) return { plugin, scenario: from.scenario, leftOut: [] };
   const changed = Object.entries(from.scenario.config).filter(([name, chosen]) =>
-    from.exhibit.protocol.settings.some(({ key, value }) => key === name && value !== chosen),
+    from.plugin.protocol.settings.some(({ key, value }) => key === name && value !== chosen),
   );
   const scenario: Scenario = {
     ...from.scenario,
-    protocol: exhibit.protocol.name,
-    config: chosenSettings([], exhibit.protocol.settings, Object.fromEntries(changed)),
+    protocol: plugin.protocol.name,
+    config: chosenSettings([], plugin.protocol.settings, Object.fromEntries(changed)),
     off: [],
     disks: {},
   };
   const fits = ([, choice]: Planned): boolean =>
     !('packet' in choice) &&
-    (choice.type !== 'fire' || exhibit.timers.includes(kindOfTimer(choice.timer))) &&
-    isUnderstood({ exhibit, scenario }, choice);
+    (choice.type !== 'fire' || plugin.timers.includes(kindOfTimer(choice.timer))) &&
+    isUnderstood({ plugin, scenario }, choice);
   return {
-    exhibit,
+    plugin,
     scenario: { ...scenario, plan: scenario.plan.filter(fits) },
     leftOut: scenario.plan.filter((line) => !fits(line)).map((line) => printPlan([line]).trim()),
   };
 }
 
 /** Why a server cannot start with these nodes and settings; null: all can. */
-export function startProblem({ exhibit, scenario }: Setup): string | null {
+export function startProblem({ plugin, scenario }: Setup): string | null {
   const bare = { ...scenario, plan: [] };
-  for (const { node, world } of play(exhibit.protocol, bare, clockScheduler(bare), scenario.servers.length)) {
+  for (const { node, world } of play(plugin.protocol, bare, clockScheduler(bare), scenario.servers.length)) {
     const error = node === null ? null : world.nodes[node]!.error;
     if (error !== null) return error;
   }

@@ -21,7 +21,7 @@ const PairForm = v.looseObject({
 
 export function writePair(runs: Pair<Position & { readonly about?: string }>, time: Millis, locked: boolean): string {
   const [a, b] = mapPair(runs, (run): { readonly [field: string]: unknown } =>
-    JSON.parse(writeFile(run.branch.exhibit, { ...sharedAt(run, time), ...(run.about ? { about: run.about } : {}) })),
+    JSON.parse(writeFile(run.branch.plugin, { ...sharedAt(run, time), ...(run.about ? { about: run.about } : {}) })),
   );
   const form: v.InferInput<typeof PairForm> = { ...a, comparison: { ms: Math.floor(time), unlocked: !locked, b } };
   return `${JSON.stringify(form, null, 2)}\n`;
@@ -33,7 +33,7 @@ export function secondRunInFile(text: string): SecondRun | null {
   if (said === null) return null;
   if ('kind' in said) return { open: async () => notOpened(said), time: null, locked: true };
   return {
-    open: (exhibits) => readFile(exhibits, JSON.stringify(said.b)),
+    open: (plugins) => readFile(plugins, JSON.stringify(said.b)),
     time: said.ms ?? null,
     locked: said.unlocked !== true,
   };

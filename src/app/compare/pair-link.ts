@@ -6,7 +6,7 @@ import { latestAt } from '#app/run/branch.ts';
 import { decodeLink, encodeLink, fragmentOf, sizedLink, type Link } from '#app/share/codec.ts';
 import type { Opened, Shared } from '#app/share/shared.ts';
 import { signature } from '#app/share/signature.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { mapPair, type Pair } from './pair.ts';
 import type { Position } from './summary.ts';
@@ -22,14 +22,14 @@ export function sharedAt({ branch, cursor }: Position, time: Millis): Shared {
 }
 
 export async function encodePair(runs: Pair<Position>, time: Millis, locked: boolean): Promise<Link> {
-  const [a, b] = await Promise.all(mapPair(runs, (run) => encodeLink(run.branch.exhibit, sharedAt(run, time))));
+  const [a, b] = await Promise.all(mapPair(runs, (run) => encodeLink(run.branch.plugin, sharedAt(run, time))));
   const second = fragmentOf(b.fragment)!;
   const rest = `b=${second.get('s')}&bt=${second.get('t')}&ms=${Math.floor(time)}${locked ? '' : '&unlocked=1'}`;
   return sizedLink(`${a.fragment}&${rest}`);
 }
 
 export interface SecondRun {
-  readonly open: (exhibits: readonly ExhibitSource[]) => Promise<Opened>;
+  readonly open: (plugins: readonly PluginSource[]) => Promise<Opened>;
   /** null: not given, or no time. */
   readonly time: Millis | null;
   readonly locked: boolean;
@@ -42,7 +42,7 @@ export function secondRunIn(link: string): SecondRun | null {
   const time = parameters.get('ms') ?? '';
   const alone = String(new URLSearchParams({ s: parameters.get('b')!, t: parameters.get('bt') ?? '' }));
   return {
-    open: (exhibits) => decodeLink(exhibits, alone),
+    open: (plugins) => decodeLink(plugins, alone),
     time: /^\d{1,9}$/.test(time) ? Number(time) : null,
     locked: parameters.get('unlocked') !== '1',
   };

@@ -142,5 +142,5 @@ export class PairedRuns {
 
 function situationOf(run: Run): Situation {
   const state = run.store.getState();
-  return { exhibit: state.exhibit, scenario: state.branch.scenario, world: momentOf(state).world };
+  return { plugin: state.plugin, scenario: state.branch.scenario, world: momentOf(state).world };
 }

@@ -3,8 +3,8 @@ import type { Branch } from '#app/run/branch.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
 import type { Shared } from '#app/share/shared.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { carryOver } from './carry-over.ts';
 import { comparisonOf } from './comparison-status.ts';
@@ -12,24 +12,24 @@ import { Comparison } from './comparison.ts';
 import type { Setup } from './counterpart.ts';
 import { differences } from './differences.ts';
 import { LETTERS, type Side } from './pair.ts';
-import { comparisonWords } from './strings/strings.ts';
+import { comparisonStrings } from './strings/strings.ts';
 
 /** Puts a second run beside the lab's, in place of any that was there. Only inside the screen's queue. */
 export async function openBeside(
   lab: Lab,
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   shared: Shared,
-): Promise<{ readonly comparison: Comparison; readonly flaw: Flaw | null }> {
+): Promise<{ readonly comparison: Comparison; readonly loadError: LoadError | null }> {
   const status = comparisonOf(lab);
   const guide = guideOf(lab).getState();
   if (typeof guide === 'object') guide?.end(); // It paces the clock for one run.
   guideOf(lab).setState('closed', true);
   status.getState()?.end();
-  const second = new Lab(lab.run.openHost, exhibit, shared.trace.scenario, {}, lab.screen);
-  const flaw = await second.run.openShared(exhibit, shared, null);
+  const second = new Lab(lab.run.openHost, plugin, shared.trace.scenario, {}, lab.screen);
+  const loadError = await second.run.openShared(plugin, shared, null);
   const comparison = new Comparison([lab, second], () => status.setState(null, true));
   status.setState(comparison, true);
-  return { comparison, flaw };
+  return { comparison, loadError };
 }
 
 /**
@@ -41,12 +41,12 @@ export function compareWith(lab: Lab, other: Setup | Branch): Promise<void> {
     const { branch, cursor, time, language } = lab.store.getState();
     const { trace, leftOut } =
       'moments' in other ? { trace: traceOf(other), leftOut: [] } : await carryOver(branch, other);
-    const { comparison } = await openBeside(lab, other.exhibit, atStart(trace));
+    const { comparison } = await openBeside(lab, other.plugin, atStart(trace));
     // Playing does not wait for the search in the future.
     const past = await differences(comparison.branches, time, language).next();
     void comparison.findFirst();
     const first = past.done === true ? Infinity : Math.max(...past.value.events);
-    const common = other.exhibit === branch.exhibit ? first - 1 : 0;
+    const common = other.plugin === branch.plugin ? first - 1 : 0;
     const seq = Math.min(cursor, common);
     await comparison.show([seq, seq], branch.moments[seq]!.world.now);
     reportLeftOut(lab, 1, leftOut);
@@ -62,7 +62,7 @@ export function changeRun(comparison: Comparison, side: Side, change: Partial<Sc
     const branch = comparison.branches[side];
     const { run } = comparison.labs[side];
     const { trace, leftOut } = await carryOver(branch, { ...branch, scenario: { ...branch.scenario, ...change } });
-    await comparison.replacing(() => run.openShared(branch.exhibit, atStart(trace), null));
+    await comparison.replacing(() => run.openShared(branch.plugin, atStart(trace), null));
     await run.reach(time);
     reportLeftOut(lab, side, leftOut);
   };
@@ -78,7 +78,7 @@ function atStart(trace: Trace): Shared {
 }
 
 function reportLeftOut(lab: Lab, side: Side, lines: readonly string[]): void {
-  const { problems } = comparisonWords[lab.store.getState().language];
+  const { problems } = comparisonStrings[lab.store.getState().language];
   if (lines.length > 0)
     lab.showProblem({ kind: 'choice', title: problems.notAll, detail: problems.leftOut(LETTERS[side], lines) });
 }

@@ -5,16 +5,16 @@ import { lostAt, verdictAt } from '#app/verdicts/verdict.ts';
 import { items } from '#base/sequence.ts';
 import type { Operation } from '#checks/history.ts';
 import { PROMISES } from '#checks/properties.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, OpId } from '#model/protocol.ts';
 import { longestWithoutService, roundTrips } from './service.ts';
 
 export type Position = Pick<RunState, 'branch' | 'cursor'>;
 
 export interface Summary {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   /** Names of laws, and of the promise to clients. */
-  readonly broken: readonly string[];
+  readonly violated: readonly string[];
   readonly linearizable: boolean | 'unknown';
   readonly lostWrites: readonly OpId[];
   readonly messages: number;
@@ -32,8 +32,8 @@ export function summaryAt({ branch, cursor }: Position, time: Millis): Summary {
   const { state } = verdictAt(branch, cursor);
   const { sent, forcedWrites } = branch.costs[cursor]!;
   return {
-    exhibit: branch.exhibit,
-    broken: brokenAt(branch, cursor),
+    plugin: branch.plugin,
+    violated: violatedAt(branch, cursor),
     linearizable: state === 'holds' || state === 'wrong' ? state === 'holds' : 'unknown',
     lostWrites: lostAt(branch, cursor),
     messages: sent,
@@ -45,10 +45,10 @@ export function summaryAt({ branch, cursor }: Position, time: Millis): Summary {
   };
 }
 
-export function brokenAt(branch: Branch, seq: number): readonly string[] {
-  const laws = branch.judgements[seq]!.broken.map(({ law }) => law);
-  if (branch.promises[seq] === null) return laws;
-  return [...laws, PROMISES[guaranteeOf(branch) === 'sequential' ? 'sequential' : 'linearizable']];
+export function violatedAt(branch: Branch, seq: number): readonly string[] {
+  const properties = branch.checkStates[seq]!.violated.map(({ property }) => property);
+  if (branch.promises[seq] === null) return properties;
+  return [...properties, PROMISES[guaranteeOf(branch) === 'sequential' ? 'sequential' : 'linearizable']];
 }
 
 /** To one decimal place. */

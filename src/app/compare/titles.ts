@@ -4,44 +4,44 @@ import { completeSettings } from '#kernel/initial-world.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
 import { mapPair, otherSide, type Pair } from './pair.ts';
-import { comparisonWords } from './strings/strings.ts';
+import { comparisonStrings } from './strings/strings.ts';
 
 export function runTitles(branches: Pair<Branch>, language: Language): Pair<string> {
-  const words = comparisonWords[language].title;
+  const strings = comparisonStrings[language].title;
   return mapPair(branches, (branch, side) => {
     const other = branches[otherSide(side)];
-    const { name, rules } = branch.exhibit.words[language];
+    const { name, rules } = branch.plugin.strings[language];
     const { off } = branch.scenario;
-    const rule = (id: string) => words.rule(rules[id]?.title ?? id, !off.includes(id));
-    if (branch.exhibit !== other.exhibit) return words.whole(name, off.map(rule));
-    const switched = branch.exhibit.rules.filter(({ id }) => off.includes(id) !== other.scenario.off.includes(id));
+    const rule = (id: string) => strings.rule(rules[id]?.title ?? id, !off.includes(id));
+    if (branch.plugin !== other.plugin) return strings.whole(name, off.map(rule));
+    const switched = branch.plugin.rules.filter(({ id }) => off.includes(id) !== other.scenario.off.includes(id));
     const parts = [...switched.map(({ id }) => rule(id)), ...ownSettings(branch, other, language)];
-    return words.whole(name, parts.length > 0 ? parts : ownChoice(branch, other, language));
+    return strings.whole(name, parts.length > 0 ? parts : ownChoice(branch, other, language));
   });
 }
 
-function ownSettings({ exhibit, scenario }: Branch, other: Branch, language: Language): readonly string[] {
-  const { title: words } = comparisonWords[language];
-  const { settings, values } = exhibit.words[language];
-  const [own, others] = mapPair([scenario, other.scenario], ({ config }) => completeSettings(exhibit.protocol, config));
-  return exhibit.protocol.settings
+function ownSettings({ plugin, scenario }: Branch, other: Branch, language: Language): readonly string[] {
+  const { title: strings } = comparisonStrings[language];
+  const { settings, values } = plugin.strings[language];
+  const [own, others] = mapPair([scenario, other.scenario], ({ config }) => completeSettings(plugin.protocol, config));
+  return plugin.protocol.settings
     .filter(({ key }) => own[key] !== others[key])
     .map((setting) => {
       const value = own[setting.key]!;
       const unit = setting.kind === 'number' ? (values[setting.unit] ?? setting.unit) : '';
       const shown = setting.kind === 'choice' ? (values[String(value)] ?? value) : value;
-      return words.setting(settings[setting.key]?.title ?? setting.key, shown, unit);
+      return strings.setting(settings[setting.key]?.title ?? setting.key, shown, unit);
     });
 }
 
 /** The first thing that is done to this run alone, or else to the other alone. */
 function ownChoice(branch: Branch, other: Branch, language: Language): readonly string[] {
-  const words = comparisonWords[language].title;
+  const strings = comparisonStrings[language].title;
   const lines = mapPair([branch, other], ({ scenario, script }) => [
-    ...scenario.plan.map(([at, choice]) => words.choice(print(choice), at)),
-    ...script.map(([, at, choice]) => words.choice(print(choice), at)),
+    ...scenario.plan.map(([at, choice]) => strings.choice(print(choice), at)),
+    ...script.map(([, at, choice]) => strings.choice(print(choice), at)),
   ]);
   const [own, others] = mapPair(lines, (all, side) => all.find((line) => !lines[otherSide(side)].includes(line)));
   if (own !== undefined) return [own];
-  return others === undefined ? [] : [words.without(others)];
+  return others === undefined ? [] : [strings.without(others)];
 }

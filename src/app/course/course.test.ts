@@ -4,7 +4,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import type { Guide, Question } from '#model/guide.ts';
 import { LANGUAGES } from '#model/language.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';
 import { cutAfter, firstBranch } from '#app/run/branch.ts';
 import { lookAhead } from '#app/guide/look-ahead.ts';
@@ -15,22 +15,22 @@ import { alternativeOf } from './alternative.ts';
 import { COURSE } from './course.ts';
 import { isRunOf, reachesEnd } from './lesson-run.ts';
 import { answerKey, prepareLesson, type PreparedLesson } from './prepare.ts';
-import { courseWords } from './strings/strings.ts';
+import { courseStrings } from './strings/strings.ts';
 
 const lessons = await Promise.all(
-  COURSE.filter(({ opens }) => opens !== null).map((lesson) => prepareLesson(exhibits, lesson, 'en')),
+  COURSE.filter(({ opens }) => opens !== null).map((lesson) => prepareLesson(plugins, lesson, 'en')),
 );
 
 const wordsIn = (text: string): number => text.split(' ').filter((word) => /[\p{L}\d]/u.test(word)).length;
 
 /** Each option is looked for alone, so that one that comes second is found too. */
 function trueOptions(
-  { exhibit, until }: PreparedLesson,
+  { plugin, until }: PreparedLesson,
   scenario: Scenario,
   { stops }: Guide,
   question: Question,
 ): readonly number[] {
-  const run = firstBranch(exhibit, scenario);
+  const run = firstBranch(plugin, scenario);
   const last = stopsAhead(run, stops, until + STOP_TIMEOUT).arrivals.at(-1)!.seq;
   while (run.moments.length <= last) advance(run);
   const found = question.options.flatMap((option, i) => {
@@ -47,30 +47,30 @@ test('there are 28 lessons, of which ten make the short course', () => {
 });
 
 test.each(LANGUAGES)('no explanation in %s has more than 60 words', (language) => {
-  expect(Object.values(courseWords[language].lessons).filter(({ why }) => wordsIn(why) > 60)).toEqual([]);
+  expect(Object.values(courseStrings[language].lessons).filter(({ why }) => wordsIn(why) > 60)).toEqual([]);
 });
 
 describe.each(lessons)('$id', (lesson) => {
-  const { exhibit, scenario, guide, until } = lesson;
+  const { plugin, scenario, guide, until } = lesson;
   const { question, stops, tasks } = guide;
   const played = (trace: Trace, end = Infinity) =>
-    runToEnd(playGuidedRun({ exhibit, trace, until: end, breaks: null }));
+    runToEnd(playGuidedRun({ plugin, trace, until: end, violates: null }));
 
   test('exactly one option comes true, and no verdict gives it away', { tags: 'slow' }, () => {
     const { right, asked, answered } = answerKey(lesson);
     expect(trueOptions(lesson, scenario, guide, question)).toEqual([right]);
     expect(asked.length).toBeLessThan(answered.length);
-    expect(played(asked).judgements.at(-1)!.broken).toEqual([]);
+    expect(played(asked).checkStates.at(-1)!.violated).toEqual([]);
   });
 
   test(
     'its solution reaches the end, also from a link; doing nothing does not where there is a task',
     { tags: 'slow' },
     async () => {
-      const trace = solvedRun(exhibit, lesson, guide);
-      const { fragment } = await encodeLink(exhibit, { trace, position: 0, checksum: null });
-      const opened = await decodeLink(exhibits, `#${fragment}`);
-      if (!opened?.exhibit) throw new Error('the link does not open');
+      const trace = solvedRun(plugin, lesson, guide);
+      const { fragment } = await encodeLink(plugin, { trace, position: 0, checksum: null });
+      const opened = await decodeLink(plugins, `#${fragment}`);
+      if (!opened?.plugin) throw new Error('the link does not open');
       const solved = played(opened.shared.trace);
       expect(reachesEnd(lesson, solved)).toBe(true);
       expect(reachesEnd(lesson, cutAfter(solved, trace.length - 1))).toBe(false);
@@ -101,21 +101,21 @@ describe.each(lessons)('$id', (lesson) => {
     ];
     const texts = [question.ask, ...tasks.map(({ ask }) => ask), ...said.map(({ say }) => say)];
     expect(texts.filter((text) => wordsIn(text) > 20)).toEqual([]);
-    const titles = Object.values(exhibit.words.en.rules).map(({ title }) => title);
+    const titles = Object.values(plugin.strings.en.rules).map(({ title }) => title);
     for (const [, quoted] of texts.join().matchAll(/(?:Switch o\w+|rule) “(.*?)”/g)) expect(titles).toContain(quoted);
   });
 });
 
 test('every stop comes, and no task solves itself', { tags: 'slow' }, async () => {
   const runs = lessons.flatMap((lesson) => {
-    const { id, exhibit, guide, until } = lesson;
+    const { id, plugin, guide, until } = lesson;
     const others = guide.question.options.flatMap((_, option) => {
       const other = alternativeOf(lesson, option);
       return other === null
         ? []
-        : [{ name: `${id}, option ${option}`, ...transcribe(exhibit, { ...other, until }, other.guide) }];
+        : [{ name: `${id}, option ${option}`, ...transcribe(plugin, { ...other, until }, other.guide) }];
     });
-    return [{ name: id, ...transcribe(exhibit, lesson, guide) }, ...others];
+    return [{ name: id, ...transcribe(plugin, lesson, guide) }, ...others];
   });
   await expect(runs.map(({ name, lines }) => `# ${name}\n${lines.join('\n')}\n`).join('\n')).toMatchFileSnapshot(
     'testdata/lessons.txt',

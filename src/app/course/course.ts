@@ -107,18 +107,18 @@ const OUTLINES = {
 export type LessonId = keyof typeof OUTLINES;
 
 /** `Lesson` in `model/plugin.ts` is a scenario; this is a lesson of the course. */
-export interface CourseLesson extends Outline {
+export interface Lesson extends Outline {
   readonly id: LessonId;
   /** Counted from 1. */
   readonly number: number;
 }
 
-export const COURSE: readonly CourseLesson[] = (Object.keys(OUTLINES) as LessonId[]).map((id, i) => ({
+export const COURSE: readonly Lesson[] = (Object.keys(OUTLINES) as LessonId[]).map((id, i) => ({
   id,
   number: i + 1,
   ...OUTLINES[id],
 }));
 
-export function courseLesson(name: string): CourseLesson | undefined {
+export function lessonNamed(name: string): Lesson | undefined {
   return COURSE.find(({ id }) => id === name);
 }

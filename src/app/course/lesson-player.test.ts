@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, print } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { linkTo, openFragment } from '#app/address/address.ts';
 import type { GuideState } from '#app/guide/guide-state.ts';
@@ -31,11 +31,11 @@ async function opened(fragment: string, screen: Partial<ScreenState> = {}) {
   const lab = new Lab(
     async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }),
     raft,
-    raft.lessons[0]!.scenario,
+    raft.scenarios[0]!.scenario,
     screen,
   );
   labs.push(lab);
-  await openFragment(lab, exhibits, fragment);
+  await openFragment(lab, plugins, fragment);
   return { lab, player: playerOf(lab) };
 }
 
@@ -150,7 +150,7 @@ test('a task can be done with the settings, one after another', async () => {
     expect(player.store.getState().phase).toBe('task');
     const trace = lab.trace();
     const scenario = { ...trace.scenario, config: { ...trace.scenario.config, [key]: 2 } };
-    await lab.openShared(player.lesson.exhibit, { trace: { ...trace, scenario }, position: 9, checksum: null }, null);
+    await lab.openShared(player.lesson.plugin, { trace: { ...trace, scenario }, position: 9, checksum: null }, null);
   }
   await comesTo(player, 'standing');
   expect(playerOf(lab).store.getState().say).toContain('when two replicas have it');

@@ -13,7 +13,7 @@ import type { Lab } from '#app/lab.ts';
 import { rulesAndSettings } from './lesson-run.ts';
 import type { AnswerKey, PreparedLesson } from './prepare.ts';
 import { recordProgress } from './progress.ts';
-import { courseWords } from './strings/strings.ts';
+import { courseStrings } from './strings/strings.ts';
 
 export interface OpenLesson extends PreparedLesson {
   readonly key: AnswerKey;
@@ -43,7 +43,7 @@ export class LessonPlayer extends GuidePlayer {
   /** What the address says behind the run. */
   get address(): string {
     const { id, hideWhy } = this.lesson;
-    const place = this.isAlternative ? null : placeOf({ lesson: id }, this.standing);
+    const place = this.isAlternative ? null : placeOf({ scenarioId: id }, this.standing);
     return place === null ? '' : `&lesson=${place}${hideWhy ? '&hide=why' : ''}`;
   }
 
@@ -66,7 +66,7 @@ export class LessonPlayer extends GuidePlayer {
       const { moment } = this.marks.at(branch, cursor);
       const { seq } = moment.world;
       const from = branches.find(({ moments }) => moments[seq] === moment) ?? branch;
-      run.enter(forked(from, nextBranchId(branches), courseWords[language].continued, seq));
+      run.enter(forked(from, nextBranchId(branches), courseStrings[language].continued, seq));
       const tried = branch.script.at(-1)?.[2];
       if (branch.name === '' && tried !== undefined) run.renameBranch(branch.id, print(tried));
     };
@@ -102,7 +102,7 @@ export class LessonPlayer extends GuidePlayer {
     this.show(shownAtTask(this.guide, state, task));
     this.offer();
     const [wanted, made] = [varied(this.lesson.scenario, solution), scenario].map((one) =>
-      rulesAndSettings(state.exhibit, one),
+      rulesAndSettings(state.plugin, one),
     );
     // Not before the control has finished with the run.
     if (made === wanted && /^(rule|set) /.test(solution)) setTimeout(() => void this.showHow());

@@ -1,6 +1,6 @@
 /** What a run from a link has to do with a lesson. */
 import { runToEnd } from '#base/run-to-end.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Task } from '#model/guide.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -30,16 +30,16 @@ export function beginsAnew({ solution }: Task): boolean {
 }
 
 /** As text to compare; a setting may be left out where it has its usual value. */
-export function rulesAndSettings({ protocol }: Exhibit, { config, off }: Scenario): string {
+export function rulesAndSettings({ protocol }: ProtocolPlugin, { config, off }: Scenario): string {
   return JSON.stringify([protocol.settings.map(({ key, value }) => config[key] ?? value), off.toSorted()]);
 }
 
 /** Its plan may be shorter: a task drops what is left of it. */
-function isBegunBy({ exhibit, scenario: own }: PreparedLesson, task: Task | undefined, scenario: Scenario): boolean {
+function isBegunBy({ plugin, scenario: own }: PreparedLesson, task: Task | undefined, scenario: Scenario): boolean {
   const text = (one: Scenario): string => {
     const { protocol, seed, servers, clients, disks, network, plan } = one;
     return JSON.stringify([
-      [protocol, seed, servers, clients, disks, rulesAndSettings(exhibit, one)],
+      [protocol, seed, servers, clients, disks, rulesAndSettings(plugin, one)],
       [network.latency, network.loss, network.duplicate, network.reorder],
       plan.slice(0, scenario.plan.length).map(([at, choice]) => [at, print(choice)]),
     ]);

@@ -1,17 +1,17 @@
 /** From a lesson, or a link to one, to its run on screen with its guide. */
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import { LANGUAGES } from '#model/language.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { parsePlace, type GuidePlace } from '#app/guide/place.ts';
 import { resumed } from '#app/guide/resume.ts';
 import type { Lab } from '#app/lab.ts';
 import { alternativeOf } from './alternative.ts';
-import { courseLesson, type CourseLesson } from './course.ts';
+import { lessonNamed, type Lesson } from './course.ts';
 import { LessonPlayer, type OpenLesson } from './lesson-player.ts';
 import { beginsAnew, isRunOf } from './lesson-run.ts';
 import { placementLesson, stepAt, type PlacementLessonState } from './placement-status.ts';
 import { answerKey, prepareLesson } from './prepare.ts';
-import { courseWords } from './strings/strings.ts';
+import { courseStrings } from './strings/strings.ts';
 
 interface OpenOptions {
   readonly hideWhy?: boolean;
@@ -19,42 +19,42 @@ interface OpenOptions {
   readonly atQuestion?: boolean;
 }
 
-export async function openCourseLesson(
+export async function openLesson(
   lab: Lab,
-  exhibits: readonly ExhibitSource[],
-  wanted: CourseLesson,
+  plugins: readonly PluginSource[],
+  wanted: Lesson,
   { hideWhy = false, atQuestion = false }: OpenOptions = {},
 ): Promise<void> {
   if (wanted.opens === null) return openPlacementLesson(lab, { ...wanted, hideWhy }, parsePlace(wanted.id));
-  const lesson = await fetchLesson(lab, exhibits, wanted, hideWhy);
+  const lesson = await fetchLesson(lab, plugins, wanted, hideWhy);
   if (lesson === null) return;
-  const { exhibit, scenario, key, id } = lesson;
+  const { plugin, scenario, key, id } = lesson;
   keepRoom(lab);
   if (atQuestion) {
-    await lab.openShared(exhibit, { trace: key.asked, position: key.asked.length, checksum: null }, null);
+    await lab.openShared(plugin, { trace: key.asked, position: key.asked.length, checksum: null }, null);
     return resumeLesson(lab, lesson, parsePlace(id));
   }
-  await lab.open(exhibit, scenario, null);
+  await lab.open(plugin, scenario, null);
   shown(lab, new LessonPlayer(lab, lesson)).begin();
 }
 
 /** `#lesson=NAME`, or behind a run the place in its lesson. `openRun` opens that run alone. False: nothing was opened. */
 export async function openLessonLink(
   lab: Lab,
-  exhibits: readonly ExhibitSource[],
+  plugins: readonly PluginSource[],
   parameters: URLSearchParams,
   openRun: (fragment: string) => Promise<boolean>,
 ): Promise<boolean> {
   const place = parsePlace(parameters.get('lesson') ?? '');
-  const wanted = courseLesson(place.lesson);
+  const wanted = lessonNamed(place.scenarioId);
   const hideWhy = parameters.get('hide') === 'why';
   const language = LANGUAGES.find((known) => known.toLowerCase() === parameters.get('lang')?.toLowerCase());
   // For this visit only: a link does not change the reader's preferences.
   if (language !== undefined) lab.screen.store.setState({ language });
   const opened = await openRun(`#${new URLSearchParams([...parameters].filter(([key]) => key !== 'lesson'))}`);
   if (wanted === undefined) {
-    const { cannotOpen, unknownLesson } = courseWords[lab.store.getState().language];
-    lab.showProblem({ kind: 'link', title: cannotOpen, detail: unknownLesson(place.lesson.slice(0, 60)) });
+    const { cannotOpen, unknownLesson } = courseStrings[lab.store.getState().language];
+    lab.showProblem({ kind: 'link', title: cannotOpen, detail: unknownLesson(place.scenarioId.slice(0, 60)) });
     return opened;
   }
   if (wanted.opens === null) {
@@ -62,10 +62,10 @@ export async function openLessonLink(
     return true;
   }
   if (!parameters.has('s')) {
-    await openCourseLesson(lab, exhibits, wanted, { hideWhy });
+    await openLesson(lab, plugins, wanted, { hideWhy });
     return true;
   }
-  const lesson = opened ? await fetchLesson(lab, exhibits, wanted, hideWhy) : null;
+  const lesson = opened ? await fetchLesson(lab, plugins, wanted, hideWhy) : null;
   if (lesson !== null && isRunOf(lesson, lab.store.getState().branch.scenario)) await resumeLesson(lab, lesson, place);
   return opened;
 }
@@ -84,7 +84,7 @@ export async function openAlternative(
 ): Promise<void> {
   const { scenario, guide } = alternativeOf(lesson, option)!;
   keepRoom(lab);
-  await lab.open(lesson.exhibit, scenario, null);
+  await lab.open(lesson.plugin, scenario, null);
   const player = new LessonPlayer(lab, lesson, guide);
   player.store.setState({ answer: store.getState().answer });
   shown(lab, player).begin();
@@ -93,14 +93,14 @@ export async function openAlternative(
 /** null: it has not come, and that was said; or something else was opened meanwhile. */
 async function fetchLesson(
   lab: Lab,
-  exhibits: readonly ExhibitSource[],
-  wanted: CourseLesson,
+  plugins: readonly PluginSource[],
+  wanted: Lesson,
   hideWhy: boolean,
 ): Promise<OpenLesson | null> {
   const { language } = lab.store.getState();
-  const coming = prepareLesson(exhibits, wanted, language).catch((error: unknown) => {
+  const coming = prepareLesson(plugins, wanted, language).catch((error: unknown) => {
     if (!(error instanceof TypeError)) throw error; // What a failed `import()` throws.
-    const { cannotOpen, notFetched } = courseWords[language];
+    const { cannotOpen, notFetched } = courseStrings[language];
     lab.openDialog(null);
     lab.showProblem({ kind: 'exhibit', title: cannotOpen, detail: notFetched });
     return null;

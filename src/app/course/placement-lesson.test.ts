@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openFragment } from '#app/address/address.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { idleLab } from '#testing/idle-lab.ts';
 import { placementLesson, placementLessonLink } from './placement-status.ts';
@@ -17,7 +17,7 @@ test.each([
   ['lesson=adding-a-node.task-0', 'task', null],
   ['lesson=adding-a-node.answer-2.task-1&hide=why', 'result', 2],
 ])('#%s opens its place, and is the link to it', async (fragment, step, answer) => {
-  await openFragment(await idleLab(raft, raft.lessons[0]!.scenario), exhibits, `#${fragment}`);
+  await openFragment(await idleLab(raft, raft.scenarios[0]!.scenario), plugins, `#${fragment}`);
   expect(placementLesson.getState()).toMatchObject({ step, answer });
   expect(placementLessonLink(placementLesson.getState()!)).toBe(fragment);
 });

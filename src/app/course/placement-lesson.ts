@@ -1,9 +1,9 @@
 /** The lesson in the placement lab. It has no run: the keys that move answer its question. */
 import type { Language } from '#model/language.ts';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
-import { Surveyor, type Answer } from '#placement/lab/stats.ts';
+import { PlacementWorker, type Answer } from '#placement/lab/stats.ts';
 import type { AnsweredQuestion } from './prepare.ts';
-import { courseWords } from './strings/strings.ts';
+import { courseStrings } from './strings/strings.ts';
 
 /** Keys that move, per cent. */
 export type Moved = readonly [ring: number, modulo: number];
@@ -39,8 +39,8 @@ export const PLACEMENT_OPTIONS: readonly { readonly moved: Moved; readonly right
 ];
 
 /** null: these are no surveys of a change. */
-function movedIn(surveys: Answer['surveys']): Moved | null {
-  const [ring, modulo] = surveys.map((survey) => ('moves' in survey ? survey.moves?.share : undefined));
+function movedIn(paneStats: Answer['paneStats']): Moved | null {
+  const [ring, modulo] = paneStats.map((stats) => ('moves' in stats ? stats.moves?.share : undefined));
   return ring === undefined || modulo === undefined ? null : [ring * 100, modulo * 100];
 }
 
@@ -48,12 +48,12 @@ function movedIn(surveys: Answer['surveys']): Moved | null {
 export function movedOnScreen(answer: Answer | null): { readonly nodes: number; readonly moved: Moved } | null {
   if (answer === null) return null;
   const { plan, at } = answer.question;
-  const moved = plan.panes === PANES && at === 1 && plan.changes[0]!.type === 'add' ? movedIn(answer.surveys) : null;
+  const moved = plan.panes === PANES && at === 1 && plan.changes[0]!.type === 'add' ? movedIn(answer.paneStats) : null;
   return moved === null ? null : { nodes: plan.members.length, moved };
 }
 
 export function movedBy(plan: Plan): Moved {
-  return movedIn(new Surveyor(() => 0).survey({ plan, at: 1, follow: null }))!;
+  return movedIn(new PlacementWorker(() => 0).computeStats({ plan, at: 1, follow: null }))!;
 }
 
 export function optionsTrueOf(measured: Moved): readonly number[] {
@@ -63,7 +63,7 @@ export function optionsTrueOf(measured: Moved): readonly number[] {
 }
 
 export function placementKey(language: Language): AnsweredQuestion {
-  const { before, ask, option } = courseWords[language].placement;
+  const { before, ask, option } = courseStrings[language].placement;
   const options = PLACEMENT_OPTIONS.map(({ moved }) => option(...moved));
   return { before: [before], ask, options, right: optionsTrueOf(movedBy(LESSON_PLAN))[0]! };
 }

@@ -1,12 +1,12 @@
 import { createStore } from 'zustand/vanilla';
 import { parsePlace, printPlace, type GuidePlace } from '#app/guide/place.ts';
-import type { CourseLesson } from './course.ts';
+import type { Lesson } from './course.ts';
 
 /** In their order; in a link they are the tasks from -1 on, as in other lessons. */
 const STEPS = ['question', 'task', 'result'] as const;
 
 export interface PlacementLessonState {
-  readonly lesson: CourseLesson & { readonly hideWhy: boolean };
+  readonly lesson: Lesson & { readonly hideWhy: boolean };
   readonly step: (typeof STEPS)[number];
   readonly answer: number | null;
 }

@@ -1,6 +1,6 @@
 /** A lesson with its scenario and its guide, and what its run answers. Needs no page. */
 import { assert } from '#base/assert.ts';
-import { lessonNamed, type Exhibit, type ExhibitSource } from '#model/plugin.ts';
+import { presetNamed, type ProtocolPlugin, type PluginSource } from '#model/plugin.ts';
 import type { Guide, Question } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -9,13 +9,13 @@ import { firstBranch } from '#app/run/branch.ts';
 import { questionAt, withNames } from '#app/guide/names.ts';
 import { advance, STOP_TIMEOUT, stopsAhead } from '#app/guide/solved.ts';
 import { varied } from '#app/guide/variation.ts';
-import type { CourseLesson } from './course.ts';
+import type { Lesson } from './course.ts';
 import { courseGuides } from './strings/guides.ts';
 import type { LessonTexts } from './strings/types.ts';
-import { courseWords } from './strings/strings.ts';
+import { courseStrings } from './strings/strings.ts';
 
-export interface PreparedLesson extends CourseLesson, LessonTexts {
-  readonly exhibit: Exhibit;
+export interface PreparedLesson extends Lesson, LessonTexts {
+  readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
   readonly until: Millis;
   readonly guide: Guide & { readonly question: Question };
@@ -23,22 +23,22 @@ export interface PreparedLesson extends CourseLesson, LessonTexts {
 
 /** Not for the lesson in the placement lab, which has no run. */
 export async function prepareLesson(
-  exhibits: readonly ExhibitSource[],
-  lesson: CourseLesson,
+  plugins: readonly PluginSource[],
+  lesson: Lesson,
   language: Language,
 ): Promise<PreparedLesson> {
   const { id, opens, changes } = lesson;
   assert(opens !== null, `the lesson ${id} has no run`);
   const [protocol, name = ''] = opens.split('/');
-  const exhibit = await exhibits.find((source) => source.name === protocol)!.load();
-  const { scenario, until } = lessonNamed(exhibit, name)!;
-  const written = (await exhibit.guides?.())?.[language][name];
+  const plugin = await plugins.find((source) => source.name === protocol)!.load();
+  const { scenario, until } = presetNamed(plugin, name)!;
+  const written = (await plugin.guides?.())?.[language][name];
   const { question, stops = [], tasks = [] } = { ...written, ...courseGuides[language][id] };
   assert(question !== undefined, `the lesson ${id} asks nothing`);
   return {
     ...lesson,
-    ...courseWords[language].lessons[id],
-    exhibit,
+    ...courseStrings[language].lessons[id],
+    plugin,
     scenario: changes === undefined ? scenario : varied(scenario, changes),
     until,
     guide: { question, stops, tasks, end: { saw: [], next: [] } },
@@ -61,8 +61,8 @@ export interface AnswerKey extends AnsweredQuestion {
 }
 
 /** Found by playing the run: no answer is stored. */
-export function answerKey({ id, exhibit, scenario, until, guide }: PreparedLesson): AnswerKey {
-  const branch = firstBranch(exhibit, scenario);
+export function answerKey({ id, plugin, scenario, until, guide }: PreparedLesson): AnswerKey {
+  const branch = firstBranch(plugin, scenario);
   const { arrivals, answer } = stopsAhead(branch, guide.stops, until + STOP_TIMEOUT, guide.question);
   assert(answer !== null, `the run of the lesson ${id} does not answer its question`);
   const before = arrivals.filter(({ index }) => index < guide.question.before);

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { sentence, TextError } from '#model/sentence.ts';
 import type { Lab } from '#app/lab.ts';
-import { courseWords } from './strings/strings.ts';
+import { courseStrings } from './strings/strings.ts';
 
 const KEY = 'consensus-lab.progress';
 const FORMAT = 'consensus-lab progress 1';
@@ -163,7 +163,7 @@ function parseProgress(text: string): CourseProgress {
   const where = v.getDotPath(issue) ?? 'format';
   throw new TextError(
     sentence((language) => {
-      const { notProgress, tooManyRecords, badRecord } = courseWords[language];
+      const { notProgress, tooManyRecords, badRecord } = courseStrings[language];
       if (issue.type === 'max_entries') return tooManyRecords(where, MOST_RECORDS);
       return where === 'format' ? notProgress : badRecord(where.slice(0, 100));
     }),

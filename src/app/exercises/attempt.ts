@@ -57,14 +57,14 @@ export function watchAttempt(exercise: Exercise, branch: Branch): (cursor?: numb
 /** Choices made by hand, and the lines added to the plan as they are carried out: one list, which each call brings up to date. */
 function collectActions({ moments, script, scenario }: Branch, added: ReadonlySet<number>): () => readonly Scripted[] {
   const actions: Scripted[] = [];
-  let [seq, nextByHand] = [0, 0];
+  let [seq, nextManual] = [0, 0];
   return () => {
     for (; seq < moments.length - 1; seq += 1) {
       const { planned } = moments[seq]!.world;
-      const byHand = script[nextByHand]?.[0] === seq ? script[nextByHand++] : undefined;
+      const manual = script[nextManual]?.[0] === seq ? script[nextManual++] : undefined;
       if (added.has(planned) && moments[seq + 1]!.world.planned > planned)
         actions.push([seq, ...scenario.plan[planned]!]);
-      else if (byHand !== undefined) actions.push(byHand);
+      else if (manual !== undefined) actions.push(manual);
     }
     return actions;
   };

@@ -4,20 +4,20 @@ import { reachedAt } from '#checks/goals/evaluate.ts';
 import { checkGoal } from '#checks/goals/syntax/names.ts';
 import { replay } from '#kernel/replay.ts';
 import { parsePlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { randomTest } from '#testing/random-run.ts';
 import { sweep } from '#testing/sweep.ts';
 import { watchAttempt } from './attempt.ts';
 import { CHALLENGES } from './challenges.ts';
 import { lastSeq } from './exercise.ts';
 import { challengeNamed } from './link.ts';
-import { playByHand, playOn } from './play-on.ts';
+import { playManually, playOn } from './play-on.ts';
 
 async function attempt(id: string, lines: readonly string[], until = 4_000) {
-  const exercise = await challengeNamed(exhibits, id, 'en');
+  const exercise = await challengeNamed(plugins, id, 'en');
   const { start, goal } = exercise;
   checkGoal(goal, start);
-  const branch = playByHand(cutAfter(start, lastSeq(start)), parsePlan(lines.join('\n')));
+  const branch = playManually(cutAfter(start, lastSeq(start)), parsePlan(lines.join('\n')));
   const standing = watchAttempt(exercise, branch);
   for (let time = 0; time <= until && standing().reached === null; time += 200) playOn(branch, time);
   return standing();
@@ -58,14 +58,14 @@ test.each([
 
 test('random faults do not win the last one', { tags: 'slow' }, async () => {
   const {
-    start: { exhibit, scenario },
+    start: { plugin, scenario },
     goal,
-  } = await challengeNamed(exhibits, '20', 'en');
+  } = await challengeNamed(plugins, '20', 'en');
   expect(scenario.off).toEqual([]);
   for (let seed = 1; seed <= 5; seed += 1) {
-    const trace = randomTest(exhibit.protocol, { ...scenario, seed }, 500, 10);
-    const branch = firstBranch(exhibit, trace.scenario);
-    for (const moment of replay(exhibit.protocol, trace).slice(1)) extend(branch, moment);
+    const trace = randomTest(plugin.protocol, { ...scenario, seed }, 500, 10);
+    const branch = firstBranch(plugin, trace.scenario);
+    for (const moment of replay(plugin.protocol, trace).slice(1)) extend(branch, moment);
     expect(trace.script.length).toBeGreaterThan(10);
     expect(reachedAt(goal, branch)).toBeNull();
   }

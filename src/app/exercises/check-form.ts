@@ -14,8 +14,8 @@ import {
   type ExerciseForm,
   type Option,
 } from './exercise.ts';
-import type { FormWords } from './strings/types.ts';
-import { exerciseWords } from './strings/strings.ts';
+import type { FormStrings } from './strings/types.ts';
+import { exerciseStrings } from './strings/strings.ts';
 
 export interface Remark {
   readonly text: Sentence;
@@ -37,7 +37,7 @@ export interface CheckedForm {
 export function checkForm(form: ExerciseForm, start: Branch, whole = start): CheckedForm {
   const { question, options, key } = checkQuestion(form, start);
   const { goal, best = null } = checkTask(form, start, whole);
-  const nothing = key === null && goal === null ? mistake((words) => words.nothing) : null;
+  const nothing = key === null && goal === null ? mistake((strings) => strings.nothing) : null;
   const problem = [...options, question, goal, nothing].find((one) => one?.wrong === true)?.text ?? null;
   return { question, options, goal, problem, key, best };
 }
@@ -51,34 +51,34 @@ function checkQuestion(form: ExerciseForm, start: Branch): Pick<CheckedForm, 'qu
   const options = checked.map(({ said }) => said);
   const given = form.options.filter((option) => !isBlank(option));
   const open = (question: Remark | null) => ({ question, options, key: null });
-  if (form.question === '') return open(given.length === 0 ? null : mistake((words) => words.noQuestion));
-  if (given.length < 2) return open(mistake((words) => words.fewOptions));
+  if (form.question === '') return open(given.length === 0 ? null : mistake((strings) => strings.noQuestion));
+  if (given.length < 2) return open(mistake((strings) => strings.fewOptions));
   if (options.some((one) => one?.wrong === true)) return open(null);
-  if (new Set(given.map(({ say }) => say)).size < given.length) return open(mistake((words) => words.sameOptions));
+  if (new Set(given.map(({ say }) => say)).size < given.length) return open(mistake((strings) => strings.sameOptions));
   const first = Math.min(...checked.map(({ seq }) => seq ?? Infinity));
   const right = form.options.filter(({ comes }, index) =>
     first === Infinity ? comes === OTHERWISE : checked[index]!.seq === first,
   );
   const [only] = right;
-  if (only === undefined) return open(mistake((words) => words.noneRight));
-  if (right.length > 1) return open(mistake((words) => words.severalRight(right.map(({ say }) => say))));
+  if (only === undefined) return open(mistake((strings) => strings.noneRight));
+  if (right.length > 1) return open(mistake((strings) => strings.severalRight(right.map(({ say }) => say))));
   const key = { option: form.options.indexOf(only), seq: Math.min(first, lastSeq(untouchedRun(start))) };
-  return { question: remark((words) => words.right(only.say)), options, key };
+  return { question: remark((strings) => strings.right(only.say)), options, key };
 }
 
 function checkOption(option: Option, start: Branch): { readonly said: Remark | null; readonly seq?: number } {
   const { say, comes } = option;
   if (isBlank(option)) return { said: null };
-  if (say === '' || comes === '') return { said: mistake((words) => words.halfOption) };
-  if (comes === OTHERWISE) return { said: remark((words) => words.otherwise) };
+  if (say === '' || comes === '') return { said: mistake((strings) => strings.halfOption) };
+  if (comes === OTHERWISE) return { said: remark((strings) => strings.otherwise) };
   const unreadable = mistakeIn(comes, start);
   if (unreadable !== null) return { said: unreadable };
   const seq = reachedUntouched(comes, start);
   const { now } = untouchedRun(start).moments.at(seq ?? -1)!.world;
-  if (seq === null) return { said: remark((words) => words.doesNotCome(now)) };
+  if (seq === null) return { said: remark((strings) => strings.doesNotCome(now)) };
   return seq === lastSeq(start)
-    ? { said: mistake((words) => words.trueAtStart) }
-    : { said: remark((words) => words.comes(now)), seq };
+    ? { said: mistake((strings) => strings.trueAtStart) }
+    : { said: remark((strings) => strings.comes(now)), seq };
 }
 
 function checkTask(
@@ -91,13 +91,13 @@ function checkTask(
   if (unreadable !== null) return { goal: unreadable };
   const from = lastSeq(start);
   const alone = reachedUntouched(goal, start);
-  if (alone === from) return { goal: mistake((words) => words.trueAtStart) };
+  if (alone === from) return { goal: mistake((strings) => strings.trueAtStart) };
   if (alone !== null)
-    return { goal: remark((words) => words.solvesItself(untouchedRun(start).moments[alone]!.world.now)) };
+    return { goal: remark((strings) => strings.solvesItself(untouchedRun(start).moments[alone]!.world.now)) };
   const solved = reachedAt(goal, whole, from);
-  if (solved === null) return { goal: remark((words) => words.unsolved) };
+  if (solved === null) return { goal: remark((strings) => strings.unsolved) };
   const best = actionsBetween(whole, from, solved).length;
-  return { goal: remark((words) => words.solved(whole.moments[solved]!.world.now, best)), best };
+  return { goal: remark((strings) => strings.solved(whole.moments[solved]!.world.now, best)), best };
 }
 
 function mistakeIn(goal: Goal, start: Branch): Remark | null {
@@ -110,10 +110,10 @@ function mistakeIn(goal: Goal, start: Branch): Remark | null {
   }
 }
 
-function remark(say: (words: FormWords) => string): Remark {
-  return { text: sentence((language) => say(exerciseWords[language].form)), wrong: false };
+function remark(say: (strings: FormStrings) => string): Remark {
+  return { text: sentence((language) => say(exerciseStrings[language].form)), wrong: false };
 }
 
-function mistake(say: (words: FormWords) => string): Remark {
+function mistake(say: (strings: FormStrings) => string): Remark {
   return { ...remark(say), wrong: true };
 }

@@ -40,7 +40,7 @@ export class ExercisePlayer implements GuideControls {
     this.store = createStore<GuideState>(() => ({ ...INITIAL_STATE, phase: 'standing', question, answer }));
     // A solution that comes in a link is shown, but is not this reader's progress.
     this.state = createStore<ExerciseState>(() => ({
-      ...this.judged(),
+      ...this.check(),
       part: key !== null && answer === null ? 'question' : answered,
       help: 'none',
     }));
@@ -98,9 +98,9 @@ export class ExercisePlayer implements GuideControls {
 
   /** The end of a challenge that has no solution: the search over all schedules. */
   async explore(): Promise<void> {
-    const { searching } = await import('#app/explore/explore.ts');
-    searching.turnTo(this.exercise.start.scenario.protocol);
-    searching.change({ kind: 'explore' });
+    const { exploration } = await import('#app/explore/explore.ts');
+    exploration.turnTo(this.exercise.start.scenario.protocol);
+    exploration.change({ kind: 'explore' });
     this.record();
     this.lab.pause();
     this.lab.openDialog({ type: 'search' });
@@ -117,13 +117,13 @@ export class ExercisePlayer implements GuideControls {
     // Seconds in which none of the options comes true would take minutes to watch.
     const atOnce = skipping || options[key!.option]!.comes === OTHERWISE;
     const position = atOnce ? key!.seq : lastSeq(start);
-    await this.lab.openShared(start.exhibit, { trace: traceOf(start, key!.seq), position, checksum: null }, null);
+    await this.lab.openShared(start.plugin, { trace: traceOf(start, key!.seq), position, checksum: null }, null);
     if (guideOf(this.lab).getState() !== this || this.state.getState().part === 'task') return;
     this.state.setState({ part: atOnce ? 'result' : 'watching' });
     if (!atOnce) this.lab.play();
   }
 
-  private judged(): Standing {
+  private check(): Standing {
     const { branch, cursor } = this.lab.store.getState();
     const attempt = this.attempts.get(branch) ?? watchAttempt(this.exercise, branch);
     this.attempts.set(branch, attempt);
@@ -133,7 +133,7 @@ export class ExercisePlayer implements GuideControls {
   private follow(): void {
     const { key, challenge } = this.exercise;
     const was = this.state.getState();
-    const now = { ...was, ...this.judged() };
+    const now = { ...was, ...this.check() };
     if (now.changed === 'cluster') return this.end();
     const isUntouched = now.changed === null && now.actions === 0;
     const isAnswered = now.part === 'watching' && isUntouched && this.lab.store.getState().cursor >= key!.seq;
@@ -158,5 +158,5 @@ export class ExercisePlayer implements GuideControls {
 }
 
 export async function showStart(lab: Lab, { start }: Exercise): Promise<void> {
-  await lab.openShared(start.exhibit, { trace: traceOf(start), position: lastSeq(start), checksum: null }, null);
+  await lab.openShared(start.plugin, { trace: traceOf(start), position: lastSeq(start), checksum: null }, null);
 }

@@ -5,23 +5,23 @@ import { cutAfter } from '#app/run/branch.ts';
 import { progressOf } from '#app/course/progress.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
-import { searching } from '#app/explore/explore.ts';
+import { exploration } from '#app/explore/explore.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, parsePlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { checkForm } from './check-form.ts';
 import { BLANK_FORM, BLANK_OPTION } from './draft.ts';
 import type { ExercisePlayer } from './exercise-player.ts';
 import { lastSeq, type ExerciseForm } from './exercise.ts';
 import { challengeNamed, encodeExercise } from './link.ts';
-import { playByHand, playOn } from './play-on.ts';
+import { playManually, playOn } from './play-on.ts';
 
 const frames: FrameRequestCallback[] = [];
 vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame));
 afterAll(() => void vi.unstubAllGlobals());
 
 /** Three servers; a write is on its way to the leader n1. */
-const { start } = await challengeNamed(exhibits, 'unknown-outcome', 'en');
+const { start } = await challengeNamed(plugins, 'unknown-outcome', 'en');
 const options = (...conditions: string[]) => conditions.map((comes, index) => ({ say: 'ABC'[index]!, comes }));
 const FORM: ExerciseForm = {
   ...BLANK_FORM,
@@ -35,11 +35,11 @@ const LINK = await encodeExercise(FORM, start, 1);
 async function opened(fragment: string) {
   const lab = new Lab(
     async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }),
-    start.exhibit,
+    start.plugin,
     start.scenario,
     { speed: 1 },
   );
-  await openFragment(lab, exhibits, `#${fragment}`);
+  await openFragment(lab, plugins, `#${fragment}`);
   const player = guideOf(lab).getState() as ExercisePlayer;
   return { lab, player, state: () => player.state.getState() };
 }
@@ -71,7 +71,7 @@ test.each<[Partial<ExerciseForm>, string]>([
 });
 
 test('the run answers the question, and the teacher’s own solution is the best known', () => {
-  const whole = playOn(playByHand(cutAfter(start, lastSeq(start)), parsePlan('300 pause n1')), 1000);
+  const whole = playOn(playManually(cutAfter(start, lastSeq(start)), parsePlan('300 pause n1')), 1000);
   expect(checkForm(FORM, start, whole)).toMatchObject({ problem: null, key: { option: 2 }, best: 1 });
   expect(checkForm({ ...FORM, options: options('else', 'leads n2') }, start)).toMatchObject({
     key: { option: 0 },
@@ -115,12 +115,12 @@ test('a changed start does not count, starting over restores it, and another run
   const { lab, player, state } = await opened('challenge=unknown-outcome');
   await lab.choose(parse('crash n2'), 100);
   expect(state().changed).toBe('past');
-  await lab.open(start.exhibit, { ...start.scenario, off: ['vote-once'] }, null);
+  await lab.open(start.plugin, { ...start.scenario, off: ['vote-once'] }, null);
   expect(state().changed).toBe('rules');
   player.back();
   await rest(lab);
   expect(state()).toMatchObject({ changed: null, actions: 0 });
-  await lab.open(start.exhibit, { ...start.scenario, seed: 9 }, null);
+  await lab.open(start.plugin, { ...start.scenario, seed: 9 }, null);
   expect(guideOf(lab).getState()).toBe('closed');
 });
 
@@ -138,7 +138,7 @@ test('in a presentation an answer is only noted until the teacher goes on', asyn
 test('a rule that the goal names may be switched', async () => {
   const { lab, state } = await opened(await encodeExercise({ ...BLANK_FORM, goal: 'off vote-once' }, start, null));
   const trace = { ...lab.trace(), scenario: { ...start.scenario, off: ['vote-once'] } };
-  await lab.openShared(start.exhibit, { trace, position: 0, checksum: null }, null);
+  await lab.openShared(start.plugin, { trace, position: 0, checksum: null }, null);
   expect(state()).toMatchObject({ changed: null, reached: lastSeq(start) });
 });
 
@@ -149,7 +149,7 @@ test('the challenge without a solution leads to Explore', async () => {
   expect(state()).toMatchObject({ reached: null, help: 'solution' });
   await player.explore();
   expect(lab.store.getState().dialog).toEqual({ type: 'search' });
-  expect(searching.store.getState().draft).toMatchObject({ protocol: 'raft', kind: 'explore', off: [] });
+  expect(exploration.store.getState().draft).toMatchObject({ protocol: 'raft', kind: 'explore', off: [] });
 });
 
 test.each([

@@ -4,23 +4,23 @@
  */
 import * as v from 'valibot';
 import { firstBranch, type Branch } from '#app/run/branch.ts';
-import { exhibitNamed } from '#app/plugins/plugins.ts';
+import { pluginNamed } from '#app/plugins/plugins.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { decodeLink, encodeLink, packJson, unpackJson } from '#app/share/codec.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { signature } from '#app/share/signature.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 import { detailed, explain } from '#app/share/strings/strings.ts';
 import { assert } from '#base/assert.ts';
 import { nearestName } from '#base/names.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { CHALLENGES } from './challenges.ts';
 import { checkForm, isBlank } from './check-form.ts';
 import { FORM_LIMITS, lastSeq, traceOf, type Exercise, type ExerciseForm } from './exercise.ts';
 import { playOn } from './play-on.ts';
-import { exerciseWords } from './strings/strings.ts';
+import { exerciseStrings } from './strings/strings.ts';
 
 const FORMAT = 1;
 /** The format of runs that challenges are written in: a solution that was handed in stays one after a protocol is corrected. */
@@ -44,7 +44,7 @@ const Packed = v.object({
 /** The fragment of a teacher's link, without `#`. */
 export async function encodeExercise(form: ExerciseForm, start: Branch, best: number | null): Promise<string> {
   const checksum = signature(start.moments.at(-1)!.world);
-  const { fragment: run } = await encodeLink(start.exhibit, {
+  const { fragment: run } = await encodeLink(start.plugin, {
     trace: traceOf(start),
     position: lastSeq(start),
     checksum,
@@ -60,14 +60,14 @@ export function parametersOf(link: string): URLSearchParams {
 
 /** null: the link has none. Throws a TextError if it cannot be read. */
 export async function exerciseIn(
-  exhibits: readonly ExhibitSource[],
+  plugins: readonly PluginSource[],
   link: string,
   language: Language,
 ): Promise<Exercise | null> {
   const parameters = parametersOf(link);
   const [name, packed] = [parameters.get('challenge'), parameters.get('exercise')];
-  if (name !== null) return challengeNamed(exhibits, name, language);
-  return packed === null ? null : decodeExercise(exhibits, packed);
+  if (name !== null) return challengeNamed(plugins, name, language);
+  return packed === null ? null : decodeExercise(plugins, packed);
 }
 
 /** The option that a student has chosen; null: none of this exercise. */
@@ -77,56 +77,56 @@ export function answerIn(link: string, { options }: Exercise): number | null {
 }
 
 /** The run of a link, replayed and judged. Throws a TextError unless all of it replays as it was. */
-export async function branchIn(exhibits: readonly ExhibitSource[], link: string): Promise<Branch> {
-  const opened = await decodeLink(exhibits, link);
-  if (opened.exhibit === null || opened.flaw !== null) throw flawError(opened.flaw!);
-  const { branch, flaw } = await replayInSlices(opened.exhibit, opened.shared, () => undefined);
-  if (flaw !== null) throw flawError(flaw);
+export async function branchIn(plugins: readonly PluginSource[], link: string): Promise<Branch> {
+  const opened = await decodeLink(plugins, link);
+  if (opened.plugin === null || opened.loadError !== null) throw toTextError(opened.loadError!);
+  const { branch, loadError } = await replayInSlices(opened.plugin, opened.shared, () => undefined);
+  if (loadError !== null) throw toTextError(loadError);
   return branch;
 }
 
 /** By its name or its number. Throws a TextError. */
 export async function challengeNamed(
-  exhibits: readonly ExhibitSource[],
+  plugins: readonly PluginSource[],
   name: string,
   language: Language,
 ): Promise<Exercise> {
   const challenge = CHALLENGES.find(({ id, number }) => id === name.toLowerCase() || String(number) === name);
   if (challenge === undefined) {
     const [typed, known] = [name.slice(0, FORM_LIMITS.title), CHALLENGES.map(({ id }) => id)];
-    throw new TextError(sentence((each) => exerciseWords[each].noChallenge(typed, nearestName(typed, known), known)));
+    throw new TextError(sentence((each) => exerciseStrings[each].noChallenge(typed, nearestName(typed, known), known)));
   }
   const { id, protocol, begins, goal, solution } = challenge;
-  const exhibit = await exhibitNamed(exhibits, protocol);
-  if ('kind' in exhibit) throw flawError(exhibit);
-  const { scenario, flaws } = assemble(exhibit, challenge.scenario, CHALLENGE_RUN_FORMAT);
-  assert(flaws.length === 0, `the scenario of the challenge ${id} is flawed`);
+  const plugin = await pluginNamed(plugins, protocol);
+  if ('kind' in plugin) throw toTextError(plugin);
+  const { scenario, loadErrors } = assemble(plugin, challenge.scenario, CHALLENGE_RUN_FORMAT);
+  assert(loadErrors.length === 0, `the scenario of the challenge ${id} is flawed`);
   return {
-    ...exerciseWords[language].challenges[id],
+    ...exerciseStrings[language].challenges[id],
     question: '',
     options: [],
     key: null,
     goal,
-    start: playOn(firstBranch(exhibit, scenario), begins),
+    start: playOn(firstBranch(plugin, scenario), begins),
     best: solution?.length ?? null,
     challenge,
     address: `challenge=${id}`,
   };
 }
 
-async function decodeExercise(exhibits: readonly ExhibitSource[], value: string): Promise<Exercise> {
+async function decodeExercise(plugins: readonly PluginSource[], value: string): Promise<Exercise> {
   const [, version, packed] = /^([1-9]\d{0,8})\.(.*)$/s.exec(value) ?? [];
-  if (packed === undefined) throw flawError({ kind: 'damaged', detail: detailed((words) => words.garbled) });
-  if (Number(version) > FORMAT) throw flawError({ kind: 'newer-version', version: Number(version), newest: FORMAT });
+  if (packed === undefined) throw toTextError({ kind: 'damaged', detail: detailed((strings) => strings.garbled) });
+  if (Number(version) > FORMAT) throw toTextError({ kind: 'newer-version', version: Number(version), newest: FORMAT });
   const read = await unpackJson(packed, Packed, (fields) => fields);
-  if ('kind' in read) throw flawError(read);
+  if ('kind' in read) throw toTextError(read);
   const { run, ...form } = read;
-  const start = await branchIn(exhibits, run);
+  const start = await branchIn(plugins, run);
   const { problem, key } = checkForm(form, start);
   if (problem !== null) throw new TextError(problem);
   return { ...form, start, key, challenge: null, address: `exercise=${value}` };
 }
 
-function flawError(flaw: Flaw): TextError {
-  return new TextError(sentence((language) => explain(flaw, language)));
+function toTextError(loadError: LoadError): TextError {
+  return new TextError(sentence((language) => explain(loadError, language)));
 }

@@ -1,12 +1,12 @@
 /** From a link to an exercise or a challenge on screen. */
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { appWords } from '#app/strings/strings.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import { appStrings } from '#app/strings/strings.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import { errorSentence } from '#model/sentence.ts';
 import { ExercisePlayer, showStart } from './exercise-player.ts';
 import { answerIn, exerciseIn } from './link.ts';
-import { exerciseWords } from './strings/strings.ts';
+import { exerciseStrings } from './strings/strings.ts';
 
 /**
  * `openRun` opens a student's run, if the link has one that can be read. Either of the two is kept when the other is
@@ -14,12 +14,12 @@ import { exerciseWords } from './strings/strings.ts';
  */
 export async function openExercise(
   lab: Lab,
-  exhibits: readonly ExhibitSource[],
+  plugins: readonly PluginSource[],
   link: string,
   openRun?: () => Promise<boolean>,
 ): Promise<boolean> {
   const { language } = lab.store.getState();
-  const exercise = await lab.fetched('', exerciseIn(exhibits, link, language).catch(errorSentence));
+  const exercise = await lab.fetched('', exerciseIn(plugins, link, language).catch(errorSentence));
   if (exercise === null) return true;
   lab.showProblem(null);
   const isReadable = 'start' in exercise;
@@ -29,8 +29,8 @@ export async function openExercise(
   if (!isReadable) {
     lab.showProblem({
       kind: 'link',
-      title: exerciseWords[language].notOpened,
-      detail: appWords[language].sentence(exercise[language]),
+      title: exerciseStrings[language].notOpened,
+      detail: appStrings[language].sentence(exercise[language]),
     });
     return hasRun;
   }

@@ -17,7 +17,7 @@ export function playOn(branch: Branch, until: Millis, last = Infinity): Branch {
 }
 
 /** Each action is made by hand at its time, after all that is due by then. Throws if one is not permitted. */
-export function playByHand(branch: Branch, actions: readonly Planned[]): Branch {
+export function playManually(branch: Branch, actions: readonly Planned[]): Branch {
   for (const [at, choice] of actions) {
     playOn(branch, at);
     branch.script.push([branch.moments.length - 1, at, choice]);
@@ -27,5 +27,5 @@ export function playByHand(branch: Branch, actions: readonly Planned[]): Branch 
 }
 
 function happen(branch: Branch, [at, choice]: Planned): void {
-  extend(branch, apply(branch.exhibit.protocol, branch.scenario, branch.moments.at(-1)!.world, choice, at));
+  extend(branch, apply(branch.plugin.protocol, branch.scenario, branch.moments.at(-1)!.world, choice, at));
 }

@@ -15,7 +15,7 @@ export function changeableNames({ goal }: Pick<Exercise, 'goal'>): readonly stri
 }
 
 export function scenarioChange(exercise: Exercise, scenario: Scenario): StartChange | null {
-  const { exhibit, scenario: given } = exercise.start;
+  const { plugin, scenario: given } = exercise.start;
   const free = changeableNames(exercise);
   const differs = (part: (of: Scenario) => unknown) => canonical(part(given)) !== canonical(part(scenario));
   if (
@@ -32,7 +32,7 @@ export function scenarioChange(exercise: Exercise, scenario: Scenario): StartCha
   if (differs(({ off }) => off.filter((rule) => !free.includes(rule)).sort())) return 'rules';
   if (
     differs(({ config }) =>
-      Object.entries(completeSettings(exhibit.protocol, config)).filter(([key]) => !free.includes(key)),
+      Object.entries(completeSettings(plugin.protocol, config)).filter(([key]) => !free.includes(key)),
     )
   )
     return 'settings';

@@ -3,7 +3,7 @@
  * goes on while the screen shows something else. One a page too: a search wants all processors that there are.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { FaultKind, Shape } from '#checks/fuzz/shape.ts';
 import type { Millis, Plain, RuleId } from '#model/protocol.ts';
 import { startingBounds, type Bounds, type Setup } from '#model/search-config.ts';
@@ -13,7 +13,7 @@ import type { readShape } from './shape.ts';
 export type { FaultKind };
 
 /** What the form has. Of the bounds and commands only what differs from the exhibit's own; commands bound themselves. */
-export interface SearchDraft {
+export interface ExploreDraft {
   readonly protocol: string;
   readonly kind: SearchRequest['kind'];
   readonly off: readonly RuleId[];
@@ -40,14 +40,14 @@ export interface ShapeDraft {
 }
 
 export interface SearchState {
-  readonly draft: SearchDraft;
+  readonly draft: ExploreDraft;
   readonly job: Job | null;
 }
 
 /** Two workers leave the page and the system a core on most machines. */
 export const USUAL_WORKERS = 2;
 
-const DRAFT: SearchDraft = {
+const DRAFT: ExploreDraft = {
   protocol: '',
   kind: 'explore',
   off: [],
@@ -64,7 +64,7 @@ const DRAFT: SearchDraft = {
 };
 
 /** What would be searched exhaustively, with as many commands as are asked; null: nobody has said how to search this exhibit. */
-export function setupOf({ search }: Exhibit, draft: SearchDraft): Setup | null {
+export function setupOf({ search }: ProtocolPlugin, draft: ExploreDraft): Setup | null {
   if (search === undefined) return null;
   const { off } = draft;
   const variant = draft.variant ?? undefined;
@@ -77,11 +77,11 @@ export function setupOf({ search }: Exhibit, draft: SearchDraft): Setup | null {
 
 /** The shape that a draft asks for, and what is wrong with it. */
 export async function shapeOf(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   { faults, every, settings, plan }: ShapeDraft,
 ): Promise<ReturnType<typeof readShape>> {
   const { readShape: read } = await import('./shape.ts');
-  return read(exhibit, await exhibit.randomTests(), {
+  return read(plugin, await plugin.randomTests(), {
     faults,
     every: every ?? undefined,
     settings,
@@ -89,12 +89,12 @@ export async function shapeOf(
   });
 }
 
-class Searching {
+class Exploration {
   readonly store: StoreApi<SearchState> = createStore<SearchState>(() => ({ draft: DRAFT, job: null }));
   private work: RunningSearch | null = null;
 
   /** Changes what is to be searched; a job that runs goes on with what it was given. */
-  change(change: Partial<SearchDraft>): void {
+  change(change: Partial<ExploreDraft>): void {
     const { draft } = this.store.getState();
     this.store.setState({ draft: { ...draft, ...change } });
   }
@@ -120,10 +120,10 @@ class Searching {
   }
 
   /** Begins a job in the place of the one that was. `shape`: what the draft's came to (`shapeOf`). */
-  async start(exhibit: Exhibit, shape: Shape | null = null): Promise<void> {
+  async start(plugin: ProtocolPlugin, shape: Shape | null = null): Promise<void> {
     this.stop();
     const { draft } = this.store.getState();
-    const request = requestOf(exhibit, draft, shape);
+    const request = requestOf(plugin, draft, shape);
     if (request === null) return;
     this.store.setState({ job: begun(request) });
     const { startSearch } = await import('./work.ts');
@@ -188,13 +188,13 @@ class Searching {
   }
 }
 
-export const searching = new Searching();
+export const exploration = new Exploration();
 
-function requestOf(exhibit: Exhibit, draft: SearchDraft, shape: Shape | null): SearchRequest | null {
+function requestOf(plugin: ProtocolPlugin, draft: ExploreDraft, shape: Shape | null): SearchRequest | null {
   const { kind, off, seed, order, symmetry, workers } = draft;
-  const protocol = exhibit.protocol.name;
+  const protocol = plugin.protocol.name;
   if (kind === 'fuzz') return { kind, protocol, off, seed, workers, shape };
-  const setup = setupOf(exhibit, draft);
+  const setup = setupOf(plugin, draft);
   return setup === null ? null : { kind, protocol, setup, order, symmetry, workers };
 }
 

@@ -16,7 +16,7 @@ export function startExploring(
   update: (change: Partial<Job>) => void,
 ): RunningSearch {
   const options = {
-    subject: { type: 'exhibit', setup, symmetric: symmetry },
+    subject: { type: 'plugin', setup, symmetric: symmetry },
     order,
     bounds: { ...NO_BOUNDS, bytes: MOST },
     all: false,
@@ -47,7 +47,7 @@ export function stateGraphOf({
   setup,
   symmetry,
 }: Extract<SearchRequest, { readonly kind: 'explore' }>): Promise<StateGraph | null> {
-  return drawStateGraph({ type: 'exhibit', setup, symmetric: symmetry }, DRAWABLE);
+  return drawStateGraph({ type: 'plugin', setup, symmetric: symmetry }, DRAWABLE);
 }
 
 function soFar(progress: Omit<ExploreProgress, 'violations'>, complete: boolean): Partial<Job> {
@@ -64,16 +64,16 @@ function soFar(progress: Omit<ExploreProgress, 'violations'>, complete: boolean)
 }
 
 function ended({ end, error, violations: [first] }: ExploreResult): Partial<Job> {
-  const finding = first === undefined ? null : findingOf(first.law, first.proof as unknown as Proof | null);
+  const finding = first === undefined ? null : findingOf(first.property, first.proof as unknown as Proof | null);
   if (end === 'failed') return { status: 'failed', why: error, finding };
   return { status: 'done', finding, full: end === 'bytes' };
 }
 
-function findingOf(law: string, proof: Proof | null): Finding | null {
+function findingOf(property: string, proof: Proof | null): Finding | null {
   if (proof === null) return null;
   const {
     trace,
-    verdict: { terms },
+    verdict: { params },
   } = proof;
-  return { law, terms, trace, events: trace.length, choices: trace.script.length, shrinking: false };
+  return { property, params, trace, events: trace.length, choices: trace.script.length, shrinking: false };
 }

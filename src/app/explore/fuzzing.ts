@@ -26,7 +26,7 @@ export function startFuzzing(
       seconds: worked / 1000,
       perSecond: pace.at(events, worked),
       coverage: Object.fromEntries([...fired].map((note) => [note, 1])),
-      cases: Object.fromEntries([...fired].map((law) => [law, true])),
+      cases: Object.fromEntries([...fired].map((property) => [property, true])),
       sighted: [...fired],
     });
     if (state === 'failed') update({ status: 'failed', why: failures.at(-1) ?? null });
@@ -51,29 +51,29 @@ export function startFuzzing(
 
 function shrink(
   protocol: string,
-  { verdict: { law, terms }, trace }: FoundViolation,
+  { verdict: { property, params }, trace }: FoundViolation,
   update: (change: Partial<Job>) => void,
   signal: AbortSignal,
 ): void {
   const finding = (run: Trace, busy: boolean): Finding => ({
-    law,
-    terms,
+    property,
+    params,
     trace: run,
     events: run.length,
     choices: choicesOf(run),
     shrinking: busy,
   });
-  let shortenedTerms = terms;
+  let shrunkParams = params;
   update({ finding: finding(trace, true) });
   shrinkInWorker(
-    { protocol, trace, law },
-    ({ events, choices, terms: latest }) => {
-      shortenedTerms = latest ?? terms;
+    { protocol, trace, property },
+    ({ events, choices, params: latest }) => {
+      shrunkParams = latest ?? params;
       update({ finding: { ...finding(trace, true), events, choices } });
     },
     signal,
   ).then(
-    (small) => update({ status: 'done', finding: { ...finding(small, false), terms: shortenedTerms } }),
+    (small) => update({ status: 'done', finding: { ...finding(small, false), params: shrunkParams } }),
     // A violation that could not be made smaller is one all the same.
     () => update({ status: 'done', finding: finding(trace, false) }),
   );

@@ -2,7 +2,7 @@
 import type { LivenessAnswer } from '#checks/explore/plugin/liveness.ts';
 import type { Progress } from '#checks/explore/search.ts';
 import type { Shape } from '#checks/fuzz/shape.ts';
-import type { RuleId, Terms } from '#model/protocol.ts';
+import type { RuleId, Params } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
 import type { StateGraph } from './graph.ts';
 import type { Trace } from '#model/trace.ts';
@@ -48,9 +48,9 @@ export interface FuzzFigures {
 
 /** A law that broke, and a run in which it does. */
 export interface Finding {
-  readonly law: string;
+  readonly property: string;
   /** Of the violation, as the catalogue puts them into words. */
-  readonly terms: Terms;
+  readonly params: Params;
   readonly trace: Trace;
   /** Moments up to the violation. */
   readonly events: number;
@@ -82,7 +82,7 @@ export interface Job {
   /** The laws of the kind `sometimes` that were seen. */
   readonly sighted: readonly string[];
   /** In how many situations each law that must hold had something to judge; true: in some. One that is missing had nothing. */
-  readonly cases: { readonly [law: string]: number | true };
+  readonly cases: { readonly [property: string]: number | true };
   readonly finding: Finding | null;
   /** All states, once they were asked for; a text: why there is no picture. */
   readonly graph: StateGraph | 'drawing' | { readonly why: string } | null;

@@ -1,5 +1,5 @@
 /** What a search has found, as a run on screen and as a link. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
@@ -12,7 +12,7 @@ import type { Lab } from '#app/lab.ts';
 import type { Finding } from './job.ts';
 
 /** The whole run. */
-function shared({ protocol }: Exhibit, trace: Trace, position = trace.length): Shared {
+function shared({ protocol }: ProtocolPlugin, trace: Trace, position = trace.length): Shared {
   let world = initialWorld(protocol, trace.scenario);
   for (const moment of play(
     protocol,
@@ -35,13 +35,14 @@ function playOut(lab: Lab): void {
 }
 
 /** Opens a run at its beginning, and leads through it to where the law breaks. `open`: false if it cannot be opened. */
-export async function guideThrough(lab: Lab, law: string, open: () => Promise<boolean>): Promise<boolean> {
+export async function guideThrough(lab: Lab, property: string, open: () => Promise<boolean>): Promise<boolean> {
   const { embedded, preferences } = lab.store.getState();
   const guide = guideOf(lab);
   const guided = !embedded && preferences.guides;
   guide.setState(guided ? 'coming' : null, true);
   const opened = await open();
-  const leads = opened && guided && (await (await import('#app/guide/start.ts')).startViolation(lab, law)) !== null;
+  const leads =
+    opened && guided && (await (await import('#app/guide/start.ts')).startViolation(lab, property)) !== null;
   if (guide.getState() === 'coming') guide.setState(null, true);
   if (opened && !leads) playOut(lab);
   return opened;
@@ -50,21 +51,21 @@ export async function guideThrough(lab: Lab, law: string, open: () => Promise<bo
 /** Plays a run that was found. `law`: which breaks at its end; absent: none. */
 export async function watchFinding(
   lab: Lab,
-  exhibit: Exhibit,
-  { trace, law }: Pick<Finding, 'trace'> & Partial<Pick<Finding, 'law'>>,
+  plugin: ProtocolPlugin,
+  { trace, property }: Pick<Finding, 'trace'> & Partial<Pick<Finding, 'property'>>,
 ): Promise<void> {
-  const open = async () => (await lab.openShared(exhibit, shared(exhibit, trace, 0), null)) === null;
-  if (law !== undefined) return void (await guideThrough(lab, law, open));
+  const open = async () => (await lab.openShared(plugin, shared(plugin, trace, 0), null)) === null;
+  if (property !== undefined) return void (await guideThrough(lab, property, open));
   await open();
   playOut(lab);
 }
 
 /** Opens a run that was found at its last moment, at which the law breaks. */
-export async function openAtEnd(lab: Lab, exhibit: Exhibit, { trace }: Pick<Finding, 'trace'>): Promise<void> {
-  await lab.openShared(exhibit, shared(exhibit, trace), null);
+export async function openAtEnd(lab: Lab, plugin: ProtocolPlugin, { trace }: Pick<Finding, 'trace'>): Promise<void> {
+  await lab.openShared(plugin, shared(plugin, trace), null);
 }
 
-export async function linkOf(exhibit: Exhibit, { trace }: Finding): Promise<string> {
-  const { fragment } = await encodeLink(exhibit, shared(exhibit, trace));
+export async function linkOf(plugin: ProtocolPlugin, { trace }: Finding): Promise<string> {
+  const { fragment } = await encodeLink(plugin, shared(plugin, trace));
   return `${location.origin}${location.pathname}#${fragment}`;
 }

@@ -1,17 +1,17 @@
 /** A run as exports read it: each moment with the world before it, its packets by name, and the laws that broke in it. */
-import { judgeMoment, initialJudgement, type Verdict } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type Verdict } from '#checks/properties.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
-import { exhibitFor, type Exhibit } from '#model/plugin.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Effect, NodeId, Plain } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Loss, Moment, Packet, World } from '#model/world.ts';
-import { exportWords } from './strings/strings.ts';
+import { exportStrings } from './strings/strings.ts';
 
 export interface Run {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
   /** The language of the texts for people. */
   readonly language: Language;
@@ -20,7 +20,7 @@ export interface Run {
 }
 
 /** An exhibit, and the language of its texts. */
-type Spoken = Pick<Run, 'exhibit' | 'language'>;
+type Spoken = Pick<Run, 'plugin' | 'language'>;
 
 /** One format of export: lines of text, without their line ends. */
 export type Format = (run: Run) => Generator<string>;
@@ -36,22 +36,22 @@ export interface Event {
   /** For each `send` among the effects, in order: its packet, and its twin if the network duplicated it. */
   readonly sent: readonly (readonly Packet[])[];
   /** Laws that held before. */
-  readonly broken: readonly Verdict[];
+  readonly violated: readonly Verdict[];
 }
 
 /** `moments` begin with the beginning. */
-export function runOf(general: Exhibit, scenario: Scenario, moments: Iterable<Moment>, language: Language): Run {
-  const exhibit = exhibitFor(general, scenario);
-  return { exhibit, scenario, language, events: [...eventsOf(exhibit, scenario, moments)] };
+export function runOf(general: ProtocolPlugin, scenario: Scenario, moments: Iterable<Moment>, language: Language): Run {
+  const plugin = pluginFor(general, scenario);
+  return { plugin, scenario, language, events: [...eventsOf(plugin, scenario, moments)] };
 }
 
-function* eventsOf(exhibit: Exhibit, scenario: Scenario, moments: Iterable<Moment>): Generator<Event> {
+function* eventsOf(plugin: ProtocolPlugin, scenario: Scenario, moments: Iterable<Moment>): Generator<Event> {
   let was: World | null = null;
-  let judgement = initialJudgement(exhibit, scenario);
+  let checkState = initialCheckState(plugin, scenario);
   for (const moment of moments) {
     if (was !== null && moment.choice !== null) {
-      const before = judgement.broken.length;
-      judgement = judgeMoment(exhibit, judgement, moment, was);
+      const before = checkState.violated.length;
+      checkState = checkMoment(plugin, checkState, moment, was);
       yield {
         moment,
         was,
@@ -59,7 +59,7 @@ function* eventsOf(exhibit: Exhibit, scenario: Scenario, moments: Iterable<Momen
         choice: print(moment.choice),
         planned: moment.world.planned > was.planned,
         sent: packetsOf(moment),
-        broken: judgement.broken.slice(before),
+        violated: checkState.violated.slice(before),
       };
     }
     was = moment.world;
@@ -98,44 +98,44 @@ export function placeOf({ moment: { node, choice, refused } }: Event): NodeId | 
 }
 
 /** A message in a few words: `AppendEntries append 4..6`. */
-export function messageText({ exhibit, language }: Run, { message }: Packet): string {
-  const { type, label } = viewOf(exhibit, language).message(message);
+export function messageText({ plugin, language }: Run, { message }: Packet): string {
+  const { type, label } = viewOf(plugin, language).message(message);
   return label === '' || label === type ? type : label.startsWith(type) ? label : `${type} ${label}`;
 }
 
 /** A packet that never arrived, and why. */
 export function lossText(run: Run, { packet, why }: Loss): string {
-  return exportWords[run.language].lost(`${packet.id} ${messageText(run, packet)}`, why);
+  return exportStrings[run.language].lost(`${packet.id} ${messageText(run, packet)}`, why);
 }
 
 /** `term 3` */
-export function epochText({ exhibit, language }: Spoken, epoch: number): string {
-  const said = exhibit.words[language];
-  return exportWords[language].epoch(said.epoch, said.epochText(epoch));
+export function epochText({ plugin, language }: Spoken, epoch: number): string {
+  const said = plugin.strings[language];
+  return exportStrings[language].epoch(said.epoch, said.epochText(epoch));
 }
 
 /** A command or a result in the exhibit's own words. */
-export function valueText(exhibit: Exhibit, value: Plain): string {
+export function valueText(plugin: ProtocolPlugin, value: Plain): string {
   if (typeof value === 'string') return value;
   return value !== null && typeof value === 'object' && !Array.isArray(value)
-    ? exhibit.commands.print(value)
+    ? plugin.commands.print(value)
     : JSON.stringify(value);
 }
 
 /** The violation in words. */
-export function violationText({ exhibit, language }: Spoken, { law, terms }: Verdict): string {
-  return exhibit.words[language].laws[law]?.violation(terms) ?? JSON.stringify(terms);
+export function violationText({ plugin, language }: Spoken, { property, params }: Verdict): string {
+  return plugin.strings[language].properties[property]?.violation(params) ?? JSON.stringify(params);
 }
 
 /** What a note says: its title, its sentence and where the rule stands. */
 export function noteText(
-  { exhibit, language, scenario }: Run,
+  { plugin, language, scenario }: Run,
   effect: Effect<unknown, unknown> & { readonly type: 'note' },
   node: NodeId,
 ): { readonly title: string; readonly text: string; readonly source: string } {
-  const { notes } = exhibit.words[language];
+  const { notes } = plugin.strings[language];
   const said = Object.hasOwn(notes, effect.note)
     ? notes[effect.note]!(effect.with, node, scenario.off)
     : { title: effect.note, text: JSON.stringify(effect.with) };
-  return { title: said.title, text: said.text, source: exhibit.notes[effect.note]?.source ?? '' };
+  return { title: said.title, text: said.text, source: plugin.notes[effect.note]?.source ?? '' };
 }

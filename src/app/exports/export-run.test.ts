@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { extend, firstBranch } from '#app/run/branch.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
+import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
 import { gossipScenario } from '#testing/gossip.ts';
 import { exportRun, exportNames } from './export-run.ts';
 
 test('a branch becomes a file in every format of its protocol', async () => {
-  const branch = firstBranch(gossipExhibit, gossipScenario);
-  for (const moment of play(gossipExhibit.protocol, gossipScenario, clockScheduler(gossipScenario), 30))
+  const branch = firstBranch(gossipPlugin, gossipScenario);
+  for (const moment of play(gossipPlugin.protocol, gossipScenario, clockScheduler(gossipScenario), 30))
     if (moment.choice !== null) extend(branch, moment);
   const names = exportNames([gossipSource], 'gossip');
   expect(names).toEqual(expect.arrayContaining(['ndjson', 'edn', 'json']));

@@ -1,6 +1,6 @@
 /** A run as a file for another program. Fetched when it is asked for: it brings every format. */
 import type { Branch } from '#app/run/branch.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { runOf } from './events.ts';
 import { formatNamed, formatNames, lacksOf } from './formats.ts';
@@ -27,20 +27,20 @@ export interface ExportedFile {
 }
 
 /** The names of what this exhibit's runs may become. */
-export function exportNames(sources: readonly ExhibitSource[], protocol: string): readonly string[] {
+export function exportNames(sources: readonly PluginSource[], protocol: string): readonly string[] {
   return formatNames(sources.find(({ name }) => name === protocol) ?? {});
 }
 
 /** The whole branch. null: there is no such format. Rejects if the format's code cannot be fetched. */
 export async function exportRun(
-  sources: readonly ExhibitSource[],
-  { exhibit, scenario, moments }: Branch,
+  sources: readonly PluginSource[],
+  { plugin, scenario, moments }: Branch,
   format: string,
   language: Language,
 ): Promise<ExportedFile | null> {
   const write = await formatNamed(sources.find(({ name }) => name === scenario.protocol) ?? {}, format);
   if (write === null) return null;
-  const run = runOf(exhibit, scenario, moments, language);
+  const run = runOf(plugin, scenario, moments, language);
   const text = [...write(run)].map((line) => `${line}\n`).join('');
   const name = `${scenario.protocol}-${moments.length - 1}-events.${ENDINGS[format] ?? 'txt'}`;
   return { name, text, lacks: lacksOf(format, run) };

@@ -7,8 +7,8 @@ import type { Arrow, Execution, TraceEvent } from '#checks/traces/trace.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
-import { gossipExhibit } from '#testing/gossip-plugin.ts';
+import { plugins } from '#protocols/index.ts';
+import { gossipPlugin } from '#testing/gossip-plugin.ts';
 import { gossipScenario } from '#testing/gossip.ts';
 import { formatNamed, formatNames, formats, type FormatName } from './formats.ts';
 import { MAX_LENGTH } from './itf.ts';
@@ -33,7 +33,7 @@ function small(): Run {
     network: { ...gossipScenario.network, loss: 0.2, duplicate: 0 },
     plan: parsePlan(SMALL),
   };
-  return runOf(gossipExhibit, scenario, play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 40), 'en');
+  return runOf(gossipPlugin, scenario, play(gossipPlugin.protocol, scenario, clockScheduler(scenario), 40), 'en');
 }
 
 test.each(Object.keys(formats) as FormatName[])('%s of a small run', async (name) => {
@@ -60,14 +60,14 @@ describe('shiviz', () => {
       fc.assert(
         fc.property(fc.nat(1_000), fc.subarray(SMALL.trim().split('\n'), { minLength: 0 }), (seed, plan) => {
           const scenario = { ...gossipScenario, seed, plan: parsePlan(plan.join('\n')) };
-          const [, ...moments] = [...play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 120)];
+          const [, ...moments] = [...play(gossipPlugin.protocol, scenario, clockScheduler(scenario), 120)];
           const reading = readTrace(
             [
               ...formats.shiviz(
                 runOf(
-                  gossipExhibit,
+                  gossipPlugin,
                   scenario,
-                  play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 120),
+                  play(gossipPlugin.protocol, scenario, clockScheduler(scenario), 120),
                   'en',
                 ),
               ),
@@ -148,15 +148,15 @@ test('itf: what a run says is read back, a state a moment; the longest run is cu
 });
 
 test('a protocol may have formats of its own, beside those of every run', async () => {
-  const [raft, paxos] = ['raft', 'paxos'].map((name) => exhibits.find((source) => source.name === name)!);
+  const [raft, paxos] = ['raft', 'paxos'].map((name) => plugins.find((source) => source.name === name)!);
   expect(formatNames(paxos!)).toEqual(Object.keys(formats));
   expect(formatNames(raft!)).toEqual([...Object.keys(formats), 'etcd-raft']);
   expect(await formatNamed(paxos!, 'etcd-raft')).toBeNull();
-  const exhibit = await raft!.load();
+  const plugin = await raft!.load();
   const scenario = { ...gossipScenario, protocol: 'raft', config: {}, off: [], plan: [] };
   const lines = [
     ...(await formatNamed(raft!, 'etcd-raft'))!(
-      runOf(exhibit, scenario, play(exhibit.protocol, scenario, clockScheduler(scenario), 60), 'en'),
+      runOf(plugin, scenario, play(plugin.protocol, scenario, clockScheduler(scenario), 60), 'en'),
     ),
   ];
   expect(JSON.parse(lines[0]!)).toMatchObject({ tag: 'trace', event: { name: 'InitState', nid: 'n1' } });
@@ -167,9 +167,9 @@ test('a protocol may have formats of its own, beside those of every run', async 
 test('what could not be done to a node that is not there stands on no line of its own', () => {
   const scenario = { ...gossipScenario, plan: parsePlan('30ms pause n9') };
   const { events } = runOf(
-    gossipExhibit,
+    gossipPlugin,
     scenario,
-    play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 20),
+    play(gossipPlugin.protocol, scenario, clockScheduler(scenario), 20),
     'en',
   );
   const refused = events.filter(({ moment }) => moment.refused !== null);
@@ -187,19 +187,19 @@ test(
   'mermaid: a run that is too long for it goes without heartbeats, ends early, and says both',
   { tags: 'slow' },
   async () => {
-    const exhibit = await exhibits[0]!.load();
+    const plugin = await plugins[0]!.load();
     const scenario = { ...gossipScenario, protocol: 'raft', config: {}, off: [], plan: [] };
     const textOf = (events: number): string =>
       [
         ...formats.mermaid(
-          runOf(exhibit, scenario, play(exhibit.protocol, scenario, clockScheduler(scenario), events), 'en'),
+          runOf(plugin, scenario, play(plugin.protocol, scenario, clockScheduler(scenario), events), 'en'),
         ),
       ].join('\n');
     expect(textOf(100)).not.toContain('left out');
     const long = textOf(4_000);
     expect(long).toContain('Heartbeats are left out');
     expect(long.length).toBeLessThan(50_000);
-    const busy = runOf(exhibit, scenario, play(exhibit.protocol, scenario, clockScheduler(scenario), 100), 'en');
+    const busy = runOf(plugin, scenario, play(plugin.protocol, scenario, clockScheduler(scenario), 100), 'en');
     const [last] = busy.events.filter(({ moment }) => moment.losses.length > 0 || moment.packet === null).slice(-1);
     const cut = [...formats.mermaid({ ...busy, events: Array.from({ length: 3_000 }, () => last!) })].join('\n');
     expect(cut).toMatch(/\d+ events follow\.$/);
@@ -213,12 +213,7 @@ test('mermaid: its own words, markup, settings and formulas are names and values
     servers: ['note', 'n2'],
     plan: parsePlan('20ms request c1 say %%{init:{}}%% <br> $$x$$ 100% &lt; 5$'),
   };
-  const run = runOf(
-    gossipExhibit,
-    scenario,
-    play(gossipExhibit.protocol, scenario, clockScheduler(scenario), 40),
-    'en',
-  );
+  const run = runOf(gossipPlugin, scenario, play(gossipPlugin.protocol, scenario, clockScheduler(scenario), 40), 'en');
   const lines = [...formats.mermaid(run)];
   expect(lines).toContain('  participant node2 as note');
   expect(lines.filter((line) => /note(?:->>|-x|,|:)/.test(line))).toEqual([]);

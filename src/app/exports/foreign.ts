@@ -2,7 +2,7 @@
 import type { Execution, ForeignTrace, TraceEvent } from '#checks/traces/trace.ts';
 import type { Language } from '#model/language.ts';
 import { escaped, MAX_LENGTH, Participants, sizeOf } from './mermaid-text.ts';
-import { exportWords } from './strings/strings.ts';
+import { exportStrings } from './strings/strings.ts';
 
 /** Fields that say what the line before them says. */
 const REPEATED: readonly string[] = ['name', 'nid', 'host'];
@@ -12,7 +12,7 @@ type ForeignFormat = (trace: ForeignTrace, language: Language) => Generator<stri
 export const foreignFormats: { readonly [name: string]: ForeignFormat } = { text, ndjson, mermaid };
 
 function* text({ executions }: ForeignTrace, language: Language): Generator<string> {
-  const words = exportWords[language].text;
+  const strings = exportStrings[language].text;
   for (const execution of executions) {
     if (executions.length > 1) yield `=== ${execution.name} ===`;
     const causes = causesOf(execution);
@@ -22,10 +22,10 @@ function* text({ executions }: ForeignTrace, language: Language): Generator<stri
       if (said.length > 0) yield `  ${said.map(([name, value]) => `${name} ${value}`).join(', ')}`;
       for (const from of causes[index]!) {
         const cause = execution.events[from]!;
-        yield `  ${words.after(from + 1, execution.lanes[cause.lane]!, cause.title)}`;
+        yield `  ${strings.after(from + 1, execution.lanes[cause.lane]!, cause.title)}`;
       }
     }
-    if (execution.loop !== undefined) yield words.loop(firstAt(execution, execution.loop));
+    if (execution.loop !== undefined) yield strings.loop(firstAt(execution, execution.loop));
   }
 }
 
@@ -63,13 +63,13 @@ function causesOf({ events, arrows }: Execution): readonly (readonly number[])[]
 
 /** Of several executions the first: a diagram has one order. */
 function* mermaid({ format, executions }: ForeignTrace, language: Language): Generator<string> {
-  const words = exportWords[language].mermaid;
+  const strings = exportStrings[language].mermaid;
   const [execution, ...others] = executions as readonly [Execution, ...Execution[]];
   const { lanes, events, arrows } = execution;
   const names = new Participants(lanes);
   const head = ['sequenceDiagram', ...lanes.map((id) => `  participant ${names.declared(id)}`)];
   yield* head;
-  if (others.length > 0) yield `  ${names.over(null)}: ${escaped(words.otherExecutions(others.length))}`;
+  if (others.length > 0) yield `  ${names.over(null)}: ${escaped(strings.otherExecutions(others.length))}`;
   const causes = causesOf(execution);
   // Where both ends name the message, the arrow says it.
   const silent = new Set(format === 'etcd-raft' ? arrows.map(({ from }) => from) : []);
@@ -78,11 +78,11 @@ function* mermaid({ format, executions }: ForeignTrace, language: Language): Gen
     if (silent.has(index)) continue;
     const lines = drawn(execution, names, event, causes[index]!);
     size += sizeOf(lines);
-    if (size > MAX_LENGTH - 200) return yield `  ${names.over(null)}: ${escaped(words.cut(events.length - index))}`;
+    if (size > MAX_LENGTH - 200) return yield `  ${names.over(null)}: ${escaped(strings.cut(events.length - index))}`;
     yield* lines;
   }
   if (execution.loop !== undefined)
-    yield `  ${names.over(null)}: ${escaped(exportWords[language].text.loop(firstAt(execution, execution.loop)))}`;
+    yield `  ${names.over(null)}: ${escaped(exportStrings[language].text.loop(firstAt(execution, execution.loop)))}`;
 }
 
 function drawn(

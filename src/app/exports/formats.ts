@@ -6,7 +6,7 @@ import { ndjson } from './ndjson.ts';
 import { shiviz } from './shiviz.ts';
 import { text } from './text.ts';
 import { escapeControls } from '#base/escape-controls.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Format, Run } from './events.ts';
 
@@ -48,13 +48,13 @@ export function lacksOf(format: string, run: Run): readonly string[] {
 export type FormatName = keyof typeof formats;
 
 /** Those of every run, and those that other tools know for this protocol alone. */
-export function formatNames({ formats: own }: Pick<ExhibitSource, 'formats'>): readonly string[] {
+export function formatNames({ formats: own }: Pick<PluginSource, 'formats'>): readonly string[] {
   return [...Object.keys(formats), ...Object.keys(own ?? {})];
 }
 
 /** null: runs of that protocol have no such format. Rejects if its code cannot be fetched. */
 export async function formatNamed(
-  { formats: own }: Pick<ExhibitSource, 'formats'>,
+  { formats: own }: Pick<PluginSource, 'formats'>,
   name: string,
 ): Promise<Format | null> {
   if (Object.hasOwn(formats, name)) return formats[name as FormatName];

@@ -7,23 +7,23 @@ import { check } from '#checks/linearizability/check.ts';
 import { specModel } from '#checks/linearizability/spec-model.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parseMillis, parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { golden, type Answer } from '#testing/datadriven.ts';
 import { runOf, type Run } from './events.ts';
 import { formats } from './formats.ts';
 
-const known = new Map<string, Exhibit>();
+const known = new Map<string, ProtocolPlugin>();
 beforeAll(async () => {
-  for (const { name, load } of exhibits)
+  for (const { name, load } of plugins)
     if (['raft', 'paxos', 'two-phase'].includes(name)) known.set(name, await load());
 });
 
 function runUntil(protocol: string, plan: string, until: number, more: Partial<Scenario> = {}): Run {
-  const exhibit = known.get(protocol)!;
+  const plugin = known.get(protocol)!;
   const scenario: Scenario = {
     protocol,
     servers: ['n1', 'n2', 'n3'],
@@ -36,9 +36,9 @@ function runUntil(protocol: string, plan: string, until: number, more: Partial<S
     disks: {},
     ...more,
   };
-  const whole = play(exhibit.protocol, scenario, clockScheduler(scenario), 20_000);
+  const whole = play(plugin.protocol, scenario, clockScheduler(scenario), 20_000);
   return runOf(
-    exhibit,
+    plugin,
     scenario,
     (function* (): Generator<Moment> {
       for (const moment of whole) {
@@ -80,7 +80,7 @@ const BUSY = `
  * The rules of a history: a process that has asked waits, one that ends has asked, and after an unknown outcome it asks
  * no more.
  */
-function flaws(events: readonly HistoryEvent[]): readonly string[] {
+function loadErrors(events: readonly HistoryEvent[]): readonly string[] {
   const open = new Map<number | string, HistoryEvent>();
   const silent = new Set<number | string>();
   return events.flatMap((event, at) => {
@@ -105,7 +105,7 @@ test('the rules of histories hold under random faults, and EDN and JSON say the 
   for (let seed = 1; seed <= 4; seed++) {
     const run = runUntil('raft', BUSY, 8_000, { seed, config: { sessions: false } });
     const { events } = readHistory([...formats.edn(run)].join('\n'));
-    expect(flaws(events)).toEqual([]);
+    expect(loadErrors(events)).toEqual([]);
     expect(readHistory([...formats.json(run)].join('\n')).events).toEqual(events);
     expect(events.filter(({ type }) => type === 'invoke').length).toBeGreaterThan(30);
     for (const event of events.filter(({ process, type }) => process !== NEMESIS && type === 'info')) {
@@ -126,12 +126,12 @@ test('the rules of histories hold under random faults, and EDN and JSON say the 
 test("what an exhibit promises is judged over the same events: all is well, and one answer that is another one's is found", () => {
   const run = runUntil('raft', BUSY, 8_000);
   const {
-    exhibit: { spec },
+    plugin: { spec },
     scenario,
     events,
   } = run;
-  const asked = operationsAsked(run.exhibit, scenario, events);
-  const shown = historyOf(run.exhibit, scenario, events);
+  const asked = operationsAsked(run.plugin, scenario, events);
+  const shown = historyOf(run.plugin, scenario, events);
   expect(asked.map(({ index, process, time, f }) => [index, process, time, f])).toEqual(
     shown.map(({ index, process, time, f }) => [index, process, time, f]),
   );
@@ -155,7 +155,7 @@ test('the rules of this test bite', () => {
     f: 'read',
     value: null,
   });
-  expect(flaws([event(0, 0, 'invoke'), event(1, 0, 'invoke')])).toEqual(['1: 0 is busy']);
-  expect(flaws([event(0, 0, 'ok')])).toEqual(['0: 0 ends what it did not ask']);
-  expect(flaws([event(0, 0, 'invoke'), event(1, 0, 'info'), event(2, 0, 'invoke')])).toEqual(['2: 0 was silent']);
+  expect(loadErrors([event(0, 0, 'invoke'), event(1, 0, 'invoke')])).toEqual(['1: 0 is busy']);
+  expect(loadErrors([event(0, 0, 'ok')])).toEqual(['0: 0 ends what it did not ask']);
+  expect(loadErrors([event(0, 0, 'invoke'), event(1, 0, 'info'), event(2, 0, 'invoke')])).toEqual(['2: 0 was silent']);
 });

@@ -7,19 +7,19 @@ import { historyOf } from '#checks/histories/run.ts';
 import { historyToEdn, historyToJson } from '#checks/histories/write.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Format, Run } from './events.ts';
-import { exportWords } from './strings/strings.ts';
+import { exportStrings } from './strings/strings.ts';
 
 export const edn: Format = (run) => historyToEdn(history(run));
 export const json: Format = (run) => historyToJson(history(run));
 
 /** What such a history cannot hold of this run, a sentence each: another judge may come to another verdict. */
-export function historyLacks({ exhibit, scenario, language }: Run): readonly string[] {
-  const words = exportWords[language].history;
-  const { spec } = exhibit;
-  const guarantee = exhibit.guarantee(scenario);
+export function historyLacks({ plugin, scenario, language }: Run): readonly string[] {
+  const strings = exportStrings[language].history;
+  const { spec } = plugin;
+  const guarantee = plugin.guarantee(scenario);
   const promisesLess = guarantee === 'convergent' || guarantee === 'sequential';
   const isGiven = spec?.given === undefined && Object.keys(scenario.disks).length > 0;
-  return [...(promisesLess ? [words.noPromise] : []), ...(isGiven ? [words.disks] : [])];
+  return [...(promisesLess ? [strings.noPromise] : []), ...(isGiven ? [strings.disks] : [])];
 }
 
 /** The words of Jepsen's register tests. */
@@ -29,13 +29,13 @@ const REGISTER: { readonly [f: string]: string } = { get: 'read', put: 'write', 
  * A store that is only read, written and swapped is a set of registers: in those words Knossos' models know it. For them a
  * read that found nothing says nothing: where one shows that a value was lost, the store keeps its own words.
  */
-function history({ exhibit, scenario, events }: Run): readonly HistoryEvent[] {
-  const seen = historyOf(exhibit, scenario, events);
-  if (exhibit.exported !== undefined) return seen;
+function history({ plugin, scenario, events }: Run): readonly HistoryEvent[] {
+  const seen = historyOf(plugin, scenario, events);
+  if (plugin.exported !== undefined) return seen;
   const asked = seen.filter(({ type }) => type === 'invoke');
   if (asked.every(({ f }) => Object.hasOwn(REGISTER, f)) && !hasLostValue(seen))
     return seen.map((event) => ({ ...event, f: REGISTER[event.f] ?? event.f }));
-  return [...beginning(exhibit.spec?.given?.(scenario.disks) ?? {}), ...seen].map((event, index) => ({
+  return [...beginning(plugin.spec?.given?.(scenario.disks) ?? {}), ...seen].map((event, index) => ({
     ...event,
     index,
   }));

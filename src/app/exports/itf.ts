@@ -5,7 +5,7 @@
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { messageText, type Event, type Format, type Run } from './events.ts';
-import { exportWords } from './strings/strings.ts';
+import { exportStrings } from './strings/strings.ts';
 
 /** Every state contains the whole world: a longer file would be of no use to anybody. Characters. */
 export const MAX_LENGTH = 8_000_000;
@@ -21,8 +21,8 @@ export const itf: Format = function* (run) {
   } = run;
   const states = statesOf(run);
   const shown = events.slice(0, Math.max(0, states.length - 1));
-  const description = `${run.exhibit.words[run.language].name}, seed ${seed}, moments 0 to ${shown.length}${shown.length < events.length ? ` of ${events.length}` : ''}`;
-  const status = shown.some(({ broken }) => broken.length > 0) ? 'violation' : 'ok';
+  const description = `${run.plugin.strings[run.language].name}, seed ${seed}, moments 0 to ${shown.length}${shown.length < events.length ? ` of ${events.length}` : ''}`;
+  const status = shown.some(({ violated }) => violated.length > 0) ? 'violation' : 'ok';
   yield '{';
   yield `"#meta":${JSON.stringify({ format: 'ITF', 'format-description': 'https://apalache-mc.org/docs/adr/015adr-trace.html', source: protocol, status, description })},`;
   yield `"vars":${JSON.stringify(VARS)},`;
@@ -34,7 +34,7 @@ export const itf: Format = function* (run) {
 /** A longer run is cut. */
 export function itfLacks(run: Run): readonly string[] {
   const [states, all] = [statesOf(run).length, run.events.length + 1];
-  return states < all ? [exportWords[run.language].firstStates(states, all)] : [];
+  return states < all ? [exportStrings[run.language].firstStates(states, all)] : [];
 }
 
 /** As many as there is room for, each as text. */
@@ -100,7 +100,7 @@ class Reports {
     const record = nodes[id]!;
     const known = this.known.get(record);
     if (known !== undefined) return known;
-    const value = valueOf(this.run.exhibit.report(record, id));
+    const value = valueOf(this.run.plugin.report(record, id));
     this.known.set(record, value);
     return value;
   }

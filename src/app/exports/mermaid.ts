@@ -7,12 +7,12 @@ import { explainRefusal } from '#model/strings/strings.ts';
 import type { Packet } from '#model/world.ts';
 import { epochText, messageText, placeOf, violationText, type Event, type Format, type Run } from './events.ts';
 import { MAX_LENGTH, escaped, Participants, sizeOf } from './mermaid-text.ts';
-import { exportWords } from './strings/strings.ts';
+import { exportStrings } from './strings/strings.ts';
 
 export const mermaid: Format = function* (run) {
   const { servers, clients } = run.scenario;
   const names = new Participants([...clients, ...servers]);
-  const words = exportWords[run.language].mermaid;
+  const strings = exportStrings[run.language].mermaid;
   const head = [
     'sequenceDiagram',
     ...clients.map((id) => `  actor ${names.declared(id)}`),
@@ -22,12 +22,12 @@ export const mermaid: Format = function* (run) {
   const whole = linesOf(run, names, run.events, false);
   const room = MAX_LENGTH - sizeOf(head);
   if (sizeOf(whole) <= room) return yield* whole;
-  yield `  ${names.over(null)}: ${escaped(words.noHeartbeats)}`;
+  yield `  ${names.over(null)}: ${escaped(strings.noHeartbeats)}`;
   let size = 0;
   for (const [at, event] of run.events.entries()) {
     const lines = linesOf(run, names, [event], true);
     size += sizeOf(lines);
-    if (size > room) return yield `  ${names.over(null)}: ${escaped(words.cut(run.events.length - at))}`;
+    if (size > room) return yield `  ${names.over(null)}: ${escaped(strings.cut(run.events.length - at))}`;
     yield* lines;
   }
 };
@@ -43,22 +43,23 @@ function linesOf(
 
 function* lines(run: Run, names: Participants, event: Event, withoutHeartbeats: boolean): Generator<string> {
   const { moment, choice } = event;
-  const words = exportWords[run.language];
+  const strings = exportStrings[run.language];
   const arrival = moment.packet;
   const arrow = ({ from, to }: Packet, sign: string): string => `${names.of(from)}${sign}${names.of(to)}`;
   if (arrival !== null && moment.node !== null && !(withoutHeartbeats && isHeartbeat(run, arrival)))
     yield `${arrow(arrival, '->>')}: ${escaped(messageText(run, arrival))}`;
   if (arrival === null)
-    yield `${names.over(placeOf(event))}: ${escaped(`${choice}${moment.refused === null ? '' : ` (${words.refused(explainRefusal(moment.refused, run.language))})`}`)}`;
+    yield `${names.over(placeOf(event))}: ${escaped(`${choice}${moment.refused === null ? '' : ` (${strings.refused(explainRefusal(moment.refused, run.language))})`}`)}`;
   for (const { packet, why } of moment.losses)
-    yield `${arrow(packet, '-x')}: ${escaped(words.lost(messageText(run, packet), why))}`;
+    yield `${arrow(packet, '-x')}: ${escaped(strings.lost(messageText(run, packet), why))}`;
   for (const { fact } of moment.effects.filter((effect) => effect.type === 'fact')) {
-    if (fact.type === 'leads') yield `${names.over(moment.node)}: ${escaped(words.leads(epochText(run, fact.epoch)))}`;
+    if (fact.type === 'leads')
+      yield `${names.over(moment.node)}: ${escaped(strings.leads(epochText(run, fact.epoch)))}`;
   }
-  for (const verdict of event.broken)
-    yield `${names.over(null)}: ${escaped(words.broken(verdict.law, violationText(run, verdict)))}`;
+  for (const verdict of event.violated)
+    yield `${names.over(null)}: ${escaped(strings.broken(verdict.property, violationText(run, verdict)))}`;
 }
 
-function isHeartbeat({ exhibit, language }: Run, { message }: Packet): boolean {
-  return ['heartbeat', 'heartbeatReply'].includes(viewOf(exhibit, language).message(message).kind);
+function isHeartbeat({ plugin, language }: Run, { message }: Packet): boolean {
+  return ['heartbeat', 'heartbeatReply'].includes(viewOf(plugin, language).message(message).kind);
 }

@@ -10,7 +10,7 @@ export const ndjson: Format = function* (run) {
 
 /** Plain data; what does not apply is left out. */
 export function eventObject(run: Run, event: Event): { readonly [field: string]: unknown } {
-  const { moment, was, seq, choice, planned, broken } = event;
+  const { moment, was, seq, choice, planned, violated } = event;
   const { node, packet, losses, refused, world } = moment;
   const error = node === null ? null : world.nodes[node]!.error;
   return {
@@ -25,13 +25,13 @@ export function eventObject(run: Run, event: Event): { readonly [field: string]:
     notes: notes(run, moment),
     ...(losses.length === 0 ? {} : { lost: losses.map((loss) => ({ ...packetObject(loss.packet), why: loss.why })) }),
     ...(error === null || was.nodes[node!]!.error === error ? {} : { error }),
-    ...(broken.length === 0
+    ...(violated.length === 0
       ? {}
       : {
-          broken: broken.map((verdict) => ({
-            law: verdict.law,
+          broken: violated.map((verdict) => ({
+            law: verdict.property,
             violation: violationText(run, verdict),
-            terms: verdict.terms,
+            terms: verdict.params,
           })),
         }),
   };

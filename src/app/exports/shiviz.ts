@@ -6,7 +6,7 @@
 import { explainRefusal } from '#model/strings/strings.ts';
 import { DEFAULT_EXPRESSION } from '#checks/traces/expressions.ts';
 import { messageText, placeOf, type Event, type Format, type Run } from './events.ts';
-import { exportWords } from './strings/strings.ts';
+import { exportStrings } from './strings/strings.ts';
 
 /** Host name to the number of its events that are known. */
 type VectorClock = { readonly [host: string]: number };
@@ -38,14 +38,14 @@ function merged(own: VectorClock, other: VectorClock): VectorClock {
 }
 
 /** One line; its second word never begins with a brace, or the parser would take it for a clock. */
-function line(run: Run, { moment, choice, sent, broken }: Event): string {
+function line(run: Run, { moment, choice, sent, violated }: Event): string {
   const { world, packet, refused } = moment;
   const parts = [`${world.now}ms ${choice}${packet === null ? '' : ` ${messageText(run, packet)}`}`];
-  if (refused !== null) parts.push(exportWords[run.language].refused(explainRefusal(refused, run.language)));
+  if (refused !== null) parts.push(exportStrings[run.language].refused(explainRefusal(refused, run.language)));
   if (sent.length > 0) {
     const messages = sent.flat().map((one) => `${one.id} ${messageText(run, one)}`);
     parts.push(`sends ${messages.join(', ')}`);
   }
-  parts.push(...broken.map(({ law }) => `BROKEN ${law}`));
+  parts.push(...violated.map(({ property }) => `BROKEN ${property}`));
   return parts.join(' | ').replace(/\s+/g, ' ');
 }

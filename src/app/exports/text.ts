@@ -12,65 +12,65 @@ import {
   type Format,
   type Run,
 } from './events.ts';
-import { exportWords } from './strings/strings.ts';
+import { exportStrings } from './strings/strings.ts';
 
 export const text: Format = function* (run) {
-  const words = exportWords[run.language];
+  const strings = exportStrings[run.language];
   for (const event of run.events) {
     const { moment, seq, choice, planned } = event;
-    yield `#${seq} ${moment.world.now}ms ${planned ? words.planned(choice) : choice}${moment.packet === null ? '' : ` ${messageText(run, moment.packet)}`}`;
+    yield `#${seq} ${moment.world.now}ms ${planned ? strings.planned(choice) : choice}${moment.packet === null ? '' : ` ${messageText(run, moment.packet)}`}`;
     for (const line of consequences(run, event)) yield `  ${line}`;
   }
 };
 
 function* consequences(run: Run, event: Event): Generator<string> {
   const { moment, was } = event;
-  const { refused, text: words } = exportWords[run.language];
+  const { refused, text: strings } = exportStrings[run.language];
   if (moment.refused !== null) yield refused(explainRefusal(moment.refused, run.language));
   yield* effects(run, event);
   const lostAtOnce = new Set(event.sent.flat());
-  for (const loss of moment.losses) if (!lostAtOnce.has(loss.packet)) yield words.lost(lossText(run, loss));
+  for (const loss of moment.losses) if (!lostAtOnce.has(loss.packet)) yield strings.lost(lossText(run, loss));
   const record = moment.node === null ? undefined : moment.world.nodes[moment.node];
   if (record?.error != null && was.nodes[moment.node!]?.error !== record.error)
-    yield words.failed(moment.node!, record.error);
-  for (const verdict of event.broken) yield words.broken(verdict.law, violationText(run, verdict));
+    yield strings.failed(moment.node!, record.error);
+  for (const verdict of event.violated) yield strings.broken(verdict.property, violationText(run, verdict));
 }
 
 function* effects(run: Run, { moment, sent }: Event): Generator<string> {
-  const { exhibit, language } = run;
-  const { text: words } = exportWords[language];
+  const { plugin, language } = run;
+  const { text: strings } = exportStrings[language];
   let send = 0;
   for (const effect of moment.effects) {
     switch (effect.type) {
       case 'note': {
         const { title, text: sentence, source } = noteText(run, effect, moment.node!);
-        yield words.note(title, sentence, source);
+        yield strings.note(title, sentence, source);
         break;
       }
       case 'send':
         for (const packet of sent[send++] ?? []) {
           const loss = moment.losses.find((candidate) => candidate.packet === packet);
-          yield words.sent(loss === undefined ? `${packet.id} ${messageText(run, packet)}` : lossText(run, loss));
+          yield strings.sent(loss === undefined ? `${packet.id} ${messageText(run, packet)}` : lossText(run, loss));
         }
         break;
       case 'persist':
       case 'write':
-        yield words[effect.type];
+        yield strings[effect.type];
         break;
       case 'setTimer':
-        yield words.timer(effect.timer, ...effect.after);
+        yield strings.timer(effect.timer, ...effect.after);
         break;
       case 'cancelTimer':
-        yield words.timerOff(effect.timer);
+        yield strings.timerOff(effect.timer);
         break;
       case 'exit':
-        yield words.exit;
+        yield strings.exit;
         break;
       case 'invoke':
-        yield words.invoke(effect.op, valueText(exhibit, effect.command));
+        yield strings.invoke(effect.op, valueText(plugin, effect.command));
         break;
       case 'reply':
-        yield words.reply(effect.op, effect.outcome, effect.outcome === 'ok' ? resultText(effect.result) : null);
+        yield strings.reply(effect.op, effect.outcome, effect.outcome === 'ok' ? resultText(effect.result) : null);
         break;
       case 'fact':
         yield factText(run, effect.fact);
@@ -84,21 +84,21 @@ function resultText(result: Plain): string {
 }
 
 /** As the protocol writes it: a zxid as 2.5. */
-function slotText({ exhibit, language }: Run, slot: number): string {
-  return exhibit.words[language].slotText?.(slot) ?? String(slot);
+function slotText({ plugin, language }: Run, slot: number): string {
+  return plugin.strings[language].slotText?.(slot) ?? String(slot);
 }
 
 function factText(
   run: Run,
   fact: Extract<Event['moment']['effects'][number], { readonly type: 'fact' }>['fact'],
 ): string {
-  const { text: words } = exportWords[run.language];
+  const { text: strings } = exportStrings[run.language];
   switch (fact.type) {
     case 'leads':
-      return words.leads(epochText(run, fact.epoch));
+      return strings.leads(epochText(run, fact.epoch));
     case 'decides':
-      return words.decides(slotText(run, fact.slot), valueText(run.exhibit, fact.value), epochText(run, fact.epoch));
+      return strings.decides(slotText(run, fact.slot), valueText(run.plugin, fact.value), epochText(run, fact.epoch));
     case 'claims':
-      return words.claims(fact.claim, JSON.stringify(fact.with));
+      return strings.claims(fact.claim, JSON.stringify(fact.with));
   }
 }

@@ -67,7 +67,7 @@ function asking(state: LabState, id: FaultId, key: string | null, dialog: Dialog
 /** `timer`: which timer 'fire' means, usually the one drawn as the arc. */
 export function nodeFaults(state: LabState, node: NodeId): readonly Fault[] {
   const { world } = momentOf(state);
-  const { exhibit } = state.branch;
+  const { plugin } = state.branch;
   const record = world.nodes[node];
   if (record === undefined) return [];
   const everybody = Object.keys(world.nodes);
@@ -75,7 +75,7 @@ export function nodeFaults(state: LabState, node: NodeId): readonly Fault[] {
     .flatMap((id) => [linkId(node, id), linkId(id, node)])
     .filter((link) => world.links[link]?.cut === true);
   const act = acting(state);
-  const { timer, acts = [] } = exhibit.views[state.language].node(record, node);
+  const { timer, acts = [] } = plugin.views[state.language].node(record, node);
   const faults: Fault[] = [];
   if (record.status === 'down') faults.push(act('restart', 'r', { type: 'restart', node }));
   else {
@@ -107,7 +107,7 @@ export function requestOf(state: LabState, node: NodeId | null): Extract<Dialog,
   const { clients } = branch.scenario;
   if (node !== null && clients.includes(node)) return { type: 'request', client: node, to: null };
   const { nodes } = momentOf(state).world;
-  const view = branch.exhibit.views[language];
+  const view = branch.plugin.views[language];
   const idle = clients.find((id) => nodes[id]!.status === 'up' && view.node(nodes[id]!, id).tone !== 'blocked');
   return { type: 'request', client: idle ?? clients[0] ?? '', to: node };
 }

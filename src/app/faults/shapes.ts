@@ -9,7 +9,7 @@ export type ShapeId = 'one' | 'halves' | 'bridge' | 'ring' | 'leader';
 
 export function shapesOf(state: LabState): readonly (readonly [ShapeId, Choice | null])[] {
   const { servers } = clusterOf(state.branch);
-  const leader = leaderOf(state.exhibit.protocol, momentOf(state).world);
+  const leader = leaderOf(state.plugin.protocol, momentOf(state).world);
   const from = (least: number, choice: () => Choice): Choice | null => (servers.length >= least ? choice() : null);
   return [
     ['one', from(2, () => isolate(servers, servers.at(-1)!))],

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { print } from '#model/text.ts';
-import exhibit from '#protocols/raft/index.ts';
+import plugin from '#protocols/raft/index.ts';
 import { Lab } from '#app/lab.ts';
 import { typedLine } from './typed-line.ts';
 
-const { scenario } = exhibit.lessons.find(({ id }) => id === 'replication')!;
+const { scenario } = plugin.scenarios.find(({ id }) => id === 'replication')!;
 const open = () =>
-  new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), exhibit, scenario, {});
+  new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), plugin, scenario, {});
 
 /** After the first election. */
 async function ledLab(): Promise<Lab> {
   const lab = open();
   await lab.openShared(
-    exhibit,
+    plugin,
     { trace: { version: 1, scenario, script: [], length: 60 }, position: 60, checksum: null },
     null,
   );

@@ -42,5 +42,5 @@ function readLine(state: LabState, line: string, timed: boolean): TypedLine | st
 
 function refused(state: LabState, choice: Choice): Refusal | null {
   const { world } = momentOf(state);
-  return refusalOf(state, withLeaderName(state.exhibit.protocol, world, choice));
+  return refusalOf(state, withLeaderName(state.plugin.protocol, world, choice));
 }

@@ -1,6 +1,6 @@
 /** A file's bytes as text, for the page and the command line alike. */
 import { sentence, TextError } from '#model/sentence.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 
 /** Bytes. No reader has use for more, and some machines have no room for it. */
 export const LARGEST_FILE = 200_000_000;
@@ -8,7 +8,7 @@ export const LARGEST_FILE = 200_000_000;
 /** To be asked before a file is read. Throws a TextError if it is too large. */
 export function admitFile(bytes: number): void {
   if (bytes > LARGEST_FILE)
-    throw new TextError(sentence((language) => appWords[language].problems.tooLarge(LARGEST_FILE / 1_000_000)));
+    throw new TextError(sentence((language) => appStrings[language].problems.tooLarge(LARGEST_FILE / 1_000_000)));
 }
 
 /** UTF-8, or UTF-16 that says so by its mark. Throws a TextError: with other bytes guessed, different values would be equal. */
@@ -21,6 +21,6 @@ export function textOfFile(bytes: Uint8Array): string {
   } catch {
     const [before = ''] = new TextDecoder(encoding).decode(bytes).split('\ufffd');
     const line = before.split('\n').length;
-    throw new TextError(sentence((language) => appWords[language].problems.notText(line)));
+    throw new TextError(sentence((language) => appStrings[language].problems.notText(line)));
   }
 }

@@ -34,8 +34,8 @@ async function playerOf(lab: Lab): Promise<GuidePlayer> {
   }
 }
 
-async function guided(lesson: string, goesOn = false) {
-  const { id, scenario } = raft.lessons.find((other) => other.id === lesson)!;
+async function guided(scenarioId: string, goesOn = false) {
+  const { id, scenario } = raft.scenarios.find((other) => other.id === scenarioId)!;
   const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), raft, scenario, {});
   await lab.open(raft, scenario, id);
   void startGuide(lab, { goesOn });
@@ -169,10 +169,10 @@ test('a run that goes another way says so, and leads back', async () => {
 
 test('another run on screen ends the guide', async () => {
   const { lab, player } = await guided('first-election');
-  const { id, scenario } = raft.lessons[1]!;
+  const { id, scenario } = raft.scenarios[1]!;
   await lab.open(raft, scenario, id);
   await pass(5);
-  expect(lab.store.getState().lesson).toBe(id);
+  expect(lab.store.getState().scenarioId).toBe(id);
   expect(player.store.getState().say).toBe('');
 });
 
@@ -182,7 +182,7 @@ const INPUTS = {
   space: (lab: Lab) => lab.toggle(),
   step: (lab: Lab) => lab.step(1),
   back: (lab: Lab) => lab.step(-1),
-  landmark: (lab: Lab) => lab.landmark(1),
+  keyEvent: (lab: Lab) => lab.landmark(1),
   show: (_: Lab, player: GuidePlayer) => void player.showHow(),
   crash: (lab: Lab) => void lab.choose(parse('crash leader')),
   undo: (lab: Lab) => lab.undo(),
@@ -253,11 +253,11 @@ test('without motion each press leads to the next stop, whether a question is an
   expect(new Set(said).size).toBe(5);
 });
 
-const { notes, rules, laws } = raft.words.en;
+const { notes, rules, properties } = raft.strings.en;
 const voteOnce = VIOLATIONS.find(({ protocol, rule }) => protocol === 'raft' && rule === 'vote-once')!;
 
 async function watched() {
-  const { scenario } = raft.lessons[0]!;
+  const { scenario } = raft.scenarios[0]!;
   const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), raft, scenario, {});
   const source = { name: 'raft', load: async () => raft };
   const opening = watchViolation(lab, [source], voteOnce);
@@ -274,37 +274,37 @@ test('a rule that is off: where it is missed, the law that breaks, and the same 
   const refused = notes['vote-refused-already-voted']!({ candidate: 'n1', term: 1, votedFor: 'n2' }, 'n2', []).title;
   expect(said[0]).toContain(rules['vote-once']!.title);
   expect(said.some((text) => text.includes(`With the rule on: ${refused}`))).toBe(true);
-  expect(said.at(-1)).toContain(laws['VoteOnce']!.title);
+  expect(said.at(-1)).toContain(properties['VoteOnce']!.title);
   expect(
     lab.store
       .getState()
-      .branch.judgements.at(-1)!
-      .broken.map(({ law }) => law),
+      .branch.checkStates.at(-1)!
+      .violated.map(({ property }) => property),
   ).toContain('VoteOnce');
   await player.showHow();
   said.length = 0;
   await passUntil(player, 'ended');
   expect(said[0]).toContain(refused);
-  expect(said.at(-1)).toContain(laws['VoteOnce']!.title);
+  expect(said.at(-1)).toContain(properties['VoteOnce']!.title);
   const { branch, cursor } = lab.store.getState();
-  expect([branch.scenario.off, branch.judgements[cursor]!.broken]).toEqual([[], []]);
+  expect([branch.scenario.off, branch.checkStates[cursor]!.violated]).toEqual([[], []]);
 });
 
 test('a scenario for which no guide is written: what to watch for, its landmarks, and what was seen', async () => {
   const written = (await raft.guides!()).en;
-  const { id } = raft.lessons.find((lesson) => !(lesson.id in written) && lesson.breaks === null)!;
+  const { id } = raft.scenarios.find((preset) => !(preset.id in written) && preset.violates === null)!;
   const { player } = await guided(id);
   const said: string[] = [];
   player.store.subscribe(({ say, phase }) => phase === 'standing' && said.at(-1) !== say && said.push(say));
   await passUntil(player, 'ended');
-  const { title } = raft.words.en.lessons[id]!;
+  const { title } = raft.strings.en.scenarios[id]!;
   expect(said[0]).toBe(title);
   expect(said.length).toBeGreaterThan(2);
   expect(player.guide.end.saw).toEqual([...new Set(said.slice(1))]);
 });
 
 test('who wants no guides sees the run of a rule that is off play', async () => {
-  const { scenario } = raft.lessons[0]!;
+  const { scenario } = raft.scenarios[0]!;
   const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), raft, scenario, {});
   lab.setPreferences({ guides: false });
   await watchViolation(lab, [{ name: 'raft', load: async () => raft }], voteOnce);

@@ -144,10 +144,10 @@ export class GuidePlayer {
     this.ahead = rest;
     this.progress = { ...this.progress, next: arrival.index + 1 };
     this.show(shownAtStop(this.guide, this.lab.store.getState(), arrival, this.progress, this.store.getState()));
-    const { say, hint, question, answer, byHand } = this.store.getState();
+    const { say, hint, question, answer, manual } = this.store.getState();
     const asks = question !== null && answer === null; // It waits, however long a class thinks about it.
     const next = rest[0] === undefined ? null : this.series[rest[0].index]!;
-    this.restFor(byItself && !this.walk.reduced && !byHand && !asks ? pauseTime(say, hint, next) : null);
+    this.restFor(byItself && !this.walk.reduced && !manual && !asks ? pauseTime(say, hint, next) : null);
     this.aim();
   }
 
@@ -246,10 +246,10 @@ export class GuidePlayer {
 
   /** From here on each stop waits for the reader, or not any more. */
   toggle(): void {
-    const { phase, byHand } = this.store.getState();
+    const { phase, manual } = this.store.getState();
     this.rest();
-    this.store.setState({ byHand: !byHand, stands: null });
-    if (!byHand) this.lab.pause();
+    this.store.setState({ manual: !manual, stands: null });
+    if (!manual) this.lab.pause();
     else if (phase === 'standing') this.goOn();
     else this.lab.play();
   }

@@ -42,7 +42,7 @@ export interface GuideState extends GuideDisplay {
   readonly answer: number | null;
   readonly offers: readonly OfferedAction[];
   /** Each stop waits for the reader, who has paused once. */
-  readonly byHand: boolean;
+  readonly manual: boolean;
 }
 
 /** How far the guide has come. `task`: -1 before the tasks; `acted`: it is done, and its stops are to come. */
@@ -72,4 +72,4 @@ export const INITIAL_PROGRESS: Progress = {
 export const EMPTY_DISPLAY: GuideDisplay = { phase: 'going', say: '', hint: '', step: 0, question: null, right: null };
 
 /** Before the first text. */
-export const INITIAL_STATE: GuideState = { ...EMPTY_DISPLAY, stands: null, answer: null, offers: [], byHand: false };
+export const INITIAL_STATE: GuideState = { ...EMPTY_DISPLAY, stands: null, answer: null, offers: [], manual: false };

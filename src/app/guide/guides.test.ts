@@ -1,22 +1,22 @@
 /** Every guide is true of its run: each sentence comes, in order, at the event that it speaks of. */
 import { expect, test } from 'vitest';
 import { VIEWS } from '#app/state.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { withTexts, type Guide } from '#model/guide.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';
 
 const LONGEST_SENTENCE = 20;
 
-const all = await Promise.all(exhibits.map(({ load }) => load()));
-const guides = await Promise.all(all.map(async (exhibit) => [exhibit, (await exhibit.guides?.())?.en ?? {}] as const));
+const all = await Promise.all(plugins.map(({ load }) => load()));
+const guides = await Promise.all(all.map(async (plugin) => [plugin, (await plugin.guides?.())?.en ?? {}] as const));
 
-test.each(guides.map(([exhibit, written]) => [exhibit.protocol.name, exhibit, written] as const))(
+test.each(guides.map(([plugin, written]) => [plugin.protocol.name, plugin, written] as const))(
   'the guides of %s: each stop comes, one answer is right, each task is solved by its solution and not by waiting',
   { tags: 'slow' },
-  async (name, exhibit, written) => {
+  async (name, plugin, written) => {
     const transcripts = Object.entries(written).map(([id, guide]) => {
-      const { lines, faults } = transcribe(exhibit, lessonOf(exhibit, id), guide);
+      const { lines, faults } = transcribe(plugin, presetOf(plugin, id), guide);
       expect({ [id]: faults }).toEqual({ [id]: [] });
       return `${id}\n${lines.map((line) => `  ${line}\n`).join('')}`;
     });
@@ -41,7 +41,7 @@ test('sentences are short, and what is offered next can be opened', () => {
 test('a guide that is not true of its run is found out', () => {
   const [raft] = guides[0]!;
   const faultsOf = (guide: Partial<Guide>) =>
-    transcribe(raft, raft.lessons[0]!, { stops: [], tasks: [], end: { saw: [], next: [] }, ...guide }).faults;
+    transcribe(raft, raft.scenarios[0]!, { stops: [], tasks: [], end: { saw: [], next: [] }, ...guide }).faults;
   expect(faultsOf({ stops: [{ when: 'note election-won n1', say: 'n1 leads.' }] })).toEqual([
     'does not come: note election-won n1',
   ]);
@@ -52,15 +52,15 @@ test('a guide that is not true of its run is found out', () => {
   expect(faultsOf({ tasks: [waits] })).toEqual(['comes of doing nothing: Wait.']);
 });
 
-function lessonOf({ lessons }: Exhibit, id: string) {
-  const lesson = lessons.find((other) => other.id === id);
-  if (lesson === undefined) throw new Error(`a guide for no scenario: ${id}`);
-  return lesson;
+function presetOf({ scenarios }: ProtocolPlugin, id: string) {
+  const preset = scenarios.find((other) => other.id === id);
+  if (preset === undefined) throw new Error(`a guide for no scenario: ${id}`);
+  return preset;
 }
 
 function canOpen(opens: string): boolean {
   if (opens.startsWith('#')) return VIEWS.some((view) => opens === `#${view}`);
   const [name, id] = opens.split('/');
-  const exhibit = all.find(({ protocol }) => protocol.name === name);
-  return exhibit !== undefined && (id === undefined || exhibit.lessons.some((lesson) => lesson.id === id));
+  const plugin = all.find(({ protocol }) => protocol.name === name);
+  return plugin !== undefined && (id === undefined || plugin.scenarios.some((preset) => preset.id === id));
 }

@@ -62,7 +62,7 @@ export function* lookAhead(
     const { now } = moment.world;
     if (now > until || wanted >= stops.length) break;
     way = walked(way, now - was.now, isBusy(run, was));
-    const at = { moment, was, judged: run.judgements[seq]! };
+    const at = { moment, was, checkState: run.checkStates[seq]! };
     const chosen: number =
       answer === null && wanted >= (question?.before ?? 0) ? options.findIndex((test) => test(at)) : -1;
     if (chosen >= 0) answer = { option: chosen, seq };
@@ -97,7 +97,7 @@ function optionTest({ comes, between: [from, to] = [0, Infinity] }: Option): Goa
 
 /** The moments after one: those that are known, then as the run would go on by itself. */
 function* living(branch: Branch, cursor: number): Generator<readonly [Branch, seq: number]> {
-  const { scenario, exhibit, moments } = branch;
+  const { scenario, plugin, moments } = branch;
   for (let seq = cursor + 1; seq < moments.length; seq += 1) yield [branch, seq];
   const copy = cutAfter(branch, moments.length - 1);
   const scheduler = clockScheduler(scenario);
@@ -105,7 +105,7 @@ function* living(branch: Branch, cursor: number): Generator<readonly [Branch, se
     const { world } = copy.moments.at(-1)!;
     const next = scheduler(world);
     if (next === null) return;
-    extend(copy, apply(exhibit.protocol, scenario, world, next[1], next[0]));
+    extend(copy, apply(plugin.protocol, scenario, world, next[1], next[0]));
     yield [copy, copy.moments.length - 1];
   }
 }
@@ -131,8 +131,8 @@ function walked({ events, busy, quiet }: Distance, took: Millis, isBusyTime: boo
 const heartbeats = new WeakMap<object, boolean>();
 
 /** A message is in flight that is more than a heartbeat, to a node that will receive it. */
-export function isBusy({ exhibit }: Pick<Branch, 'exhibit'>, { packets, nodes }: World): boolean {
-  const view = viewOf(exhibit, FIXED_LANGUAGE);
+export function isBusy({ plugin }: Pick<Branch, 'plugin'>, { packets, nodes }: World): boolean {
+  const view = viewOf(plugin, FIXED_LANGUAGE);
   return packets.some(({ message, to, held }) => {
     if (held || nodes[to]!.status !== 'up') return false;
     const known = heartbeats.get(message as object) ?? view.message(message).kind.startsWith('heartbeat');

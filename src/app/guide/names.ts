@@ -9,12 +9,12 @@ type At = Pick<RunState, 'branch' | 'cursor'>;
 
 /** The leader of the newest epoch, of those who believe that they lead. */
 export function leaderAt(at: At): NodeId | null {
-  const { exhibit, scenario } = at.branch;
+  const { plugin, scenario } = at.branch;
   const { nodes } = momentOf(at).world;
   let [leader, newest]: [NodeId | null, number] = [null, -Infinity];
   for (const id of scenario.servers) {
     const { state, status } = nodes[id]!;
-    const epoch = state === null || status !== 'up' ? null : exhibit.protocol.leads(state);
+    const epoch = state === null || status !== 'up' ? null : plugin.protocol.leads(state);
     if (epoch !== null && epoch > newest) [leader, newest] = [id, epoch];
   }
   return leader;

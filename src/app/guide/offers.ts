@@ -21,14 +21,14 @@ function offersFor(
   at: At,
 ): readonly OfferedAction[] {
   if (on === null) return [{ action, node: null, text }];
-  const { scenario, exhibit } = at.branch;
+  const { scenario, plugin } = at.branch;
   const { world } = momentOf(at);
   // After a wrong choice only the right one is offered: with all servers down nothing would go on.
   return serversMeant(at, missed ? (whom ?? on) : on)
     .filter((node) =>
       withNames(does, at, { on: node })
         .split('; ')
-        .some((line) => refusal(scenario, world, parse(line), exhibit.protocol) === null),
+        .some((line) => refusal(scenario, world, parse(line), plugin.protocol) === null),
     )
     .map((node) => ({ action, node, text: withNames(text, at, { on: node }) }));
 }

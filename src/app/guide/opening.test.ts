@@ -9,7 +9,7 @@ import raft from '#protocols/raft/index.ts';
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { leaderAt } from './names.ts';
 
-const { scenario } = raft.lessons.find(({ id }) => id === 'first-election')!;
+const { scenario } = raft.scenarios.find(({ id }) => id === 'first-election')!;
 
 /** A run that is advanced by hand. */
 class Played {
@@ -36,8 +36,8 @@ class Played {
     let seen = false;
     while (this.now < limit) {
       this.live();
-      const { moments, judgements } = this.branch;
-      const at = { moment: moments.at(-1)!, was: moments.at(-2)!.world, judged: judgements.at(-1)! };
+      const { moments, checkStates } = this.branch;
+      const at = { moment: moments.at(-1)!, was: moments.at(-2)!.world, checkState: checkStates.at(-1)! };
       seen ||= other(at);
       if (wanted(at)) return { came: true, seen };
     }

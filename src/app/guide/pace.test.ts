@@ -3,8 +3,8 @@
  * the others, whose pace follows one rule; all with `ALL_SCENARIOS=1`, which also prints their seconds.
  */
 import { expect, test } from 'vitest';
-import type { Exhibit, Lesson } from '#model/plugin.ts';
-import { exhibits } from '#protocols/index.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import { plugins } from '#protocols/index.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import { lookAhead } from './look-ahead.ts';
 import { durationOf, paceTo, pauseTime } from './pace.ts';
@@ -17,20 +17,20 @@ const ALL = process.env['ALL_SCENARIOS'] === '1';
 /** One in so many of the scenarios without a guide of their own. */
 const SAMPLE = 8;
 
-test.each(exhibits.map((source) => [source.name, source] as const))(
+test.each(plugins.map((source) => [source.name, source] as const))(
   'scenarios of %s come to their point while the reader still looks',
   { tags: 'slow', timeout: ALL ? 600_000 : 60_000 },
   async (_, { load }) => {
-    const exhibit = await load();
+    const plugin = await load();
     const late: string[] = [];
     const all: number[] = [];
-    const written = Object.keys((await exhibit.guides?.())?.en ?? {});
-    const chosen = exhibit.lessons.filter(({ id }, i) => ALL || written.includes(id) || i % SAMPLE === 0);
-    for (const lesson of chosen) {
-      const seconds = await secondsToPoint(exhibit, lesson);
-      if (!(seconds <= LONGEST)) late.push(`${lesson.id}: ${seconds}`);
+    const written = Object.keys((await plugin.guides?.())?.en ?? {});
+    const chosen = plugin.scenarios.filter(({ id }, i) => ALL || written.includes(id) || i % SAMPLE === 0);
+    for (const preset of chosen) {
+      const seconds = await secondsToPoint(plugin, preset);
+      if (!(seconds <= LONGEST)) late.push(`${preset.id}: ${seconds}`);
       all.push(seconds);
-      if (ALL) console.info(`${exhibit.protocol.name}/${lesson.id}\t${seconds.toFixed(1)} s`);
+      if (ALL) console.info(`${plugin.protocol.name}/${preset.id}\t${seconds.toFixed(1)} s`);
     }
     expect(late).toEqual([]);
     expect(all.toSorted((a, b) => a - b)[all.length >> 1]).toBeLessThan(AIM);
@@ -38,13 +38,13 @@ test.each(exhibits.map((source) => [source.name, source] as const))(
 );
 
 /** Real seconds until the last stop has come: the ways, and the time to read what was said before. */
-async function secondsToPoint(exhibit: Exhibit, lesson: Lesson): Promise<number> {
-  const guide = await guideFor(exhibit, lesson, 'en');
+async function secondsToPoint(plugin: ProtocolPlugin, preset: ScenarioPreset): Promise<number> {
+  const guide = await guideFor(plugin, preset, 'en');
   const looking = lookAhead(
-    firstBranch(exhibit, lesson.scenario),
+    firstBranch(plugin, preset.scenario),
     0,
     { stops: guide.stops, next: 0 },
-    lesson.until + 6_000,
+    preset.until + 6_000,
   );
   let step = looking.next();
   while (step.done !== true) step = looking.next();

@@ -18,10 +18,10 @@ export async function performAction(lab: Lab, does: string, { trace, until }: Gu
     for (const line of does.split('; ')) await lab.choose(parse(line));
     return;
   }
-  const { exhibit, lesson } = lab.store.getState();
+  const { plugin, scenarioId } = lab.store.getState();
   const scenario = varied(trace.scenario, does);
-  if (trace.script.length === 0) return lab.open(exhibit, scenario, lesson);
-  const { script, moments } = await resultInSlices(playPermitted(exhibit, { ...trace, scenario }, until));
+  if (trace.script.length === 0) return lab.open(plugin, scenario, scenarioId);
+  const { script, moments } = await resultInSlices(playPermitted(plugin, { ...trace, scenario }, until));
   const again: Trace = { version: 1, scenario, script, length: moments.length - 1 };
-  await lab.openShared(exhibit, { trace: again, position: 0, checksum: null }, lesson);
+  await lab.openShared(plugin, { trace: again, position: 0, checksum: null }, scenarioId);
 }

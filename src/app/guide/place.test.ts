@@ -1,11 +1,11 @@
 /** What an address says of a guide brings the reader back to where it was taken, and nobody anywhere else. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { linkTo, openFragment } from '#app/address/address.ts';
 import { Lab } from '#app/lab.ts';
-import { beginLesson } from '#app/scenarios/open-scenario.ts';
+import { beginScenario } from '#app/scenarios/open-scenario.ts';
 import type { GuidePlayer } from './guide-player.ts';
 import { guideOf } from './guide-status.ts';
 import { parsePlace, printPlace } from './place.ts';
@@ -29,7 +29,7 @@ function until(check: () => void): Promise<void> {
 }
 
 function freshLab(guides = true): Lab {
-  const { scenario } = raft.lessons[0]!;
+  const { scenario } = raft.scenarios[0]!;
   const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), raft, scenario, {});
   lab.setPreferences({ guides });
   return lab;
@@ -43,22 +43,22 @@ function playerOf(lab: Lab): GuidePlayer {
 
 /** What the reader sees of the guide and the run. */
 function seen(lab: Lab) {
-  const { cursor, length, lesson } = lab.store.getState();
-  return { ...playerOf(lab).store.getState(), cursor, length, lesson, stands: null };
+  const { cursor, length, scenarioId } = lab.store.getState();
+  return { ...playerOf(lab).store.getState(), cursor, length, scenarioId, stands: null };
 }
 
 async function opened(fragment: string, guides = true): Promise<Lab> {
   const lab = freshLab(guides);
-  expect(await openFragment(lab, exhibits, `#${fragment}`)).toBe(true);
+  expect(await openFragment(lab, plugins, `#${fragment}`)).toBe(true);
   return lab;
 }
 
 test('at each stop, question and task, and at the end, a link leads back there; and the guide goes on from it', async () => {
   const lab = freshLab();
-  await beginLesson(
+  await beginScenario(
     lab,
     raft,
-    raft.lessons.find(({ id }) => id === 'figure-8-broken')!,
+    raft.scenarios.find(({ id }) => id === 'figure-8-broken')!,
   );
   const player = playerOf(lab);
   player.setReduced(true); // Each stop waits.
@@ -84,10 +84,10 @@ test('at each stop, question and task, and at the end, a link leads back there; 
 
 test('a place that the guide does not have leaves the run, and the guide goes on from the moment on screen', async () => {
   const lab = freshLab();
-  await beginLesson(
+  await beginScenario(
     lab,
     raft,
-    raft.lessons.find(({ id }) => id === 'figure-8-broken')!,
+    raft.scenarios.find(({ id }) => id === 'figure-8-broken')!,
   );
   const player = playerOf(lab);
   player.setReduced(true);
@@ -112,10 +112,10 @@ test('a place that the guide does not have leaves the run, and the guide goes on
 
 test('a link without a place opens its run alone, as it always did', async () => {
   const lab = freshLab();
-  await beginLesson(
+  await beginScenario(
     lab,
     raft,
-    raft.lessons.find(({ id }) => id === 'figure-8-broken')!,
+    raft.scenarios.find(({ id }) => id === 'figure-8-broken')!,
   );
   const { fragment } = await linkTo(lab);
   const other = await opened(fragment.split('&g=')[0]!);
@@ -123,7 +123,7 @@ test('a link without a place opens its run alone, as it always did', async () =>
 });
 
 test('a place is written as it is read', () => {
-  const place = { lesson: 'first-election', answer: 2, stop: 3, task: 1, from: 45, on: 'n3', done: [0, 1] };
+  const place = { scenarioId: 'first-election', answer: 2, stop: 3, task: 1, from: 45, on: 'n3', done: [0, 1] };
   expect(printPlace(place)).toBe('first-election.answer-2.stop-3.task-1.from-45.on-n3.done-0.done-1');
   expect(parsePlace(printPlace(place))).toEqual(place);
 });

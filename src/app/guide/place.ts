@@ -1,5 +1,5 @@
 /** Where a guide stands, as the address of its run says it: `figure-8-broken.answer-1.task-0.from-45.on-n3`. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Stop } from '#model/guide.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
@@ -9,7 +9,7 @@ import type { GuideState, Progress } from './guide-state.ts';
 
 /** What the moment on screen does not say by itself. */
 export interface GuidePlace {
-  readonly lesson: string;
+  readonly scenarioId: string;
   readonly answer: number | null;
   /** Of several that are said at one moment, the number of the last one; null: the moment on screen says all. */
   readonly stop: number | null;
@@ -21,9 +21,9 @@ export interface GuidePlace {
   readonly done: readonly number[];
 }
 
-export function printPlace({ lesson, answer, stop, task, from, on, done }: GuidePlace): string {
+export function printPlace({ scenarioId, answer, stop, task, from, on, done }: GuidePlace): string {
   return [
-    lesson,
+    scenarioId,
     ...(answer === null ? [] : [`answer-${answer}`]),
     ...(stop === null ? [] : [`stop-${stop}`]),
     ...(task < 0 ? [] : [`task-${task}`]),
@@ -42,16 +42,16 @@ export interface GuidePosition extends Pick<GuideState, 'phase' | 'answer'>, Pro
 }
 
 /** null: the run has left the guide's way. */
-export function placeOf({ lesson }: Pick<RunState, 'lesson'>, standing: GuidePosition): string | null {
+export function placeOf({ scenarioId }: Pick<RunState, 'scenarioId'>, standing: GuidePosition): string | null {
   const { phase, answer, stops, next, task, acted, since, on, done } = standing;
-  if (phase === 'elsewhere' || lesson === null) return null;
+  if (phase === 'elsewhere' || scenarioId === null) return null;
   const stop = stops[next - 1]?.here === true ? next : null;
-  return printPlace({ lesson, answer, stop, task, from: acted ? since : null, on, done: acted ? [] : done });
+  return printPlace({ scenarioId, answer, stop, task, from: acted ? since : null, on, done: acted ? [] : done });
 }
 
 /** What it does not know, it leaves out. */
 export function parsePlace(text: string): GuidePlace {
-  const [lesson = '', ...words] = text.split('.');
+  const [scenarioId = '', ...words] = text.split('.');
   const said = (name: string): readonly string[] =>
     words.filter((word) => word.startsWith(`${name}-`)).map((word) => word.slice(name.length + 1));
   const numbers = (name: string): readonly number[] =>
@@ -63,17 +63,17 @@ export function parsePlace(text: string): GuidePlace {
   const [task = -1] = numbers('task');
   const [from = null] = task < 0 ? [] : numbers('from');
   const [on = null] = said('on');
-  return { lesson, answer, stop, task, from, on, done: numbers('done') };
+  return { scenarioId, answer, stop, task, from, on, done: numbers('done') };
 }
 
 /** The place, if this run is one of its scenario: a task may have dropped what was planned, or switched a rule. */
-export function placeIn({ lessons }: Exhibit, scenario: Scenario, text: string | null): GuidePlace | null {
+export function placeIn({ scenarios }: ProtocolPlugin, scenario: Scenario, text: string | null): GuidePlace | null {
   if (text === null) return null;
   const place = parsePlace(text);
-  const lesson = lessons.find(({ id }) => id === place.lesson);
-  if (lesson === undefined) return null;
+  const preset = scenarios.find(({ id }) => id === place.scenarioId);
+  if (preset === undefined) return null;
   const textOf = ({ seed, servers, clients, disks, plan }: Scenario, lines: number): string =>
     JSON.stringify([seed, servers, clients, disks, plan.slice(0, lines).map(([at, choice]) => [at, print(choice)])]);
   const { length } = scenario.plan;
-  return textOf(scenario, length) === textOf(lesson.scenario, length) ? place : null;
+  return textOf(scenario, length) === textOf(preset.scenario, length) ? place : null;
 }

@@ -1,34 +1,34 @@
 /** What moments of a run did, in a sentence each, and which are worth a stop where nobody wrote a guide. */
 import { goalTest } from '#checks/goals/goals.ts';
 import { CATEGORY, type Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
-import type { RuleId, Terms } from '#model/protocol.ts';
+import type { RuleId, Params } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Why } from '#model/view.ts';
 import type { Moment } from '#model/world.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
-import { landmarks } from '#app/run/key-events.ts';
+import { keyEvents } from '#app/run/key-events.ts';
 import type { Answer } from './strings/types.ts';
-import { plainWords } from './strings/strings.ts';
+import { plainStrings } from './strings/strings.ts';
 
 /** What a node noted, in words. */
 export interface NoteInWords extends Why {
   readonly note: string;
-  readonly with: Terms;
+  readonly with: Params;
   /** Which of the moment's effects. */
   readonly index: number;
 }
 
 export function notesOf(
-  { exhibit }: Pick<Branch, 'exhibit'>,
+  { plugin }: Pick<Branch, 'plugin'>,
   { effects, node }: Moment,
   off: readonly RuleId[],
   language: Language,
 ): readonly NoteInWords[] {
-  const { notes } = exhibit.words[language];
+  const { notes } = plugin.strings[language];
   return effects.flatMap((effect, index) => {
     if (effect.type !== 'note') return [];
     const why = notes[effect.note]?.(effect.with, node ?? '', off) ?? { title: effect.note, text: '' };
@@ -53,29 +53,33 @@ export interface Sentence {
 
 /** What happened at a moment: what its node noted, what a client was answered, or what was done to the run. */
 export function sentenceAt(branch: Branch, seq: number, language: Language): Sentence {
-  const words = plainWords[language];
+  const strings = plainStrings[language];
   const moment = branch.moments[seq]!;
   const notes = isFault(moment) ? [] : notesOf(branch, moment, branch.scenario.off, language);
-  const noted = mainNote(branch.exhibit, moment, notes) ?? notes.at(-1) ?? null;
+  const noted = mainNote(branch.plugin, moment, notes) ?? notes.at(-1) ?? null;
   const answer = answerAt(branch, seq);
-  if (noted !== null) return { say: words.sentence(noted.title), more: shortened(noted.text), noted };
-  if (answer !== null) return { say: words.answered(answer), more: '', noted };
-  const { title, text } = choiceText(branch.exhibit, language, moment, branch.moments[seq - 1]!.world);
-  return { say: words.sentence(title), more: shortened(text ?? ''), noted };
+  if (noted !== null) return { say: strings.sentence(noted.title), more: shortened(noted.text), noted };
+  if (answer !== null) return { say: strings.answered(answer), more: '', noted };
+  const { title, text } = choiceText(branch.plugin, language, moment, branch.moments[seq - 1]!.world);
+  return { say: strings.sentence(title), more: shortened(text ?? ''), noted };
 }
 
 /** Of what a node noted: that it leads, or what is marked as notable; null: neither. */
-export function mainNote(exhibit: Exhibit, { effects }: Moment, notes: readonly NoteInWords[]): NoteInWords | null {
+export function mainNote(
+  plugin: ProtocolPlugin,
+  { effects }: Moment,
+  notes: readonly NoteInWords[],
+): NoteInWords | null {
   const leads = effects.findIndex((effect) => effect.type === 'fact' && effect.fact.type === 'leads');
   const leading = leads < 0 ? undefined : notes.findLast(({ index }) => index < leads);
-  return leading ?? notes.find(({ note }) => exhibit.notes[note]?.notable === true) ?? null;
+  return leading ?? notes.find(({ note }) => plugin.notes[note]?.notable === true) ?? null;
 }
 
 function isFault({ choice }: Moment): boolean {
   return choice !== null && CATEGORY[choice.type] !== 'step';
 }
 
-function answerAt({ exhibit, moments }: Branch, seq: number): Answer | null {
+function answerAt({ plugin, moments }: Branch, seq: number): Answer | null {
   const { effects, node } = moments[seq]!;
   const reply = effects.find((effect) => effect.type === 'reply');
   if (reply?.type !== 'reply') return null;
@@ -87,7 +91,7 @@ function answerAt({ exhibit, moments }: Branch, seq: number): Answer | null {
   return {
     op,
     client: node ?? '',
-    command: asked?.type === 'invoke' ? exhibit.commands.print(asked.command) : op,
+    command: asked?.type === 'invoke' ? plugin.commands.print(asked.command) : op,
     outcome,
     result: result === null ? null : typeof result === 'string' ? result : JSON.stringify(result),
   };
@@ -97,18 +101,18 @@ function answerAt({ exhibit, moments }: Branch, seq: number): Answer | null {
  * A goal that comes true at this moment, and not before it: what the node noted, so that it also finds a run to which the
  * reader has done something; with the number of the event only where that alone is not clear.
  */
-export function goalOf({ moments, judgements }: Branch, after: number, seq: number, noted: NoteInWords | null): Goal {
+export function goalOf({ moments, checkStates }: Branch, after: number, seq: number, noted: NoteInWords | null): Goal {
   const { node, choice } = moments[seq]!;
   if (noted === null) return choice === null ? `event ${seq}` : `event ${seq} and does ${print(choice)}`;
-  const { note, with: terms } = noted;
-  const plain = Object.entries(terms).flatMap(([name, value]) => {
+  const { note, with: params } = noted;
+  const plain = Object.entries(params).flatMap(([name, value]) => {
     const text = typeof value === 'string' ? value : JSON.stringify(value);
     return text === '' || /\s/.test(text) ? [] : [`${name}=${text}`];
   });
   const goal = ['note', note, node, ...plain].join(' ');
   const test = goalTest(goal);
   for (let at = after + 1; at < seq; at += 1)
-    if (test({ moment: moments[at]!, was: moments[at - 1]!.world, judged: judgements[at]! }))
+    if (test({ moment: moments[at]!, was: moments[at - 1]!.world, checkState: checkStates[at]! }))
       return `event ${seq} and ${goal}`;
   return goal;
 }
@@ -120,7 +124,7 @@ const LATER = 2;
 export function pointsBetween(branch: Branch, from: number, to: number, most: number): readonly number[] {
   const points: (readonly [seq: number, weight: number])[] = [];
   const seen = new Map<string, number>();
-  for (let seq = landmarks.after(branch, from); seq !== null && seq < to; seq = landmarks.after(branch, seq))
+  for (let seq = keyEvents.after(branch, from); seq !== null && seq < to; seq = keyEvents.after(branch, seq))
     points.push([seq, weightOf(branch, seq, seen) + (LATER * seq) / to]);
   const chosen = points.toSorted(([, a], [, b]) => b - a).slice(0, most);
   return chosen.map(([seq]) => seq).toSorted((a, b) => a - b);
@@ -139,7 +143,7 @@ const STRONG: ReadonlySet<Choice['type']> = new Set([
 ]);
 
 /** `seen`: how often each note and each kind of act came before; repetitions are not reported. */
-function weightOf({ exhibit, moments }: Branch, seq: number, seen: Map<string, number>): number {
+function weightOf({ plugin, moments }: Branch, seq: number, seen: Map<string, number>): number {
   const { choice, effects } = moments[seq]!;
   const again = (what: string): number => {
     const times = (seen.get(what) ?? 0) + 1;
@@ -149,7 +153,7 @@ function weightOf({ exhibit, moments }: Branch, seq: number, seen: Map<string, n
   const weights = effects.map((effect) => {
     if (effect.type === 'fact' && effect.fact.type === 'leads') return 4 / again('leads');
     if (effect.type === 'reply') return (effect.outcome === 'ok' ? 3 : 4) / again(effect.outcome);
-    if (effect.type !== 'note' || exhibit.notes[effect.note]?.notable !== true) return 0;
+    if (effect.type !== 'note' || plugin.notes[effect.note]?.notable !== true) return 0;
     return 4 / again(effect.note);
   });
   return Math.max(choice !== null && STRONG.has(choice.type) ? 5 / again(choice.type) : 0, ...weights);

@@ -1,7 +1,7 @@
 /** Runs without a written guide, computed to their point; and the same choices with a rule on. */
 import { apply } from '#kernel/kernel.ts';
 import { permittedScript, scriptScheduler, clockScheduler, type Scheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
@@ -10,52 +10,52 @@ import { varied } from './variation.ts';
 
 /** A run that is to be led through. */
 export interface GuidedRun {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   /** Its length is 0 if it has not been computed yet; otherwise it ends where the law breaks. */
   readonly trace: Trace;
   /** Where it ends at the latest, virtual ms. */
   readonly until: Millis;
   /** The law, or the promise to clients, that it breaks; null: none. */
-  readonly breaks: string | null;
+  readonly violates: string | null;
 }
 
-export function guidedRun(exhibit: Exhibit, { scenario, until, breaks }: Lesson): GuidedRun {
-  return { exhibit, trace: { version: 1, scenario, script: [], length: 0 }, until, breaks };
+export function guidedRun(plugin: ProtocolPlugin, { scenario, until, violates }: ScenarioPreset): GuidedRun {
+  return { plugin, trace: { version: 1, scenario, script: [], length: 0 }, until, violates };
 }
 
 /** The run up to where its law breaks, or to its end. Yields after each event. */
-export function* playGuidedRun({ exhibit, trace, until, breaks }: GuidedRun): Generator<undefined, Branch> {
+export function* playGuidedRun({ plugin, trace, until, violates }: GuidedRun): Generator<undefined, Branch> {
   const { scenario, script, length } = trace;
   return yield* living(
-    exhibit,
+    plugin,
     scenario,
     scriptScheduler(script, clockScheduler(scenario)),
     until,
-    ({ moments, judgements }) =>
-      length > 0 ? moments.length > length : judgements.at(-1)!.broken.some(({ law }) => law === breaks),
+    ({ moments, checkStates }) =>
+      length > 0 ? moments.length > length : checkStates.at(-1)!.violated.some(({ property }) => property === violates),
   );
 }
 
 /** The same choices up to the same time, with a rule on. */
 export function playWithRule(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   trace: Trace,
   rule: RuleId,
   until: Millis,
 ): Generator<undefined, Branch> {
-  return playPermitted(exhibit, { ...trace, scenario: varied(trace.scenario, `rule ${rule} on`) }, until);
+  return playPermitted(plugin, { ...trace, scenario: varied(trace.scenario, `rule ${rule} on`) }, until);
 }
 
 /** Choices that were made in another run: what the world does not permit here does not happen. */
 export function* playPermitted(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   { scenario, script }: Trace,
   until: Millis,
 ): Generator<undefined, Branch> {
   const branch = yield* living(
-    exhibit,
+    plugin,
     scenario,
-    permittedScript(exhibit.protocol, scenario, script),
+    permittedScript(plugin.protocol, scenario, script),
     until,
     () => false,
   );
@@ -63,18 +63,18 @@ export function* playPermitted(
 }
 
 function* living(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   scenario: Scenario,
   scheduler: Scheduler,
   until: Millis,
   ends: (branch: Branch) => boolean,
 ): Generator<undefined, Branch> {
-  const branch = firstBranch(exhibit, scenario);
+  const branch = firstBranch(plugin, scenario);
   while (!ends(branch)) {
     const { world } = branch.moments.at(-1)!;
     const next = scheduler(world);
     if (next === null || Math.max(next[0], world.now) > until) break;
-    extend(branch, apply(exhibit.protocol, scenario, world, next[1], next[0]));
+    extend(branch, apply(plugin.protocol, scenario, world, next[1], next[0]));
     yield;
   }
   return branch;

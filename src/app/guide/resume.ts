@@ -25,15 +25,15 @@ export interface Resumed {
 /** `scenario`: what the guide began with, if that is none of the exhibit's own. */
 export async function resumed(
   guide: Guide,
-  state: Here & Pick<RunState, 'exhibit' | 'lesson'>,
+  state: Here & Pick<RunState, 'plugin' | 'scenarioId'>,
   said: GuidePlace,
   { until, scenario }: Pick<GuideOptions, 'until'> & { readonly scenario?: Scenario },
 ): Promise<Resumed> {
-  const { exhibit, lesson, branch } = state;
+  const { plugin, scenarioId, branch } = state;
   const place = within(guide, state, said);
   const begun = scenario ?? {
     ...branch.scenario,
-    plan: exhibit.lessons.find(({ id }) => id === lesson)!.scenario.plan,
+    plan: plugin.scenarios.find(({ id }) => id === scenarioId)!.scenario.plan,
   };
   const trace: Trace = { version: 1, scenario: begun, script: [], length: 0 };
   return { place, marks: await marksBefore(guide, state, place, until + STOP_TIMEOUT), trace };

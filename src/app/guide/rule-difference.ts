@@ -8,7 +8,7 @@ import type { Branch } from '#app/run/branch.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { differences } from './plain-run.ts';
 import { mainNote, notesOf, type NoteInWords } from './plain-moments.ts';
-import { plainWords } from './strings/strings.ts';
+import { plainStrings } from './strings/strings.ts';
 import type { Change, ChangedField } from './strings/types.ts';
 
 export interface Difference {
@@ -23,7 +23,7 @@ export interface Difference {
 
 /** The first difference between a run without a rule and the same with it that has words; null: nothing shows it. */
 export function firstDifference(without: Branch, ruled: Branch, language: Language): Difference | null {
-  const view = viewOf(without.exhibit, language);
+  const view = viewOf(without.plugin, language);
   const fields = ({ node, world }: Moment) => node !== null && view.node(world.nodes[node]!, node).fields;
   for (const look of [undefined, fields])
     for (const seq of differences(without, ruled, look)) {
@@ -31,25 +31,25 @@ export function firstDifference(without: Branch, ruled: Branch, language: Langua
       if (difference !== null) return difference;
     }
   const [seq] = differences(without, ruled);
-  return seq === undefined ? null : { seq, did: null, would: null, text: plainWords[language].otherwise };
+  return seq === undefined ? null : { seq, did: null, would: null, text: plainStrings[language].otherwise };
 }
 
 function differenceAt(without: Branch, ruled: Branch, seq: number, language: Language): Difference | null {
-  const words = plainWords[language];
+  const strings = plainStrings[language];
   const moment = without.moments[seq]!;
   const other = ruled.moments[seq]!;
   const noted = notesOf(without, moment, without.scenario.off, language);
   const notedThere = notesOf(ruled, other, ruled.scenario.off, language);
   const did = noteToShow(without, moment, newIn(noted, notedThere));
   const would = noteToShow(ruled, other, newIn(notedThere, noted));
-  if (would !== null) return { seq, did, would, text: words.wouldSay(would.title) };
-  if (did !== null) return { seq, did, would, text: words.wouldNot };
+  if (would !== null) return { seq, did, would, text: strings.wouldSay(would.title) };
+  if (did !== null) return { seq, did, would, text: strings.wouldNot };
   const change = changeOf(without, moment, other, language);
-  return change === null ? null : { seq, did, would, text: words.wouldChange(change) };
+  return change === null ? null : { seq, did, would, text: strings.wouldChange(change) };
 }
 
-function noteToShow({ exhibit }: Branch, moment: Moment, notes: readonly NoteInWords[]): NoteInWords | null {
-  return mainNote(exhibit, moment, notes) ?? notes[0] ?? null;
+function noteToShow({ plugin }: Branch, moment: Moment, notes: readonly NoteInWords[]): NoteInWords | null {
+  return mainNote(plugin, moment, notes) ?? notes[0] ?? null;
 }
 
 function newIn(notes: readonly NoteInWords[], others: readonly NoteInWords[]): readonly NoteInWords[] {
@@ -57,9 +57,9 @@ function newIn(notes: readonly NoteInWords[], others: readonly NoteInWords[]): r
 }
 
 /** Both say the same of themselves. Then what goes to disk differs, or what is sent, or what they remember. */
-function changeOf({ exhibit }: Branch, moment: Moment, other: Moment, language: Language): Change | null {
+function changeOf({ plugin }: Branch, moment: Moment, other: Moment, language: Language): Change | null {
   const node = moment.node ?? '';
-  const view = viewOf(exhibit, language);
+  const view = viewOf(plugin, language);
   const fields = (at: Moment): readonly Field[] => view.node(at.world.nodes[node]!, node).fields;
   if (moment.node === null || other.node !== moment.node) return null;
   if (forcesFirst(other.effects) && !forcesFirst(moment.effects)) return { kind: 'forces', node };
@@ -80,7 +80,7 @@ function changeOf({ exhibit }: Branch, moment: Moment, other: Moment, language: 
   ];
   const timer = sets ?? leaves;
   if (timer === undefined) return null;
-  return { kind: sets === undefined ? 'leaves' : 'sets', node, timer: timerText(exhibit.words[language], timer) };
+  return { kind: sets === undefined ? 'leaves' : 'sets', node, timer: timerText(plugin.strings[language], timer) };
 }
 
 /** What is on the disk before any message mentions it. */

@@ -2,7 +2,7 @@
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Guide, Question, Stop, Task } from '#model/guide.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
@@ -19,13 +19,13 @@ const REACTION = 20;
 
 /** The run as it stands at the last stop of the last task. */
 export function solvedRun(
-  exhibit: Exhibit,
-  { scenario, until }: Pick<Lesson, 'scenario' | 'until'>,
+  plugin: ProtocolPlugin,
+  { scenario, until }: Pick<ScenarioPreset, 'scenario' | 'until'>,
   { stops, tasks }: Guide,
 ): Trace {
-  let run = livedTo(firstBranch(exhibit, scenario), stops, until + STOP_TIMEOUT);
+  let run = livedTo(firstBranch(plugin, scenario), stops, until + STOP_TIMEOUT);
   for (const task of tasks) {
-    const { done, on } = solveTask(exhibit, scenario, withoutPlan(run), task.solution);
+    const { done, on } = solveTask(plugin, scenario, withoutPlan(run), task.solution);
     run = livedTo(done, namedStops(task, on), done.moments.at(-1)!.world.now + STOP_TIMEOUT);
   }
   return { version: 1, scenario: run.scenario, script: run.script, length: run.moments.length - 1 };
@@ -60,7 +60,7 @@ export function advance(branch: Branch): void {
 
 function happen(branch: Branch, at: Millis, choice: Choice): void {
   const { world } = branch.moments.at(-1)!;
-  extend(branch, apply(branch.exhibit.protocol, branch.scenario, world, choice, at));
+  extend(branch, apply(branch.plugin.protocol, branch.scenario, world, choice, at));
 }
 
 export function withoutPlan(branch: Branch): Branch {
@@ -74,12 +74,12 @@ export function namedStops({ stops }: Task, on: NodeId | null): readonly Stop[] 
 
 /** The run after a task's solution. `on`: whom that was done to. */
 export function solveTask(
-  exhibit: Exhibit,
-  scenario: Lesson['scenario'],
+  plugin: ProtocolPlugin,
+  scenario: ScenarioPreset['scenario'],
   branch: Branch,
   solution: string,
 ): { readonly done: Branch; readonly on: NodeId | null } {
-  if (isVariation(solution)) return { done: firstBranch(exhibit, varied(scenario, solution)), on: null };
+  if (isVariation(solution)) return { done: firstBranch(plugin, varied(scenario, solution)), on: null };
   const run = cutAfter(branch, branch.moments.length - 1);
   let on: NodeId | null = null;
   for (const line of solution.split('; ')) {

@@ -1,5 +1,5 @@
 /** From a run that has just been opened to its guide: the one that was written for it, or one that is made from the run. */
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Guide } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Lab } from '#app/lab.ts';
@@ -17,17 +17,17 @@ export async function startGuide(
   { goesOn = false }: Partial<GuideOptions> = {},
   said: GuidePlace | null = null,
 ): Promise<GuidePlayer | null> {
-  const { exhibit, lesson: id, language } = lab.store.getState();
-  const lesson = exhibit.lessons.find((other) => other.id === id);
-  if (lesson === undefined) return null;
-  return lead(lab, guideFor(exhibit, lesson, language), { goesOn, until: lesson.until }, said);
+  const { plugin, scenarioId: id, language } = lab.store.getState();
+  const preset = plugin.scenarios.find((other) => other.id === id);
+  if (preset === undefined) return null;
+  return lead(lab, guideFor(plugin, preset, language), { goesOn, until: preset.until }, said);
 }
 
 /** Leads through the run on screen, from its beginning to the law that breaks at its end. null: another was opened meanwhile. */
-export async function startViolation(lab: Lab, law: string): Promise<GuidePlayer | null> {
-  const { exhibit, language, branch } = lab.store.getState();
+export async function startViolation(lab: Lab, property: string): Promise<GuidePlayer | null> {
+  const { plugin, language, branch } = lab.store.getState();
   const until = branch.moments.at(-1)!.world.now;
-  const run = { exhibit, trace: lab.trace(), until, breaks: law };
+  const run = { plugin, trace: lab.trace(), until, violates: property };
   return lead(
     lab,
     made().then(({ guideWithoutRule }) => guideWithoutRule(run, language)),
@@ -60,7 +60,7 @@ export async function lead(
   return player;
 }
 
-export async function guideFor(exhibit: Exhibit, lesson: Lesson, language: Language): Promise<Guide> {
-  const written = (await exhibit.guides?.())?.[language][lesson.id];
-  return written ?? (await made()).guideOfLesson(exhibit, lesson, language);
+export async function guideFor(plugin: ProtocolPlugin, preset: ScenarioPreset, language: Language): Promise<Guide> {
+  const written = (await plugin.guides?.())?.[language][preset.id];
+  return written ?? (await made()).guideOfScenario(plugin, preset, language);
 }

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Lab } from '#app/lab.ts';
-import { historyOf, judgeAgain, showHistory, stopJudging, weakerVerdicts } from './history-store.ts';
+import { historyOf, checkAgain, showHistory, stopChecking, weakerVerdicts } from './history-store.ts';
 
 const asked: unknown[] = [];
 const newLab = (): Lab =>
@@ -30,7 +30,7 @@ const HARD = [
 ].join('\n');
 
 beforeEach(() => {
-  stopJudging(lab);
+  stopChecking(lab);
   asked.length = 0;
 });
 
@@ -38,7 +38,7 @@ test('a history is read, judged and shown with what was broken meanwhile', async
   await showHistory(lab, FINE, 'fine.edn');
   expect(asked).toEqual([{ type: 'history' }]);
   const { name, opened, bands, progress, problem } = historyOf(lab).getState();
-  expect([name, opened?.judgement.verdict, bands, progress, problem]).toEqual([
+  expect([name, opened?.checkResult.verdict, bands, progress, problem]).toEqual([
     'fine.edn',
     true,
     [{ f: 'kill', from: 2, to: null }],
@@ -49,31 +49,31 @@ test('a history is read, judged and shown with what was broken meanwhile', async
 
 test('asked again it is judged by what is asked and else as before', async () => {
   await showHistory(lab, FINE, 'fine.edn');
-  await judgeAgain(lab, { consistency: 'sequential' });
-  await judgeAgain(lab, { model: 'register' });
+  await checkAgain(lab, { consistency: 'sequential' });
+  await checkAgain(lab, { model: 'register' });
   expect(historyOf(lab).getState().opened).toMatchObject({
     consistency: 'sequential',
     model: 'register',
-    judgement: { verdict: true },
+    checkResult: { verdict: true },
   });
 });
 
 test('a question that cannot be answered is told, and what was known stays', async () => {
   await showHistory(lab, FINE, 'fine.edn');
   const before = historyOf(lab).getState().opened;
-  await judgeAgain(lab, { model: 'mutex' });
+  await checkAgain(lab, { model: 'mutex' });
   expect(historyOf(lab).getState()).toMatchObject({ opened: before, progress: null });
   expect(historyOf(lab).getState().problem).toMatch(/read|write|mutex/);
-  await judgeAgain(lab, {});
+  await checkAgain(lab, {});
   expect(historyOf(lab).getState().problem).toBeNull();
 });
 
 test('the budget ends in unknown, and more patience decides', async () => {
   await showHistory(lab, HARD, 'hard.edn');
-  await judgeAgain(lab, { configurations: 3 });
-  expect(historyOf(lab).getState().opened?.judgement.verdict).toBe('unknown');
-  await judgeAgain(lab, { configurations: 100_000 });
-  expect(historyOf(lab).getState().opened?.judgement.verdict).toBe(true);
+  await checkAgain(lab, { configurations: 3 });
+  expect(historyOf(lab).getState().opened?.checkResult.verdict).toBe('unknown');
+  await checkAgain(lab, { configurations: 100_000 });
+  expect(historyOf(lab).getState().opened?.checkResult.verdict).toBe(true);
 });
 
 test('of a small history that is not linearizable each weaker promise is judged', async () => {
@@ -87,7 +87,7 @@ test('of a small history that is not linearizable each weaker promise is judged'
   ];
   await showHistory(lab, stale.join('\n'), 'stale.edn');
   const { opened } = historyOf(lab).getState();
-  expect(opened?.judgement.verdict).toBe(false);
+  expect(opened?.checkResult.verdict).toBe(false);
   expect(await weakerVerdicts(opened!, new AbortController().signal)).toEqual([
     ['sequential', true],
     ['causal', true],
@@ -104,7 +104,7 @@ test('another file takes the place of one that is still being read', async () =>
   expect(historyOf(lab).getState()).toMatchObject({
     name: 'fine.edn',
     problem: null,
-    opened: { judgement: { verdict: true } },
+    opened: { checkResult: { verdict: true } },
   });
 });
 
@@ -112,7 +112,7 @@ test('each lab has a history of its own', async () => {
   const other = newLab();
   await Promise.all([showHistory(lab, FINE, 'fine.edn'), showHistory(other, HARD, 'hard.edn')]);
   expect([lab, other].map((one) => historyOf(one).getState())).toMatchObject([
-    { name: 'fine.edn', progress: null, opened: { judgement: { verdict: true } } },
+    { name: 'fine.edn', progress: null, opened: { checkResult: { verdict: true } } },
     { name: 'hard.edn', progress: null, opened: {} },
   ]);
 });

@@ -49,11 +49,11 @@ export async function showHistory(lab: Lab, text: string, name: string): Promise
 }
 
 /** Judges the same history by another model, for another promise or with more patience. */
-export async function judgeAgain(lab: Lab, question: HistoryQuestion): Promise<void> {
+export async function checkAgain(lab: Lab, question: HistoryQuestion): Promise<void> {
   const { opened } = historyOf(lab).getState();
   if (opened === null) return;
-  const { judgeOpenedHistory } = await import('./open-history.ts');
-  await doing(lab, (signal, progress) => judgeOpenedHistory(opened, question, signal, progress));
+  const { checkOpenedHistory } = await import('./open-history.ts');
+  await doing(lab, (signal, progress) => checkOpenedHistory(opened, question, signal, progress));
 }
 
 /** The largest history of which weaker promises are judged unasked, operations; and how long each is looked at, configurations. */
@@ -64,18 +64,22 @@ export async function weakerVerdicts(
   opened: OpenedHistory,
   signal: AbortSignal,
 ): Promise<readonly (readonly [Consistency, boolean])[]> {
-  const { judgement, consistency, model, initial } = opened;
-  if (consistency !== 'linearizable' || judgement.verdict !== false || judgement.operations.length > SMALL.operations)
+  const { checkResult, consistency, model, initial } = opened;
+  if (
+    consistency !== 'linearizable' ||
+    checkResult.verdict !== false ||
+    checkResult.operations.length > SMALL.operations
+  )
     return [];
-  const { judgeHistory } = await import('./open-history.ts');
-  const keyed = new Set(judgement.operations.map(({ key }) => JSON.stringify(key))).size > 1;
+  const { checkHistory } = await import('./open-history.ts');
+  const keyed = new Set(checkResult.operations.map(({ key }) => JSON.stringify(key))).size > 1;
   const verdicts: (readonly [Consistency, boolean])[] = [];
   for (const weaker of CONSISTENCIES.slice(1)) {
     if (weaker === 'per-key-sequential' && !keyed) continue;
     await yieldToEventLoop();
     const {
-      judgement: { verdict },
-    } = await judgeHistory(
+      checkResult: { verdict },
+    } = await checkHistory(
       opened,
       { model, consistency: weaker, initial, configurations: SMALL.configurations },
       signal,
@@ -88,7 +92,7 @@ export async function weakerVerdicts(
 }
 
 /** Ends what is being done; what was known stays. */
-export function stopJudging(lab: Lab): void {
+export function stopChecking(lab: Lab): void {
   const history = historyOf(lab);
   history.getState().work.abort();
   history.setState({ progress: null });

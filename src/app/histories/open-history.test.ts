@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { TextError } from '#model/sentence.ts';
 import { anomaliesOf } from './anomalies.ts';
-import { judgeOpenedHistory, judgeHistory, openHistory, type HistoryProgress } from './open-history.ts';
+import { checkOpenedHistory, checkHistory, openHistory, type HistoryProgress } from './open-history.ts';
 
 const going = (): AbortSignal => new AbortController().signal;
 const nothing = (): void => {};
@@ -16,7 +16,7 @@ test('what is found is judged by the model whose words it uses', async () => {
     format: 'jepsen-text',
     model: 'cas-register',
     consistency: 'linearizable',
-    judgement: { verdict: true, firstBad: null, order: [0, 1] },
+    checkResult: { verdict: true, firstBad: null, order: [0, 1] },
   });
   expect(opened.events).toHaveLength(4);
   expect(opened.models).toContain('mutex');
@@ -24,16 +24,16 @@ test('what is found is judged by the model whose words it uses', async () => {
 
 test('what was read may be judged again, by another model or promise', async () => {
   const bad = await openHistory(GOOD.replace(/1\n$/, '7\n'), {}, going(), nothing);
-  expect(bad.judgement).toMatchObject({ verdict: false, firstBad: { operation: 1, states: [1] } });
-  const again = await judgeHistory(bad, { model: 'key-value', consistency: 'sequential' }, going(), nothing);
+  expect(bad.checkResult).toMatchObject({ verdict: false, firstBad: { operation: 1, states: [1] } });
+  const again = await checkHistory(bad, { model: 'key-value', consistency: 'sequential' }, going(), nothing);
   expect(again).toMatchObject({
     format: 'jepsen-text',
     model: 'key-value',
     consistency: 'sequential',
-    judgement: { verdict: false, order: null, firstBad: null },
+    checkResult: { verdict: false, order: null, firstBad: null },
   });
-  expect(again.judgement.operations).toHaveLength(2);
-  expect((await judgeHistory(bad, { configurations: 0 }, going(), nothing)).judgement.verdict).toBe('unknown');
+  expect(again.checkResult.operations).toHaveLength(2);
+  expect((await checkHistory(bad, { configurations: 0 }, going(), nothing)).checkResult.verdict).toBe('unknown');
 });
 
 test('bad text, and a question that makes no sense, are said', async () => {
@@ -59,7 +59,7 @@ test('transactions are operations with what was found among them', async () => {
   expect(opened).toMatchObject({
     model: 'list-append',
     consistency: 'strict-serializable',
-    judgement: { verdict: false, operations: [{ call: 0 }, { call: 1 }], firstBad: null },
+    checkResult: { verdict: false, operations: [{ call: 0 }, { call: 1 }], firstBad: null },
     transactions: { not: ['consistent-view', 'repeatable-read'] },
   });
   expect(anomaliesOf(opened, FIXED_LANGUAGE)).toMatchObject([
@@ -71,12 +71,12 @@ test('transactions are operations with what was found among them', async () => {
       ],
     },
   ]);
-  expect(await judgeOpenedHistory(opened, { consistency: 'read-committed' }, going(), nothing)).toMatchObject({
+  expect(await checkOpenedHistory(opened, { consistency: 'read-committed' }, going(), nothing)).toMatchObject({
     model: 'list-append',
-    judgement: { verdict: true },
+    checkResult: { verdict: true },
   });
   // Of another model the promise is asked anew: it has no such one.
-  await expect(judgeOpenedHistory(opened, { model: 'multi-register' }, going(), nothing)).rejects.toThrow(
+  await expect(checkOpenedHistory(opened, { model: 'multi-register' }, going(), nothing)).rejects.toThrow(
     /but not txn append$/,
   );
 });

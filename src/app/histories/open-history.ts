@@ -4,13 +4,13 @@
  */
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { initialValue } from '#checks/histories/initial.ts';
-import { judgeFor, type JudgeFor, type Promised } from '#checks/histories/choose-checker.ts';
+import { chooseChecker, type CheckerChoice, type Promised } from '#checks/histories/choose-checker.ts';
 import { MODEL_NAMES } from '#checks/histories/model-for.ts';
 import { readingHistory, type HistoryFormat, type ReadHistory } from '#checks/histories/read.ts';
 import { checking } from '#checks/linearizability/check.ts';
-import { CONSISTENCIES, type Consistency, type HistoryJudgement } from '#checks/linearizability/result.ts';
+import { CONSISTENCIES, type Consistency, type HistoryCheckResult } from '#checks/linearizability/result.ts';
 import { checkingConsistency } from '#checks/linearizability/weaker.ts';
-import { checkingTransactions, type TransactionJudgement } from '#checks/transactions/check.ts';
+import { checkingTransactions, type TransactionCheckResult } from '#checks/transactions/check.ts';
 import { CONSISTENCY_MODELS, type ConsistencyModel } from '#checks/transactions/consistency-models.ts';
 import { WORKLOADS } from '#checks/transactions/workload.ts';
 import { yieldToEventLoop } from '#hosts/event-loop.ts';
@@ -40,9 +40,9 @@ export interface OpenedHistory extends ReadHistory {
   readonly promises: readonly Promised[];
   /** As it was typed. */
   readonly initial: string;
-  readonly judgement: HistoryJudgement;
+  readonly checkResult: HistoryCheckResult;
   /** What was found, where the operations are transactions; null: they are not. */
-  readonly transactions: TransactionJudgement | null;
+  readonly transactions: TransactionCheckResult | null;
   /** Real ms that the judge was at work. */
   readonly milliseconds: number;
 }
@@ -64,11 +64,11 @@ export async function openHistory(
   const read = await inTurns(readingHistory(text, question.format), new Turns(signal), (characters) =>
     progress({ part: 'reading', share: Math.min(1, characters / text.length) }),
   );
-  return judgeHistory(read, question, signal, progress);
+  return checkHistory(read, question, signal, progress);
 }
 
 /** Judges a history that is read. Rejects like `openHistory`. */
-export async function judgeHistory(
+export async function checkHistory(
   { format, events, lines }: ReadHistory,
   question: HistoryQuestion,
   signal: AbortSignal,
@@ -76,27 +76,27 @@ export async function judgeHistory(
 ): Promise<OpenedHistory> {
   const { initial = '' } = question;
   const start = initial.trim() === '' ? undefined : initialValue(initial);
-  const judge = judgeFor(events, question.model, question.consistency, start);
+  const checker = chooseChecker(events, question.model, question.consistency, start);
   const began = performance.now();
-  const judged = await inTurns(judging(events, judge, question), new Turns(signal), (steps) =>
+  const checkState = await inTurns(checkInSteps(events, checker, question), new Turns(signal), (steps) =>
     progress({ part: 'checking', steps }),
   );
   return {
     format,
     events,
     ...(lines === undefined ? {} : { lines }),
-    model: judge.workload ?? judge.model.name,
+    model: checker.workload ?? checker.model.name,
     models: MODEL_NAMES,
-    consistency: judge.consistency,
-    promises: judge.workload === null ? CONSISTENCIES : CONSISTENCY_MODELS,
+    consistency: checker.consistency,
+    promises: checker.workload === null ? CONSISTENCIES : CONSISTENCY_MODELS,
     initial,
-    ...judged,
+    ...checkState,
     milliseconds: performance.now() - began,
   };
 }
 
 /** Judges it again; what the question leaves open stays as it was, as far as the model knows it. */
-export function judgeOpenedHistory(
+export function checkOpenedHistory(
   opened: OpenedHistory,
   question: HistoryQuestion,
   signal: AbortSignal,
@@ -105,30 +105,30 @@ export function judgeOpenedHistory(
   const { model, consistency, initial, transactions } = opened;
   const isTransactional = WORKLOADS.some((workload) => workload === (question.model ?? model));
   const kept = isTransactional === (transactions !== null) ? { consistency, initial } : {};
-  return judgeHistory(opened, { model, ...kept, ...question }, signal, progress);
+  return checkHistory(opened, { model, ...kept, ...question }, signal, progress);
 }
 
-type Judged = Pick<OpenedHistory, 'judgement' | 'transactions'>;
+type CheckOutcome = Pick<OpenedHistory, 'checkResult' | 'transactions'>;
 
 /** Of a weaker promise there is a verdict and no more. */
-function* judging(
+function* checkInSteps(
   events: readonly HistoryEvent[],
-  { model, workload, consistency }: JudgeFor,
+  { model, workload, consistency }: CheckerChoice,
   { configurations }: HistoryQuestion,
-): Generator<number, Judged> {
-  if (workload !== null) return yield* judgingTransactions(checkingTransactions(events, workload, consistency));
+): Generator<number, CheckOutcome> {
+  if (workload !== null) return yield* checkTransactionsInSteps(checkingTransactions(events, workload, consistency));
   if (consistency === 'linearizable')
     return {
-      judgement: yield* checking(events, model, configurations === undefined ? {} : { configurations }),
+      checkResult: yield* checking(events, model, configurations === undefined ? {} : { configurations }),
       transactions: null,
     };
   const { operations } = yield* checking(events, model, { configurations: 0 });
   const verdict = yield* checkingConsistency(events, model, consistency, { configurations: configurations ?? WEAKER });
-  return { judgement: { verdict, operations, order: null, firstBad: null, steps: 0 }, transactions: null };
+  return { checkResult: { verdict, operations, order: null, firstBad: null, steps: 0 }, transactions: null };
 }
 
 /** Each transaction is an operation. */
-function* judgingTransactions(work: Generator<void, TransactionJudgement>): Generator<number, Judged> {
+function* checkTransactionsInSteps(work: Generator<void, TransactionCheckResult>): Generator<number, CheckOutcome> {
   for (let next = work.next(); ; next = work.next()) {
     if (next.done !== true) {
       yield 0;
@@ -142,7 +142,7 @@ function* judgingTransactions(work: Generator<void, TransactionJudgement>): Gene
       call,
       return: end,
     }));
-    return { judgement: { verdict, operations, order: null, firstBad: null, steps: 0 }, transactions: next.value };
+    return { checkResult: { verdict, operations, order: null, firstBad: null, steps: 0 }, transactions: next.value };
   }
 }
 

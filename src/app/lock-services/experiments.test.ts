@@ -2,8 +2,8 @@
 import { runToEnd } from '#base/run-to-end.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import { exhibits } from '#protocols/index.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { plugins } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { DEBATE } from './debate.ts';
@@ -18,7 +18,7 @@ import {
 import { measure, type Finding } from './measure.ts';
 import { scenarioOf } from './scenario.ts';
 
-const services = await Promise.all(LOCK_SERVICES.map((name) => exhibits.find((one) => one.name === name)!.load()));
+const services = await Promise.all(LOCK_SERVICES.map((name) => plugins.find((one) => one.name === name)!.load()));
 
 type Expected = string | number | boolean | readonly [least: number, most: number];
 
@@ -89,28 +89,28 @@ function valueOf(found: Finding): unknown {
 }
 
 sweep(EXPERIMENT_IDS)('%s', (id) => {
-  const values = services.map((exhibit) => valueOf(runToEnd(measure(exhibit, EXPERIMENTS[id])).finding));
+  const values = services.map((plugin) => valueOf(runToEnd(measure(plugin, EXPERIMENTS[id])).finding));
   const wanted = EXPECTED[id].map((one) =>
     Array.isArray(one) ? expect.toSatisfy((value: number) => value >= one[0] && value <= one[1], String(one)) : one,
   );
   expect(values).toEqual(wanted);
 });
 
-function keepsAllRules({ protocol, rules }: Exhibit, { off = [], changes }: Experiment): boolean {
+function keepsAllRules({ protocol, rules }: ProtocolPlugin, { off = [], changes }: Experiment): boolean {
   const variation = changes?.[protocol.name as LockService] ?? '';
   return !rules.some(({ id }) => off.includes(id) || variation.includes(`rule ${id} off`));
 }
 
-const guarded = services.flatMap((exhibit) =>
-  EXPERIMENT_IDS.filter((id) => keepsAllRules(exhibit, EXPERIMENTS[id])).map(
-    (id) => [exhibit.protocol.name, id, exhibit] as const,
+const guarded = services.flatMap((plugin) =>
+  EXPERIMENT_IDS.filter((id) => keepsAllRules(plugin, EXPERIMENTS[id])).map(
+    (id) => [plugin.protocol.name, id, plugin] as const,
   ),
 );
 
-sweep(guarded)('with its rules on, %s violates no property in the experiment %s', (_name, id, exhibit) => {
-  const scenario = scenarioOf(exhibit, EXPERIMENTS[id]);
+sweep(guarded)('with its rules on, %s violates no property in the experiment %s', (_name, id, plugin) => {
+  const scenario = scenarioOf(plugin, EXPERIMENTS[id]);
   expect(scenario.off).toEqual([]);
-  const run = new Run(exhibit, { scenario, until: EXPERIMENTS[id].until }, clockScheduler(scenario));
+  const run = new Run(plugin, { scenario, until: EXPERIMENTS[id].until }, clockScheduler(scenario));
   expect(run.advance(Infinity)!.violation).toBeNull();
 });
 

@@ -1,7 +1,7 @@
 /** What an experiment comes to, read off its run: from the claims and the notes that all lock services share. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import type { Millis, NodeId, Terms } from '#model/protocol.ts';
+import type { Millis, NodeId, Params } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import type { Experiment, Question } from './experiments.ts';
@@ -29,7 +29,7 @@ export interface Measured {
 }
 
 interface Played {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly moments: readonly Moment[];
 }
 
@@ -37,15 +37,15 @@ interface Noted {
   readonly moment: Moment;
   readonly at: Millis;
   readonly note: string;
-  readonly terms: Terms;
+  readonly params: Params;
 }
 
 /** Yields now and then. */
-export function* measure(exhibit: Exhibit, experiment: Experiment): Generator<undefined, Measured> {
-  const scenario = scenarioOf(exhibit, experiment);
+export function* measure(plugin: ProtocolPlugin, experiment: Experiment): Generator<undefined, Measured> {
+  const scenario = scenarioOf(plugin, experiment);
   const moments: Moment[] = [];
-  for (const moment of momentsOf(exhibit, scenario, experiment.until)) if (moments.push(moment) % 100 === 0) yield;
-  const [finding, shown = moments.at(-1)!] = ANSWERS[experiment.question]({ exhibit, moments });
+  for (const moment of momentsOf(plugin, scenario, experiment.until)) if (moments.push(moment) % 100 === 0) yield;
+  const [finding, shown = moments.at(-1)!] = ANSWERS[experiment.question]({ plugin, moments });
   return { scenario, finding, seq: shown.world.seq, length: moments.length - 1 };
 }
 
@@ -53,13 +53,13 @@ function noted({ moments }: Played, node: NodeId | null, ...notes: readonly stri
   return moments.flatMap((moment) =>
     moment.effects.flatMap((effect) =>
       effect.type === 'note' && notes.includes(effect.note) && (node ?? moment.node) === moment.node
-        ? [{ moment, at: moment.world.now, note: effect.note, terms: effect.with }]
+        ? [{ moment, at: moment.world.now, note: effect.note, params: effect.with }]
         : [],
     ),
   );
 }
 
-function claimed({ effects }: Moment, claim: string): readonly Terms[] {
+function claimed({ effects }: Moment, claim: string): readonly Params[] {
   return effects.flatMap((effect) =>
     effect.type === 'fact' && effect.fact.type === 'claims' && effect.fact.claim === claim ? [effect.fact.with] : [],
   );
@@ -70,7 +70,7 @@ function lastRenewal({ moments }: Played, seq: number): Millis {
   const before = moments.slice(0, seq);
   const renews = (moment: Moment) =>
     claimed(moment, 'locks').some(({ changes }) =>
-      (changes as readonly Terms[]).some(({ type, client }) => type === 'renewed' && client === 'c1'),
+      (changes as readonly Params[]).some(({ type, client }) => type === 'renewed' && client === 'c1'),
     );
   return (before.findLast(renews) ?? before.findLast(({ packet }) => packet?.from === 'c1'))!.world.now;
 }
@@ -99,7 +99,7 @@ const ANSWERS: {
 
   'late-write'(played) {
     const answers = noted(played, null, 'resource-written', 'stale-token', 'other-owner');
-    const answer = answers.find(({ terms }) => terms['client'] === 'c1');
+    const answer = answers.find(({ params }) => params['client'] === 'c1');
     const write = answer === undefined ? 'not-sent' : answer.note === 'resource-written' ? 'accepted' : 'refused';
     return [{ question: 'late-write', write }, answer?.moment];
   },
@@ -119,7 +119,7 @@ const ANSWERS: {
 
   order(played) {
     const grants = noted(played, null, 'has-lock').slice(1);
-    const promised = played.exhibit.laws.some(({ name }) => name === 'InLine');
+    const promised = played.plugin.properties.some(({ name }) => name === 'InLine');
     return [{ question: 'order', order: grants.map(({ moment }) => moment.node!), promised }, grants.at(-1)?.moment];
   },
 
@@ -132,7 +132,7 @@ const ANSWERS: {
 
   /** Requests that are sent together are one round trip; keep-alives are none. */
   'round-trips'(played) {
-    const view = played.exhibit.views[FIXED_LANGUAGE];
+    const view = played.plugin.views[FIXED_LANGUAGE];
     const [asked, granted] = noted(played, 'c1', 'asks-for-lock', 'has-lock').map(({ moment }) => moment);
     const steps = played.moments.slice(asked!.world.seq, granted!.world.seq).filter(({ node }) => node === 'c1');
     const trips = steps.filter(({ effects }) =>
@@ -143,7 +143,7 @@ const ANSWERS: {
 
   tokens(played) {
     const grants = noted(played, null, 'has-lock');
-    const tokens = grants.flatMap(({ terms: { token } }) => (typeof token === 'number' ? [token] : []));
+    const tokens = grants.flatMap(({ params: { token } }) => (typeof token === 'number' ? [token] : []));
     return [{ question: 'tokens', tokens }, grants.at(-1)?.moment];
   },
 };

@@ -1,7 +1,7 @@
 /** The classic faults of locks each have a scenario, whose plan can be played with the rule in question and without it. */
 import { expect } from 'vitest';
-import { exhibits } from '#protocols/index.ts';
-import { notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { plugins } from '#protocols/index.ts';
+import { notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { sweep } from '#testing/sweep.ts';
 
 const MENU = `
@@ -32,9 +32,9 @@ const ROWS = MENU.trim()
   .map((line) => line.split(' ') as [string, string, string]);
 
 sweep(ROWS)('%s/%s breaks no law with %s, and one without it', async (protocol, id, rule) => {
-  const exhibit = await exhibits.find(({ name }) => name === protocol)!.load();
-  expect(replayLesson(exhibit, id, { off: [] }).broken).toEqual([]);
-  expect(replayLesson(exhibit, id, { off: [rule] }).broken).not.toEqual([]);
+  const plugin = await plugins.find(({ name }) => name === protocol)!.load();
+  expect(replayScenario(plugin, id, { off: [] }).violated).toEqual([]);
+  expect(replayScenario(plugin, id, { off: [rule] }).violated).not.toEqual([]);
 });
 
 sweep([
@@ -42,8 +42,8 @@ sweep([
   ['chubby', 'jeopardy-and-back', 'jeopardy', 'doubts-lock', 'fewer'],
   ['chubby', 'jeopardy-and-expired', 'jeopardy', 'doubts-lock', 'fewer'],
 ])('%s/%s without %s breaks no law, and has of the note %s %s', async (protocol, id, rule, note, change) => {
-  const exhibit = await exhibits.find(({ name }) => name === protocol)!.load();
-  const runs = [[], [rule]].map((off) => replayLesson(exhibit, id, { off }));
+  const plugin = await plugins.find(({ name }) => name === protocol)!.load();
+  const runs = [[], [rule]].map((off) => replayScenario(plugin, id, { off }));
   const [on, off] = runs.map((run) => notesIn<Record<string, unknown>>()(run, note).length);
-  expect([runs.flatMap(({ broken }) => broken), Math.sign(off! - on!)]).toEqual([[], change === 'more' ? 1 : -1]);
+  expect([runs.flatMap(({ violated }) => violated), Math.sign(off! - on!)]).toEqual([[], change === 'more' ? 1 : -1]);
 });

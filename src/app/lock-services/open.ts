@@ -3,12 +3,12 @@ import { openBeside } from '#app/compare/start.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Shared } from '#app/share/shared.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { traceUntil } from '#model/trace.ts';
 import type { Measured } from './measure.ts';
 
 export interface Cell extends Measured {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
 }
 
 function sharedOf({ scenario, length }: Cell, position: number, about: string): Shared {
@@ -17,15 +17,15 @@ function sharedOf({ scenario, length }: Cell, position: number, about: string): 
 
 /** `about`: what the run shows, in the reader's language. */
 export async function openCell(lab: Lab, cell: Cell, about: string): Promise<void> {
-  await lab.openShared(cell.exhibit, sharedOf(cell, cell.seq, about), null);
+  await lab.openShared(cell.plugin, sharedOf(cell, cell.seq, about), null);
   guideOf(lab).setState(null, true);
 }
 
 /** Both play from their beginning. */
 export async function openCells(lab: Lab, first: Cell, second: Cell, about: string): Promise<void> {
-  await lab.openShared(first.exhibit, sharedOf(first, 0, about), null);
+  await lab.openShared(first.plugin, sharedOf(first, 0, about), null);
   const task = async (): Promise<void> => {
-    const { comparison } = await openBeside(lab, second.exhibit, sharedOf(second, 0, about));
+    const { comparison } = await openBeside(lab, second.plugin, sharedOf(second, 0, about));
     void comparison.findFirst();
     await comparison.show([0, 0], 0);
   };

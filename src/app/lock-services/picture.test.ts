@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import type { LockPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { lockPictures } from '#testing/lock-picture.ts';
 
 async function pictureOf(service: string, time: number, plan: readonly string[]) {
-  const exhibit = await exhibits.find(({ name }) => name === service)!.load();
+  const plugin = await plugins.find(({ name }) => name === service)!.load();
   const changes = { plan: parsePlan(plan.join('\n')), clients: ['c1', 'c2', 'c3'] };
-  return lockPictures(exhibit)('two-clients', time, changes);
+  return lockPictures(plugin)('two-clients', time, changes);
 }
 
 /** Without its times, which are the service's own. */

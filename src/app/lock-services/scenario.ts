@@ -3,7 +3,7 @@ import { varied } from '#app/guide/variation.ts';
 import { leaderOf } from '#kernel/plan.ts';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -13,22 +13,22 @@ import type { Experiment, LockService } from './experiments.ts';
 /** Before any experiment begins, and after the first election. */
 const SETTLED = 400;
 
-export function momentsOf({ protocol }: Exhibit, scenario: Scenario, until: Millis): Generator<Moment> {
+export function momentsOf({ protocol }: ProtocolPlugin, scenario: Scenario, until: Millis): Generator<Moment> {
   return play(protocol, scenario, clockSchedulerUntil(scenario, until), LIMITS.moments);
 }
 
 /** On the cluster of the service's first scenario, whose last server is the resource. */
-export function scenarioOf(exhibit: Exhibit, { plan, clients = 2, off = [], changes }: Experiment): Scenario {
+export function scenarioOf(plugin: ProtocolPlugin, { plan, clients = 2, off = [], changes }: Experiment): Scenario {
   const idle: Scenario = {
-    ...exhibit.lessons[0]!.scenario,
+    ...plugin.scenarios[0]!.scenario,
     clients: Array.from({ length: clients }, (_, i) => `c${i + 1}`),
-    off: off.filter((rule) => exhibit.rules.some(({ id }) => id === rule)),
+    off: off.filter((rule) => plugin.rules.some(({ id }) => id === rule)),
     plan: [],
   };
-  const { world } = [...momentsOf(exhibit, idle, SETTLED)].at(-1)!;
+  const { world } = [...momentsOf(plugin, idle, SETTLED)].at(-1)!;
   const links = idle.servers.slice(0, -1).map((server) => `c1-${server}`);
   const lines = plan
-    .replaceAll('{server}', leaderOf(exhibit.protocol, world) ?? 'n3')
+    .replaceAll('{server}', leaderOf(plugin.protocol, world) ?? 'n3')
     .replaceAll('{links}', links.join());
   const scenario = { ...idle, plan: parsePlan(lines) };
   const variation = changes?.[scenario.protocol as LockService];

@@ -3,7 +3,7 @@
  * page, like the address bar that holds the plan.
  */
 import { createStore } from 'zustand/vanilla';
-import { startSurveyWorker } from '#hosts/placement/placement-worker.ts';
+import { startPlacementWorker } from '#hosts/placement/placement-worker.ts';
 import { changed, membersAfter, PLAN_LIMITS, type Change, type Pane, type Plan } from '#placement/lab/plan.ts';
 import type { Answer } from '#placement/lab/stats.ts';
 import { EXAMPLES } from './examples.ts';
@@ -43,8 +43,8 @@ export const placement = createStore<PlacementState>(() => ({
 }));
 
 /** Surveys as long as the view is open; returns how to stop. */
-export function startSurveys(): () => void {
-  const desk = startSurveyWorker(
+export function startPlacementStats(): () => void {
+  const desk = startPlacementWorker(
     (answer) => {
       const { plan, at, follow } = placement.getState();
       const latest = answer.question.plan === plan && answer.question.at === at && answer.question.follow === follow;

@@ -4,7 +4,7 @@ import { toBase64url } from '#app/share/base64url.ts';
 import { deflated } from '#app/share/deflate.ts';
 import { completeSettings } from '#placement/build.ts';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
-import { Surveyor } from '#placement/lab/stats.ts';
+import { PlacementWorker } from '#placement/lab/stats.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { decodePlan, encodePlan } from './plan-link.ts';
 import { EXAMPLES } from './examples.ts';
@@ -26,8 +26,12 @@ describe.each(EXAMPLES)('the example $id', ({ plan }) => {
 
   test('can be computed', () => {
     const few = { ...plan, keys: plan.keys.kind === 'pasted' ? plan.keys : { ...plan.keys, count: 500 } };
-    for (const survey of new Surveyor(() => 0).survey({ plan: few, at: plan.changes.length, follow: 'user:42' }))
-      expect(survey).toHaveProperty('owners');
+    for (const stats of new PlacementWorker(() => 0).computeStats({
+      plan: few,
+      at: plan.changes.length,
+      follow: 'user:42',
+    }))
+      expect(stats).toHaveProperty('owners');
   });
 });
 

@@ -11,7 +11,7 @@ import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { fromBase64url, toBase64url } from '#app/share/base64url.ts';
 import { parseChecked, plain } from '#app/share/checked.ts';
 import { deflated, inflated } from '#app/share/deflate.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 import { detailed } from '#app/share/strings/strings.ts';
 
 export interface LinkedPlan {
@@ -82,18 +82,18 @@ export async function encodePlan({ plan, at, follow }: LinkedPlan): Promise<stri
 }
 
 /** null: it names no plan. Never throws: the answer says what is wrong. */
-export async function decodePlan(query: string): Promise<LinkedPlan | Flaw | null> {
+export async function decodePlan(query: string): Promise<LinkedPlan | LoadError | null> {
   const parameters = new URLSearchParams(query);
   const text = parameters.get('p');
   if (text === null) return null;
   const [, version, packed] = /^(\d{1,9})\.(.*)$/s.exec(text) ?? [];
   if (version === undefined || packed === undefined || Number(version) === 0)
-    return { kind: 'damaged', detail: detailed((words) => words.noVersion) };
+    return { kind: 'damaged', detail: detailed((strings) => strings.noVersion) };
   if (Number(version) > 1) return { kind: 'newer-version', version: Number(version), newest: 1 };
   const bytes = fromBase64url(packed);
   const unpacked = bytes === null ? 'damaged' : await inflated(bytes, INFLATED);
   if (unpacked === 'too-large') return { kind: 'too-large', limit: INFLATED };
-  if (unpacked === 'damaged') return { kind: 'damaged', detail: detailed((words) => words.garbled) };
+  if (unpacked === 'damaged') return { kind: 'damaged', detail: detailed((strings) => strings.garbled) };
   return parseChecked(PlanEntry, unpacked.text, (read): LinkedPlan => {
     const plan = read as Plan;
     const settled = plan.panes.map((pane) => ({

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import type { View } from '#model/view.ts';
 import { RESET } from '#model/world.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { viewOf } from './plugin-view.ts';
 
-const exhibit = await exhibits[0]!.load();
+const plugin = await plugins[0]!.load();
 
 /** An exhibit that knows its own messages only, and objects to all others. */
 const strict = {
-  ...exhibit,
+  ...plugin,
   views: {
     en: {
-      ...exhibit.views.en,
+      ...plugin.views.en,
       message: (message: unknown) => {
         if (message !== 'mine') throw new Error('not mine');
         return { type: 'Mine' };
@@ -30,6 +30,6 @@ test('of its own messages the exhibit says what it likes', () => {
 });
 test('the same view whenever it is asked for', () => {
   expect(viewOf(strict, 'en')).toBe(viewOf(strict, 'en'));
-  expect(viewOf(strict, 'en')).not.toBe(viewOf(exhibit, 'en'));
-  expect(viewOf(exhibit, 'en').legend).toBe(exhibit.views.en.legend);
+  expect(viewOf(strict, 'en')).not.toBe(viewOf(plugin, 'en'));
+  expect(viewOf(plugin, 'en').legend).toBe(plugin.views.en.legend);
 });

@@ -2,26 +2,26 @@
  * How everything outside an exhibit looks at it. What the kernel puts on the wire by itself is answered for here, in the
  * lab's own words, so that no exhibit is ever asked about a message that is not its own.
  */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Cluster, MessageView, View } from '#model/view.ts';
 import { RESET } from '#model/world.ts';
 import type { Branch } from '#app/run/branch.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 
-const known = new WeakMap<Exhibit, Map<Language, View>>();
+const known = new WeakMap<ProtocolPlugin, Map<Language, View>>();
 
 /** The exhibit's view in that language; always the same object, for its looks are remembered by it. */
-export function viewOf(exhibit: Exhibit, language: Language): View {
-  const views = known.get(exhibit) ?? new Map<Language, View>();
-  known.set(exhibit, views);
-  const view = views.get(language) ?? answering(exhibit.views[language], language);
+export function viewOf(plugin: ProtocolPlugin, language: Language): View {
+  const views = known.get(plugin) ?? new Map<Language, View>();
+  known.set(plugin, views);
+  const view = views.get(language) ?? answering(plugin.views[language], language);
   views.set(language, view);
   return view;
 }
 
 function answering(view: View, language: Language): View {
-  const { reset } = appWords[language];
+  const { reset } = appStrings[language];
   const look: MessageView = {
     type: reset.type,
     letter: '',
@@ -39,6 +39,6 @@ function answering(view: View, language: Language): View {
 }
 
 /** What is drawn of a run's servers: the same at all its moments, so that nothing moves while one travels in it. */
-export function clusterOf({ exhibit, scenario, judgements }: Branch): Cluster {
-  return exhibit.views[FIXED_LANGUAGE].cluster?.(judgements.at(-1)!.observed) ?? scenario;
+export function clusterOf({ plugin, scenario, checkStates }: Branch): Cluster {
+  return plugin.views[FIXED_LANGUAGE].cluster?.(checkStates.at(-1)!.observed) ?? scenario;
 }

@@ -1,10 +1,10 @@
 /** Exhibits that are fetched when they are needed, and the message if they are not there. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { ExhibitSource } from '#model/plugin.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
+import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibitNamed } from './plugins.ts';
-import { openLesson } from '#app/scenarios/open-scenario.ts';
+import { pluginNamed } from './plugins.ts';
+import { openScenario } from '#app/scenarios/open-scenario.ts';
 import { Lab } from '#app/lab.ts';
 import { readFile, writeFile } from '#app/share/file.ts';
 import { explain } from '#app/share/strings/strings.ts';
@@ -13,40 +13,40 @@ const scenarioFile = (protocol: string): string => JSON.stringify({ consensusLab
 
 test('only the exhibit that is asked for is fetched; the others are known by their names', async () => {
   const fetched: string[] = [];
-  const sources = ['one', 'gossip', 'three'].map((name): ExhibitSource => ({
+  const sources = ['one', 'gossip', 'three'].map((name): PluginSource => ({
     name,
     load: async () => {
       fetched.push(name);
-      return gossipExhibit;
+      return gossipPlugin;
     },
   }));
-  expect(await exhibitNamed(sources, 'gossip')).toBe(gossipExhibit);
-  expect(await readFile(sources, scenarioFile('gossip'))).toMatchObject({ exhibit: gossipExhibit, flaw: null });
+  expect(await pluginNamed(sources, 'gossip')).toBe(gossipPlugin);
+  expect(await readFile(sources, scenarioFile('gossip'))).toMatchObject({ plugin: gossipPlugin, loadError: null });
   expect(fetched).toEqual(['gossip', 'gossip']);
-  const { flaw } = await readFile(sources, scenarioFile('four'));
-  expect(explain(flaw!, 'en')).toBe("there is no protocol 'four'; one of: one, gossip, three");
+  const { loadError } = await readFile(sources, scenarioFile('four'));
+  expect(explain(loadError!, 'en')).toBe("there is no protocol 'four'; one of: one, gossip, three");
   expect(fetched).toEqual(['gossip', 'gossip']);
 });
 
 test('code that cannot be fetched is said, and may be asked for again', async () => {
-  let broken = true;
-  const source: ExhibitSource = {
+  let violated = true;
+  const source: PluginSource = {
     name: 'gossip',
     load: async () => {
-      if (broken) throw new Error('no connection');
-      return gossipExhibit;
+      if (violated) throw new Error('no connection');
+      return gossipPlugin;
     },
   };
   const opened = await readFile([source], scenarioFile('gossip'));
-  expect(opened).toMatchObject({ exhibit: null, shared: null, flaw: { kind: 'absent-protocol', name: 'gossip' } });
-  expect(explain(opened.flaw!, 'en')).toBe(
+  expect(opened).toMatchObject({ plugin: null, shared: null, loadError: { kind: 'absent-protocol', name: 'gossip' } });
+  expect(explain(opened.loadError!, 'en')).toBe(
     "the code of 'gossip' could not be loaded (no connection); try again, or reload the page",
   );
-  broken = false;
+  violated = false;
   const { shared } = await readFile([gossipSource], scenarioFile('gossip'));
-  expect(await readFile([source], writeFile(gossipExhibit, shared!))).toMatchObject({
-    exhibit: gossipExhibit,
-    flaw: null,
+  expect(await readFile([source], writeFile(gossipPlugin, shared!))).toMatchObject({
+    plugin: gossipPlugin,
+    loadError: null,
   });
 });
 
@@ -58,46 +58,46 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const [quiet] = gossipExhibit.lessons;
-const other = { ...gossipExhibit, lessons: [quiet!, { ...quiet!, id: 'loud' }] };
+const [quiet] = gossipPlugin.scenarios;
+const other = { ...gossipPlugin, scenarios: [quiet!, { ...quiet!, id: 'loud' }] };
 
 /** A lab that shows gossip, and a protocol whose code comes on demand. */
 function labBefore() {
   const lab = new Lab(
     async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }),
-    gossipExhibit,
+    gossipPlugin,
     quiet!.scenario,
     { dialog: { type: 'home' } },
   );
   let [come, fail] = [(): void => undefined, (_why: string): void => undefined];
-  const promise = new Promise<typeof gossipExhibit>((resolve, reject) => {
+  const promise = new Promise<typeof gossipPlugin>((resolve, reject) => {
     [come, fail] = [() => resolve(other), (why) => reject(new Error(why))];
   });
-  const sources: readonly ExhibitSource[] = [gossipSource, { name: 'other', load: () => promise }];
+  const sources: readonly PluginSource[] = [gossipSource, { name: 'other', load: () => promise }];
   return { lab, sources, come, fail, state: () => lab.store.getState() };
 }
 
 test('what was on screen stays until the code has come; then the lesson has the screen to itself', async () => {
   const { lab, sources, come, state } = labBefore();
   const { branch } = state();
-  const opened = openLesson(lab, sources, 'other', 'loud');
-  expect(state()).toMatchObject({ fetching: { name: 'other' }, exhibit: gossipExhibit, dialog: { type: 'home' } });
+  const opened = openScenario(lab, sources, 'other', 'loud');
+  expect(state()).toMatchObject({ fetching: { name: 'other' }, plugin: gossipPlugin, dialog: { type: 'home' } });
   expect(state().branch).toBe(branch);
   come();
   await opened;
-  expect(state()).toMatchObject({ fetching: null, exhibit: other, lesson: 'loud', dialog: null, status: 'playing' });
+  expect(state()).toMatchObject({ fetching: null, plugin: other, scenarioId: 'loud', dialog: null, status: 'playing' });
   lab.dispose();
 });
 
 test('code that does not come is said, and the run that is on screen stays', async () => {
   const { lab, sources, fail, state } = labBefore();
   const { branch } = state();
-  const opened = openLesson(lab, sources, 'other');
+  const opened = openScenario(lab, sources, 'other');
   fail('no connection');
   await opened;
   expect(state()).toMatchObject({
     fetching: null,
-    exhibit: gossipExhibit,
+    plugin: gossipPlugin,
     problem: {
       kind: 'exhibit',
       title: 'This protocol could not be opened',
@@ -109,14 +109,14 @@ test('code that does not come is said, and the run that is on screen stays', asy
 
 test('who asks for something else meanwhile gets that', async () => {
   const { lab, sources, come, state } = labBefore();
-  const late = openLesson(lab, sources, 'other');
-  await openLesson(lab, sources, 'gossip');
+  const late = openScenario(lab, sources, 'other');
+  await openScenario(lab, sources, 'gossip');
   come();
   await late;
-  expect(state()).toMatchObject({ exhibit: gossipExhibit, lesson: 'quiet', fetching: null });
-  const later = openLesson(lab, sources, 'other');
-  await lab.open(gossipExhibit, quiet!.scenario, null);
+  expect(state()).toMatchObject({ plugin: gossipPlugin, scenarioId: 'quiet', fetching: null });
+  const later = openScenario(lab, sources, 'other');
+  await lab.open(gossipPlugin, quiet!.scenario, null);
   await later;
-  expect(state()).toMatchObject({ exhibit: gossipExhibit, lesson: null });
+  expect(state()).toMatchObject({ plugin: gossipPlugin, scenarioId: null });
   lab.dispose();
 });

@@ -1,12 +1,12 @@
 /** The exhibits of this lab, each fetched when it is asked for. What is asked of them before that, their names answer. */
-import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 
 /** The exhibit of that name, or why there is none. */
-export async function exhibitNamed(exhibits: readonly ExhibitSource[], name: string): Promise<Exhibit | Flaw> {
-  const source = exhibits.find((other) => other.name === name);
+export async function pluginNamed(plugins: readonly PluginSource[], name: string): Promise<ProtocolPlugin | LoadError> {
+  const source = plugins.find((other) => other.name === name);
   if (source === undefined) {
-    const known = exhibits.filter(({ unlisted }) => unlisted !== true).map((other) => other.name);
+    const known = plugins.filter(({ unlisted }) => unlisted !== true).map((other) => other.name);
     return { kind: 'unknown-protocol', name, known };
   }
   try {

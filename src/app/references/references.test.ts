@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { written } from '#docs/written.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { partsOf, REFERENCES } from './references.ts';
 
-const loaded = await Promise.all(exhibits.map(({ load }) => load()));
+const loaded = await Promise.all(plugins.map(({ load }) => load()));
 const sources = [
-  ...loaded.flatMap(({ notes, rules, laws }) =>
-    [...Object.values(notes), ...rules, ...laws].map(({ source }) => source),
+  ...loaded.flatMap(({ notes, rules, properties }) =>
+    [...Object.values(notes), ...rules, ...properties].map(({ source }) => source),
   ),
   ...SCHEMES.map(({ source }) => source),
 ];

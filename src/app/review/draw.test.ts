@@ -6,8 +6,8 @@ import { playOn } from '#app/exercises/play-on.ts';
 import { firstEvent } from '#app/run/first-event.ts';
 import { lookAhead } from '#app/guide/look-ahead.ts';
 import { runToEnd } from '#base/run-to-end.ts';
-import { lessonNamed } from '#model/plugin.ts';
-import { exhibits } from '#protocols/index.ts';
+import { presetNamed } from '#model/plugin.ts';
+import { plugins } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { drawQuestion, type DrawnQuestion, type QuestionSource } from './draw.ts';
 import { lessonQuestion } from './lesson-question.ts';
@@ -15,15 +15,15 @@ import { rightGoal, type QuestionKind } from './question.ts';
 
 async function sourceOf(opens: string, ...preferred: readonly QuestionKind[]): Promise<QuestionSource> {
   const [protocol, name] = opens.split('/');
-  const exhibit = await exhibits.find((source) => source.name === protocol)!.load();
-  return { exhibit, ...lessonNamed(exhibit, name!)!, preferred };
+  const plugin = await plugins.find((source) => source.name === protocol)!.load();
+  return { plugin, ...presetNamed(plugin, name!)!, preferred };
 }
 
 const draw = (source: QuestionSource, seed: number) => runToEnd(drawQuestion(source, seed, 'en'));
 
 /** Both stops come and exactly one option comes true between them. Returns its goal. */
-function played({ exhibit, scenario, until, guide: { stops, question, end } }: DrawnQuestion): string {
-  const branch = playOn(firstBranch(exhibit, scenario), until, 800);
+function played({ plugin, scenario, until, guide: { stops, question, end } }: DrawnQuestion): string {
+  const branch = playOn(firstBranch(plugin, scenario), until, 800);
   const { arrivals, answer } = runToEnd(lookAhead(branch, 0, { stops, next: 0, question: question! }, until));
   expect(arrivals).toHaveLength(2);
   const come = question!.options.filter(
@@ -35,7 +35,7 @@ function played({ exhibit, scenario, until, guide: { stops, question, end } }: D
 }
 
 sweep(COURSE)('$id: with another seed exactly one option comes true', async (lesson) => {
-  expect(played((await lessonQuestion(exhibits, lesson, 1_000 + lesson.number, 'en'))!)).not.toBe('');
+  expect(played((await lessonQuestion(plugins, lesson, 1_000 + lesson.number, 'en'))!)).not.toBe('');
 });
 
 test.each([
@@ -62,8 +62,8 @@ test('a seed whose run has no fit question is skipped, and a scenario may have n
 });
 
 test('a question is unfit if no option or two come true, or if a fault precedes the answer', async () => {
-  const { exhibit, scenario, until } = await sourceOf('ring/stale-read');
-  const branch = playOn(firstBranch(exhibit, scenario), until);
+  const { plugin, scenario, until } = await sourceOf('ring/stale-read');
+  const branch = playOn(firstBranch(plugin, scenario), until);
   const at = (goal: string) => firstEvent(branch, goal, 0, branch.moments.length - 1)!;
   const right = (asked: string, ...goals: readonly string[]) =>
     rightGoal(branch, {

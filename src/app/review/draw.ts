@@ -1,8 +1,8 @@
 /** Draws a question from a new variant of a scenario, as a guide that the guide player plays. */
 import { firstBranch, type Branch } from '#app/run/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import { Dice } from '#base/rng.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import { Rng } from '#base/rng.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Goal, Guide } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -11,10 +11,10 @@ import type { Scenario } from '#model/trace.ts';
 import { MAKERS } from './makers.ts';
 import { rightGoal, type QuestionKind, type RunQuestion } from './question.ts';
 import { variantOf } from './variant.ts';
-import { reviewWords } from './strings/strings.ts';
+import { reviewStrings } from './strings/strings.ts';
 
 export interface QuestionSource {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
   readonly until: Millis;
   /** Asked if the run has such a question; else any kind is. */
@@ -48,12 +48,12 @@ export function* drawQuestion(
 ): Generator<undefined, DrawnQuestion | null> {
   for (let tried = seed; tried < seed + MOST_SEEDS; tried += 1) {
     const scenario = variantOf(source.scenario, tried);
-    const branch = firstBranch(source.exhibit, scenario);
+    const branch = firstBranch(source.plugin, scenario);
     for (let seq = 1; seq <= MOST_EVENTS && playOn(branch, source.until, seq).moments.length > seq; seq += 1) yield;
     const all = yield* fitQuestions(branch, language);
     if (all.length === 0) continue;
     const preferred = all.filter(({ kind }) => source.preferred.includes(kind));
-    const question = pick(preferred.length > 0 ? preferred : all, new Dice(tried));
+    const question = pick(preferred.length > 0 ? preferred : all, new Rng(tried));
     return { ...source, scenario, kind: question.kind, guide: guideOf(branch, question, language) };
   }
   return null;
@@ -72,26 +72,26 @@ function* fitQuestions(branch: Branch, language: Language): Generator<undefined,
 }
 
 /** Each answer of each kind is equally likely: a run has many votes that are granted for one that is refused. */
-function pick(questions: readonly FitQuestion[], dice: Dice): FitQuestion {
+function pick(questions: readonly FitQuestion[], rng: Rng): FitQuestion {
   const groupOf = ({ kind, options, right }: FitQuestion) =>
     `${kind} ${options.findIndex(({ comes }) => comes === right)}`;
-  const group = dice.pick([...new Set(questions.map(groupOf))]);
-  return dice.pick(questions.filter((question) => groupOf(question) === group));
+  const group = rng.pick([...new Set(questions.map(groupOf))]);
+  return rng.pick(questions.filter((question) => groupOf(question) === group));
 }
 
 /** Settings on which the result of a read depends. */
 const READ_SETTINGS = ['reads', 'readQuorum', 'writeQuorum', 'conflicts'];
 
 /** What the answer depends on and the page hides while the question is open. */
-function conditionsOf({ exhibit, scenario }: Branch, kind: QuestionKind, language: Language): string {
-  const words = reviewWords[language];
-  const { rules, settings, values } = exhibit.words[language];
+function conditionsOf({ plugin, scenario }: Branch, kind: QuestionKind, language: Language): string {
+  const strings = reviewStrings[language];
+  const { rules, settings, values } = plugin.strings[language];
   const off = scenario.off.map((rule) => rules[rule]?.title ?? rule);
   const set = READ_SETTINGS.filter((key) => kind === 'answer' && key in scenario.config).map((key) => {
     const value = String(scenario.config[key] as string | number);
-    return words.setting(settings[key]?.title ?? key, values[value] ?? value);
+    return strings.setting(settings[key]?.title ?? key, values[value] ?? value);
   });
-  return [...set, ...(off.length === 0 ? [] : [words.rulesOff(off)])].join(' ');
+  return [...set, ...(off.length === 0 ? [] : [strings.rulesOff(off)])].join(' ');
 }
 
 function guideOf(branch: Branch, question: FitQuestion, language: Language): Guide {

@@ -1,8 +1,8 @@
 /** The question with which a lesson is reviewed. */
-import { COURSE, type CourseLesson, type PartId } from '#app/course/course.ts';
+import { COURSE, type Lesson, type PartId } from '#app/course/course.ts';
 import { prepareLesson } from '#app/course/prepare.ts';
 import { resultInSlices } from '#app/guide/in-slices.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { drawQuestion, endOf, type DrawnQuestion } from './draw.ts';
 import type { QuestionKind } from './question.ts';
@@ -21,17 +21,17 @@ const KINDS: { readonly [part in PartId]: readonly QuestionKind[] } = {
 
 /** From the lesson's own scenario. Where that yields none, from another lesson of the same part. */
 export async function lessonQuestion(
-  exhibits: readonly ExhibitSource[],
-  lesson: CourseLesson,
+  plugins: readonly PluginSource[],
+  lesson: Lesson,
   seed: number,
   language: Language,
 ): Promise<DrawnQuestion | null> {
   const related = COURSE.filter(({ part }) => part === lesson.part);
   for (const source of new Set([lesson, ...related.slice(seed % related.length), ...related])) {
     if (source.opens === null) continue;
-    const { exhibit, scenario } = await prepareLesson(exhibits, source, language);
+    const { plugin, scenario } = await prepareLesson(plugins, source, language);
     const drawn = await resultInSlices(
-      drawQuestion({ exhibit, scenario, until: endOf(scenario), preferred: KINDS[lesson.part] }, seed, language),
+      drawQuestion({ plugin, scenario, until: endOf(scenario), preferred: KINDS[lesson.part] }, seed, language),
     );
     if (drawn !== null) return drawn;
   }

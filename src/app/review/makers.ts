@@ -6,11 +6,11 @@ import type { Operation } from '#checks/history.ts';
 import { decisionQuestions } from './decision-questions.ts';
 import { notesAt, notesBefore, outcomeOf } from './notes.ts';
 import { lastIntervention, type QuestionMaker } from './question.ts';
-import { reviewWords } from './strings/strings.ts';
+import { reviewStrings } from './strings/strings.ts';
 
 /** More do not fit into the guide's bar on a phone. */
 const MOST_WRITES = 3;
-const MOST_LAWS = 3;
+const MOST_PROPERTIES = 3;
 
 /** Asked just before the first election timeout, and only if that server wins: a split vote cannot be foreseen. */
 const nextLeader: QuestionMaker = (branch, seq, language) => {
@@ -22,17 +22,17 @@ const nextLeader: QuestionMaker = (branch, seq, language) => {
     ({ choice }, at) => at > since && at <= seq && choice?.type === 'fire' && choice.timer === 'election',
   );
   if (moments[timeout]?.node !== node || leaderAt({ branch, cursor: timeout - 1 }) !== null) return [];
-  const words = reviewWords[language].leader;
+  const strings = reviewStrings[language].leader;
   const up = scenario.servers.filter((id) => world.nodes[id]!.status === 'up');
   return [
     {
       kind: 'leader',
       asked: timeout - 1,
       answered: seq,
-      given: words.given,
-      ask: words.ask,
+      given: strings.given,
+      ask: strings.ask,
       options: up.map((on) => ({ on, comes: `leads ${on}` })),
-      outcome: words.outcome(node!),
+      outcome: strings.outcome(node!),
     },
   ];
 };
@@ -43,20 +43,20 @@ const entryCommitted: QuestionMaker = (branch, seq, language) => {
   if (end === undefined || branch.scenario.protocol !== 'raft') return [];
   const { node } = end;
   const entry = notesBefore(branch, seq).findLast((note) => note.name === 'proposed' && note.node === node);
-  if (entry === undefined || entry.terms['client'] === null) return [];
-  const index = entry.terms['index'] as number;
-  const words = reviewWords[language].entry;
+  if (entry === undefined || entry.params['client'] === null) return [];
+  const index = entry.params['index'] as number;
+  const strings = reviewStrings[language].entry;
   const options = [
-    { say: words.commits, comes: `note committed ${node} index=${index}` },
-    { say: words.stepsDown, comes: `note steps-down-no-quorum ${node}` },
+    { say: strings.commits, comes: `note committed ${node} index=${index}` },
+    { say: strings.stepsDown, comes: `note steps-down-no-quorum ${node}` },
   ];
   return [
     {
       kind: 'committed',
       asked: entry.seq,
       answered: seq,
-      given: words.given(node, index),
-      ask: words.ask(node),
+      given: strings.given(node, index),
+      ask: strings.ask(node),
       options,
       outcome: outcomeOf(branch, end, language),
     },
@@ -72,18 +72,18 @@ const AFTER_YES = [
 
 const transactionOutcome: QuestionMaker = (branch, seq, language) => {
   const end = notesAt(branch, seq).find(({ name }) => AFTER_YES.some(([, note]) => note === name));
-  const tid = end?.terms['tid'];
+  const tid = end?.params['tid'];
   if (end === undefined || typeof tid !== 'string') return [];
   const votes = notesBefore(branch, seq).filter(
-    ({ name, terms }) => /^votes-(yes|no)$/.test(name) && terms['tid'] === tid,
+    ({ name, params }) => /^votes-(yes|no)$/.test(name) && params['tid'] === tid,
   );
   const [yes, no] = ['votes-yes', 'votes-no'].map((vote) =>
     votes.filter(({ name }) => name === vote).map(({ node }) => node),
   );
   if (!yes!.includes(end.node)) return [];
-  const words = reviewWords[language].transaction;
-  const options = AFTER_YES.filter(([, name]) => name in branch.exhibit.notes).map(([option, name]) => ({
-    say: words[option],
+  const strings = reviewStrings[language].transaction;
+  const options = AFTER_YES.filter(([, name]) => name in branch.plugin.notes).map(([option, name]) => ({
+    say: strings[option],
     comes: `note ${name} ${end.node} tid=${tid}`,
   }));
   return [
@@ -91,8 +91,8 @@ const transactionOutcome: QuestionMaker = (branch, seq, language) => {
       kind: 'vote',
       asked: Math.max(votes.at(-1)!.seq, lastIntervention(branch, seq)),
       answered: seq,
-      given: words.given(yes!, no!),
-      ask: words.ask(end.node),
+      given: strings.given(yes!, no!),
+      ask: strings.ask(end.node),
       options,
       outcome: outcomeOf(branch, end, language),
     },
@@ -100,8 +100,8 @@ const transactionOutcome: QuestionMaker = (branch, seq, language) => {
 };
 
 /** A command by its words. A proposal of Paxos both writes and reads the one value that there is. */
-function accessOf({ exhibit }: Branch, operation: Operation) {
-  const text = exhibit.commands.print(operation.command);
+function accessOf({ plugin }: Branch, operation: Operation) {
+  const text = plugin.commands.print(operation.command);
   const [verb, key, value] = text.split(' ');
   if (verb === 'propose') return { ...operation, text, key: '', reads: true, writes: key };
   return { ...operation, text, key, reads: verb === 'get', writes: verb === 'put' ? value : undefined };
@@ -119,10 +119,10 @@ const clientAnswer: QuestionMaker = (branch, seq, language) => {
   const writes = all
     .filter((other) => other.key === read.key && other.writes !== undefined && other.invoked.seq <= asked)
     .slice(-MOST_WRITES);
-  const words = reviewWords[language].answer;
+  const strings = reviewStrings[language].answer;
   const others = writes.filter((write) => write !== read);
   const open = others.filter(({ returned }) => returned?.outcome !== 'ok' || returned.seq > invoked.seq);
-  const earlier = others.map((write) => (open.includes(write) ? words.unanswered(write.text) : write.text));
+  const earlier = others.map((write) => (open.includes(write) ? strings.unanswered(write.text) : write.text));
   const server = branch.moments[invoked.seq]!.effects.find((effect) => effect.type === 'send')?.to;
   // Which of several concurrent writes wins is a matter of luck.
   if (server === undefined || open.length > 1) return [];
@@ -131,47 +131,55 @@ const clientAnswer: QuestionMaker = (branch, seq, language) => {
     comes: `reply ${op} ok ${say}`,
   }));
   const { wrong, lost } = branch.monitors[seq] ?? {};
-  const verdict = wrong?.seq === seq ? words.notLinearizable : wrong === null && lost == null ? words.linearizable : '';
+  const verdict =
+    wrong?.seq === seq ? strings.notLinearizable : wrong === null && lost == null ? strings.linearizable : '';
   return [
     {
       kind: 'answer',
       asked,
       answered: seq,
-      given: words.given(earlier),
-      ask: words.ask(client, text, server),
+      given: strings.given(earlier),
+      ask: strings.ask(client, text, server),
       options,
-      outcome: { title: words.outcome(client, result), text: verdict },
+      outcome: { title: strings.outcome(client, result), text: verdict },
     },
   ];
 };
 
 /** The wrong options are laws that guard other rules and hold to the end of the run. */
-const brokenLaw: QuestionMaker = ({ exhibit, judgements }, seq, language) => {
-  const { broken } = judgements.at(-1)!;
-  const verdict = broken.find((other) => other.seq === seq);
+const violatedProperty: QuestionMaker = ({ plugin, checkStates }, seq, language) => {
+  const { violated } = checkStates.at(-1)!;
+  const verdict = violated.find((other) => other.seq === seq);
   if (verdict === undefined) return [];
-  const { laws } = exhibit.words[language];
-  const holding = [...new Set(exhibit.rules.flatMap(({ guards }) => guards.slice(0, 1)))].filter(
-    (law) => law in laws && broken.every((other) => other.law !== law),
+  const { properties } = plugin.strings[language];
+  const holding = [...new Set(plugin.rules.flatMap(({ guards }) => guards.slice(0, 1)))].filter(
+    (property) => property in properties && violated.every((other) => other.property !== property),
   );
   const start = seq % Math.max(1, holding.length - 1);
-  const options = [verdict.law, ...holding.slice(start)]
-    .slice(0, MOST_LAWS)
+  const options = [verdict.property, ...holding.slice(start)]
+    .slice(0, MOST_PROPERTIES)
     .toSorted()
-    .map((law) => ({ say: laws[law]!.title, comes: `broken ${law}` }));
-  const words = reviewWords[language].law;
-  const said = laws[verdict.law]!;
+    .map((property) => ({ say: properties[property]!.title, comes: `broken ${property}` }));
+  const strings = reviewStrings[language].property;
+  const said = properties[verdict.property]!;
   return [
     {
       kind: 'law',
       asked: seq - 1,
       answered: seq,
-      given: words.given,
-      ask: words.ask,
+      given: strings.given,
+      ask: strings.ask,
       options,
-      outcome: { title: words.outcome(said.title), text: said.violation(verdict.terms) },
+      outcome: { title: strings.outcome(said.title), text: said.violation(verdict.params) },
     },
   ];
 };
 
-export const MAKERS = [nextLeader, decisionQuestions, entryCommitted, transactionOutcome, clientAnswer, brokenLaw];
+export const MAKERS = [
+  nextLeader,
+  decisionQuestions,
+  entryCommitted,
+  transactionOutcome,
+  clientAnswer,
+  violatedProperty,
+];

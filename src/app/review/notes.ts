@@ -1,19 +1,19 @@
 import type { Branch } from '#app/run/branch.ts';
 import type { Language } from '#model/language.ts';
-import type { NodeId, Terms } from '#model/protocol.ts';
+import type { NodeId, Params } from '#model/protocol.ts';
 import type { RunQuestion } from './question.ts';
 
 export interface Note {
   readonly name: string;
   readonly node: NodeId;
-  readonly terms: Terms;
+  readonly params: Params;
   readonly seq: number;
 }
 
 export function notesAt({ moments }: Branch, seq: number): readonly Note[] {
   const { effects, node } = moments[seq]!;
   return effects.flatMap((effect) =>
-    effect.type === 'note' ? [{ name: effect.note, node: node!, terms: effect.with, seq }] : [],
+    effect.type === 'note' ? [{ name: effect.note, node: node!, params: effect.with, seq }] : [],
   );
 }
 
@@ -23,9 +23,9 @@ export function notesBefore(branch: Branch, end: number): readonly Note[] {
 
 /** In the words of the Why card. */
 export function outcomeOf(
-  { exhibit, scenario }: Branch,
-  { name, node, terms }: Note,
+  { plugin, scenario }: Branch,
+  { name, node, params }: Note,
   language: Language,
 ): RunQuestion['outcome'] {
-  return exhibit.words[language].notes[name]!(terms, node, scenario.off);
+  return plugin.strings[language].notes[name]!(params, node, scenario.off);
 }

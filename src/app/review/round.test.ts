@@ -4,7 +4,7 @@ import { progressOf } from '#app/course/progress.ts';
 import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';
 import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import ring from '#protocols/ring/index.ts';
 import { askAboutLessons, askAboutScenario, askNext } from './round.ts';
 
@@ -14,7 +14,7 @@ const player = () => guideOf(lab).getState() as GuideControls;
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 0);
-  const idle = { ...ring.lessons[0]!.scenario, plan: [] };
+  const idle = { ...ring.scenarios[0]!.scenario, plan: [] };
   lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), ring, idle, {});
 });
 afterEach(() => {
@@ -27,7 +27,7 @@ test('a round has three questions, and only an answer to one that is due counts 
   const progress = progressOf(lab);
   const count = () => progress.store.getState().reviews[lesson.id]?.[1];
   progress.ended(lesson.id, 0);
-  await askAboutLessons(lab, exhibits, [lesson, lesson, lesson, lesson], 10);
+  await askAboutLessons(lab, plugins, [lesson, lesson, lesson, lesson], 10);
   expect(count()).toBe(undefined);
   for (const next of ['review', 'review', '#learn']) {
     player().answer(0);

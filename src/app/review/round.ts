@@ -1,19 +1,19 @@
 /** A few questions in a row, each played by the guide player. */
-import type { CourseLesson } from '#app/course/course.ts';
+import type { Lesson } from '#app/course/course.ts';
 import { recordProgress } from '#app/course/progress.ts';
 import { resultInSlices } from '#app/guide/in-slices.ts';
 import { lead } from '#app/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import { drawQuestion, endOf, type DrawnQuestion } from './draw.ts';
 import { lessonQuestion } from './lesson-question.ts';
 import { dueLessons, ROUND } from './schedule.ts';
-import { reviewWords } from './strings/strings.ts';
+import { reviewStrings } from './strings/strings.ts';
 
 interface Item {
   readonly draw: () => Promise<DrawnQuestion | null>;
   /** The lesson that it reviews. */
-  readonly lesson?: CourseLesson;
+  readonly lesson?: Lesson;
 }
 
 /** What is still to be asked. */
@@ -24,8 +24,8 @@ const SEED_STEP = 10;
 
 export function askAboutLessons(
   lab: Lab,
-  exhibits: readonly ExhibitSource[],
-  lessons: readonly CourseLesson[],
+  plugins: readonly PluginSource[],
+  lessons: readonly Lesson[],
   seed: number,
 ): Promise<void> {
   const { language } = lab.store.getState();
@@ -33,16 +33,16 @@ export function askAboutLessons(
     lab,
     lessons
       .slice(0, ROUND)
-      .map((lesson, i) => ({ lesson, draw: () => lessonQuestion(exhibits, lesson, seed + i * SEED_STEP, language) })),
+      .map((lesson, i) => ({ lesson, draw: () => lessonQuestion(plugins, lesson, seed + i * SEED_STEP, language) })),
   );
   return askNext(lab);
 }
 
 /** About the scenario on screen, wherever it came from. */
 export function askAboutScenario(lab: Lab, seed: number): Promise<void> {
-  const { exhibit, language, branches } = lab.store.getState();
+  const { plugin, language, branches } = lab.store.getState();
   const { scenario } = branches[0]!;
-  const source = { exhibit, scenario, until: endOf(scenario), preferred: [] };
+  const source = { plugin, scenario, until: endOf(scenario), preferred: [] };
   rounds.set(
     lab,
     Array.from({ length: ROUND }, (_, i) => ({
@@ -56,12 +56,12 @@ export function askAboutScenario(lab: Lab, seed: number): Promise<void> {
 export async function askNext(lab: Lab): Promise<void> {
   const [item, ...rest] = rounds.get(lab) ?? [];
   if (item === undefined) return;
-  const words = reviewWords[lab.store.getState().language];
+  const strings = reviewStrings[lab.store.getState().language];
   const drawn = await lab.fetched(
     '',
     item.draw().then(
-      (question) => question ?? words.noQuestion,
-      (error: unknown) => words.notLoaded(error instanceof Error ? error.message : String(error)),
+      (question) => question ?? strings.noQuestion,
+      (error: unknown) => strings.notLoaded(error instanceof Error ? error.message : String(error)),
     ),
   );
   if (drawn === null) return;
@@ -70,21 +70,21 @@ export async function askNext(lab: Lab): Promise<void> {
     return lab.showProblem({ kind: 'exhibit', ...drawn });
   }
   rounds.set(lab, rest);
-  const { exhibit, scenario, guide, until } = drawn;
+  const { plugin, scenario, guide, until } = drawn;
   const next = [
-    ...(rest.length > 0 ? [{ text: words.next(rest.length), opens: 'review' }] : []),
-    { text: words.back, opens: '#learn' },
+    ...(rest.length > 0 ? [{ text: strings.next(rest.length), opens: 'review' }] : []),
+    { text: strings.back, opens: '#learn' },
   ];
-  await lab.open(exhibit, scenario, null);
+  await lab.open(plugin, scenario, null);
   const player = await lead(lab, Promise.resolve({ ...guide, end: { ...guide.end, next } }), { goesOn: false, until });
-  if (player?.store.getState().say === '') player.store.setState({ say: words.watch });
+  if (player?.store.getState().say === '') player.store.setState({ say: strings.watch });
   player?.store.subscribe(({ answer }, before) => {
     if (answer !== before.answer && item.lesson !== undefined) record(lab, item.lesson);
   });
 }
 
 /** Any answer counts. Practice ahead of time does not use a review up. */
-function record(lab: Lab, lesson: CourseLesson): void {
+function record(lab: Lab, lesson: Lesson): void {
   const progress = recordProgress(lab);
   if (progress !== null && dueLessons(progress.store.getState(), Date.now()).includes(lesson))
     progress.reviewed(lesson.id);

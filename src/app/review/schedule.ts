@@ -1,5 +1,5 @@
 /** When a finished lesson is asked about again: after a day, and after a week. */
-import { COURSE, type CourseLesson } from '#app/course/course.ts';
+import { COURSE, type Lesson } from '#app/course/course.ts';
 import type { CourseProgress } from '#app/course/progress.ts';
 
 const DAY = 24 * 60 * 60 * 1_000;
@@ -9,7 +9,7 @@ const DELAYS = [DAY, 7 * DAY];
 export const ROUND = 3;
 
 export interface Review {
-  readonly lesson: CourseLesson;
+  readonly lesson: Lesson;
   /** ms since 1970; Infinity: both reviews are done. */
   readonly due: number;
 }
@@ -25,6 +25,6 @@ export function reviewsOf({ lessons, reviews }: CourseProgress): readonly Review
   }).toSorted((one, other) => one.due - other.due);
 }
 
-export function dueLessons(progress: CourseProgress, now: number): readonly CourseLesson[] {
+export function dueLessons(progress: CourseProgress, now: number): readonly Lesson[] {
   return reviewsOf(progress).flatMap(({ lesson, due }) => (due <= now ? [lesson] : []));
 }

@@ -1,5 +1,5 @@
 /** A scenario with another seed, other names, other values and other times, so that answers cannot be learned by heart. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
 import type { Scenario } from '#model/trace.ts';
 
@@ -14,9 +14,9 @@ const rotated = (list: readonly string[], item: string, by: number): string =>
 
 export function variantOf(scenario: Scenario, seed: number): Scenario {
   const { protocol, servers, plan, disks, config } = scenario;
-  const dice = new Dice(seed);
-  const turn = INTERCHANGEABLE_SERVERS.includes(protocol) ? dice.below(servers.length) : 0;
-  const [offset, shift] = [1 + dice.below(5), 1 + dice.below(LONGEST_SHIFT)];
+  const rng = new Rng(seed);
+  const turn = INTERCHANGEABLE_SERVERS.includes(protocol) ? rng.below(servers.length) : 0;
+  const [offset, shift] = [1 + rng.below(5), 1 + rng.below(LONGEST_SHIFT)];
   const renamed = <T>(data: T): T =>
     JSON.parse(JSON.stringify(data).replaceAll(/\bn\d+\b/g, (name) => rotated(servers, name, turn))) as T;
   return {

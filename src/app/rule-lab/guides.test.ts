@@ -5,7 +5,7 @@ import { playGuidedRun, playWithRule, type GuidedRun } from '#app/guide/plain-ru
 import { decodeLink } from '#app/share/codec.ts';
 import type { Branch } from '#app/run/branch.ts';
 import type { Stop } from '#model/guide.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect } from 'vitest';
 import { VIOLATIONS } from './violations.ts';
@@ -23,21 +23,24 @@ function arrivalsIn(branch: Branch, stops: readonly Stop[]): readonly Arrival[] 
   return result(lookAhead(branch, 0, { stops, next: 0 }, endOf(branch).now)).arrivals;
 }
 
-sweep(VIOLATIONS)('without $rule $protocol breaks $law, and not with it', async ({ protocol, rule, law, fragment }) => {
-  const { exhibit, shared } = await decodeLink(exhibits, fragment);
-  const guided: GuidedRun = { exhibit: exhibit!, trace: shared!.trace, until: Infinity, breaks: law };
-  const branch = result(playGuidedRun(guided));
-  const { now, seq: last } = endOf(branch);
-  const { stops, tasks, end } = await guideWithoutRule({ ...guided, until: now }, 'en');
-  const words = exhibit!.words.en;
-  expect(exhibit!.protocol.name).toBe(protocol);
-  expect(stops[0]!.say).toContain(words.rules[rule]!.title);
-  expect(arrivalsIn(branch, stops).map(({ index }) => index)).toEqual(stops.map((_, index) => index));
-  expect(arrivalsIn(branch, stops).at(-1)!.seq).toBe(last);
-  expect(tasks.map(({ solution }) => solution)).toEqual([`rule ${rule} on`]);
-  const ruled = result(playWithRule(exhibit!, guided.trace, rule, now));
-  expect(arrivalsIn(ruled, tasks[0]!.stops)).toHaveLength(tasks[0]!.stops.length);
-  expect(ruled.judgements.at(-1)!.broken.filter((verdict) => verdict.law === law)).toEqual([]);
-  expect(end.saw.at(-1)).toContain(words.laws[law]?.title ?? '');
-  expect(end.next.at(-1)!.opens).toBe('#rules');
-});
+sweep(VIOLATIONS)(
+  'without $rule $protocol breaks $law, and not with it',
+  async ({ protocol, rule, property, fragment }) => {
+    const { plugin, shared } = await decodeLink(plugins, fragment);
+    const guided: GuidedRun = { plugin: plugin!, trace: shared!.trace, until: Infinity, violates: property };
+    const branch = result(playGuidedRun(guided));
+    const { now, seq: last } = endOf(branch);
+    const { stops, tasks, end } = await guideWithoutRule({ ...guided, until: now }, 'en');
+    const strings = plugin!.strings.en;
+    expect(plugin!.protocol.name).toBe(protocol);
+    expect(stops[0]!.say).toContain(strings.rules[rule]!.title);
+    expect(arrivalsIn(branch, stops).map(({ index }) => index)).toEqual(stops.map((_, index) => index));
+    expect(arrivalsIn(branch, stops).at(-1)!.seq).toBe(last);
+    expect(tasks.map(({ solution }) => solution)).toEqual([`rule ${rule} on`]);
+    const ruled = result(playWithRule(plugin!, guided.trace, rule, now));
+    expect(arrivalsIn(ruled, tasks[0]!.stops)).toHaveLength(tasks[0]!.stops.length);
+    expect(ruled.checkStates.at(-1)!.violated.filter((verdict) => verdict.property === property)).toEqual([]);
+    expect(end.saw.at(-1)).toContain(strings.properties[property]?.title ?? '');
+    expect(end.next.at(-1)!.opens).toBe('#rules');
+  },
+);

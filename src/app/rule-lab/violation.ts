@@ -5,7 +5,7 @@ export interface KnownViolation {
   readonly protocol: string;
   readonly rule: RuleId;
   /** The law that breaks, or `linearizability`. */
-  readonly law: string;
+  readonly property: string;
   /** The link's fragment, as `lab shrink` and the page write it: it replays to the violation, which is its last moment. */
   readonly fragment: string;
   /** Moments up to the violation. */

@@ -5,7 +5,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'vote-once',
-    law: 'VoteOnce',
+    property: 'VoteOnce',
     events: 5,
     choices: 2,
     found: 'lesson',
@@ -17,7 +17,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'majority-quorum',
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     events: 4,
     choices: 0,
     found: 'fuzz',
@@ -29,7 +29,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'persist-vote',
-    law: 'MessageOnDisk',
+    property: 'MessageOnDisk',
     events: 6,
     choices: 0,
     found: 'fuzz',
@@ -41,7 +41,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'persist-term',
-    law: 'MessageOnDisk',
+    property: 'MessageOnDisk',
     events: 5,
     choices: 0,
     found: 'lesson',
@@ -53,7 +53,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'up-to-date',
-    law: 'LeaderCompleteness',
+    property: 'LeaderCompleteness',
     events: 47,
     choices: 6,
     found: 'lesson',
@@ -65,7 +65,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'up-to-date-term',
-    law: 'LeaderCompleteness',
+    property: 'LeaderCompleteness',
     events: 136,
     choices: 6,
     found: 'fuzz',
@@ -77,7 +77,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'up-to-date-length',
-    law: 'LeaderCompleteness',
+    property: 'LeaderCompleteness',
     events: 44,
     choices: 2,
     found: 'fuzz',
@@ -89,7 +89,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'count-each-vote-once',
-    law: 'ElectionSafety',
+    property: 'ElectionSafety',
     events: 19,
     choices: 3,
     found: 'lesson',
@@ -101,7 +101,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'count-own-term-votes',
-    law: 'ElectionSafety',
+    property: 'ElectionSafety',
     events: 11,
     choices: 7,
     found: 'search',
@@ -113,7 +113,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'keep-vote-on-step-down',
-    law: 'Monotone',
+    property: 'Monotone',
     events: 7,
     choices: 2,
     found: 'lesson',
@@ -125,7 +125,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'pre-vote',
-    law: 'NoNeedlessElection',
+    property: 'NoNeedlessElection',
     events: 46,
     choices: 2,
     found: 'lesson',
@@ -137,7 +137,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'candidates-answer-pre-votes',
-    law: 'LeaderInTime',
+    property: 'LeaderInTime',
     events: 123,
     choices: 4,
     found: 'lesson',
@@ -149,7 +149,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'pre-vote-heeds-leader',
-    law: 'NoNeedlessElection',
+    property: 'NoNeedlessElection',
     events: 64,
     choices: 3,
     found: 'lesson',
@@ -161,7 +161,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'pre-vote-checks-log',
-    law: 'LeaderInTime',
+    property: 'LeaderInTime',
     events: 192,
     choices: 1,
     found: 'lesson',
@@ -173,7 +173,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'pre-vote-for-last-leader',
-    law: 'LeaderInTime',
+    property: 'LeaderInTime',
     events: 114,
     choices: 5,
     found: 'lesson',
@@ -185,7 +185,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'transfer-skips-pre-vote',
-    law: 'TransferInTime',
+    property: 'TransferInTime',
     events: 93,
     choices: 2,
     found: 'lesson',
@@ -197,7 +197,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'check-quorum',
-    law: 'LeaderInReach',
+    property: 'LeaderInReach',
     events: 28,
     choices: 1,
     found: 'lesson',
@@ -209,7 +209,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'stickiness',
-    law: 'NoNeedlessElection',
+    property: 'NoNeedlessElection',
     events: 116,
     choices: 2,
     found: 'lesson',
@@ -221,7 +221,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'stickiness-across-terms',
-    law: 'Lease',
+    property: 'Lease',
     events: 136,
     choices: 13,
     found: 'lesson',
@@ -233,7 +233,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'timer-reset-only-on-grant',
-    law: 'LeaderInTime',
+    property: 'LeaderInTime',
     events: 190,
     choices: 1,
     found: 'fuzz',
@@ -245,7 +245,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'refused-append-counts',
-    law: 'TimeoutSinceLeader',
+    property: 'TimeoutSinceLeader',
     events: 25,
     choices: 2,
     found: 'lesson',
@@ -257,7 +257,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'prev-log-check',
-    law: 'StateMachineSafety',
+    property: 'StateMachineSafety',
     events: 11,
     choices: 0,
     found: 'lesson',
@@ -269,7 +269,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'truncate-conflicts',
-    law: 'MatchTruth',
+    property: 'MatchTruth',
     events: 17,
     choices: 1,
     found: 'lesson',
@@ -281,7 +281,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'keep-matching-suffix',
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     events: 31,
     choices: 6,
     found: 'lesson',
@@ -293,7 +293,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'match-what-was-sent',
-    law: 'MatchTruth',
+    property: 'MatchTruth',
     events: 23,
     choices: 3,
     found: 'lesson',
@@ -305,7 +305,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'ignore-stale-refusals',
-    law: 'Monotone',
+    property: 'Monotone',
     events: 42,
     choices: 3,
     found: 'fuzz',
@@ -317,7 +317,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'refuse-old-term',
-    law: 'Electable',
+    property: 'Electable',
     events: 21,
     choices: 5,
     found: 'lesson',
@@ -329,7 +329,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'clamp-commit',
-    law: 'StateMachineSafety',
+    property: 'StateMachineSafety',
     events: 21,
     choices: 3,
     found: 'lesson',
@@ -341,7 +341,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'current-term-commit',
-    law: 'Electable',
+    property: 'Electable',
     events: 1071,
     choices: 27,
     found: 'fuzz',
@@ -353,7 +353,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'fsync-before-ack',
-    law: 'MatchTruth',
+    property: 'MatchTruth',
     events: 10,
     choices: 0,
     found: 'lesson',
@@ -365,7 +365,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'noop-at-start',
-    law: 'OwnTermCommits',
+    property: 'OwnTermCommits',
     events: 15,
     choices: 0,
     found: 'lesson',
@@ -377,7 +377,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'config-after-own-commit',
-    law: 'Electable',
+    property: 'Electable',
     events: 37,
     choices: 6,
     found: 'lesson',
@@ -389,7 +389,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'one-config-at-a-time',
-    law: 'OneConfiguration',
+    property: 'OneConfiguration',
     events: 32,
     choices: 2,
     found: 'fuzz',
@@ -401,7 +401,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'joint-both-majorities',
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     events: 17,
     choices: 13,
     found: 'search',
@@ -413,7 +413,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'removed-leader-not-counted',
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     events: 13,
     choices: 9,
     found: 'search',
@@ -425,7 +425,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'timer-for-new-voters',
-    law: 'LeaderInTime',
+    property: 'LeaderInTime',
     events: 52,
     choices: 4,
     found: 'lesson',
@@ -437,7 +437,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'read-own-term',
-    law: 'ReadSafety',
+    property: 'ReadSafety',
     events: 28,
     choices: 4,
     found: 'fuzz',
@@ -449,7 +449,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'read-round',
-    law: 'ReadSafety',
+    property: 'ReadSafety',
     events: 25,
     choices: 4,
     found: 'lesson',
@@ -461,7 +461,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'read-own-context',
-    law: 'ReadSafety',
+    property: 'ReadSafety',
     events: 25,
     choices: 4,
     found: 'lesson',
@@ -473,7 +473,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'lease-ends-on-transfer',
-    law: 'Lease',
+    property: 'Lease',
     events: 62,
     choices: 7,
     found: 'fuzz',
@@ -485,7 +485,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'lease-checked-again',
-    law: 'Lease',
+    property: 'Lease',
     events: 39,
     choices: 3,
     found: 'lesson',
@@ -497,7 +497,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'session-table',
-    law: 'ExactlyOnce',
+    property: 'ExactlyOnce',
     events: 13,
     choices: 3,
     found: 'fuzz',
@@ -509,7 +509,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'snapshot-sessions',
-    law: 'ExactlyOnce',
+    property: 'ExactlyOnce',
     events: 26,
     choices: 5,
     found: 'fuzz',
@@ -521,7 +521,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'raft',
     rule: 'snapshot-config',
-    law: 'OneConfiguration',
+    property: 'OneConfiguration',
     events: 36,
     choices: 2,
     found: 'fuzz',
@@ -533,7 +533,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'quorums-intersect',
-    law: 'VotesSafe',
+    property: 'VotesSafe',
     events: 5,
     choices: 1,
     found: 'fuzz',
@@ -545,7 +545,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'record-promise',
-    law: 'MsgInv',
+    property: 'MsgInv',
     events: 2,
     choices: 0,
     found: 'fuzz',
@@ -557,7 +557,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'accept-not-below-promise',
-    law: 'PromiseMonotone',
+    property: 'PromiseMonotone',
     events: 10,
     choices: 2,
     found: 'fuzz',
@@ -569,7 +569,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'accept-raises-promise',
-    law: 'AccInv',
+    property: 'AccInv',
     events: 6,
     choices: 1,
     found: 'fuzz',
@@ -581,7 +581,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'acceptor-durable',
-    law: 'MsgInv',
+    property: 'MsgInv',
     events: 2,
     choices: 0,
     found: 'fuzz',
@@ -593,7 +593,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'separate-ballot-variables',
-    law: 'AccInv',
+    property: 'AccInv',
     events: 11,
     choices: 2,
     found: 'lesson',
@@ -605,7 +605,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'fresh-ballot-after-restart',
-    law: 'OneValuePerBallot',
+    property: 'OneValuePerBallot',
     events: 16,
     choices: 6,
     found: 'lesson',
@@ -617,7 +617,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'count-own-ballot',
-    law: 'ShowsSafe',
+    property: 'ShowsSafe',
     events: 17,
     choices: 1,
     found: 'fuzz',
@@ -629,7 +629,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'adopt-reported-value',
-    law: 'ShowsSafe',
+    property: 'ShowsSafe',
     events: 10,
     choices: 2,
     found: 'fuzz',
@@ -641,7 +641,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'highest-reported-value',
-    law: 'ShowsSafe',
+    property: 'ShowsSafe',
     events: 35,
     choices: 3,
     found: 'lesson',
@@ -653,7 +653,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'one-value-per-ballot',
-    law: 'OneValuePerBallot',
+    property: 'OneValuePerBallot',
     events: 10,
     choices: 2,
     found: 'lesson',
@@ -665,7 +665,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'count-one-ballot',
-    law: 'Learned',
+    property: 'Learned',
     events: 11,
     choices: 2,
     found: 'fuzz',
@@ -677,7 +677,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'read-finishes-round',
-    law: 'ReadSafety',
+    property: 'ReadSafety',
     events: 14,
     choices: 2,
     found: 'fuzz',
@@ -689,7 +689,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'paxos',
     rule: 'back-off',
-    law: 'DecidedInTime',
+    property: 'DecidedInTime',
     events: 521,
     choices: 2,
     found: 'lesson',
@@ -701,7 +701,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'promise-covers-all-slots',
-    law: 'MessageOnDisk',
+    property: 'MessageOnDisk',
     events: 4,
     choices: 0,
     found: 'lesson',
@@ -713,7 +713,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'accept-not-below-promise',
-    law: 'PromiseMonotone',
+    property: 'PromiseMonotone',
     events: 34,
     choices: 2,
     found: 'fuzz',
@@ -725,7 +725,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'accept-raises-promise',
-    law: 'VoteIsPromise',
+    property: 'VoteIsPromise',
     events: 19,
     choices: 3,
     found: 'fuzz',
@@ -737,7 +737,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'persist-promise',
-    law: 'MessageOnDisk',
+    property: 'MessageOnDisk',
     events: 4,
     choices: 0,
     found: 'lesson',
@@ -749,7 +749,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'persist-accept',
-    law: 'MessageOnDisk',
+    property: 'MessageOnDisk',
     events: 11,
     choices: 0,
     found: 'lesson',
@@ -761,7 +761,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'report-votes',
-    law: 'PrepareComplete',
+    property: 'PrepareComplete',
     events: 13,
     choices: 4,
     found: 'fuzz',
@@ -773,7 +773,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'report-truncation',
-    law: 'PrepareComplete',
+    property: 'PrepareComplete',
     events: 38,
     choices: 6,
     found: 'fuzz',
@@ -785,7 +785,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'majority-quorum',
-    law: 'PromisedByQuorum',
+    property: 'PromisedByQuorum',
     events: 5,
     choices: 1,
     found: 'fuzz',
@@ -797,7 +797,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'count-own-promises',
-    law: 'PromisedByQuorum',
+    property: 'PromisedByQuorum',
     events: 16,
     choices: 1,
     found: 'fuzz',
@@ -809,7 +809,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'adopt-reported',
-    law: 'PrepareComplete',
+    property: 'PrepareComplete',
     events: 13,
     choices: 4,
     found: 'fuzz',
@@ -821,7 +821,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'adopt-highest',
-    law: 'PrepareComplete',
+    property: 'PrepareComplete',
     events: 76,
     choices: 4,
     found: 'fuzz',
@@ -833,7 +833,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'prepare-all-slots',
-    law: 'PrepareComplete',
+    property: 'PrepareComplete',
     events: 7,
     choices: 0,
     found: 'lesson',
@@ -845,7 +845,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'fill-holes',
-    law: 'HolesFilled',
+    property: 'HolesFilled',
     events: 2,
     choices: 0,
     found: 'lesson',
@@ -857,7 +857,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'count-own-ballot',
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     events: 64,
     choices: 3,
     found: 'fuzz',
@@ -869,7 +869,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'fresh-ballot-after-restart',
-    law: 'BallotOwner',
+    property: 'BallotOwner',
     events: 10,
     choices: 2,
     found: 'fuzz',
@@ -881,7 +881,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'window-enforced',
-    law: 'ConfigWindow',
+    property: 'ConfigWindow',
     events: 28,
     choices: 5,
     found: 'lesson',
@@ -893,7 +893,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'resend-proposals',
-    law: 'DecidedInTime',
+    property: 'DecidedInTime',
     events: 413,
     choices: 4,
     found: 'fuzz',
@@ -905,7 +905,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'back-off',
-    law: 'DecidedInTime',
+    property: 'DecidedInTime',
     events: 1752,
     choices: 3,
     found: 'lesson',
@@ -917,7 +917,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'commit-own-ballot-only',
-    law: 'LogAgreement',
+    property: 'LogAgreement',
     events: 20,
     choices: 2,
     found: 'lesson',
@@ -929,7 +929,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'apply-in-order',
-    law: 'NoGapApply',
+    property: 'NoGapApply',
     events: 17,
     choices: 5,
     found: 'lesson',
@@ -941,7 +941,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'deduplicate',
-    law: 'ExactlyOnce',
+    property: 'ExactlyOnce',
     events: 12,
     choices: 2,
     found: 'fuzz',
@@ -953,7 +953,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'snapshot-sessions',
-    law: 'ExactlyOnce',
+    property: 'ExactlyOnce',
     events: 295,
     choices: 14,
     found: 'fuzz',
@@ -965,7 +965,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'reconfigure-at-window',
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     events: 20,
     choices: 2,
     found: 'fuzz',
@@ -977,7 +977,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'read-own-ballot',
-    law: 'ReadSafety',
+    property: 'ReadSafety',
     events: 28,
     choices: 3,
     found: 'fuzz',
@@ -989,7 +989,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'read-round',
-    law: 'ReadSafety',
+    property: 'ReadSafety',
     events: 24,
     choices: 5,
     found: 'lesson',
@@ -1001,7 +1001,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'multi-paxos',
     rule: 'lease-holds-promises',
-    law: 'Lease',
+    property: 'Lease',
     events: 20,
     choices: 4,
     found: 'lesson',
@@ -1013,7 +1013,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'vote-from-log',
-    law: 'BestVote',
+    property: 'BestVote',
     events: 37,
     choices: 3,
     found: 'fuzz',
@@ -1025,7 +1025,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'vote-compares-epoch',
-    law: 'BestVote',
+    property: 'BestVote',
     events: 6,
     choices: 0,
     found: 'lesson',
@@ -1037,7 +1037,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'finalize-wait',
-    law: 'BestElected',
+    property: 'BestElected',
     events: 4,
     choices: 0,
     found: 'fuzz',
@@ -1049,7 +1049,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'compare-leader-and-epoch-only',
-    law: 'JoinInTime',
+    property: 'JoinInTime',
     events: 285,
     choices: 11,
     found: 'lesson',
@@ -1061,7 +1061,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'majority-quorum',
-    law: 'Leadership2',
+    property: 'Leadership2',
     events: 4,
     choices: 0,
     found: 'fuzz',
@@ -1073,7 +1073,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'persist-accepted-epoch',
-    law: 'MessageOnDisk',
+    property: 'MessageOnDisk',
     events: 8,
     choices: 0,
     found: 'fuzz',
@@ -1085,7 +1085,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'refuse-old-epoch',
-    law: 'Epochs',
+    property: 'Epochs',
     events: 20,
     choices: 0,
     found: 'fuzz',
@@ -1097,7 +1097,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'ack-epoch-once',
-    law: 'Leadership2',
+    property: 'Leadership2',
     events: 56,
     choices: 9,
     found: 'fuzz',
@@ -1109,7 +1109,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'quorum-of-ack-epoch',
-    law: 'Leadership2',
+    property: 'Leadership2',
     events: 32,
     choices: 2,
     found: 'fuzz',
@@ -1121,7 +1121,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'leader-abdicates',
-    law: 'LeaderNewest',
+    property: 'LeaderNewest',
     events: 27,
     choices: 2,
     found: 'lesson',
@@ -1133,7 +1133,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'observers-not-counted',
-    law: 'Leadership2',
+    property: 'Leadership2',
     events: 80,
     choices: 1,
     found: 'lesson',
@@ -1145,7 +1145,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'diff-by-membership',
-    law: 'ProcessConsistency',
+    property: 'ProcessConsistency',
     events: 106,
     choices: 10,
     found: 'lesson',
@@ -1157,7 +1157,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'truncate',
-    law: 'ProcessConsistency',
+    property: 'ProcessConsistency',
     events: 16,
     choices: 0,
     found: 'lesson',
@@ -1169,7 +1169,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'ack-newleader-after-txns',
-    law: 'SyncOrder',
+    property: 'SyncOrder',
     events: 16,
     choices: 0,
     found: 'lesson',
@@ -1181,7 +1181,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'current-epoch-after-txns',
-    law: 'SyncOrder',
+    property: 'SyncOrder',
     events: 16,
     choices: 0,
     found: 'lesson',
@@ -1193,7 +1193,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'persist-snapshot',
-    law: 'SyncOrder',
+    property: 'SyncOrder',
     events: 16,
     choices: 0,
     found: 'lesson',
@@ -1205,7 +1205,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'snapshot-only-committed',
-    law: 'SameState',
+    property: 'SameState',
     events: 18,
     choices: 0,
     found: 'lesson',
@@ -1217,7 +1217,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'fsync-before-ack',
-    law: 'MessageOnDisk',
+    property: 'MessageOnDisk',
     events: 24,
     choices: 1,
     found: 'lesson',
@@ -1229,7 +1229,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'propose-to-forwarding-set',
-    law: 'ProposalConsistency',
+    property: 'ProposalConsistency',
     events: 63,
     choices: 8,
     found: 'lesson',
@@ -1241,7 +1241,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'acks-end-with-connection',
-    law: 'CommittedLogDurability',
+    property: 'CommittedLogDurability',
     events: 101,
     choices: 6,
     found: 'fuzz',
@@ -1253,7 +1253,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'commit-in-order',
-    law: 'TotalOrder',
+    property: 'TotalOrder',
     events: 9,
     choices: 2,
     found: 'lesson',
@@ -1265,7 +1265,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'counter-rollover',
-    law: 'Epochs',
+    property: 'Epochs',
     events: 24,
     choices: 4,
     found: 'lesson',
@@ -1277,7 +1277,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'leader-gives-up-without-quorum',
-    law: 'LeaderInReach',
+    property: 'LeaderInReach',
     events: 40,
     choices: 1,
     found: 'lesson',
@@ -1289,7 +1289,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'idempotent-txns',
-    law: 'SameState',
+    property: 'SameState',
     events: 84,
     choices: 7,
     found: 'lesson',
@@ -1301,7 +1301,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'session-table',
-    law: 'ExactlyOnce',
+    property: 'ExactlyOnce',
     events: 12,
     choices: 2,
     found: 'fuzz',
@@ -1313,7 +1313,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zab',
     rule: 'sync-through-leader',
-    law: 'SyncBarrier',
+    property: 'SyncBarrier',
     events: 59,
     choices: 3,
     found: 'lesson',
@@ -1325,7 +1325,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'unanimous',
-    law: 'AC2',
+    property: 'AC2',
     events: 18,
     choices: 1,
     found: 'lesson',
@@ -1337,7 +1337,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'count-each-vote-once',
-    law: 'AC2',
+    property: 'AC2',
     events: 21,
     choices: 3,
     found: 'lesson',
@@ -1349,7 +1349,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'decision-irreversible',
-    law: 'AC1',
+    property: 'AC1',
     events: 12,
     choices: 1,
     found: 'fuzz',
@@ -1361,7 +1361,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'no-unilateral-abort-after-yes',
-    law: 'AC1',
+    property: 'AC1',
     events: 11,
     choices: 2,
     found: 'fuzz',
@@ -1373,7 +1373,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'force-prepared-record',
-    law: 'WAL',
+    property: 'WAL',
     events: 8,
     choices: 1,
     found: 'lesson',
@@ -1385,7 +1385,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'force-commit-record',
-    law: 'WAL',
+    property: 'WAL',
     events: 9,
     choices: 1,
     found: 'lesson',
@@ -1397,7 +1397,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'force-collecting-record',
-    law: 'ForgetSafe',
+    property: 'ForgetSafe',
     events: 14,
     choices: 3,
     found: 'lesson',
@@ -1409,7 +1409,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'ack-after-durable',
-    law: 'WAL',
+    property: 'WAL',
     events: 10,
     choices: 1,
     found: 'lesson',
@@ -1421,7 +1421,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'remember-until-all-acks',
-    law: 'ForgetSafe',
+    property: 'ForgetSafe',
     events: 9,
     choices: 1,
     found: 'fuzz',
@@ -1433,7 +1433,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'presume-rightly',
-    law: 'ForgetSafe',
+    property: 'ForgetSafe',
     events: 9,
     choices: 1,
     found: 'lesson',
@@ -1445,7 +1445,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'recovery-retakes-locks',
-    law: 'InDoubtLocks',
+    property: 'InDoubtLocks',
     events: 9,
     choices: 3,
     found: 'fuzz',
@@ -1457,7 +1457,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'locks-until-decision',
-    law: 'InDoubtLocks',
+    property: 'InDoubtLocks',
     events: 8,
     choices: 1,
     found: 'lesson',
@@ -1469,7 +1469,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'recovery-skips-live',
-    law: 'AC1',
+    property: 'AC1',
     events: 19,
     choices: 2,
     found: 'lesson',
@@ -1481,7 +1481,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'late-prepare-refused',
-    law: 'AC1',
+    property: 'AC1',
     events: 14,
     choices: 5,
     found: 'lesson',
@@ -1493,7 +1493,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'abort-answer-binds',
-    law: 'NoUnilateral',
+    property: 'NoUnilateral',
     events: 14,
     choices: 3,
     found: 'fuzz',
@@ -1505,7 +1505,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'fresh-tid',
-    law: 'BegunOnce',
+    property: 'BegunOnce',
     events: 11,
     choices: 3,
     found: 'fuzz',
@@ -1517,7 +1517,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'resend-decision',
-    law: 'EndInTime',
+    property: 'EndInTime',
     events: 14,
     choices: 5,
     found: 'fuzz',
@@ -1529,7 +1529,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'inquire',
-    law: 'AC5',
+    property: 'AC5',
     events: 13,
     choices: 3,
     found: 'fuzz',
@@ -1541,7 +1541,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'backup-checks-committed',
-    law: 'DecidedOnce',
+    property: 'DecidedOnce',
     events: 14,
     choices: 2,
     found: 'lesson',
@@ -1553,7 +1553,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'acceptor-majority',
-    law: 'WAL',
+    property: 'WAL',
     events: 20,
     choices: 1,
     found: 'fuzz',
@@ -1565,7 +1565,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'acceptor-promise',
-    law: 'DecidedOnce',
+    property: 'DecidedOnce',
     events: 25,
     choices: 3,
     found: 'lesson',
@@ -1577,7 +1577,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'ask-one-coordinator',
-    law: 'BegunOnce',
+    property: 'BegunOnce',
     events: 8,
     choices: 2,
     found: 'fuzz',
@@ -1589,7 +1589,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'answer-after-durable',
-    law: 'AnsweredOnce',
+    property: 'AnsweredOnce',
     events: 21,
     choices: 7,
     found: 'lesson',
@@ -1601,7 +1601,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'two-phase',
     rule: 'guesses-stay-local',
-    law: 'AC1',
+    property: 'AC1',
     events: 27,
     choices: 4,
     found: 'lesson',
@@ -1613,7 +1613,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'terminate-by-protocol',
-    law: 'AC1',
+    property: 'AC1',
     events: 14,
     choices: 2,
     found: 'lesson',
@@ -1625,7 +1625,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'unanimous',
-    law: 'AC1',
+    property: 'AC1',
     events: 13,
     choices: 1,
     found: 'lesson',
@@ -1637,7 +1637,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'wait-for-acks',
-    law: 'NB1',
+    property: 'NB1',
     events: 7,
     choices: 1,
     found: 'lesson',
@@ -1649,7 +1649,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'ack-timeout',
-    law: 'NB',
+    property: 'NB',
     events: 88,
     choices: 2,
     found: 'lesson',
@@ -1661,7 +1661,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'tr4-precommits-first',
-    law: 'NB1',
+    property: 'NB1',
     events: 16,
     choices: 3,
     found: 'lesson',
@@ -1673,7 +1673,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'obey-newest-coordinator',
-    law: 'Rank',
+    property: 'Rank',
     events: 15,
     choices: 2,
     found: 'fuzz',
@@ -1685,7 +1685,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'decide-once',
-    law: 'AC1',
+    property: 'AC1',
     events: 12,
     choices: 2,
     found: 'fuzz',
@@ -1697,7 +1697,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'recovery-never-decides-alone',
-    law: 'AC1',
+    property: 'AC1',
     events: 11,
     choices: 3,
     found: 'fuzz',
@@ -1709,7 +1709,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'recovered-stay-out',
-    law: 'AC1',
+    property: 'AC1',
     events: 34,
     choices: 7,
     found: 'lesson',
@@ -1721,7 +1721,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'last-to-fail-decides',
-    law: 'NB1',
+    property: 'NB1',
     events: 9,
     choices: 3,
     found: 'fuzz',
@@ -1733,7 +1733,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'yes-durable',
-    law: 'WAL',
+    property: 'WAL',
     events: 6,
     choices: 1,
     found: 'lesson',
@@ -1745,7 +1745,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'precommit-durable',
-    law: 'WAL',
+    property: 'WAL',
     events: 8,
     choices: 1,
     found: 'lesson',
@@ -1757,7 +1757,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'retake-locks',
-    law: 'InDoubtLocks',
+    property: 'InDoubtLocks',
     events: 8,
     choices: 3,
     found: 'fuzz',
@@ -1769,7 +1769,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'quorum-needed',
-    law: 'Quorum',
+    property: 'Quorum',
     events: 8,
     choices: 1,
     found: 'fuzz',
@@ -1781,7 +1781,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'last-attempt-decides',
-    law: 'AC1',
+    property: 'AC1',
     events: 38,
     choices: 5,
     found: 'lesson',
@@ -1793,7 +1793,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'three-phase',
     rule: 'elected-durable',
-    law: 'WAL',
+    property: 'WAL',
     events: 11,
     choices: 2,
     found: 'fuzz',
@@ -1805,7 +1805,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'write-quorum',
-    law: 'WriteQuorum',
+    property: 'WriteQuorum',
     events: 4,
     choices: 1,
     found: 'lesson',
@@ -1817,7 +1817,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'read-quorum',
-    law: 'Fresh',
+    property: 'Fresh',
     events: 12,
     choices: 8,
     found: 'search',
@@ -1829,7 +1829,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'persist-before-ack',
-    law: 'WriteQuorum',
+    property: 'WriteQuorum',
     events: 4,
     choices: 1,
     found: 'fuzz',
@@ -1841,7 +1841,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'hints-do-not-count',
-    law: 'WriteQuorum',
+    property: 'WriteQuorum',
     events: 7,
     choices: 2,
     found: 'lesson',
@@ -1853,7 +1853,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'hinted-handoff',
-    law: 'HintsHome',
+    property: 'HintsHome',
     events: 13,
     choices: 3,
     found: 'fuzz',
@@ -1865,7 +1865,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'hint-until-delivered',
-    law: 'Durable',
+    property: 'Durable',
     events: 17,
     choices: 4,
     found: 'lesson',
@@ -1877,7 +1877,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'read-repair',
-    law: 'ReadRepaired',
+    property: 'ReadRepaired',
     events: 16,
     choices: 6,
     found: 'lesson',
@@ -1889,7 +1889,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'anti-entropy',
-    law: 'TreesEqual',
+    property: 'TreesEqual',
     events: 24,
     choices: 5,
     found: 'lesson',
@@ -1901,7 +1901,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'hash-versions',
-    law: 'TreesEqual',
+    property: 'TreesEqual',
     events: 41,
     choices: 6,
     found: 'fuzz',
@@ -1913,7 +1913,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'dots',
-    law: 'ExactSiblings',
+    property: 'ExactSiblings',
     events: 7,
     choices: 2,
     found: 'lesson',
@@ -1925,7 +1925,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'client-context',
-    law: 'ExactSiblings',
+    property: 'ExactSiblings',
     events: 7,
     choices: 2,
     found: 'lesson',
@@ -1937,7 +1937,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'fresh-names',
-    law: 'ExactSiblings',
+    property: 'ExactSiblings',
     events: 26,
     choices: 5,
     found: 'lesson',
@@ -1949,7 +1949,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'tombstones',
-    law: 'ExactSiblings',
+    property: 'ExactSiblings',
     events: 10,
     choices: 5,
     found: 'fuzz',
@@ -1961,7 +1961,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'greatest-timestamp',
-    law: 'GreatestStamp',
+    property: 'GreatestStamp',
     events: 9,
     choices: 2,
     found: 'lesson',
@@ -1973,7 +1973,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'stream-before-serve',
-    law: 'QuorumMoved',
+    property: 'QuorumMoved',
     events: 13,
     choices: 2,
     found: 'fuzz',
@@ -1985,7 +1985,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'write-to-joining',
-    law: 'QuorumMoved',
+    property: 'QuorumMoved',
     events: 27,
     choices: 4,
     found: 'fuzz',
@@ -1997,7 +1997,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'keep-until-handed-over',
-    law: 'Durable',
+    property: 'Durable',
     events: 14,
     choices: 4,
     found: 'lesson',
@@ -2009,7 +2009,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'ring',
     rule: 'newer-ring',
-    law: 'RingForward',
+    property: 'RingForward',
     events: 9,
     choices: 1,
     found: 'fuzz',
@@ -2021,7 +2021,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'configs-in-order',
-    law: 'ConfigsInOrder',
+    property: 'ConfigsInOrder',
     events: 12,
     choices: 3,
     found: 'lesson',
@@ -2033,7 +2033,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'balance-minimal',
-    law: 'FewestMoves',
+    property: 'FewestMoves',
     events: 5,
     choices: 2,
     found: 'lesson',
@@ -2045,7 +2045,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'newer-map-only',
-    law: 'MapForward',
+    property: 'MapForward',
     events: 18,
     choices: 7,
     found: 'fuzz',
@@ -2057,7 +2057,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'check-owner-at-apply',
-    law: 'OwnerExecutes',
+    property: 'OwnerExecutes',
     events: 51,
     choices: 6,
     found: 'lesson',
@@ -2069,7 +2069,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'install-before-serve',
-    law: 'ServedByOne',
+    property: 'ServedByOne',
     events: 7,
     choices: 3,
     found: 'lesson',
@@ -2081,7 +2081,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'sessions-move-with-shard',
-    law: 'MovedWhole',
+    property: 'MovedWhole',
     events: 22,
     choices: 18,
     found: 'search',
@@ -2093,7 +2093,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'delete-after-ack',
-    law: 'ShardKept',
+    property: 'ShardKept',
     events: 16,
     choices: 12,
     found: 'search',
@@ -2105,7 +2105,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'moves-wait-for-prepared',
-    law: 'Atomic',
+    property: 'Atomic',
     events: 20,
     choices: 16,
     found: 'search',
@@ -2117,7 +2117,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'session-table',
-    law: 'ExactlyOnce',
+    property: 'ExactlyOnce',
     events: 11,
     choices: 2,
     found: 'fuzz',
@@ -2129,7 +2129,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'prepare-logged-before-vote',
-    law: 'VoteIsLogged',
+    property: 'VoteIsLogged',
     events: 39,
     choices: 1,
     found: 'fuzz',
@@ -2141,7 +2141,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'decision-logged-before-told',
-    law: 'ToldIsDecided',
+    property: 'ToldIsDecided',
     events: 37,
     choices: 3,
     found: 'fuzz',
@@ -2153,7 +2153,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'locks-until-decision',
-    law: 'PreparedLocked',
+    property: 'PreparedLocked',
     events: 7,
     choices: 1,
     found: 'fuzz',
@@ -2165,7 +2165,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'end-after-acks',
-    law: 'Atomic',
+    property: 'Atomic',
     events: 15,
     choices: 11,
     found: 'search',
@@ -2177,7 +2177,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'presume-through-log',
-    law: 'ToldIsDecided',
+    property: 'ToldIsDecided',
     events: 151,
     choices: 7,
     found: 'lesson',
@@ -2189,7 +2189,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'late-prepare-refused',
-    law: 'Atomic',
+    property: 'Atomic',
     events: 17,
     choices: 13,
     found: 'search',
@@ -2201,7 +2201,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'sharded',
     rule: 'latest-answer-kept',
-    law: 'ExactlyOnce',
+    property: 'ExactlyOnce',
     events: 27,
     choices: 5,
     found: 'lesson',
@@ -2213,7 +2213,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'watch-predecessor',
-    law: 'OneWake',
+    property: 'OneWake',
     events: 34,
     choices: 5,
     found: 'lesson',
@@ -2225,7 +2225,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'null-means-again',
-    law: 'Watched',
+    property: 'Watched',
     events: 101,
     choices: 4,
     found: 'lesson',
@@ -2237,7 +2237,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'guid',
-    law: 'OneEntry',
+    property: 'OneEntry',
     events: 18,
     choices: 3,
     found: 'fuzz',
@@ -2249,7 +2249,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'own-session-only',
-    law: 'BeliefInside',
+    property: 'BeliefInside',
     events: 193,
     choices: 3,
     found: 'lesson',
@@ -2261,7 +2261,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'delete-own-node',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 70,
     choices: 5,
     found: 'lesson',
@@ -2273,7 +2273,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'stop-when-disconnected',
-    law: 'BeliefInside',
+    property: 'BeliefInside',
     events: 46,
     choices: 2,
     found: 'fuzz',
@@ -2285,7 +2285,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'watches-again',
-    law: 'Watched',
+    property: 'Watched',
     events: 91,
     choices: 6,
     found: 'fuzz',
@@ -2297,7 +2297,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'sequence-from-parent',
-    law: 'SequenceOnce',
+    property: 'SequenceOnce',
     events: 27,
     choices: 2,
     found: 'fuzz',
@@ -2309,7 +2309,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'expire-by-log',
-    law: 'SameTree',
+    property: 'SameTree',
     events: 59,
     choices: 1,
     found: 'lesson',
@@ -2321,7 +2321,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'full-term-for-new-leader',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 95,
     choices: 2,
     found: 'lesson',
@@ -2333,7 +2333,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'touches-travel',
-    law: 'BeliefInside',
+    property: 'BeliefInside',
     events: 80,
     choices: 1,
     found: 'fuzz',
@@ -2345,7 +2345,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'newer-server-only',
-    law: 'NoOlderView',
+    property: 'NoOlderView',
     events: 122,
     choices: 6,
     found: 'lesson',
@@ -2357,7 +2357,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'event-before-news',
-    law: 'EventBeforeData',
+    property: 'EventBeforeData',
     events: 156,
     choices: 3,
     found: 'plan',
@@ -2369,7 +2369,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'session-password',
-    law: 'OwnSession',
+    property: 'OwnSession',
     events: 112,
     choices: 1,
     found: 'plan',
@@ -2381,7 +2381,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'acknowledge-election',
-    law: 'LeaderKnows',
+    property: 'LeaderKnows',
     events: 16,
     choices: 4,
     found: 'plan',
@@ -2393,7 +2393,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'fence-writes',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 69,
     choices: 6,
     found: 'lesson',
@@ -2405,7 +2405,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'fence-reads',
-    law: 'NoStaleWrite',
+    property: 'NoStaleWrite',
     events: 1108,
     choices: 11,
     found: 'fuzz',
@@ -2417,7 +2417,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'persist-highest',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 107,
     choices: 7,
     found: 'fuzz',
@@ -2429,7 +2429,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'owner-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 87,
     choices: 5,
     found: 'fuzz',
@@ -2441,7 +2441,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'zookeeper-lock',
     rule: 'version-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 87,
     choices: 5,
     found: 'fuzz',
@@ -2453,7 +2453,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'revoke-by-log',
-    law: 'RevisionRises',
+    property: 'RevisionRises',
     events: 10,
     choices: 6,
     found: 'search',
@@ -2465,7 +2465,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'revoke-only-as-leader',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 131,
     choices: 3,
     found: 'lesson',
@@ -2477,7 +2477,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'extend-on-promotion',
-    law: 'KeptAliveLives',
+    property: 'KeptAliveLives',
     events: 91,
     choices: 0,
     found: 'fuzz',
@@ -2489,7 +2489,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'expired-is-expired',
-    law: 'KeptAliveLives',
+    property: 'KeptAliveLives',
     events: 60,
     choices: 1,
     found: 'fuzz',
@@ -2501,7 +2501,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'create-once',
-    law: 'HandedOn',
+    property: 'HandedOn',
     events: 56,
     choices: 4,
     found: 'lesson',
@@ -2513,7 +2513,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'oldest-owns',
-    law: 'OneHolder',
+    property: 'OneHolder',
     events: 13,
     choices: 9,
     found: 'search',
@@ -2525,7 +2525,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'wait-for-next-older',
-    law: 'OneWake',
+    property: 'OneWake',
     events: 63,
     choices: 4,
     found: 'lesson',
@@ -2537,7 +2537,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'watch-from-revision',
-    law: 'Watched',
+    property: 'Watched',
     events: 34,
     choices: 3,
     found: 'fuzz',
@@ -2549,7 +2549,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'check-key-after-wait',
-    law: 'TakenWithKey',
+    property: 'TakenWithKey',
     events: 26,
     choices: 5,
     found: 'lesson',
@@ -2561,7 +2561,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'guard-writes',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 35,
     choices: 4,
     found: 'fuzz',
@@ -2573,7 +2573,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'fence-writes',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 39,
     choices: 4,
     found: 'lesson',
@@ -2585,7 +2585,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'fence-reads',
-    law: 'NoStaleWrite',
+    property: 'NoStaleWrite',
     events: 135,
     choices: 8,
     found: 'fuzz',
@@ -2597,7 +2597,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'persist-highest',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 34,
     choices: 6,
     found: 'fuzz',
@@ -2609,7 +2609,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'owner-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 103,
     choices: 6,
     found: 'fuzz',
@@ -2621,7 +2621,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'etcd-lock',
     rule: 'version-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 103,
     choices: 6,
     found: 'fuzz',
@@ -2633,7 +2633,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'acquire-if-free',
-    law: 'OneHolder',
+    property: 'OneHolder',
     events: 17,
     choices: 13,
     found: 'search',
@@ -2645,7 +2645,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'lock-delay',
-    law: 'DelayHeld',
+    property: 'DelayHeld',
     events: 65,
     choices: 3,
     found: 'lesson',
@@ -2657,7 +2657,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'delay-at-the-leader',
-    law: 'SameKeys',
+    property: 'SameKeys',
     events: 74,
     choices: 5,
     found: 'lesson',
@@ -2669,7 +2669,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'invalidate-releases',
-    law: 'HolderExists',
+    property: 'HolderExists',
     events: 12,
     choices: 8,
     found: 'search',
@@ -2681,7 +2681,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'watch-own-lock',
-    law: 'HolderTold',
+    property: 'HolderTold',
     events: 26,
     choices: 2,
     found: 'lesson',
@@ -2693,7 +2693,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'fence-writes',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 43,
     choices: 8,
     found: 'lesson',
@@ -2705,7 +2705,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'fence-reads',
-    law: 'NoStaleWrite',
+    property: 'NoStaleWrite',
     events: 42,
     choices: 8,
     found: 'fuzz',
@@ -2717,7 +2717,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'persist-highest',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 49,
     choices: 10,
     found: 'plan',
@@ -2729,7 +2729,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'owner-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 59,
     choices: 8,
     found: 'fuzz',
@@ -2741,7 +2741,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'consul-lock',
     rule: 'version-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 59,
     choices: 8,
     found: 'fuzz',
@@ -2753,7 +2753,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'keepalive-waits',
-    law: 'PromptInvalidation',
+    property: 'PromptInvalidation',
     events: 23,
     choices: 2,
     found: 'lesson',
@@ -2765,7 +2765,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'lease-forward-only',
-    law: 'LeaseInside',
+    property: 'LeaseInside',
     events: 47,
     choices: 4,
     found: 'lesson',
@@ -2777,7 +2777,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'client-lease-shorter',
-    law: 'LeaseInside',
+    property: 'LeaseInside',
     events: 14,
     choices: 1,
     found: 'lesson',
@@ -2789,7 +2789,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'jeopardy',
-    law: 'BeliefInside',
+    property: 'BeliefInside',
     events: 39,
     choices: 2,
     found: 'lesson',
@@ -2801,7 +2801,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'master-lease',
-    law: 'OneMaster',
+    property: 'OneMaster',
     events: 49,
     choices: 1,
     found: 'fuzz',
@@ -2813,7 +2813,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'lease-holds-promises',
-    law: 'OneMaster',
+    property: 'OneMaster',
     events: 48,
     choices: 2,
     found: 'plan',
@@ -2825,7 +2825,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'epoch',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 73,
     choices: 7,
     found: 'lesson',
@@ -2837,7 +2837,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'conservative-fail-over',
-    law: 'SessionOutlivesMaster',
+    property: 'SessionOutlivesMaster',
     events: 19,
     choices: 2,
     found: 'fuzz',
@@ -2849,7 +2849,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'invalidate-before-write',
-    law: 'CacheTrue',
+    property: 'CacheTrue',
     events: 24,
     choices: 2,
     found: 'lesson',
@@ -2861,7 +2861,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'lock-delay',
-    law: 'DelayHeld',
+    property: 'DelayHeld',
     events: 52,
     choices: 3,
     found: 'lesson',
@@ -2873,7 +2873,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'fence-writes',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 38,
     choices: 4,
     found: 'lesson',
@@ -2885,7 +2885,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'fence-reads',
-    law: 'NoStaleWrite',
+    property: 'NoStaleWrite',
     events: 46,
     choices: 3,
     found: 'fuzz',
@@ -2897,7 +2897,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'persist-highest',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 88,
     choices: 8,
     found: 'fuzz',
@@ -2909,7 +2909,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'owner-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 38,
     choices: 3,
     found: 'fuzz',
@@ -2921,7 +2921,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'chubby',
     rule: 'version-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 38,
     choices: 3,
     found: 'fuzz',
@@ -2933,7 +2933,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redis-lock',
     rule: 'set-if-absent',
-    law: 'OneHolder',
+    property: 'OneHolder',
     events: 8,
     choices: 2,
     found: 'lesson',
@@ -2945,7 +2945,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redis-lock',
     rule: 'expiry-with-set',
-    law: 'HandedOn',
+    property: 'HandedOn',
     events: 19,
     choices: 3,
     found: 'lesson',
@@ -2957,7 +2957,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redis-lock',
     rule: 'random-value',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 17,
     choices: 13,
     found: 'search',
@@ -2969,7 +2969,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redis-lock',
     rule: 'compare-and-delete',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 17,
     choices: 13,
     found: 'search',
@@ -2981,7 +2981,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redis-lock',
     rule: 'work-within-validity',
-    law: 'BeliefInside',
+    property: 'BeliefInside',
     events: 13,
     choices: 2,
     found: 'lesson',
@@ -2993,7 +2993,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redis-lock',
     rule: 'owner-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 21,
     choices: 17,
     found: 'search',
@@ -3005,7 +3005,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redis-lock',
     rule: 'version-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 21,
     choices: 17,
     found: 'search',
@@ -3017,7 +3017,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'majority',
-    law: 'MajorityAlive',
+    property: 'MajorityAlive',
     events: 7,
     choices: 1,
     found: 'fuzz',
@@ -3029,7 +3029,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'second-clock-look',
-    law: 'LeaseInside',
+    property: 'LeaseInside',
     events: 6,
     choices: 1,
     found: 'fuzz',
@@ -3041,7 +3041,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'unlock-everywhere',
-    law: 'NoKeyLeft',
+    property: 'NoKeyLeft',
     events: 18,
     choices: 3,
     found: 'lesson',
@@ -3053,7 +3053,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'random-retry',
-    law: 'HandedOn',
+    property: 'HandedOn',
     events: 125,
     choices: 5,
     found: 'lesson',
@@ -3065,7 +3065,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'fsync-or-wait',
-    law: 'MajorityAlive',
+    property: 'MajorityAlive',
     events: 10,
     choices: 3,
     found: 'fuzz',
@@ -3077,7 +3077,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'monotonic-expiry',
-    law: 'MajorityAlive',
+    property: 'MajorityAlive',
     events: 9,
     choices: 2,
     found: 'fuzz',
@@ -3089,7 +3089,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'extend-on-majority',
-    law: 'LeaseInside',
+    property: 'LeaseInside',
     events: 14,
     choices: 1,
     found: 'fuzz',
@@ -3101,7 +3101,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'owner-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 21,
     choices: 17,
     found: 'search',
@@ -3113,7 +3113,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'redlock',
     rule: 'version-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 21,
     choices: 17,
     found: 'search',
@@ -3125,7 +3125,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'conditional-take',
-    law: 'OneHolder',
+    property: 'OneHolder',
     events: 12,
     choices: 2,
     found: 'lesson',
@@ -3137,7 +3137,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'token-rises',
-    law: 'TokensRise',
+    property: 'TokensRise',
     events: 16,
     choices: 12,
     found: 'search',
@@ -3149,7 +3149,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'renew-own-term',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 14,
     choices: 3,
     found: 'lesson',
@@ -3161,7 +3161,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'relative-lease',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 13,
     choices: 3,
     found: 'lesson',
@@ -3173,7 +3173,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'release-own',
-    law: 'EndsRightly',
+    property: 'EndsRightly',
     events: 17,
     choices: 13,
     found: 'search',
@@ -3185,7 +3185,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'same-transaction',
-    law: 'NoStaleWrite',
+    property: 'NoStaleWrite',
     events: 19,
     choices: 15,
     found: 'search',
@@ -3197,7 +3197,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'fence-writes',
-    law: 'NoStaleWrite',
+    property: 'NoStaleWrite',
     events: 19,
     choices: 15,
     found: 'search',
@@ -3209,7 +3209,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'fence-reads',
-    law: 'NoStaleWrite',
+    property: 'NoStaleWrite',
     events: 19,
     choices: 15,
     found: 'search',
@@ -3221,7 +3221,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'persist-highest',
-    law: 'NoStaleWrite',
+    property: 'NoStaleWrite',
     events: 21,
     choices: 17,
     found: 'search',
@@ -3233,7 +3233,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'owner-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 23,
     choices: 19,
     found: 'search',
@@ -3245,7 +3245,7 @@ export const VIOLATIONS: readonly KnownViolation[] = [
   {
     protocol: 'row-lock',
     rule: 'version-check',
-    law: 'NoLostUpdate',
+    property: 'NoLostUpdate',
     events: 23,
     choices: 19,
     found: 'search',

@@ -1,16 +1,16 @@
 /** A run before anything has happened: it stands at the beginning, and its nodes live in place. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
-import { firstBranch, lawBrokenBy } from './branch.ts';
+import { firstBranch, propertyViolatedBy } from './branch.ts';
 import type { RunState } from '#app/state.ts';
 
-export function beginning(exhibit: Exhibit, scenario: Scenario, lesson: string | null): RunState {
-  const branch = firstBranch(exhibit, scenario);
+export function beginning(plugin: ProtocolPlugin, scenario: Scenario, scenarioId: string | null): RunState {
+  const branch = firstBranch(plugin, scenario);
   return {
-    exhibit: branch.exhibit,
-    lesson,
+    plugin: branch.plugin,
+    scenarioId,
     about: '',
-    law: lawBrokenBy(exhibit, lesson),
+    property: propertyViolatedBy(plugin, scenarioId),
     branches: [branch],
     branch,
     branchId: branch.id,
@@ -18,7 +18,7 @@ export function beginning(exhibit: Exhibit, scenario: Scenario, lesson: string |
     cursor: 0,
     time: 0,
     rest: 'paused',
-    judgements: 0,
+    checkRevision: 0,
     selection: null,
     undoable: 0,
     redoable: 0,

@@ -3,7 +3,7 @@
  * their ends and are written by the run alone (`whole-run.ts` completes what is known of clients); everybody else reads
  * them up to `length` of the state.
  */
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { NO_HISTORY, recordMoment, type History } from '#checks/history.ts';
 import { NO_WRITES, written, type Writes } from '#checks/lost-writes.ts';
 import { monitorMoment, initialMonitor, type Monitored } from '#checks/monitor.ts';
@@ -11,7 +11,7 @@ import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { initialMoment } from '#kernel/kernel.ts';
 import { clockScheduler, type Next } from '#kernel/schedule.ts';
-import { exhibitFor, type Exhibit, type Guarantee } from '#model/plugin.ts';
+import { pluginFor, type ProtocolPlugin, type Guarantee } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
@@ -24,12 +24,12 @@ export interface Branch {
   readonly name: string;
   /** Where it left another branch: it shares the moments up to and including that seq. */
   readonly parent: { readonly branch: BranchId; readonly seq: number } | null;
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
   /** Choices made by hand, in order. */
   readonly script: Scripted[];
   readonly moments: Moment[];
-  readonly judgements: Judged[];
+  readonly checkStates: CheckState[];
   readonly histories: History[];
   /** What clients saw, judged; null: it cannot be. */
   readonly monitors: (Monitored | null)[];
@@ -40,19 +40,19 @@ export interface Branch {
   readonly costs: Costs[];
 }
 
-export function firstBranch(general: Exhibit, scenario: Scenario): Branch {
-  const exhibit = exhibitFor(general, scenario);
+export function firstBranch(general: ProtocolPlugin, scenario: Scenario): Branch {
+  const plugin = pluginFor(general, scenario);
   return {
     id: 1,
     name: '',
     parent: null,
-    exhibit,
+    plugin,
     scenario,
     script: [],
-    moments: [initialMoment(initialWorld(exhibit.protocol, scenario))],
-    judgements: [initialJudgement(exhibit, scenario)],
+    moments: [initialMoment(initialWorld(plugin.protocol, scenario))],
+    checkStates: [initialCheckState(plugin, scenario)],
     histories: [NO_HISTORY],
-    monitors: [initialMonitor(exhibit.spec, scenario)],
+    monitors: [initialMonitor(plugin.spec, scenario)],
     promises: [null],
     writes: [NO_WRITES],
     costs: [NO_COSTS],
@@ -71,7 +71,7 @@ export function cutAfter(branch: Branch, seq: number): Branch {
     ...branch,
     script: branch.script.filter(([at]) => at < seq),
     moments: branch.moments.slice(0, end),
-    judgements: branch.judgements.slice(0, end),
+    checkStates: branch.checkStates.slice(0, end),
     histories: branch.histories.slice(0, end),
     monitors: branch.monitors.slice(0, end),
     promises: branch.promises.slice(0, end),
@@ -85,50 +85,52 @@ export function cutAfter(branch: Branch, seq: number): Branch {
  * weaker than linearizability is judged apart (see `promise.ts`).
  */
 export function extend(branch: Branch, moment: Moment): boolean {
-  const { moments, judgements, histories, monitors, promises, writes, costs, exhibit, scenario } = branch;
+  const { moments, checkStates, histories, monitors, promises, writes, costs, plugin, scenario } = branch;
   const last = moments.length - 1;
   const was = moments[last]!.world;
-  const judgement = judgeMoment(exhibit, judgements[last]!, moment, was);
-  const monitor = monitorMoment(exhibit.spec, monitors[last]!, moment);
+  const checkState = checkMoment(plugin, checkStates[last]!, moment, was);
+  const monitor = monitorMoment(plugin.spec, monitors[last]!, moment);
   const wrong =
     monitor === monitors[last] || monitor?.wrong == null || guaranteeOf(branch) !== 'linearizable'
       ? null
       : monitor.wrong.seq;
   const promise = promises[last] ?? wrong;
-  const violated = judgement.broken.length > judgements[last]!.broken.length || promise !== promises[last];
+  const violated = checkState.violated.length > checkStates[last]!.violated.length || promise !== promises[last];
   moments.push(moment);
-  judgements.push(judgement);
+  checkStates.push(checkState);
   histories.push(recordMoment(histories[last]!, moment));
   monitors.push(monitor);
   promises.push(promise);
-  writes.push(written(exhibit.spec, scenario.servers, writes[last]!, moment, was));
+  writes.push(written(plugin.spec, scenario.servers, writes[last]!, moment, was));
   costs.push(addCosts(costs[last]!, moment));
   return violated;
 }
 
 /** What this run promises its clients, and null where nothing can be judged. */
-export function guaranteeOf({ exhibit, scenario }: Pick<Branch, 'exhibit' | 'scenario'>): Guarantee | null {
-  return exhibit.guarantee(scenario);
+export function guaranteeOf({ plugin, scenario }: Pick<Branch, 'plugin' | 'scenario'>): Guarantee | null {
+  return plugin.guarantee(scenario);
 }
 
 /** True if something is broken at a moment: a law, or what was promised to clients. */
 export function violatedAt(branch: Branch, seq: number): boolean {
-  return branch.judgements[seq]!.broken.length > 0 || branch.promises[seq] !== null;
+  return branch.checkStates[seq]!.violated.length > 0 || branch.promises[seq] !== null;
 }
 
 /** True if something breaks at a moment that held before; `law`: this one, whatever else breaks. */
-export function breaksAt(branch: Branch, seq: number, law: string | null): boolean {
-  if (law === null) return firstViolation(branch, seq - 1, seq) !== null;
-  const { judgements } = branch;
-  return judgements[seq]!.broken.slice(judgements[seq - 1]!.broken.length).some((verdict) => verdict.law === law);
+export function violatesAt(branch: Branch, seq: number, property: string | null): boolean {
+  if (property === null) return firstViolation(branch, seq - 1, seq) !== null;
+  const { checkStates } = branch;
+  return checkStates[seq]!.violated.slice(checkStates[seq - 1]!.violated.length).some(
+    (verdict) => verdict.property === property,
+  );
 }
 
 /** The first moment after one and up to another in which something broke that held before; null: none. */
 export function firstViolation(branch: Branch, after: number, upTo: number): number | null {
-  const { judgements, promises } = branch;
-  const law = judgements[upTo]!.broken[judgements[after]!.broken.length]?.seq ?? Infinity;
+  const { checkStates, promises } = branch;
+  const property = checkStates[upTo]!.violated[checkStates[after]!.violated.length]?.seq ?? Infinity;
   const promise = promises[after] === null ? (promises[upTo] ?? Infinity) : Infinity;
-  const first = Math.min(law, promise);
+  const first = Math.min(property, promise);
   return first === Infinity ? null : first;
 }
 
@@ -158,8 +160,8 @@ export function nextBranchId(branches: readonly Branch[]): BranchId {
 }
 
 /** Whether its servers are programs outside the lab: the kernel alone cannot take it further. */
-export function isAttached({ exhibit }: Pick<Branch, 'exhibit'>): boolean {
-  return exhibit.protocol.attached !== undefined;
+export function isAttached({ plugin }: Pick<Branch, 'plugin'>): boolean {
+  return plugin.protocol.attached !== undefined;
 }
 
 /** What happens by itself after the newest moment. */
@@ -168,8 +170,8 @@ export function upcoming(branch: Branch): Next | null {
 }
 
 /** Where a step leads; perhaps beyond an end of the branch. */
-export function stepFrom({ moments, exhibit }: Branch, cursor: number, direction: 1 | -1): number {
-  return exhibit.stepFrom?.(moments, cursor, direction) ?? cursor + direction;
+export function stepFrom({ moments, plugin }: Branch, cursor: number, direction: 1 | -1): number {
+  return plugin.stepFrom?.(moments, cursor, direction) ?? cursor + direction;
 }
 
 /** What a moment is while time stands still. `hasEnded`: playing on has learnt that it is the end, whatever is broken. */
@@ -180,6 +182,6 @@ export function restingStatus(branch: Branch, cursor: number, hasEnded = false):
   return isEnd && !isAttached(branch) ? 'stuck' : isViolated ? 'violated' : 'paused';
 }
 
-export function lawBrokenBy({ lessons }: Exhibit, lesson: string | null): string | null {
-  return lessons.find(({ id }) => id === lesson)?.breaks ?? null;
+export function propertyViolatedBy({ scenarios }: ProtocolPlugin, scenarioId: string | null): string | null {
+  return scenarios.find(({ id }) => id === scenarioId)?.violates ?? null;
 }

@@ -20,8 +20,8 @@ test('lines of a plan that do nothing say why', () => {
     '95ms resume n3',
     '99ms request c1 put x 1',
   ];
-  const { scenario, flaws } = assemble(raft, { servers: 3, clients: 1, seed: 1, plan });
-  expect(flaws).toEqual([]);
+  const { scenario, loadErrors } = assemble(raft, { servers: 3, clients: 1, seed: 1, plan });
+  expect(loadErrors).toEqual([]);
   const branch = firstBranch(raft, scenario);
   for (;;) {
     const { world } = branch.moments.at(-1)!;

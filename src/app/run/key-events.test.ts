@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest';
 import { CATEGORY } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { lessonBranch } from '#testing/scenario-branch.ts';
+import { scenarioBranch } from '#testing/scenario-branch.ts';
 import { sweep } from '#testing/sweep.ts';
 import type { Branch } from './branch.ts';
-import { landmarks } from './key-events.ts';
+import { keyEvents } from './key-events.ts';
 
-function landmarksOf(branch: Branch): readonly number[] {
+function keyEventsOf(branch: Branch): readonly number[] {
   const all: number[] = [];
-  for (let seq = landmarks.after(branch, 0); seq !== null; seq = landmarks.after(branch, seq)) all.push(seq);
+  for (let seq = keyEvents.after(branch, 0); seq !== null; seq = keyEvents.after(branch, seq)) all.push(seq);
   return all;
 }
 
 /** What one reads at each stop: what was done to the run, or what the acting node says of itself last. */
-function stops(exhibit: Exhibit, lesson: string, events: number): readonly string[] {
-  const branch = lessonBranch(exhibit, lesson, events);
-  return landmarksOf(branch).map((seq) => {
+function stops(plugin: ProtocolPlugin, scenarioId: string, events: number): readonly string[] {
+  const branch = scenarioBranch(plugin, scenarioId, events);
+  return keyEventsOf(branch).map((seq) => {
     const { choice, node, effects, world } = branch.moments[seq]!;
     if (choice !== null && CATEGORY[choice.type] !== 'step') return `${world.now} ${print(choice)}`;
     const note = effects.findLast((effect) => effect.type === 'note');
-    return `${world.now} ${note === undefined ? `${node} has an answer` : exhibit.words.en.notes[note.note]!(note.with, node!).title}`;
+    return `${world.now} ${note === undefined ? `${node} has an answer` : plugin.strings.en.notes[note.note]!(note.with, node!).title}`;
   });
 }
 
@@ -87,15 +87,15 @@ test('a duel that never ends is news only once', () => {
   expect(stops(paxos, 'duel', 350).length).toBeLessThan(12);
 });
 
-sweep(exhibits)(
+sweep(plugins)(
   '$name: the way back has the same stops, and none is a message that nobody received',
   async ({ load }) => {
-    const exhibit = await load();
-    for (const { id } of exhibit.lessons.slice(0, 4)) {
-      const branch = lessonBranch(exhibit, id, 150);
-      const there = landmarksOf(branch);
+    const plugin = await load();
+    for (const { id } of plugin.scenarios.slice(0, 4)) {
+      const branch = scenarioBranch(plugin, id, 150);
+      const there = keyEventsOf(branch);
       const back: number[] = [];
-      for (let seq = landmarks.before(branch, branch.moments.length); seq !== null; seq = landmarks.before(branch, seq))
+      for (let seq = keyEvents.before(branch, branch.moments.length); seq !== null; seq = keyEvents.before(branch, seq))
         back.unshift(seq);
       expect(back).toEqual(there);
       expect(there.length).toBeGreaterThan(0);

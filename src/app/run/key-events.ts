@@ -16,61 +16,61 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 const STRETCH = 2_048;
 
 /** What has been judged of a branch: one piece, from a place at which everything was news. */
-interface Judged {
+interface Scan {
   readonly from: number;
   /** The first moment that is not judged yet. */
   next: number;
-  readonly landmarks: number[];
+  readonly keyEvents: number[];
   readonly news: Set<string>;
 }
 
 const LEADS = 'leads';
 
-const judgements = new WeakMap<Branch, Judged>();
+const scans = new WeakMap<Branch, Scan>();
 
-export const landmarks: Stops = { after, before };
+export const keyEvents: Stops = { after, before };
 
 function after(branch: Branch, seq: number): number | null {
-  const judged = judgedAround(branch, seq);
-  while ((judged.landmarks.at(-1) ?? 0) <= seq && judged.next < branch.moments.length) judgeNext(branch, judged);
-  return judged.landmarks.find((landmark) => landmark > seq) ?? null;
+  const scan = scanAround(branch, seq);
+  while ((scan.keyEvents.at(-1) ?? 0) <= seq && scan.next < branch.moments.length) scanNext(branch, scan);
+  return scan.keyEvents.find((keyEvent) => keyEvent > seq) ?? null;
 }
 
 function before(branch: Branch, seq: number): number | null {
   for (let end = seq; end > 0;) {
-    const judged = judgedAround(branch, end - 1);
-    while (judged.next < end) judgeNext(branch, judged);
-    const last = judged.landmarks.findLast((landmark) => landmark < end);
+    const scan = scanAround(branch, end - 1);
+    while (scan.next < end) scanNext(branch, scan);
+    const last = scan.keyEvents.findLast((keyEvent) => keyEvent < end);
     if (last !== undefined) return last;
-    end = judged.from;
+    end = scan.from;
   }
   return null;
 }
 
 /** Reaches back to where everything was news, at or before that moment. */
-function judgedAround(branch: Branch, seq: number): Judged {
-  const recent = judgements.get(branch);
+function scanAround(branch: Branch, seq: number): Scan {
+  const recent = scans.get(branch);
   if (recent !== undefined && recent.from <= seq && seq <= recent.next) return recent;
   let from = seq;
   while (from > 0 && !isNewStretch(branch, from)) from--;
-  const judged = { from, next: Math.max(1, from), landmarks: [], news: new Set<string>() };
-  judgements.set(branch, judged);
-  return judged;
+  const scan = { from, next: Math.max(1, from), keyEvents: [], news: new Set<string>() };
+  scans.set(branch, scan);
+  return scan;
 }
 
 function isNewStretch(branch: Branch, seq: number): boolean {
   return seq % STRETCH === 0 || isAct(branch, seq);
 }
 
-function judgeNext(branch: Branch, judged: Judged): void {
-  const seq = judged.next++;
-  if (isNewStretch(branch, seq)) judged.news.clear();
-  const news = newsOf(branch, seq).filter((what) => !judged.news.has(what));
-  for (const what of news) judged.news.add(what);
+function scanNext(branch: Branch, scan: Scan): void {
+  const seq = scan.next++;
+  if (isNewStretch(branch, seq)) scan.news.clear();
+  const news = newsOf(branch, seq).filter((what) => !scan.news.has(what));
+  for (const what of news) scan.news.add(what);
   const decided = decides(branch, seq);
-  const breaks = firstViolation(branch, seq - 1, seq) !== null;
-  if (news.length > 0 || decided || breaks || isAct(branch, seq)) judged.landmarks.push(seq);
-  if (decided && judged.news.has(LEADS)) judged.news.clear();
+  const violates = firstViolation(branch, seq - 1, seq) !== null;
+  if (news.length > 0 || decided || violates || isAct(branch, seq)) scan.keyEvents.push(seq);
+  if (decided && scan.news.has(LEADS)) scan.news.clear();
 }
 
 /** Done by hand or by the plan. */
@@ -89,18 +89,18 @@ function decides({ costs }: Branch, seq: number): boolean {
   return costs[seq]!.decided > costs[seq - 1]!.decided;
 }
 
-function newsOf({ moments, scenario, exhibit }: Branch, seq: number): readonly string[] {
+function newsOf({ moments, scenario, plugin }: Branch, seq: number): readonly string[] {
   const { choice, node, effects, world } = moments[seq]!;
   const was = moments[seq - 1]!.world;
   if (node === null || isFirstStart(was, choice)) return [];
-  const view = viewOf(exhibit, FIXED_LANGUAGE);
+  const view = viewOf(plugin, FIXED_LANGUAGE);
   const news: string[] = [];
   if (scenario.servers.includes(node)) {
     const [before, after] = [was.nodes[node]!, world.nodes[node]!].map((record) => roleOf(view, record, node));
     if (before !== after) news.push(before === `${node} leading` ? `${node} led` : after!);
   }
   for (const effect of effects) {
-    if (effect.type === 'note' && exhibit.notes[effect.note]?.notable === true) news.push(effect.note);
+    if (effect.type === 'note' && plugin.notes[effect.note]?.notable === true) news.push(effect.note);
     if (effect.type === 'fact' && effect.fact.type === 'leads') news.push(LEADS, `${node} leads`);
     if (effect.type === 'reply') news.push(`${node} ${effect.outcome}`);
     if (effect.type !== 'send') continue;

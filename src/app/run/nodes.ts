@@ -30,7 +30,7 @@ export class Nodes {
 
   /** What a node does in the step that has begun. If its host fails, another one is asked the same. */
   async answer(branch: Branch, { call, world }: BegunStep) {
-    const { exhibit, moments } = branch;
+    const { plugin, moments } = branch;
     const before = moments.at(-1)!.world;
     try {
       if (this.embodied?.branch !== branch || this.embodied.length !== moments.length) await this.host.resume(before);
@@ -39,7 +39,7 @@ export class Nodes {
         : this.host.executeNow(call!, world);
     } catch (error) {
       if (this.host.kind === 'in-place' || !(error instanceof HostError)) throw error;
-      this.moveTo(new InPlaceHost(exhibit.protocol));
+      this.moveTo(new InPlaceHost(plugin.protocol));
       await this.host.resume(before);
       this.lost(error.kind);
       return this.host.execute(call!, world);

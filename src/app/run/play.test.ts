@@ -1,7 +1,7 @@
 /** Wherever a run stands, however it came there, Play plays it on, or says that nothing can happen any more. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { startGuide } from '#app/guide/start.ts';
@@ -46,25 +46,25 @@ const WAYS: readonly (readonly Act[])[] = [
   ['on', 'on', 'back'],
 ];
 
-const CASES: readonly (readonly [scenario: string, exhibit: Exhibit, led: boolean])[] = [
+const CASES: readonly (readonly [scenario: string, plugin: ProtocolPlugin, led: boolean])[] = [
   ['figure-8-broken', raft, false],
   ['amnesia', paxos, false], // It breaks its law with its last event.
   ['figure-8-broken', raft, true],
   ['bug-of-2015', raft, true], // No guide was written for it.
 ];
 
-test.each(CASES)('%s, guided: $2', { tags: 'slow', timeout: 120_000 }, async (id, exhibit, led) => {
-  const { scenario } = exhibit.lessons.find((lesson) => lesson.id === id)!;
+test.each(CASES)('%s, guided: $2', { tags: 'slow', timeout: 120_000 }, async (id, plugin, led) => {
+  const { scenario } = plugin.scenarios.find((preset) => preset.id === id)!;
   const dead: string[] = [];
   for (const way of WAYS) {
     const lab = new Lab(
       async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }),
-      exhibit,
+      plugin,
       scenario,
       {},
     );
     const state = () => lab.store.getState();
-    await lab.open(exhibit, scenario, id);
+    await lab.open(plugin, scenario, id);
     lab.setSpeed(10);
     if (led) (await startGuide(lab))!.setReduced(true);
     else lab.play();

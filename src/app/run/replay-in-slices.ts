@@ -1,12 +1,12 @@
 /** Replays a shared run in slices, so that a long one shows its progress and never blocks the screen. */
 import { yieldToEventLoop } from '#hosts/event-loop.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { extend, firstBranch, type Branch } from './branch.ts';
 import { checkGuarantee, needsCheck } from '#app/verdicts/guarantee.ts';
 import { replaying } from '#app/share/replaying.ts';
 import type { Shared } from '#app/share/shared.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 
 /** Longest stretch of work before the screen gets its turn, real ms. */
 const SLICE = 30;
@@ -16,21 +16,21 @@ const SLICE = 30;
  * at or before virtual time `until`, if that comes before the run's length.
  */
 export async function replayInSlices(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   shared: Shared,
   progress: (share: number) => void,
   until: Millis = Infinity,
-): Promise<{ readonly branch: Branch; readonly flaw: Flaw | null }> {
+): Promise<{ readonly branch: Branch; readonly loadError: LoadError | null }> {
   const { scenario, length } = shared.trace;
-  const branch = firstBranch(exhibit, scenario);
-  const run = replaying(exhibit, shared);
+  const branch = firstBranch(plugin, scenario);
+  const run = replaying(plugin, shared);
   let deadline = performance.now() + SLICE;
   for (let next = run.next(); ; next = run.next()) {
     if (next.done === true) {
-      return { branch: { ...branch, script: [...next.value.trace.script] }, flaw: next.value.flaw };
+      return { branch: { ...branch, script: [...next.value.trace.script] }, loadError: next.value.loadError };
     }
     if (next.value.world.now > until) {
-      return { branch: { ...branch, script: [...shared.trace.script] }, flaw: null };
+      return { branch: { ...branch, script: [...shared.trace.script] }, loadError: null };
     }
     if (next.value.choice !== null) extend(branch, next.value);
     if (needsCheck(branch)) await checkGuarantee(branch);

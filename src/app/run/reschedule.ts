@@ -24,14 +24,14 @@ export function rescheduled(branch: Branch, seq: number, to: Millis): Reschedule
   const before = branch.moments[seq - 1];
   if (moment?.choice == null || before === undefined) return null;
   const { scenario, script } = branch;
-  const byHand = script.find(([at]) => at === seq - 1);
+  const manual = script.find(([at]) => at === seq - 1);
   const line = moment.world.planned > before.world.planned ? before.world.planned : null;
-  if (byHand === undefined && line === null) return null;
+  if (manual === undefined && line === null) return null;
   const from = Math.min(seq - 1, latestAt(branch, to));
-  const choice = byHand?.[2] ?? scenario.plan[line!]![1];
+  const choice = manual?.[2] ?? scenario.plan[line!]![1];
   const kept = script.filter(([at]) => at < from);
   const later = script
-    .filter((other) => other[0] >= from && other !== byHand)
+    .filter((other) => other[0] >= from && other !== manual)
     .map(([, at, other]): Planned => [at, other]);
   const plan = scenario.plan.filter((_, index) => index !== line);
   return {

@@ -10,7 +10,7 @@ import { commit } from '#kernel/commit.ts';
 import { withLeaderName } from '#kernel/plan.ts';
 import type { Next } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, Protocol } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import { parse, print } from '#model/text.ts';
@@ -24,7 +24,7 @@ import {
   forked,
   nextBranchId,
   latestAt,
-  lawBrokenBy,
+  propertyViolatedBy,
   LOOK_AHEAD,
   restingStatus,
   stepFrom,
@@ -37,7 +37,7 @@ import { Nodes } from './nodes.ts';
 import type { Outcome } from '#app/screen/playback.ts';
 import { checkGuarantee, needsCheck } from '#app/verdicts/guarantee.ts';
 import type { Shared } from '#app/share/shared.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 import { refusalOf, type RunState, type Selection } from '#app/state.ts';
 import type { Waypoint } from './waypoint.ts';
 import { WholeRun } from '#app/verdicts/whole-run.ts';
@@ -51,7 +51,7 @@ const SLICE = 10;
  * The same where time runs faster than workers can answer: every answer is a task of its own, so nothing is held up, and
  * a screen that is drawn more often would take the time that the events need.
  */
-const RUSH = 100;
+const FAST_SLICE_MS = 100;
 
 export interface Advance {
   /** Whether the run is to stand still at a moment that has just come. */
@@ -68,7 +68,7 @@ export interface RunEvents {
   hostLost(why: HostErrorKind): void;
 }
 
-type Named = Pick<RunState, 'lesson' | 'about' | 'law'>;
+type Named = Pick<RunState, 'scenarioId' | 'about' | 'property'>;
 
 const WITHOUT_STOP: Advance = { stop: () => false, rushing: false };
 
@@ -83,14 +83,20 @@ export class Run {
   private readonly whole = new WholeRun();
 
   /** Stands at the beginning, in place; `open` and `openShared` bring nodes of their own. */
-  constructor(openHost: OpenHost, exhibit: Exhibit, scenario: Scenario, lesson: string | null, events: RunEvents) {
+  constructor(
+    openHost: OpenHost,
+    plugin: ProtocolPlugin,
+    scenario: Scenario,
+    scenarioId: string | null,
+    events: RunEvents,
+  ) {
     this.openHost = openHost;
     this.events = events;
-    this.nodes = new Nodes(exhibit.protocol, (why) => {
+    this.nodes = new Nodes(plugin.protocol, (why) => {
       this.store.setState({ host: { kind: 'in-place', reason: why, living: this.nodes.living() } });
       events.hostLost(why);
     });
-    this.store = createStore(() => beginning(exhibit, scenario, lesson));
+    this.store = createStore(() => beginning(plugin, scenario, scenarioId));
   }
 
   // Time
@@ -98,7 +104,7 @@ export class Run {
   /** Brings the run up to virtual time `until`, as far as a slice of real time reaches. In the past it only travels. */
   async advance(until: Millis, { stop, rushing }: Advance = WITHOUT_STOP): Promise<Outcome> {
     const { branch, cursor } = this.store.getState();
-    const deadline = performance.now() + (rushing && !this.nodes.answerAtOnce ? RUSH : SLICE);
+    const deadline = performance.now() + (rushing && !this.nodes.answerAtOnce ? FAST_SLICE_MS : SLICE);
     const travelled = latestAt(branch, until, cursor);
     for (let seq = cursor + 1; seq <= travelled; seq++)
       if (stop(branch, seq)) return this.show(seq, branch.moments[seq]!.world.now, 'stopped');
@@ -186,7 +192,7 @@ export class Run {
   async choose(wanted: Choice, when?: Millis): Promise<Refusal | null> {
     const { branch, cursor, time } = this.store.getState();
     const { world } = branch.moments[cursor]!;
-    const { protocol } = branch.exhibit;
+    const { protocol } = branch.plugin;
     // As it will be read from a link: what is finer than the text can say never happens.
     const choice = withLeaderName(protocol, world, parse(print(wanted)));
     const why = refusalOf(this.store.getState(), choice);
@@ -214,8 +220,8 @@ export class Run {
 
   /** The one place where a moment comes to be. */
   private async happen(branch: Branch, [at, choice]: Next): Promise<boolean> {
-    const { scenario, exhibit, moments } = branch;
-    const begun = begin(exhibit.protocol, scenario, moments.at(-1)!.world, choice, at);
+    const { scenario, plugin, moments } = branch;
+    const begun = begin(plugin.protocol, scenario, moments.at(-1)!.world, choice, at);
     const moment = commit(begun, begun.call === null ? null : await this.nodes.answer(branch, begun));
     const violated = extend(branch, moment);
     this.nodes.settle(branch);
@@ -258,7 +264,7 @@ export class Run {
     if (moved === null) return;
     const trace: Trace = { version: 1, scenario: moved.scenario, script: moved.script, length: LIMITS.moments };
     const { branch: fresh } = await this.built(
-      branch.exhibit,
+      branch.plugin,
       { trace, position: 0, checksum: null },
       branch.moments.at(-1)!.world.now,
     );
@@ -314,25 +320,29 @@ export class Run {
   // Other runs in its place
 
   /** Begins a scenario; `lesson`: whose it is, for the picker. */
-  open(exhibit: Exhibit, scenario: Scenario, lesson: string | null): Promise<void> {
+  open(plugin: ProtocolPlugin, scenario: Scenario, scenarioId: string | null): Promise<void> {
     const now = this.store.getState();
     const about = scenario === now.branch.scenario ? now.about : '';
-    return this.replace(firstBranch(exhibit, scenario), 0, { lesson, about, law: lawBrokenBy(exhibit, lesson) });
+    return this.replace(firstBranch(plugin, scenario), 0, {
+      scenarioId,
+      about,
+      property: propertyViolatedBy(plugin, scenarioId),
+    });
   }
 
   /** Replays a run and shows it where it was shared. Returns why it could not be replayed whole, if it could not. */
-  async openShared(exhibit: Exhibit, shared: Shared, lesson: string | null): Promise<Flaw | null> {
+  async openShared(plugin: ProtocolPlugin, shared: Shared, scenarioId: string | null): Promise<LoadError | null> {
     const { position, about = '' } = shared;
-    const { branch, flaw } = await this.built(exhibit, shared);
-    await this.replace(branch, Math.min(position, branch.moments.length - 1), { lesson, about, law: null });
-    return flaw;
+    const { branch, loadError } = await this.built(plugin, shared);
+    await this.replace(branch, Math.min(position, branch.moments.length - 1), { scenarioId, about, property: null });
+    return loadError;
   }
 
-  private async built(exhibit: Exhibit, shared: Shared, until?: Millis) {
+  private async built(plugin: ProtocolPlugin, shared: Shared, until?: Millis) {
     this.store.setState({ progress: 0 });
     try {
       const { replayInSlices } = await import('./replay-in-slices.ts');
-      return await replayInSlices(exhibit, shared, (progress) => this.store.setState({ progress }), until);
+      return await replayInSlices(plugin, shared, (progress) => this.store.setState({ progress }), until);
     } finally {
       this.store.setState({ progress: null });
     }
@@ -340,12 +350,12 @@ export class Run {
 
   /** Undo does not reach across. It gets nodes of its own before anything happens in it. */
   private async replace(branch: Branch, cursor: number, named: Named): Promise<void> {
-    const { exhibit, scenario } = branch;
+    const { plugin, scenario } = branch;
     const before = this.store.getState().branches[0]!.scenario;
     this.past = [];
     this.future = [];
     this.show(cursor, branch.moments[cursor]!.world.now, 'advanced', {
-      exhibit,
+      plugin,
       ...named,
       branches: [branch],
       branch,
@@ -353,7 +363,7 @@ export class Run {
       selection: null,
     });
     this.events.replaced(before);
-    const { host, fallback } = await this.openHost(exhibit.protocol, scenario.servers.length + scenario.clients.length);
+    const { host, fallback } = await this.openHost(plugin.protocol, scenario.servers.length + scenario.clients.length);
     if (this.disposed) return host.dispose();
     this.nodes.moveTo(host);
     this.store.setState({ host: { kind: host.kind, reason: fallback?.why ?? null, living: host.living() } });

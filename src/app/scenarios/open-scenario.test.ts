@@ -1,43 +1,43 @@
 /** Names under which scenarios were released still open: the scenario itself, or the one that took its place. */
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { namesOf } from '#testing/scenario-run.ts';
 import { savedIn } from '#testing/saved-runs/saved.ts';
 import { sweep } from '#testing/sweep.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Lab } from '#app/lab.ts';
-import { openLesson } from './open-scenario.ts';
+import { openScenario } from './open-scenario.ts';
 
 beforeEach(() => vi.stubGlobal('requestAnimationFrame', () => 0));
 afterEach(() => vi.unstubAllGlobals());
 
-const loaded = await Promise.all(exhibits.map(({ load }) => load()));
+const loaded = await Promise.all(plugins.map(({ load }) => load()));
 const released = savedIn('scenarios.txt').map(({ name }) => name);
 
-test.each(loaded)('each scenario name of $protocol.name is unique', (exhibit) => {
-  const names = namesOf(exhibit);
+test.each(loaded)('each scenario name of $protocol.name is unique', (plugin) => {
+  const names = namesOf(plugin);
   expect(new Set(names).size).toBe(names.length);
 });
 
-const cases = loaded.flatMap((exhibit) => {
-  const protocol = exhibit.protocol.name;
+const cases = loaded.flatMap((plugin) => {
+  const protocol = plugin.protocol.name;
   const old = released.flatMap((name) => (name.startsWith(`${protocol}/`) ? [name.slice(protocol.length + 1)] : []));
-  return [...new Set([...old, ...namesOf(exhibit)])].map((name) => [protocol, name, exhibit] as const);
+  return [...new Set([...old, ...namesOf(plugin)])].map((name) => [protocol, name, plugin] as const);
 });
 
-sweep(cases)('%s/%s opens its scenario', async (protocol, name, exhibit) => {
+sweep(cases)('%s/%s opens its scenario', async (protocol, name, plugin) => {
   const lab = new Lab(
     async (of) => ({ host: new InPlaceHost(of), fallback: null }),
-    exhibit,
-    exhibit.lessons[0]!.scenario,
+    plugin,
+    plugin.scenarios[0]!.scenario,
     {},
   );
   // Generating a guide plays the scenario, so that is done only under its current name.
-  lab.setPreferences({ guides: exhibit.lessons.some(({ id }) => id === name) });
-  await openLesson(lab, exhibits, protocol, name);
-  const { lesson, branch } = lab.store.getState();
+  lab.setPreferences({ guides: plugin.scenarios.some(({ id }) => id === name) });
+  await openScenario(lab, plugins, protocol, name);
+  const { scenarioId, branch } = lab.store.getState();
   lab.dispose();
-  const { id, also = [], scenario } = exhibit.lessons.find((one) => one.id === lesson)!;
+  const { id, also = [], scenario } = plugin.scenarios.find((one) => one.id === scenarioId)!;
   expect([id, ...also]).toContain(name);
   expect(branch.scenario).toBe(scenario);
 });

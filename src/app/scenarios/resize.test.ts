@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { replay } from '#kernel/replay.ts';
 import { parsePlan, printPlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { resized } from './resize.ts';
 
-const { scenario } = raft.lessons[0]!;
+const { scenario } = raft.scenarios[0]!;
 
 test('what names who is no more is left out, the rest stays', () => {
   const plan = parsePlan(
@@ -32,19 +32,19 @@ test('what names who is no more is left out, the rest stays', () => {
 });
 
 test('every lesson of every protocol runs on any number of servers', { tags: 'slow' }, async () => {
-  for (const { load } of exhibits) {
-    const exhibit = await load();
-    for (const lesson of exhibit.lessons) {
+  for (const { load } of plugins) {
+    const plugin = await load();
+    for (const preset of plugin.scenarios) {
       for (const servers of [1, 4, 9]) {
-        const other = resized(exhibit, lesson.scenario, servers);
+        const other = resized(plugin, preset.scenario, servers);
         expect(other.servers).toHaveLength(servers);
-        const { nodes } = replay(exhibit.protocol, { version: 1, scenario: other, script: [], length: 40 }).at(
+        const { nodes } = replay(plugin.protocol, { version: 1, scenario: other, script: [], length: 40 }).at(
           -1,
         )!.world;
         const failed = Object.entries(nodes)
           .filter(([, { error }]) => error !== null)
           .map(([id, { error }]) => `${id}: ${error}`);
-        expect(failed, `${lesson.scenario.protocol} ${lesson.id} on ${servers}`).toEqual([]);
+        expect(failed, `${preset.scenario.protocol} ${preset.id} on ${servers}`).toEqual([]);
       }
     }
   }

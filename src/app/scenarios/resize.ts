@@ -1,6 +1,6 @@
 /** The same scenario on another number of servers, with what of it still makes sense there. */
 import { replay } from '#kernel/replay.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { assemble, problemIn } from '#app/share/scenario.ts';
@@ -10,7 +10,7 @@ import { assemble, problemIn } from '#app/share/scenario.ts';
  * that remain (six acceptors in a grid, of which four are left), all are as they are by default.
  */
 export function resized(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   { servers: were, clients, seed, network, config, off, plan, disks }: Scenario,
   servers: number,
 ): Scenario {
@@ -18,11 +18,11 @@ export function resized(
   const names = (text: unknown): boolean =>
     typeof text === 'string' && text.split(/\W+/).some((word) => gone.includes(word));
   const settings = Object.fromEntries(Object.entries(config).filter(([, value]) => !names(value)));
-  const kept = assemble(exhibit, { servers, clients, seed, network, settings, off }).scenario;
-  const scenario = starts(exhibit, kept) ? kept : assemble(exhibit, { servers, clients, seed, network, off }).scenario;
+  const kept = assemble(plugin, { servers, clients, seed, network, settings, off }).scenario;
+  const scenario = starts(plugin, kept) ? kept : assemble(plugin, { servers, clients, seed, network, off }).scenario;
   return {
     ...scenario,
-    plan: plan.filter(([, choice]) => problemIn(() => planLineProblem(exhibit, scenario, choice)) === null),
+    plan: plan.filter(([, choice]) => problemIn(() => planLineProblem(plugin, scenario, choice)) === null),
     disks: Object.fromEntries(
       Object.entries(disks).filter(([id]) => scenario.servers.includes(id) || scenario.clients.includes(id)),
     ),
@@ -30,7 +30,7 @@ export function resized(
 }
 
 /** Whether every node comes up. */
-function starts({ protocol }: Exhibit, scenario: Scenario): boolean {
+function starts({ protocol }: ProtocolPlugin, scenario: Scenario): boolean {
   const length = scenario.servers.length + scenario.clients.length;
   const { nodes } = replay(protocol, { version: 1, scenario, script: [], length }).at(-1)!.world;
   return Object.values(nodes).every(({ error }) => error === null);

@@ -4,7 +4,7 @@
  */
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Moment, Packet, World } from '#model/world.ts';
 
@@ -21,15 +21,15 @@ const EVENT_LIMIT = 2_000;
 export class Thumbnail {
   /** Virtual ms; may be fractional. */
   time: Millis = 0;
-  private readonly exhibit: Exhibit;
-  private readonly lesson: Lesson;
+  private readonly plugin: ProtocolPlugin;
+  private readonly preset: ScenarioPreset;
   private moments!: Iterator<Moment>;
   private present!: World;
   private upcoming: Moment | null = null;
 
-  constructor(exhibit: Exhibit, lesson: Lesson) {
-    this.exhibit = exhibit;
-    this.lesson = lesson;
+  constructor(plugin: ProtocolPlugin, preset: ScenarioPreset) {
+    this.plugin = plugin;
+    this.preset = preset;
     this.begin();
   }
 
@@ -39,7 +39,7 @@ export class Thumbnail {
 
   /** Advances by this much real time, and starts again where the lesson ends. */
   pass(elapsed: number): void {
-    if (this.upcoming === null || this.time >= this.lesson.until) return this.begin();
+    if (this.upcoming === null || this.time >= this.preset.until) return this.begin();
     const quiet = inFlight(this.present).length === 0;
     const target = quiet
       ? Math.max(
@@ -67,7 +67,7 @@ export class Thumbnail {
   private reach(isSuch: (decided: boolean) => boolean): boolean {
     this.begin();
     let decided = false;
-    for (let i = 0; i < EVENT_LIMIT && this.upcoming !== null && this.upcoming.world.now < this.lesson.until; i++) {
+    for (let i = 0; i < EVENT_LIMIT && this.upcoming !== null && this.upcoming.world.now < this.preset.until; i++) {
       decided ||= this.upcoming.effects.some((effect) => effect.type === 'fact' && effect.fact.type === 'decides');
       this.next();
       if (isSuch(decided)) return true;
@@ -76,8 +76,8 @@ export class Thumbnail {
   }
 
   private begin(): void {
-    const { scenario } = this.lesson;
-    this.moments = play(this.exhibit.protocol, scenario, clockScheduler(scenario), Infinity);
+    const { scenario } = this.preset;
+    this.moments = play(this.plugin.protocol, scenario, clockScheduler(scenario), Infinity);
     this.next();
     this.next();
     this.time = this.present.now;

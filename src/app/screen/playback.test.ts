@@ -3,7 +3,7 @@ import { createActor, fromPromise } from 'xstate';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Host } from '#hosts/nodes/host.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import exhibit from '#protocols/raft/index.ts';
+import plugin from '#protocols/raft/index.ts';
 import { Lab } from '#app/lab.ts';
 import { playback, type Mode, type Outcome } from './playback.ts';
 
@@ -85,7 +85,7 @@ async function slowLab() {
   const ticks: FrameRequestCallback[] = [];
   vi.stubGlobal('requestAnimationFrame', (tick: FrameRequestCallback) => ticks.push(tick));
   const answers: ((failure?: Error) => void)[] = [];
-  const host = new InPlaceHost(exhibit.protocol);
+  const host = new InPlaceHost(plugin.protocol);
   const slow: Host = {
     kind: 'in-place',
     living: () => [],
@@ -97,9 +97,9 @@ async function slowLab() {
         answers.push((failure) => (failure === undefined ? resolve(host.execute(call, world)) : reject(failure))),
       ),
   };
-  const { scenario, id } = exhibit.lessons[0]!;
-  const lab = new Lab(async () => ({ host: slow, fallback: null }), exhibit, scenario, {});
-  await lab.open(exhibit, scenario, id);
+  const { scenario, id } = plugin.scenarios[0]!;
+  const lab = new Lab(async () => ({ host: slow, fallback: null }), plugin, scenario, {});
+  await lab.open(plugin, scenario, id);
   lab.setSpeed(Infinity);
   let now = 0;
   const tick = () => ticks.splice(0).forEach((call) => call((now += 20)));

@@ -1,7 +1,7 @@
 /** Two protocols side by side: two runs, two time lines, one clock. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import paxos from '#protocols/paxos/index.ts';
@@ -15,21 +15,21 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const replication = raft.lessons.find(({ id }) => id === 'replication')!.scenario;
+const replication = raft.scenarios.find(({ id }) => id === 'replication')!.scenario;
 /** Its clients ask without end. */
-const lasting = twoPhase.lessons.find(({ id }) => id === 'transactions')!.scenario;
+const lasting = twoPhase.scenarios.find(({ id }) => id === 'transactions')!.scenario;
 
 const openHost: OpenHost = async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null });
 
 /** Labs on one screen, and its frames, 20 ms apart. */
-async function sideBySide(...runs: readonly (readonly [Exhibit, Scenario?])[]) {
+async function sideBySide(...runs: readonly (readonly [ProtocolPlugin, Scenario?])[]) {
   const ticks: FrameRequestCallback[] = [];
   vi.stubGlobal('requestAnimationFrame', (tick: FrameRequestCallback) => ticks.push(tick));
   const labs: Lab[] = [];
-  for (const [exhibit, scenario = exhibit.lessons[0]!.scenario] of runs) {
-    const lab: Lab = new Lab(openHost, exhibit, scenario, {}, labs[0]?.screen);
+  for (const [plugin, scenario = plugin.scenarios[0]!.scenario] of runs) {
+    const lab: Lab = new Lab(openHost, plugin, scenario, {}, labs[0]?.screen);
     labs.push(lab);
-    await lab.open(exhibit, scenario, null);
+    await lab.open(plugin, scenario, null);
   }
   let now = 0;
   const frame = () => ticks.splice(0).forEach((tick) => tick((now += 20)));
@@ -61,8 +61,8 @@ test('both play to the same virtual time, with one clock and one pause', async (
   left.pause();
   await soon(() => expect(at(left).time).toBe(at(right).time));
   for (const lab of [left, right]) expect(at(lab)).toMatchObject({ status: 'paused', speed: 1 });
-  expect(at(left).exhibit.protocol.name).toBe('raft');
-  expect(at(right).exhibit.protocol.name).toBe('two-phase');
+  expect(at(left).plugin.protocol.name).toBe('raft');
+  expect(at(right).plugin.protocol.name).toBe('two-phase');
   expect([at(left).cursor, at(right).cursor].every((cursor) => cursor > 20)).toBe(true);
 });
 
@@ -102,12 +102,12 @@ test('what is taken by hand to another time takes the other with it; what is don
 });
 
 test('a law that breaks in one stops both; one that has nothing more to do does not hold up the other', async () => {
-  const broken = raft.lessons.find(({ breaks }) => breaks !== null)!.scenario;
-  const idle: Scenario = { ...twoPhase.lessons[0]!.scenario, plan: parsePlan('') };
+  const violated = raft.scenarios.find(({ violates }) => violates !== null)!.scenario;
+  const idle: Scenario = { ...twoPhase.scenarios[0]!.scenario, plan: parsePlan('') };
   const {
     labs: [left, right],
     playUntil,
-  } = await sideBySide([raft, broken], [twoPhase, idle]);
+  } = await sideBySide([raft, violated], [twoPhase, idle]);
   left.setSpeed(20);
   left.play();
   await playUntil(() => expect(at(left).status).toBe('violated'));
@@ -115,20 +115,20 @@ test('a law that breaks in one stops both; one that has nothing more to do does 
 });
 
 test('a scenario stops at the law that it is about; the same run as a link, or as a scenario of one’s own, at each', async () => {
-  const { id, scenario, breaks } = paxos.lessons.find((lesson) => lesson.id === 'amnesia')!;
+  const { id, scenario, violates } = paxos.scenarios.find((preset) => preset.id === 'amnesia')!;
   const {
     labs: [lab],
     playUntil,
   } = await sideBySide([paxos, scenario]);
   const stops = async (count: number): Promise<readonly string[]> => {
-    const laws: string[] = [];
-    while (laws.length < count) {
+    const properties: string[] = [];
+    while (properties.length < count) {
       lab.play();
       await playUntil(() => expect(at(lab).status).toBe('violated'));
       const { branch, cursor } = at(lab);
-      laws.push(branch.judgements[cursor]!.broken.at(-1)!.law);
+      properties.push(branch.checkStates[cursor]!.violated.at(-1)!.property);
     }
-    return laws;
+    return properties;
   };
   lab.setSpeed(20);
   const each = ['MsgInv', 'PromiseMonotone', 'VotesSafe', 'Agreement'];
@@ -137,11 +137,11 @@ test('a scenario stops at the law that it is about; the same run as a link, or a
   await lab.openShared(paxos, { trace, position: 5, checksum: null }, id);
   expect(await stops(4)).toEqual(each);
   await lab.open(paxos, scenario, id);
-  expect(await stops(1)).toEqual([breaks]);
+  expect(await stops(1)).toEqual([violates]);
   expect(
     at(lab)
-      .branch.judgements.at(-1)!
-      .broken.map(({ law }) => law),
+      .branch.checkStates.at(-1)!
+      .violated.map(({ property }) => property),
   ).toEqual(each);
 });
 

@@ -8,11 +8,11 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LANGUAGES } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { LIMITS, type World } from '#model/world.ts';
-import { breaksAt, type Branch } from '#app/run/branch.ts';
+import { violatesAt, type Branch } from '#app/run/branch.ts';
 import { playback, type Mode, type Outcome } from './playback.ts';
 import type { Run } from '#app/run/run.ts';
 import { DEFAULT_PREFERENCES, momentOf, type Preferences, type ScreenState } from '#app/state.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 
 /** Virtual ms per real ms: a message of 15 ms is a quarter of a second on its way, and the first election takes two. */
 const DEFAULT_SPEED = 1 / 15;
@@ -33,7 +33,7 @@ interface PaceOfFrame {
   readonly until: Millis;
   /** Time runs faster than workers can answer. */
   readonly rushing: boolean;
-  readonly stops: typeof breaksAt;
+  readonly stops: typeof violatesAt;
 }
 
 export class Screen {
@@ -134,7 +134,7 @@ export class Screen {
 
   /** A run that is as long as it may be says so. */
   note(outcome: Outcome): Outcome {
-    const { problems } = appWords[this.store.getState().language];
+    const { problems } = appStrings[this.store.getState().language];
     if (outcome === 'limit')
       this.store.setState({
         problem: { kind: 'limit', title: problems.limit, detail: problems.limitDetail(LIMITS.moments) },
@@ -144,7 +144,7 @@ export class Screen {
 
   /** The lab itself has failed. */
   fail(error: unknown): void {
-    const { problems } = appWords[this.store.getState().language];
+    const { problems } = appStrings[this.store.getState().language];
     this.store.setState({
       problem: { kind: 'code', title: problems.code, detail: error instanceof Error ? error.message : String(error) },
     });
@@ -166,8 +166,8 @@ export class Screen {
       this.pace === null ? this.ownPace(time, elapsed) : this.guided(this.pace, time, elapsed);
     const outcomes = await Promise.all(
       runs.map((run) => {
-        const { law, time: here } = run.store.getState();
-        return run.advance(Math.max(until, here), { stop: (branch, seq) => stops(branch, seq, law), rushing });
+        const { property, time: here } = run.store.getState();
+        return run.advance(Math.max(until, here), { stop: (branch, seq) => stops(branch, seq, property), rushing });
       }),
     );
     const stopped = runs.filter((_, index) => outcomes[index] === 'stopped');
@@ -184,7 +184,7 @@ export class Screen {
     const quiet = this.runs.every((run) => momentOf(run.store.getState()).world.packets.length === 0);
     if (preferences.skipQuiet && quiet && Number.isFinite(speed))
       until = Math.max(until, Math.min(time + elapsed * speed * QUIET, ...this.runs.map((run) => run.nextEvent())));
-    return { until, rushing: speed >= RUSHING, stops: preferences.stopAtViolation ? breaksAt : () => false };
+    return { until, rushing: speed >= RUSHING, stops: preferences.stopAtViolation ? violatesAt : () => false };
   }
 
   private guided(pace: FramePace, time: Millis, elapsed: number): PaceOfFrame {

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
-import type { Flaw } from './strings/load-error.ts';
+import type { LoadError } from './strings/load-error.ts';
 import { detailed } from './strings/strings.ts';
 
 /**
@@ -11,12 +11,16 @@ import { detailed } from './strings/strings.ts';
 export const plain = v.custom<Plain>(() => true);
 
 /** `read` of what the text says, or the flaw that it is not JSON or not of this shape. */
-export function parseChecked<T, R>(schema: v.GenericSchema<unknown, T>, text: string, read: (value: T) => R): R | Flaw {
+export function parseChecked<T, R>(
+  schema: v.GenericSchema<unknown, T>,
+  text: string,
+  read: (value: T) => R,
+): R | LoadError {
   let json: unknown;
   try {
     json = JSON.parse(text);
   } catch (error) {
-    return { kind: 'damaged', detail: detailed((words) => words.notJson((error as Error).message)) };
+    return { kind: 'damaged', detail: detailed((strings) => strings.notJson((error as Error).message)) };
   }
   return validated(schema, json, read);
 }
@@ -26,14 +30,14 @@ export function validated<T, R>(
   schema: v.GenericSchema<unknown, T>,
   value: unknown,
   read: (value: T) => R,
-): R | Extract<Flaw, { readonly kind: 'damaged' }> {
+): R | Extract<LoadError, { readonly kind: 'damaged' }> {
   const parsed = v.safeParse(schema, value);
-  return parsed.success ? read(parsed.output) : { kind: 'damaged', detail: complaint(parsed.issues[0]) };
+  return parsed.success ? read(parsed.output) : { kind: 'damaged', detail: inputError(parsed.issues[0]) };
 }
 
-function complaint(issue: v.BaseIssue<unknown>): Sentence {
+function inputError(issue: v.BaseIssue<unknown>): Sentence {
   const path = v.getDotPath(issue);
-  if (path !== null && issue.expected === 'never') return detailed((words) => words.noField(path));
-  if (path !== null && issue.received === 'undefined') return detailed((words) => words.missingField(path));
-  return detailed((words) => words.wrongField(path, issue.received, issue.expected));
+  if (path !== null && issue.expected === 'never') return detailed((strings) => strings.noField(path));
+  if (path !== null && issue.received === 'undefined') return detailed((strings) => strings.missingField(path));
+  return detailed((strings) => strings.wrongField(path, issue.received, issue.expected));
 }

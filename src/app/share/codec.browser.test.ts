@@ -2,28 +2,28 @@
 import { expect, test } from 'vitest';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { gossipScenario } from '#testing/gossip.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
+import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
 import { toBase64url } from './base64url.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { deflated } from './deflate.ts';
 import type { Shared } from './shared.ts';
 
-const scenario = { ...gossipScenario, config: completeSettings(gossipExhibit.protocol, {}) };
+const scenario = { ...gossipScenario, config: completeSettings(gossipPlugin.protocol, {}) };
 const shared: Shared = {
   trace: { version: 1, scenario, script: [[3, 0, { type: 'crash', node: 'n2' }]], length: 40 },
   position: 7,
   checksum: '0badcafe',
 };
 
-const EXHIBITS = [gossipSource];
+const PLUGINS = [gossipSource];
 
 test('what goes in comes out', async () => {
-  const { fragment } = await encodeLink(gossipExhibit, shared);
-  expect(await decodeLink(EXHIBITS, `#${fragment}`)).toEqual({ exhibit: gossipExhibit, shared, flaw: null });
+  const { fragment } = await encodeLink(gossipPlugin, shared);
+  expect(await decodeLink(PLUGINS, `#${fragment}`)).toEqual({ plugin: gossipPlugin, shared, loadError: null });
 });
 
 test('a link that lost its end, or gained one, is answered', async () => {
-  const { fragment } = await encodeLink(gossipExhibit, shared);
+  const { fragment } = await encodeLink(gossipPlugin, shared);
   const packed = fragment.slice(0, fragment.indexOf('&'));
   for (const link of [
     packed.slice(0, -9),
@@ -31,16 +31,16 @@ test('a link that lost its end, or gained one, is answered', async () => {
     `${packed}AAAAAAAA`,
     packed.replace(/.{6}$/, '______'),
   ]) {
-    const { flaw } = await decodeLink(EXHIBITS, link);
-    expect(flaw === null || flaw.kind === 'damaged').toBe(true);
+    const { loadError } = await decodeLink(PLUGINS, link);
+    expect(loadError === null || loadError.kind === 'damaged').toBe(true);
   }
-  expect((await decodeLink(EXHIBITS, packed.slice(0, -9))).flaw?.kind).toBe('damaged');
+  expect((await decodeLink(PLUGINS, packed.slice(0, -9))).loadError?.kind).toBe('damaged');
 });
 
 test('a zip bomb is refused', async () => {
   const bomb = await deflated(' '.repeat(20_000_000));
   expect(bomb.length).toBeLessThan(50_000);
-  expect((await decodeLink(EXHIBITS, `s=1.AAAA${toBase64url(Uint8Array.from([0, ...bomb]))}`)).flaw?.kind).toBe(
+  expect((await decodeLink(PLUGINS, `s=1.AAAA${toBase64url(Uint8Array.from([0, ...bomb]))}`)).loadError?.kind).toBe(
     'too-large',
   );
 });

@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from '#model/text.ts';
 import { gossipScenario } from '#testing/gossip.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
-import { CONFIG, flawText, runByHand, shared } from '#testing/shared-gossip.ts';
+import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
+import { CONFIG, loadErrorText, runManually, shared } from '#testing/shared-gossip.ts';
 import { fromBase64url, toBase64url } from './base64url.ts';
 import { decodeLink, encodeLink, LINK_LIMITS } from './codec.ts';
 import { deflated, inflated } from './deflate.ts';
@@ -13,12 +13,12 @@ import { readFile, writeFile } from './file.ts';
 import { replayWithMoments } from './replaying.ts';
 import type { Shared } from './shared.ts';
 
-const EXHIBITS = [gossipSource];
-const { protocol } = gossipExhibit;
+const PLUGINS = [gossipSource];
+const { protocol } = gossipPlugin;
 
 /** The payload of a link whose tuple says something else. */
 async function linkOf(tuple: unknown): Promise<string> {
-  const link = await encodeLink(gossipExhibit, shared(runByHand([], 30)));
+  const link = await encodeLink(gossipPlugin, shared(runManually([], 30)));
   const packed = /^s=1\.([^&]*)/.exec(link.fragment)![1]!;
   const honest = JSON.parse(
     ((await inflated(fromBase64url(packed)!.slice(4), 10_000)) as { text: string }).text,
@@ -43,11 +43,11 @@ function digestOf(text: string): readonly number[] {
 test('what goes in comes out, and replays to the same end', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(), { maxLength: 20 }), fc.nat(200), async (seed, position) => {
-      const run = shared(runByHand(seed, 200), position);
-      const { fragment } = await encodeLink(gossipExhibit, run);
-      const opened = await decodeLink(EXHIBITS, `https://example.org/lab/?embed=1#${fragment}`);
-      expect(opened).toEqual({ exhibit: gossipExhibit, shared: run, flaw: null });
-      expect(replayWithMoments(gossipExhibit, opened.shared!)).toMatchObject({ flaw: null, trace: run.trace });
+      const run = shared(runManually(seed, 200), position);
+      const { fragment } = await encodeLink(gossipPlugin, run);
+      const opened = await decodeLink(PLUGINS, `https://example.org/lab/?embed=1#${fragment}`);
+      expect(opened).toEqual({ plugin: gossipPlugin, shared: run, loadError: null });
+      expect(replayWithMoments(gossipPlugin, opened.shared!)).toMatchObject({ loadError: null, trace: run.trace });
     }),
     { numRuns: 25 },
   );
@@ -70,15 +70,15 @@ test('a scenario with everything in it survives', async () => {
     ] as const,
   };
   const run: Shared = { trace: { version: 1, scenario, script: [], length: 12 }, position: 3, checksum: null };
-  const opened = await decodeLink(EXHIBITS, (await encodeLink(gossipExhibit, run)).fragment);
-  expect(opened).toEqual({ exhibit: gossipExhibit, shared: run, flaw: null });
-  expect(await readFile(EXHIBITS, writeFile(gossipExhibit, run))).toEqual(opened);
+  const opened = await decodeLink(PLUGINS, (await encodeLink(gossipPlugin, run)).fragment);
+  expect(opened).toEqual({ plugin: gossipPlugin, shared: run, loadError: null });
+  expect(await readFile(PLUGINS, writeFile(gossipPlugin, run))).toEqual(opened);
 });
 
 test('every default is written out: one that changes later changes no old link', async () => {
-  const { fragment } = await encodeLink(gossipExhibit, shared(runByHand([], 20, gossipScenario)));
+  const { fragment } = await encodeLink(gossipPlugin, shared(runManually([], 20, gossipScenario)));
   const later = {
-    ...gossipExhibit,
+    ...gossipPlugin,
     protocol: {
       ...protocol,
       settings: protocol.settings.map((setting) =>
@@ -92,7 +92,7 @@ test('every default is written out: one that changes later changes no old link',
 
 test('100 choices by hand fit in 2,000 characters, 500 in 8,000, more ask for a file', async () => {
   const hands = Array.from({ length: 100 }, (_, index) => index * 7919 + (index % 13) * 31);
-  const typical = shared(runByHand(hands, 2_000));
+  const typical = shared(runManually(hands, 2_000));
   const busy = (count: number): Shared => ({
     ...typical,
     trace: {
@@ -104,13 +104,13 @@ test('100 choices by hand fit in 2,000 characters, 500 in 8,000, more ask for a 
       ]),
     },
   });
-  const links = await Promise.all([typical, busy(500), busy(2_500)].map(async (run) => encodeLink(gossipExhibit, run)));
+  const links = await Promise.all([typical, busy(500), busy(2_500)].map(async (run) => encodeLink(gossipPlugin, run)));
   expect(links.map(({ size }) => size)).toEqual(['safe', 'long', 'too-long']);
   expect(links[0]!.fragment.length).toBeLessThan(LINK_LIMITS.safe);
 });
 
 test('any single change to a link is noticed', async () => {
-  const { fragment } = await encodeLink(gossipExhibit, shared(runByHand([3, 1, 4], 60)));
+  const { fragment } = await encodeLink(gossipPlugin, shared(runManually([3, 1, 4], 60)));
   const end = fragment.indexOf('&');
   await fc.assert(
     fc.asyncProperty(
@@ -118,17 +118,17 @@ test('any single change to a link is noticed', async () => {
       fc.constantFrom('A', 'a', '0', '_', '~', ' '),
       async (at, character) => {
         const changed = fragment.slice(0, at) + character + fragment.slice(at + 1);
-        const opened = await decodeLink(EXHIBITS, changed);
+        const opened = await decodeLink(PLUGINS, changed);
         // The last byte of deflate may have bits that say nothing.
-        if (changed === fragment || (at >= end - 3 && opened.flaw === null))
-          expect(opened).toEqual(await decodeLink(EXHIBITS, fragment));
-        else expect(opened.flaw?.kind).toBe('damaged');
+        if (changed === fragment || (at >= end - 3 && opened.loadError === null))
+          expect(opened).toEqual(await decodeLink(PLUGINS, fragment));
+        else expect(opened.loadError?.kind).toBe('damaged');
       },
     ),
     { numRuns: 60 },
   );
   for (const cut of [5, 9, 40, end - 1])
-    expect((await decodeLink(EXHIBITS, fragment.slice(0, cut))).flaw?.kind).toBe('damaged');
+    expect((await decodeLink(PLUGINS, fragment.slice(0, cut))).loadError?.kind).toBe('damaged');
 });
 
 test('whatever arrives is answered', async () => {
@@ -140,8 +140,8 @@ test('whatever arrives is answered', async () => {
         fc.json().map((text) => text),
       ),
       async (text) => {
-        expect((await decodeLink(EXHIBITS, text)).flaw).not.toBeNull();
-        expect((await readFile(EXHIBITS, text)).flaw).not.toBeNull();
+        expect((await decodeLink(PLUGINS, text)).loadError).not.toBeNull();
+        expect((await readFile(PLUGINS, text)).loadError).not.toBeNull();
       },
     ),
     { numRuns: 200 },
@@ -151,11 +151,11 @@ test('whatever arrives is answered', async () => {
 test('any JSON behind a right digest is answered', async () => {
   await fc.assert(
     fc.asyncProperty(fc.json(), async (text) => {
-      expect((await decodeLink(EXHIBITS, await linkOf(text))).flaw?.kind).toBe('damaged');
+      expect((await decodeLink(PLUGINS, await linkOf(text))).loadError?.kind).toBe('damaged');
     }),
     { numRuns: 50 },
   );
-  expect(flawText(await decodeLink(EXHIBITS, await linkOf('['.repeat(400_000))))).toMatch(
+  expect(loadErrorText(await decodeLink(PLUGINS, await linkOf('['.repeat(400_000))))).toMatch(
     /^damaged: it cannot be read: it is not JSON/,
   );
 });
@@ -164,7 +164,9 @@ test('a zip bomb is refused before it is unpacked', async () => {
   const bomb = gunzipSync(Buffer.from(ZEROS, 'base64'));
   expect(await inflated(new Uint8Array(bomb), LINK_LIMITS.inflated)).toBe('too-large');
   const link = `s=1.AAAA${toBase64url(new Uint8Array(Buffer.concat([Buffer.from([0]), bomb])))}`;
-  expect(flawText(await decodeLink(EXHIBITS, link))).toBe('too-large: it is too large: more than 1,000,000 characters');
+  expect(loadErrorText(await decodeLink(PLUGINS, link))).toBe(
+    'too-large: it is too large: more than 1,000,000 characters',
+  );
 });
 
 test.each([
@@ -181,7 +183,7 @@ test.each([
   ['s=1.!!!!', 'damaged: it cannot be read: characters are missing or changed'],
   ['s=1.AAAAAAAAAAAA', 'damaged: it cannot be read: characters are missing or changed'],
 ])('%j', async (link, answer) => {
-  expect(flawText(await decodeLink(EXHIBITS, link))).toBe(answer);
+  expect(loadErrorText(await decodeLink(PLUGINS, link))).toBe(answer);
 });
 
 const at = (index: number, value: unknown) => (tuple: unknown[]) => tuple.with(index, value);
@@ -244,9 +246,9 @@ test.each([
   [at(10, 200_001), [5, 0], 'bad-number: 200001 is no value for length; a whole number from 0 to 200000'],
   [at(11, 5), null, 'damaged: it cannot be read: 11 is 5, but should be string'],
 ])('flawed tuple %#', async (change, kept, answer) => {
-  const opened = await decodeLink(EXHIBITS, await linkOf(change));
-  if (typeof answer === 'string') expect(flawText(opened)).toBe(answer);
-  else expect(flawText(opened)).toMatch(answer);
+  const opened = await decodeLink(PLUGINS, await linkOf(change));
+  if (typeof answer === 'string') expect(loadErrorText(opened)).toBe(answer);
+  else expect(loadErrorText(opened)).toMatch(answer);
   expect(
     opened.shared === null ? null : [opened.shared.trace.scenario.servers.length, opened.shared.trace.length],
   ).toEqual(kept);

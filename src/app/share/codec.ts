@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { fmix32 } from '#base/prng.ts';
-import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import { parseChecked, plain } from './checked.ts';
@@ -13,7 +13,7 @@ import { fromBase64url, toBase64url } from './base64url.ts';
 import { deflated, inflated } from './deflate.ts';
 import { NEWEST_FORMAT, writtenScenario } from './format.ts';
 import { notOpened, openParsed, type Opened, type ParsedRun, type ScriptLine, type Shared } from './shared.ts';
-import type { Flaw } from './strings/load-error.ts';
+import type { LoadError } from './strings/load-error.ts';
 import { detailed } from './strings/strings.ts';
 
 /** Characters. Up to `safe` every program keeps a link whole; beyond `long` a file is the better way. */
@@ -25,8 +25,8 @@ export interface Link {
   readonly size: 'safe' | 'long' | 'too-long';
 }
 
-export async function encodeLink(exhibit: Exhibit, shared: Shared): Promise<Link> {
-  const { format, settings, off } = writtenScenario(exhibit, shared.trace.scenario);
+export async function encodeLink(plugin: ProtocolPlugin, shared: Shared): Promise<Link> {
+  const { format, settings, off } = writtenScenario(plugin, shared.trace.scenario);
   const packed = await packJson(toTuple(shared, settings, off));
   return sizedLink(`s=${format}.${packed}&t=${shared.position}`);
 }
@@ -45,18 +45,18 @@ export function fragmentOf(link: string): URLSearchParams | null {
 }
 
 /** Reads a link, or the fragment of one. Never throws: the answer says what is wrong with a link. */
-export async function decodeLink(exhibits: readonly ExhibitSource[], link: string): Promise<Opened> {
+export async function decodeLink(plugins: readonly PluginSource[], link: string): Promise<Opened> {
   const parameters = fragmentOf(link);
-  if (parameters === null) return notOpened({ kind: 'damaged', detail: detailed((words) => words.noRun) });
+  if (parameters === null) return notOpened({ kind: 'damaged', detail: detailed((strings) => strings.noRun) });
   const [, version, packed] = /^(\d{1,9})\.(.*)$/s.exec(parameters.get('s')!) ?? [];
   if (version === undefined || packed === undefined || Number(version) === 0)
-    return notOpened({ kind: 'damaged', detail: detailed((words) => words.noVersion) });
+    return notOpened({ kind: 'damaged', detail: detailed((strings) => strings.noVersion) });
   if (Number(version) > NEWEST_FORMAT)
     return notOpened({ kind: 'newer-version', version: Number(version), newest: NEWEST_FORMAT });
   const said = await unpackJson(packed, Tuple, fromTuple);
   if ('kind' in said) return notOpened(said);
   const position = parameters.get('t');
-  return openParsed(exhibits, {
+  return openParsed(plugins, {
     ...said,
     format: Number(version),
     position: position !== null && /^\d{1,9}$/.test(position) ? Number(position) : said.length,
@@ -77,13 +77,13 @@ export async function unpackJson<T, R>(
   packed: string,
   schema: v.GenericSchema<unknown, T>,
   read: (value: T) => R,
-): Promise<R | Flaw> {
+): Promise<R | LoadError> {
   const bytes = fromBase64url(packed);
-  if (bytes === null || bytes.length < 5) return { kind: 'damaged', detail: detailed((words) => words.garbled) };
+  if (bytes === null || bytes.length < 5) return { kind: 'damaged', detail: detailed((strings) => strings.garbled) };
   const text = await inflated(bytes.slice(4), LINK_LIMITS.inflated);
   if (text === 'too-large') return { kind: 'too-large', limit: LINK_LIMITS.inflated };
   if (text === 'damaged' || digest(text.text) !== new DataView(bytes.buffer).getUint32(0)) {
-    return { kind: 'damaged', detail: detailed((words) => words.garbled) };
+    return { kind: 'damaged', detail: detailed((strings) => strings.garbled) };
   }
   return parseChecked(schema, text.text, read);
 }

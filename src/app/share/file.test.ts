@@ -2,20 +2,20 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { print } from '#model/text.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
-import { flawText, runByHand, shared } from '#testing/shared-gossip.ts';
+import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
+import { loadErrorText, runManually, shared } from '#testing/shared-gossip.ts';
 import { readFile, writeFile } from './file.ts';
 
-const EXHIBITS = [gossipSource];
+const PLUGINS = [gossipSource];
 
 test('what goes in comes out', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(), { maxLength: 20 }), fc.nat(150), async (seed, position) => {
-      const run = shared(runByHand(seed, 150), position);
-      expect(await readFile(EXHIBITS, writeFile(gossipExhibit, run))).toEqual({
-        exhibit: gossipExhibit,
+      const run = shared(runManually(seed, 150), position);
+      expect(await readFile(PLUGINS, writeFile(gossipPlugin, run))).toEqual({
+        plugin: gossipPlugin,
         shared: run,
-        flaw: null,
+        loadError: null,
       });
     }),
     { numRuns: 15 },
@@ -24,14 +24,14 @@ test('what goes in comes out', async () => {
 
 test('what is said of the run is kept as it is written', async () => {
   const about = 'one line\n<i>and another</i>';
-  const run = { ...shared(runByHand([1], 10), 3), about };
-  const opened = await readFile(EXHIBITS, writeFile(gossipExhibit, run));
+  const run = { ...shared(runManually([1], 10), 3), about };
+  const opened = await readFile(PLUGINS, writeFile(gossipPlugin, run));
   expect(opened.shared).toEqual(run);
 });
 
 test('a few lines by hand are enough', async () => {
-  const { shared: run, flaw } = await readFile(
-    EXHIBITS,
+  const { shared: run, loadError } = await readFile(
+    PLUGINS,
     JSON.stringify({
       consensusLab: 1,
       about: 'two nodes, one cut off',
@@ -44,7 +44,7 @@ test('a few lines by hand are enough', async () => {
       script: ['3 0ms fire n1 tick'],
     }),
   );
-  expect(flaw).toBeNull();
+  expect(loadError).toBeNull();
   expect(run!.trace).toMatchObject({
     length: 4,
     scenario: {
@@ -89,11 +89,11 @@ test.each([
     "bad-number: 'ten' is no value for loss; a share such as 10%, at most 100%",
   ],
 ])('%.60s', async (text, answer) => {
-  if (typeof answer === 'string') expect(flawText(await readFile(EXHIBITS, text))).toBe(answer);
-  else expect(flawText(await readFile(EXHIBITS, text))).toMatch(answer);
+  if (typeof answer === 'string') expect(loadErrorText(await readFile(PLUGINS, text))).toBe(answer);
+  else expect(loadErrorText(await readFile(PLUGINS, text))).toMatch(answer);
 });
 
 test('a file beyond the limit is not read', async () => {
-  const opened = await readFile(EXHIBITS, 'x'.repeat(200_000_001));
-  expect(flawText(opened)).toBe('too-large: it is too large: more than 200,000,000 characters');
+  const opened = await readFile(PLUGINS, 'x'.repeat(200_000_001));
+  expect(loadErrorText(opened)).toBe('too-large: it is too large: more than 200,000,000 characters');
 });

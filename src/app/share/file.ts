@@ -3,12 +3,12 @@
  * and script as lines of text. Read by the page (button, drop) and by the command line.
  */
 import * as v from 'valibot';
-import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import { parseMillis, print, printPlan } from '#model/text.ts';
 import { parseChecked, plain } from './checked.ts';
 import { NEWEST_FORMAT, writtenScenario } from './format.ts';
 import { notOpened, openParsed, type Opened, type ParsedRun, type ScriptLine, type Shared } from './shared.ts';
-import type { Flaw } from './strings/load-error.ts';
+import type { LoadError } from './strings/load-error.ts';
 import { detailed } from './strings/strings.ts';
 
 /** Characters of a file. That of attached programs holds every line that they wrote. */
@@ -48,10 +48,10 @@ const FileForm = v.strictObject({
 });
 
 /** The file's text. Every setting is written out, so that a default that changes never changes an old file. */
-export function writeFile(exhibit: Exhibit, { trace, position, checksum, about }: Shared): string {
+export function writeFile(plugin: ProtocolPlugin, { trace, position, checksum, about }: Shared): string {
   const { scenario, script, length } = trace;
   const { protocol, servers, clients, seed, network, plan, disks } = scenario;
-  const { format, settings, off } = writtenScenario(exhibit, scenario);
+  const { format, settings, off } = writtenScenario(plugin, scenario);
   const [from, to] = network.latency;
   const form: v.InferInput<typeof FileForm> = {
     consensusLab: format,
@@ -74,24 +74,24 @@ export function writeFile(exhibit: Exhibit, { trace, position, checksum, about }
 }
 
 /** Reads a file's text. Never throws: the answer says what is wrong with it. A scenario alone is a run of no events. */
-export async function readFile(exhibits: readonly ExhibitSource[], text: string): Promise<Opened> {
+export async function readFile(plugins: readonly PluginSource[], text: string): Promise<Opened> {
   if (text.length > FILE_LIMIT) return notOpened({ kind: 'too-large', limit: FILE_LIMIT });
   const newer = parseChecked(v.looseObject({ consensusLab: v.number() }), text, ({ consensusLab }) => consensusLab);
   if (typeof newer !== 'number') return notOpened(newer);
   if (newer > NEWEST_FORMAT) return notOpened({ kind: 'newer-version', version: newer, newest: NEWEST_FORMAT });
   const said = parseChecked(FileForm, text, toSaid);
   if ('kind' in said) return notOpened(said);
-  const opened = await openParsed(exhibits, said);
-  if (opened.exhibit === null || said.about === '') return opened;
+  const opened = await openParsed(plugins, said);
+  if (opened.plugin === null || said.about === '') return opened;
   return { ...opened, shared: { ...opened.shared, about: said.about } };
 }
 
-function toSaid(form: v.InferOutput<typeof FileForm>): (ParsedRun & { readonly about: string }) | Flaw {
+function toSaid(form: v.InferOutput<typeof FileForm>): (ParsedRun & { readonly about: string }) | LoadError {
   const script: ScriptLine[] = [];
   for (const [index, line] of (form.script ?? []).entries()) {
     const [, seq, at, choice] = /^\s*(\d+)\s+(\d+(?:\.\d+)?(?:ms|s)?)\s+(.*)$/s.exec(line) ?? [];
     if (choice === undefined)
-      return { kind: 'bad-choice', line: index + 1, detail: detailed((words) => words.noScriptLine(line)) };
+      return { kind: 'bad-choice', line: index + 1, detail: detailed((strings) => strings.noScriptLine(line)) };
     script.push([Number(seq), parseMillis(at), choice]);
   }
   const length = form.length ?? (script.at(-1)?.[0] ?? -1) + 1;

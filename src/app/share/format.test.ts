@@ -1,37 +1,37 @@
 /** A correction is a rule or a setting of a later format: new runs have it, saved ones go on without it. */
 import { expect, test } from 'vitest';
-import type { Exhibit } from '#model/plugin.ts';
-import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
-import { runByHand, shared } from '#testing/shared-gossip.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
+import { runManually, shared } from '#testing/shared-gossip.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { readFile, writeFile } from './file.ts';
 import { assemble } from './scenario.ts';
 
-const corrected: Exhibit = {
-  ...gossipExhibit,
+const corrected: ProtocolPlugin = {
+  ...gossipPlugin,
   protocol: {
-    ...gossipExhibit.protocol,
+    ...gossipPlugin.protocol,
     settings: [
-      ...gossipExhibit.protocol.settings,
+      ...gossipPlugin.protocol.settings,
       { key: 'patience', kind: 'number', value: 200, min: 0, max: 1_000, unit: 'ms', later: { since: 2, before: 0 } },
     ],
   },
-  rules: [...gossipExhibit.rules, { id: 'correction', source: '', guards: [], since: 2 }],
+  rules: [...gossipPlugin.rules, { id: 'correction', source: '', guards: [], since: 2 }],
 };
 const sources = [{ ...gossipSource, load: async () => corrected }];
 
-const run = shared(runByHand([3, 11, 20], 40), 20);
+const run = shared(runManually([3, 11, 20], 40), 20);
 const inScenario = (change: object) => ({
   ...run,
   trace: { ...run.trace, scenario: { ...run.trace.scenario, ...change } },
 });
 
 test('a link and a file of the first format go on without a later correction, and are written as they were', async () => {
-  const { fragment } = await encodeLink(gossipExhibit, run);
-  const file = writeFile(gossipExhibit, run);
+  const { fragment } = await encodeLink(gossipPlugin, run);
+  const file = writeFile(gossipPlugin, run);
   expect([fragment, file]).toEqual([expect.stringMatching(/^s=1\./), expect.stringContaining('"consensusLab": 1')]);
   for (const opened of [await decodeLink(sources, fragment), await readFile(sources, file)]) {
-    expect(opened).toMatchObject({ flaw: null });
+    expect(opened).toMatchObject({ loadError: null });
     expect(opened.shared!.trace.scenario).toMatchObject({ off: ['correction'], config: { patience: 0 } });
     expect((await encodeLink(corrected, opened.shared!)).fragment).toBe(fragment);
     expect(writeFile(corrected, opened.shared!)).toBe(file);

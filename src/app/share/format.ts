@@ -3,7 +3,7 @@
  * the next format, and what was saved in an older one goes on without it.
  */
 import { completeSettings } from '#kernel/initial-world.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain, Protocol } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 
@@ -17,7 +17,7 @@ export function unknownSettings({ settings }: Protocol, format: number): { reado
 }
 
 /** Of a scenario what a format must say: the oldest format that can say all of it, all settings that it knows, and its rules that are off. */
-export function writtenScenario({ protocol, rules }: Exhibit, { config, off }: Scenario) {
+export function writtenScenario({ protocol, rules }: ProtocolPlugin, { config, off }: Scenario) {
   const all = completeSettings(protocol, config);
   const needed = [
     ...rules.map(({ id, since = 1 }) => (off.includes(id) ? 1 : since)),

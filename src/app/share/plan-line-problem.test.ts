@@ -4,7 +4,7 @@ import raft from '#protocols/raft/index.ts';
 import { expect, test } from 'vitest';
 import { planLineProblem } from './plan-line-problem.ts';
 
-const { scenario } = raft.lessons.find(({ id }) => id === 'replication')!;
+const { scenario } = raft.scenarios.find(({ id }) => id === 'replication')!;
 
 test.each([
   ['request n2 stop', undefined],

@@ -4,29 +4,33 @@
  */
 import { nodesOf } from '#model/choice-nodes.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
 import { detailed } from './strings/strings.ts';
 
 /** null: nothing is wrong. May throw the TextError of the exhibit's command language. */
-export function planLineProblem(exhibit: Exhibit, { servers, clients }: Scenario, choice: Choice): Sentence | null {
-  if (choice.type === 'plan') return detailed((words) => words.planInPlan);
+export function planLineProblem(
+  plugin: ProtocolPlugin,
+  { servers, clients }: Scenario,
+  choice: Choice,
+): Sentence | null {
+  if (choice.type === 'plan') return detailed((strings) => strings.planInPlan);
   const known = [...servers, ...clients];
   const named = nodesOf(choice);
   const stranger = named.find((id) => id !== LEADER && !known.includes(id));
-  if (stranger !== undefined) return detailed((words) => words.noNode(stranger, known));
+  if (stranger !== undefined) return detailed((strings) => strings.noNode(stranger, known));
   if (choice.type === 'partition' && !named.includes(LEADER) && new Set(named).size < named.length)
-    return detailed((words) => words.twoGroups);
+    return detailed((strings) => strings.twoGroups);
   if (choice.type !== 'request') return null;
   const { node, command } = choice;
-  const operates = exhibit.protocol.operates?.(command) === true;
-  if (!clients.includes(node)) return operates ? null : detailed((words) => words.notAClient(node, clients));
+  const operates = plugin.protocol.operates?.(command) === true;
+  if (!clients.includes(node)) return operates ? null : detailed((strings) => strings.notAClient(node, clients));
   try {
-    exhibit.commands.parse(command);
+    plugin.commands.parse(command);
     return null;
   } catch (error) {
     if (!operates) throw error;
-    return detailed((words) => words.forServers(node, command, servers[0]!));
+    return detailed((strings) => strings.forServers(node, command, servers[0]!));
   }
 }

@@ -1,18 +1,18 @@
 /** A shared run is replayed as far as it goes, and it is noticed where it goes another way. */
 import { expect, test } from 'vitest';
-import { gossipExhibit, gossipSource } from '#testing/gossip-plugin.ts';
-import { runByHand, shared } from '#testing/shared-gossip.ts';
+import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
+import { runManually, shared } from '#testing/shared-gossip.ts';
 import { readFile } from './file.ts';
 import { replayWithMoments } from './replaying.ts';
 import type { Shared } from './shared.ts';
 import { explain } from './strings/strings.ts';
 
-const EXHIBITS = [gossipSource];
-const { protocol } = gossipExhibit;
+const PLUGINS = [gossipSource];
+const { protocol } = gossipPlugin;
 
 const script = async (...lines: string[]): Promise<Shared> => {
   const { shared: run } = await readFile(
-    EXHIBITS,
+    PLUGINS,
     JSON.stringify({ consensusLab: 1, protocol: 'gossip', script: lines, length: 60 }),
   );
   return run!;
@@ -40,14 +40,14 @@ test.each([
     "impossible-choice: line 1 of the script, 'request n2 hello' after event 10: n2 is not a client",
   ],
 ])('a script is followed up to its first impossible line %#', async (lines, length, answer) => {
-  const { trace, flaw, moments } = replayWithMoments(gossipExhibit, await script(...lines));
-  expect(`${flaw!.kind}: ${explain(flaw!, 'en')}`).toBe(answer);
+  const { trace, loadError, moments } = replayWithMoments(gossipPlugin, await script(...lines));
+  expect(`${loadError!.kind}: ${explain(loadError!, 'en')}`).toBe(answer);
   expect([trace.length, moments.length - 1, trace.script.length]).toEqual([
     length,
     length,
     trace.script.filter(([seq]) => seq < length).length,
   ]);
-  expect(replayWithMoments(gossipExhibit, { trace, position: 0, checksum: null }).flaw).toBeNull();
+  expect(replayWithMoments(gossipPlugin, { trace, position: 0, checksum: null }).loadError).toBeNull();
 });
 
 test('a run that ends before its length says so', async () => {
@@ -59,15 +59,15 @@ test('a run that ends before its length says so', async () => {
     '10 0ms crash n5',
     '11 0ms crash c1',
   );
-  const { flaw, trace } = replayWithMoments(gossipExhibit, run);
-  expect(flaw).toEqual({ kind: 'ended-early', seq: 12, length: 60 });
+  const { loadError, trace } = replayWithMoments(gossipPlugin, run);
+  expect(loadError).toEqual({ kind: 'ended-early', seq: 12, length: 60 });
   expect(trace.length).toBe(12);
 });
 
 test('a replay that goes another way is noticed, whatever else a state holds is not', () => {
-  const run = shared(runByHand([5, 6], 120));
+  const run = shared(runManually([5, 6], 120));
   const slower = {
-    ...gossipExhibit,
+    ...gossipPlugin,
     protocol: {
       ...protocol,
       step: (state: unknown, input: Parameters<typeof protocol.step>[1]) => {
@@ -79,9 +79,9 @@ test('a replay that goes another way is noticed, whatever else a state holds is 
       },
     },
   };
-  expect(replayWithMoments(slower, run).flaw?.kind).toBe('differs');
+  expect(replayWithMoments(slower, run).loadError?.kind).toBe('differs');
   const richer = {
-    ...gossipExhibit,
+    ...gossipPlugin,
     protocol: {
       ...protocol,
       step: (state: unknown, input: Parameters<typeof protocol.step>[1]) => {
@@ -90,5 +90,5 @@ test('a replay that goes another way is noticed, whatever else a state holds is 
       },
     },
   };
-  expect(replayWithMoments(richer, run).flaw).toBeNull();
+  expect(replayWithMoments(richer, run).loadError).toBeNull();
 });

@@ -3,7 +3,7 @@
  * is collected and left out, so that a caller may refuse at the first flaw or keep what can be kept.
  */
 import { envOf, completeSettings } from '#kernel/initial-world.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain, Setting } from '#model/protocol.ts';
 import { errorSentence, TextError, type Sentence } from '#model/sentence.ts';
 import { parse, parsePlanned } from '#model/text.ts';
@@ -11,7 +11,7 @@ import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { LIMITS, type Network } from '#model/world.ts';
 import { NEWEST_FORMAT, unknownSettings } from './format.ts';
 import { planLineProblem } from './plan-line-problem.ts';
-import type { Flaw, NumberField } from './strings/load-error.ts';
+import type { LoadError, NumberField } from './strings/load-error.ts';
 import { detailed } from './strings/strings.ts';
 
 /** What people and files say of a scenario; whatever they leave out has a default. */
@@ -41,7 +41,7 @@ export interface NetworkParts {
 /** The scenario without what was flawed. */
 export interface Assembled {
   readonly scenario: Scenario;
-  readonly flaws: readonly Flaw[];
+  readonly loadErrors: readonly LoadError[];
 }
 
 export const DEFAULT_SEED = 7;
@@ -49,31 +49,31 @@ export const DEFAULT_SEED = 7;
 const LATEST = 864_000_000;
 
 /** `format`: of the link or file that says it (see `format.ts`). */
-export function assemble(exhibit: Exhibit, parts: ScenarioParts, format = NEWEST_FORMAT): Assembled {
-  const flaws: Flaw[] = [];
-  const limits = exhibit.protocol.attached?.limits ?? LIMITS;
-  const servers = nodes(flaws, 'servers', 'n', parts.servers ?? 5, [1, limits.servers], []);
-  const clients = nodes(flaws, 'clients', 'c', parts.clients ?? 1, [0, limits.clients], servers);
+export function assemble(plugin: ProtocolPlugin, parts: ScenarioParts, format = NEWEST_FORMAT): Assembled {
+  const loadErrors: LoadError[] = [];
+  const limits = plugin.protocol.attached?.limits ?? LIMITS;
+  const servers = nodes(loadErrors, 'servers', 'n', parts.servers ?? 5, [1, limits.servers], []);
+  const clients = nodes(loadErrors, 'clients', 'c', parts.clients ?? 1, [0, limits.clients], servers);
   const bare: Scenario = {
-    protocol: exhibit.protocol.name,
+    protocol: plugin.protocol.name,
     servers,
     clients,
-    config: completeSettings(exhibit.protocol, {
-      ...unknownSettings(exhibit.protocol, format),
-      ...chosenSettings(flaws, exhibit.protocol.settings, parts.settings ?? {}),
+    config: completeSettings(plugin.protocol, {
+      ...unknownSettings(plugin.protocol, format),
+      ...chosenSettings(loadErrors, plugin.protocol.settings, parts.settings ?? {}),
     }),
-    off: rules(flaws, exhibit, parts.off ?? [], format),
-    seed: wholeNumber(flaws, 'seed', parts.seed ?? DEFAULT_SEED, [-0x8000_0000, 0xffff_ffff], DEFAULT_SEED),
-    network: network(flaws, parts.network ?? {}),
+    off: rules(loadErrors, plugin, parts.off ?? [], format),
+    seed: wholeNumber(loadErrors, 'seed', parts.seed ?? DEFAULT_SEED, [-0x8000_0000, 0xffff_ffff], DEFAULT_SEED),
+    network: network(loadErrors, parts.network ?? {}),
     plan: [],
     disks: {},
   };
-  const disks = checkedDisks(flaws, exhibit, bare, parts.disks ?? {});
-  return { scenario: { ...bare, disks, plan: checkedPlan(flaws, exhibit, bare, parts.plan ?? []) }, flaws };
+  const disks = checkedDisks(loadErrors, plugin, bare, parts.disks ?? {});
+  return { scenario: { ...bare, disks, plan: checkedPlan(loadErrors, plugin, bare, parts.plan ?? []) }, loadErrors };
 }
 
 function nodes(
-  flaws: Flaw[],
+  loadErrors: LoadError[],
   field: 'servers' | 'clients',
   letter: string,
   wanted: number | readonly NodeId[],
@@ -81,14 +81,20 @@ function nodes(
   taken: readonly NodeId[],
 ): readonly NodeId[] {
   const count = typeof wanted === 'number' ? wanted : wanted.length;
-  const fitting = wholeNumber(flaws, field, count, [min, max], Math.min(max, Math.max(min, Math.floor(count) || min)));
+  const fitting = wholeNumber(
+    loadErrors,
+    field,
+    count,
+    [min, max],
+    Math.min(max, Math.max(min, Math.floor(count) || min)),
+  );
   const numbered = Array.from({ length: fitting }, (_, index) => `${letter}${index + 1}`);
   if (typeof wanted === 'number') return numbered;
   const named: NodeId[] = [];
   for (const name of wanted.slice(0, max)) {
-    if (!/^[A-Za-z]\w{0,11}$/.test(name)) flaws.push({ kind: 'bad-name', name });
-    else if (isReserved(name)) flaws.push({ kind: 'reserved-name', name });
-    else if (named.includes(name) || taken.includes(name)) flaws.push({ kind: 'taken-name', name });
+    if (!/^[A-Za-z]\w{0,11}$/.test(name)) loadErrors.push({ kind: 'bad-name', name });
+    else if (isReserved(name)) loadErrors.push({ kind: 'reserved-name', name });
+    else if (named.includes(name) || taken.includes(name)) loadErrors.push({ kind: 'taken-name', name });
     else named.push(name);
   }
   return named.length < min ? numbered : named;
@@ -103,7 +109,7 @@ function isReserved(name: string): boolean {
 
 /** Values of settings, perhaps as texts; what is none is left out, and its flaw added. */
 export function chosenSettings(
-  flaws: Flaw[],
+  loadErrors: LoadError[],
   settings: readonly Setting[],
   given: { readonly [key: string]: Plain },
 ): { readonly [key: string]: Plain } {
@@ -111,11 +117,11 @@ export function chosenSettings(
     Object.entries(given).flatMap(([name, value]) => {
       const setting = settings.find(({ key }) => key === name);
       if (setting === undefined) {
-        flaws.push({ kind: 'unknown-setting', name, known: settings.map(({ key }) => key) });
+        loadErrors.push({ kind: 'unknown-setting', name, known: settings.map(({ key }) => key) });
         return [];
       }
       const read = settingValue(setting, value);
-      if (read === undefined) flaws.push({ kind: 'bad-setting', setting, value });
+      if (read === undefined) loadErrors.push({ kind: 'bad-setting', setting, value });
       return read === undefined ? [] : [[name, read] as const];
     }),
   );
@@ -144,37 +150,42 @@ function textNumber(text: string, unit: string): number | undefined {
   return match === null || (match[2] !== '' && match[2] !== unit) ? undefined : Number(match[1]);
 }
 
-function rules(flaws: Flaw[], exhibit: Exhibit, off: readonly string[], format: number): readonly string[] {
-  const known = exhibit.rules.map(({ id }) => id);
-  for (const name of off) if (!known.includes(name)) flaws.push({ kind: 'unknown-rule', name, known });
-  return exhibit.rules.filter(({ id, since = 1 }) => off.includes(id) || since > format).map(({ id }) => id);
+function rules(
+  loadErrors: LoadError[],
+  plugin: ProtocolPlugin,
+  off: readonly string[],
+  format: number,
+): readonly string[] {
+  const known = plugin.rules.map(({ id }) => id);
+  for (const name of off) if (!known.includes(name)) loadErrors.push({ kind: 'unknown-rule', name, known });
+  return plugin.rules.filter(({ id, since = 1 }) => off.includes(id) || since > format).map(({ id }) => id);
 }
 
-function network(flaws: Flaw[], parts: NetworkParts): Network {
+function network(loadErrors: LoadError[], parts: NetworkParts): Network {
   return {
-    latency: latency(flaws, parts.latency),
-    loss: share(flaws, 'loss', parts.loss),
-    duplicate: share(flaws, 'duplicate', parts.duplicate),
+    latency: latency(loadErrors, parts.latency),
+    loss: share(loadErrors, 'loss', parts.loss),
+    duplicate: share(loadErrors, 'duplicate', parts.duplicate),
     reorder: parts.reorder ?? DEFAULT_NETWORK.reorder,
   };
 }
 
-function latency(flaws: Flaw[], given: NetworkParts['latency']): Network['latency'] {
+function latency(loadErrors: LoadError[], given: NetworkParts['latency']): Network['latency'] {
   if (given === undefined) return DEFAULT_NETWORK.latency;
   try {
     const choice = parse(`latency ${typeof given === 'string' ? given : `${given[0]}-${given[1]}ms`}`);
     if (choice.type === 'latency' && choice.latency[1] <= LATEST) return choice.latency;
-    flaws.push({ kind: 'bad-latency', detail: detailed((words) => words.slow(LATEST)) });
+    loadErrors.push({ kind: 'bad-latency', detail: detailed((strings) => strings.slow(LATEST)) });
   } catch (error) {
-    flaws.push({ kind: 'bad-latency', detail: errorSentence(error) });
+    loadErrors.push({ kind: 'bad-latency', detail: errorSentence(error) });
   }
   return DEFAULT_NETWORK.latency;
 }
 
-function share(flaws: Flaw[], field: 'loss' | 'duplicate', given: string | number | undefined): number {
+function share(loadErrors: LoadError[], field: 'loss' | 'duplicate', given: string | number | undefined): number {
   const value = typeof given === 'string' ? percentage(given) : (given ?? 0);
   if (value >= 0 && value <= 1) return value;
-  flaws.push({ kind: 'bad-number', field, value: given ?? null, min: 0, max: 1 });
+  loadErrors.push({ kind: 'bad-number', field, value: given ?? null, min: 0, max: 1 });
   return 0;
 }
 
@@ -190,20 +201,20 @@ function percentage(text: string): number {
 
 /** The value if it is a whole number in the range, else a flaw and `otherwise`. */
 export function wholeNumber(
-  flaws: Flaw[],
+  loadErrors: LoadError[],
   field: NumberField,
   value: number,
   [min, max]: readonly [number, number],
   otherwise: number,
 ): number {
   if (Number.isInteger(value) && value >= min && value <= max) return value;
-  flaws.push({ kind: 'bad-number', field, value, min, max });
+  loadErrors.push({ kind: 'bad-number', field, value, min, max });
   return otherwise;
 }
 
 function checkedDisks(
-  flaws: Flaw[],
-  exhibit: Exhibit,
+  loadErrors: LoadError[],
+  plugin: ProtocolPlugin,
   scenario: Scenario,
   given: { readonly [id: NodeId]: Plain },
 ): Scenario['disks'] {
@@ -211,11 +222,11 @@ function checkedDisks(
     Object.entries(given).filter(([node, disk]) => {
       try {
         if (![...scenario.servers, ...scenario.clients].includes(node))
-          throw new TextError(detailed((words) => words.noSuchNode));
-        exhibit.protocol.format(disk, envOf(exhibit.protocol, scenario, node));
+          throw new TextError(detailed((strings) => strings.noSuchNode));
+        plugin.protocol.format(disk, envOf(plugin.protocol, scenario, node));
         return true;
       } catch (error) {
-        flaws.push({ kind: 'bad-disk', node, detail: errorSentence(error) });
+        loadErrors.push({ kind: 'bad-disk', node, detail: errorSentence(error) });
         return false;
       }
     }),
@@ -224,8 +235,8 @@ function checkedDisks(
 
 /** The lines before the first flawed one: what comes after it would meet another world than it was written for. */
 export function checkedPlan(
-  flaws: Flaw[],
-  exhibit: Exhibit,
+  loadErrors: LoadError[],
+  plugin: ProtocolPlugin,
   scenario: Scenario,
   lines: readonly string[],
 ): readonly Planned[] {
@@ -234,13 +245,13 @@ export function checkedPlan(
     const detail = problemIn(() => {
       const [at, choice] = parsePlanned(line) ?? [];
       if (at === undefined || choice === undefined) return null;
-      if (at > LATEST) return detailed((words) => words.late(at, LATEST));
-      const why = planLineProblem(exhibit, scenario, choice);
+      if (at > LATEST) return detailed((strings) => strings.late(at, LATEST));
+      const why = planLineProblem(plugin, scenario, choice);
       if (why === null) planned.push([at, choice]);
       return why;
     });
     if (detail === null) continue;
-    flaws.push({ kind: 'bad-plan', line: index + 1, detail });
+    loadErrors.push({ kind: 'bad-plan', line: index + 1, detail });
     break;
   }
   return planned.sort(([a], [b]) => a - b);

@@ -1,12 +1,12 @@
 /** What a link and a file carry, and what becomes of one that is opened: the same for both. */
-import { exhibitNamed } from '#app/plugins/plugins.ts';
-import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
+import { pluginNamed } from '#app/plugins/plugins.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
 import { assemble, problemIn, wholeNumber, type ScenarioParts } from './scenario.ts';
-import type { Flaw } from './strings/load-error.ts';
+import type { LoadError } from './strings/load-error.ts';
 import { detailed } from './strings/strings.ts';
 
 /** A run, and the position of the reader in it. */
@@ -22,8 +22,8 @@ export interface Shared {
 
 /** What could be kept, and the first thing that was wrong; a flaw without `shared`: nothing could. */
 export type Opened =
-  | { readonly exhibit: Exhibit; readonly shared: Shared; readonly flaw: Flaw | null }
-  | { readonly exhibit: null; readonly shared: null; readonly flaw: Flaw };
+  | { readonly plugin: ProtocolPlugin; readonly shared: Shared; readonly loadError: LoadError | null }
+  | { readonly plugin: null; readonly shared: null; readonly loadError: LoadError };
 
 /** A choice of a script as it is written down. */
 export type ScriptLine = readonly [seq: number, at: Millis, choice: string];
@@ -39,56 +39,56 @@ export interface ParsedRun {
   readonly position: number;
 }
 
-export function notOpened(flaw: Flaw): Opened {
-  return { exhibit: null, shared: null, flaw };
+export function notOpened(loadError: LoadError): Opened {
+  return { plugin: null, shared: null, loadError };
 }
 
 /**
  * Turns words into a run. A scenario with a flaw is kept without its flaw and without its script, which was written for
  * another one; a script is kept up to its first line that is no choice.
  */
-export async function openParsed(exhibits: readonly ExhibitSource[], said: ParsedRun): Promise<Opened> {
-  const exhibit = await exhibitNamed(exhibits, said.protocol);
-  if ('kind' in exhibit) return notOpened(exhibit);
-  const { scenario, flaws } = assemble(exhibit, said.parts, said.format);
-  const [first] = flaws;
+export async function openParsed(plugins: readonly PluginSource[], said: ParsedRun): Promise<Opened> {
+  const plugin = await pluginNamed(plugins, said.protocol);
+  if ('kind' in plugin) return notOpened(plugin);
+  const { scenario, loadErrors } = assemble(plugin, said.parts, said.format);
+  const [first] = loadErrors;
   if (first !== undefined) {
     return {
-      exhibit,
+      plugin,
       shared: { trace: { version: 1, scenario, script: [], length: 0 }, position: 0, checksum: null },
-      flaw: first,
+      loadError: first,
     };
   }
-  const { script, flaw } = read(exhibit, said.script);
-  const found: Flaw[] = flaw === null ? [] : [flaw];
-  const cut = flaw === null ? Infinity : (script.at(-1)?.[0] ?? -1) + 1;
+  const { script, loadError } = read(plugin, said.script);
+  const found: LoadError[] = loadError === null ? [] : [loadError];
+  const cut = loadError === null ? Infinity : (script.at(-1)?.[0] ?? -1) + 1;
   const length = Math.min(cut, wholeNumber(found, 'length', said.length, [0, LIMITS.moments], 0));
   const position = wholeNumber(found, 'position', said.position, [0, LIMITS.moments], length);
   const trace: Trace = { version: 1, scenario, script, length };
   return {
-    exhibit,
+    plugin,
     shared: { trace, position: Math.min(position, length), checksum: found.length > 0 ? null : said.checksum },
-    flaw: found[0] ?? null,
+    loadError: found[0] ?? null,
   };
 }
 
 function read(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   lines: readonly ScriptLine[],
-): { readonly script: readonly Scripted[]; readonly flaw: Flaw | null } {
+): { readonly script: readonly Scripted[]; readonly loadError: LoadError | null } {
   const script: Scripted[] = [];
   for (const [index, [seq, at, text]] of lines.entries()) {
     const [lastSeq, lastAt] = script.at(-1) ?? [-1, 0];
     const detail = problemIn(() => {
-      if (!Number.isSafeInteger(seq) || seq <= lastSeq) return detailed((words) => words.outOfOrder(seq, lastSeq));
-      if (!Number.isSafeInteger(at) || at < lastAt) return detailed((words) => words.backInTime(at));
+      if (!Number.isSafeInteger(seq) || seq <= lastSeq) return detailed((strings) => strings.outOfOrder(seq, lastSeq));
+      if (!Number.isSafeInteger(at) || at < lastAt) return detailed((strings) => strings.backInTime(at));
       const choice = parse(text);
-      if (choice.type === 'request' && exhibit.protocol.operates?.(choice.command) !== true)
-        exhibit.commands.parse(choice.command);
+      if (choice.type === 'request' && plugin.protocol.operates?.(choice.command) !== true)
+        plugin.commands.parse(choice.command);
       script.push([seq, at, choice]);
       return null;
     });
-    if (detail !== null) return { script, flaw: { kind: 'bad-choice', line: index + 1, detail } };
+    if (detail !== null) return { script, loadError: { kind: 'bad-choice', line: index + 1, detail } };
   }
-  return { script, flaw: null };
+  return { script, loadError: null };
 }

@@ -1,10 +1,10 @@
-import type { AppWords } from './types.ts';
+import type { AppStrings } from './types.ts';
 
-export const en: AppWords = {
+export const en: AppStrings = {
   reset: { type: 'connection lost', label: 'connection lost' },
   sentence: (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('?') ? '' : '.'}`,
   moved: (what, at) => `${what} moved to ${at} ms`,
-  commonLaws: {
+  commonProperties: {
     linearizability: {
       title: 'Linearizability',
       violation: 'No order of the operations, each between its call and its return, gives what clients saw.',
@@ -35,7 +35,7 @@ export const en: AppWords = {
     limitDetail: (moments) =>
       `${moments.toLocaleString('en')} events are kept. Travel back and go on from there, or start the scenario again.`,
     code: 'The lab itself failed',
-    exhibit: 'This protocol could not be opened',
+    plugin: 'This protocol could not be opened',
     link: 'This link could not be opened as it is',
     file: 'This file could not be opened as it is',
     tooLarge: (megabytes) => `the file is larger than ${megabytes} MB; take a part of it`,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { AppWords } from './types.ts';
+import type { AppStrings } from './types.ts';
 
-export const appWords: { readonly [language in Language]: AppWords } = { en };
+export const appStrings: { readonly [language in Language]: AppStrings } = { en };

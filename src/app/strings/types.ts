@@ -3,14 +3,16 @@ import type { Fallback } from '#hosts/nodes/open-host.ts';
 import type { NODE_THREW } from '#checks/fuzz/run.ts';
 import type { PROMISES } from '#checks/properties.ts';
 
-export interface AppWords {
+export interface AppStrings {
   /** A packet of the kernel's own: the news that a connection is lost. */
   readonly reset: { readonly type: string; readonly label: string };
   /** What fits behind a colon, as a sentence of its own. */
   readonly sentence: (text: string) => string;
   readonly moved: (what: string, at: number) => string;
   /** What no exhibit has a law of its own for, and searches find all the same. */
-  readonly commonLaws: { readonly [law in CommonLaw]: { readonly title: string; readonly violation: string } };
+  readonly commonProperties: {
+    readonly [property in CommonProperty]: { readonly title: string; readonly violation: string };
+  };
   readonly problems: {
     readonly host: string;
     readonly hostDetail: (why: string) => string;
@@ -21,7 +23,7 @@ export interface AppWords {
     readonly limit: string;
     readonly limitDetail: (moments: number) => string;
     readonly code: string;
-    readonly exhibit: string;
+    readonly plugin: string;
     readonly link: string;
     readonly file: string;
     /** In one line and without a full stop. */
@@ -30,4 +32,4 @@ export interface AppWords {
   };
 }
 
-export type CommonLaw = (typeof PROMISES)[keyof typeof PROMISES] | typeof NODE_THREW;
+export type CommonProperty = (typeof PROMISES)[keyof typeof PROMISES] | typeof NODE_THREW;

@@ -9,7 +9,7 @@ import type { Branch } from '#app/run/branch.ts';
 const CONFIGURATIONS = 20_000;
 
 export function sequentialAt(
-  { exhibit, scenario, moments, histories }: Branch,
+  { plugin, scenario, moments, histories }: Branch,
   seq: number,
   configurations = CONFIGURATIONS,
 ): HistoryVerdict {
@@ -18,7 +18,7 @@ export function sequentialAt(
     .flatMap((moment, at) =>
       at === 0 || histories[at] === histories[at - 1] ? [] : [{ moment, was: moments[at - 1]!.world }],
     );
-  const spec = exhibit.spec!;
+  const spec = plugin.spec!;
   const model = specModel(spec, spec.given?.(scenario.disks) ?? spec.initial);
-  return checkConsistency(operationsAsked(exhibit, scenario, steps), model, 'sequential', { configurations });
+  return checkConsistency(operationsAsked(plugin, scenario, steps), model, 'sequential', { configurations });
 }

@@ -6,25 +6,25 @@ import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
 import { zabTests } from '#protocols/zab/verify/random-tests.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { lessonBranch } from '#testing/scenario-branch.ts';
+import { scenarioBranch } from '#testing/scenario-branch.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { firstViolation, violatedAt, type Branch } from '#app/run/branch.ts';
-import { landmarks } from '#app/run/key-events.ts';
+import { keyEvents } from '#app/run/key-events.ts';
 import { Lab } from '#app/lab.ts';
 import { sequentialAt } from './sequential.ts';
 import { convergenceAt, eventsInside, involvedIn, orderAt, verdictAt } from './verdict.ts';
 
 test('without a rule that keeps commands from being executed twice, the read that shows it is the first wrong operation', () => {
-  const branch = lessonBranch(raft, 'duplicate-request-broken', 300);
+  const branch = scenarioBranch(raft, 'duplicate-request-broken', 300);
   expect(verdictAt(branch, 288)).toMatchObject({ state: 'holds', returned: 2, wrong: null });
   const verdict = verdictAt(branch, 300);
   expect(verdict).toEqual({
     state: 'wrong',
-    unjudged: null,
+    unchecked: null,
     promise: 'linearizable',
     returned: 3,
     wrong: { op: 'c1.3', client: 'c1', command: 'get x', result: 'aa', seq: 289, refused: false, instead: ['a'] },
-    broken: 289,
+    violated: 289,
   });
   expect(violatedAt(branch, 288)).toBe(true); // By a law: the promise is broken an event later, and playing stops there again.
   expect(firstViolation(branch, 288, 300)).toBe(289);
@@ -32,13 +32,13 @@ test('without a rule that keeps commands from being executed twice, the read tha
 });
 
 test('a fork knows what was known where it left, and no more', () => {
-  const branch = lessonBranch(raft, 'duplicate-request-broken', 300);
+  const branch = scenarioBranch(raft, 'duplicate-request-broken', 300);
   expect(orderAt(branch, 288)).toEqual(['c1.1', 'c1.2']);
   expect(orderAt(branch, 300)).toEqual(['c1.1', 'c1.2']);
 });
 
 test('a stale read of a deposed leader is inside four events: call, receipt, answer', () => {
-  const branch = lessonBranch(raft, 'stale-read', 300);
+  const branch = scenarioBranch(raft, 'stale-read', 300);
   const { wrong } = verdictAt(branch, 300);
   expect(wrong).toMatchObject({ client: 'c1', command: 'get x local', result: '1', instead: ['2'] });
   const operation = branch.histories[300]!.operations.chunks.flat().find(({ op }) => op === wrong!.op)!;
@@ -47,15 +47,15 @@ test('a stale read of a deposed leader is inside four events: call, receipt, ans
 });
 
 test('where less is promised a stale read is no violation, and the weaker promise is judged', () => {
-  const branch = lessonBranch(zab, 'stale-read', 110);
+  const branch = scenarioBranch(zab, 'stale-read', 110);
   const verdict = verdictAt(branch, 110);
-  expect(verdict).toMatchObject({ state: 'wrong', promise: 'sequential', broken: null });
+  expect(verdict).toMatchObject({ state: 'wrong', promise: 'sequential', violated: null });
   expect(violatedAt(branch, 110)).toBe(false);
   expect(sequentialAt(branch, 110)).toBe(true);
 });
 
 test('a client that sees two values and then the older one again is not even told one order', () => {
-  const branch = lessonBranch(zab, 'stale-read', 110);
+  const branch = scenarioBranch(zab, 'stale-read', 110);
   // The same run with what c2 read twisted: c1 itself reads what it has overwritten.
   const twisted = branch.moments.map((moment) => ({
     ...moment,
@@ -68,11 +68,11 @@ test('a client that sees two values and then the older one again is not even tol
 });
 
 test('runs that begin with disks are judged where the disks tell what they hold', () => {
-  const run = lessonBranch(twoPhase, 'presumed-abort', 30);
+  const run = scenarioBranch(twoPhase, 'presumed-abort', 30);
   expect(verdictAt(run, 30)).toMatchObject({ state: 'holds', returned: 1 });
-  expect(verdictAt(lessonBranch(raft, 'figure-7', 30), 30)).toMatchObject({
+  expect(verdictAt(scenarioBranch(raft, 'figure-7', 30), 30)).toMatchObject({
     state: 'unjudged',
-    unjudged: 'starting-disks',
+    unchecked: 'starting-disks',
     promise: null,
   });
 });
@@ -81,18 +81,18 @@ test(
   'a store that promises convergence is judged by that, and shows the first answer that one copy would not give',
   { tags: 'slow' },
   () => {
-    const skewed = lessonBranch(ring, 'clock-skew', 2_000);
+    const skewed = scenarioBranch(ring, 'clock-skew', 2_000);
     const end = skewed.moments.length - 1;
-    expect(verdictAt(skewed, end)).toMatchObject({ state: 'wrong', promise: 'convergent', broken: null });
-    expect(convergenceAt(skewed, end)).toEqual({ law: 'TreesEqual', broken: null });
-    const apart = lessonBranch(ring, 'no-anti-entropy', 5_000);
-    const { broken } = convergenceAt(apart, apart.moments.length - 1);
-    expect([violatedAt(apart, broken! - 1), violatedAt(apart, broken!)]).toEqual([false, true]);
+    expect(verdictAt(skewed, end)).toMatchObject({ state: 'wrong', promise: 'convergent', violated: null });
+    expect(convergenceAt(skewed, end)).toEqual({ property: 'TreesEqual', violated: null });
+    const apart = scenarioBranch(ring, 'no-anti-entropy', 5_000);
+    const { violated } = convergenceAt(apart, apart.moments.length - 1);
+    expect([violatedAt(apart, violated! - 1), violatedAt(apart, violated!)]).toEqual([false, true]);
   },
 );
 
 test('only what has to do with the first wrong operation belongs to it: who wrote what it returned, and what it should have', () => {
-  const branch = lessonBranch(raft, 'stale-read', 300);
+  const branch = scenarioBranch(raft, 'stale-read', 300);
   const commands = involvedIn(branch).map((op) => {
     const operation = branch.histories
       .at(-1)!
@@ -101,7 +101,7 @@ test('only what has to do with the first wrong operation belongs to it: who wrot
     return raft.commands.print(operation.command);
   });
   expect(commands).toEqual(['get x local', 'put x 2', 'put x 1']);
-  expect(involvedIn(lessonBranch(raft, 'first-election', 50))).toEqual([]);
+  expect(involvedIn(scenarioBranch(raft, 'first-election', 50))).toEqual([]);
 });
 
 /** A random test in which a transaction that is applied twice makes a client read what no order explains. */
@@ -111,31 +111,31 @@ test('playing stops where a promise weaker than linearizability is broken, too',
   const { scenario } = runOf(zab, zabTests, SCRAMBLED, ['idempotent-txns']);
   const shared = { trace: { version: 1 as const, scenario, script: [], length: 300 }, position: 0, checksum: null };
   const { branch } = await replayInSlices(zab, shared, () => {});
-  const broken = firstOf(branch.promises);
-  expect([sequentialAt(branch, broken - 1), sequentialAt(branch, broken), violatedAt(branch, broken)]).toEqual([
+  const violated = firstOf(branch.promises);
+  expect([sequentialAt(branch, violated - 1), sequentialAt(branch, violated), violatedAt(branch, violated)]).toEqual([
     true,
     false,
     true,
   ]);
   expect([
-    firstViolation(branch, broken - 1, 300),
-    firstViolation(branch, broken, 300),
-    landmarks.after(branch, broken - 1) === broken,
-  ]).toEqual([broken, null, true]);
+    firstViolation(branch, violated - 1, 300),
+    firstViolation(branch, violated, 300),
+    keyEvents.after(branch, violated - 1) === violated,
+  ]).toEqual([violated, null, true]);
 
   const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), zab, scenario, {
     speed: Infinity,
   });
   await lab.openShared(
     zab,
-    { ...shared, trace: { ...shared.trace, length: broken - 20 }, position: broken - 20 },
+    { ...shared, trace: { ...shared.trace, length: violated - 20 }, position: violated - 20 },
     null,
   );
   vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) =>
     setTimeout(() => frame(performance.now()), 1),
   );
   lab.play();
-  await vi.waitFor(() => expect(lab.store.getState()).toMatchObject({ status: 'violated', cursor: broken }), {
+  await vi.waitFor(() => expect(lab.store.getState()).toMatchObject({ status: 'violated', cursor: violated }), {
     timeout: 5_000,
     interval: 1,
   });

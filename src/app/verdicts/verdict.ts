@@ -12,7 +12,7 @@ import type { Language } from '#model/language.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import { guaranteeOf, type Branch } from '#app/run/branch.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 
 export { MOST_WAYS } from '#checks/monitor.ts';
 
@@ -41,31 +41,31 @@ export interface Verdict {
    * Why it is not judged: the starting disks do not show earlier answers to clients, or there is no specification;
    * null: it is.
    */
-  readonly unjudged: 'starting-disks' | 'no-specification' | null;
+  readonly unchecked: 'starting-disks' | 'no-specification' | null;
   /** Operations that have returned, those that failed aside. */
   readonly returned: number;
   readonly wrong: WrongOperation | null;
   /** The moment that broke what was promised; null: none. */
-  readonly broken: number | null;
+  readonly violated: number | null;
 }
 
 /** The verdict at a moment of a branch. */
 export function verdictAt(branch: Branch, seq: number): Verdict {
   const monitor = branch.monitors[seq]!;
   const promise = guaranteeOf(branch);
-  const broken = branch.promises[seq]!;
+  const violated = branch.promises[seq]!;
   if (monitor === null) {
-    const unjudged = branch.exhibit.spec === null ? 'no-specification' : 'starting-disks';
-    return { state: 'unjudged', unjudged, promise, returned: 0, wrong: null, broken };
+    const unchecked = branch.plugin.spec === null ? 'no-specification' : 'starting-disks';
+    return { state: 'unjudged', unchecked, promise, returned: 0, wrong: null, violated };
   }
   const { wrong, returned } = monitor;
   return {
     state: wrong === null ? stateOf(monitor) : 'wrong',
-    unjudged: null,
+    unchecked: null,
     promise,
     returned,
     wrong: wrong === null ? null : described(branch, wrong),
-    broken,
+    violated,
   };
 }
 
@@ -76,26 +76,29 @@ function stateOf({ lost, whole }: Monitored): Verdict['state'] {
 
 type Found = NonNullable<NonNullable<Branch['monitors'][number]>['wrong']>;
 
-function described({ exhibit, moments }: Branch, { op, seq, command, result, refused, states }: Found): WrongOperation {
-  const results = refused ? [] : states.map((state) => exhibit.spec!.apply(state, command)[1]);
+function described({ plugin, moments }: Branch, { op, seq, command, result, refused, states }: Found): WrongOperation {
+  const results = refused ? [] : states.map((state) => plugin.spec!.apply(state, command)[1]);
   const instead = [...new Map(results.map((one) => [canonical(one), one])).values()].filter(
     (one) => canonical(one) !== canonical(result),
   );
-  return { op, client: moments[seq]!.node!, command: exhibit.commands.print(command), result, seq, refused, instead };
+  return { op, client: moments[seq]!.node!, command: plugin.commands.print(command), result, seq, refused, instead };
 }
 
 /** What was promised of what clients see, as a law that may break. */
-export function promiseWords(
+export function promiseStrings(
   language: Language,
   promise: Guarantee | null,
 ): { readonly title: string; readonly violation: string } {
-  return appWords[language].commonLaws[PROMISES[promise === 'sequential' ? promise : 'linearizable']];
+  return appStrings[language].commonProperties[PROMISES[promise === 'sequential' ? promise : 'linearizable']];
 }
 
 /** Where copies must become equal: the law that judges it, and the moment that broke it, if one has by then. */
-export function convergenceAt({ exhibit, judgements }: Branch, seq: number) {
-  const law = exhibit.laws.find(({ promise }) => promise === 'convergent')?.name ?? '';
-  return { law, broken: judgements[seq]!.broken.find((verdict) => verdict.law === law)?.seq ?? null };
+export function convergenceAt({ plugin, checkStates }: Branch, seq: number) {
+  const property = plugin.properties.find(({ promise }) => promise === 'convergent')?.name ?? '';
+  return {
+    property,
+    violated: checkStates[seq]!.violated.find((verdict) => verdict.property === property)?.seq ?? null,
+  };
 }
 
 const lost = new WeakMap<World, readonly OpId[]>();
@@ -125,8 +128,8 @@ export function involvedIn(branch: Branch): readonly OpId[] {
 
 /** Executes the operations in their order, and looks each time at what the wrong one would have returned. */
 function writersFor(branch: Branch, { seq, command, result }: Found): readonly OpId[] {
-  const { exhibit, scenario, histories } = branch;
-  const spec = exhibit.spec!;
+  const { plugin, scenario, histories } = branch;
+  const spec = plugin.spec!;
   const commands = new Map(items(histories[seq]!.operations).map((one) => [one.op, one.command]));
   const wanted = canonical(result);
   let state = spec.given?.(scenario.disks) ?? spec.initial;

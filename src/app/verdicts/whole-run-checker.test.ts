@@ -1,7 +1,7 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { RunQuestion } from '#hosts/run-checker/run-checker.ts';
-import type { RunJudgement } from '#checks/whole-run.ts';
+import type { RunCheckResult } from '#checks/whole-run.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Moment } from '#model/world.ts';
@@ -9,7 +9,7 @@ import raft from '#protocols/raft/index.ts';
 import { cutAfter, extend, firstBranch, violatedAt, type Branch } from '#app/run/branch.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { orderAt, verdictAt } from './verdict.ts';
-import { WholeRunJudge } from './whole-run-checker.ts';
+import { WholeRunChecker } from './whole-run-checker.ts';
 
 /** A healthy run of which the judge that watches it gives up: a fifth of all messages is lost, and clients soon give up. */
 let run: Branch;
@@ -34,15 +34,15 @@ function next({ moments, scenario }: Branch): Moment {
 }
 
 /** A judge that answers at once, and what it was asked. */
-function judge() {
+function makeChecker() {
   const asked: RunQuestion[] = [];
   const signals: AbortSignal[] = [];
-  const judged = (question: RunQuestion, here: () => Generator<unknown, RunJudgement>, signal: AbortSignal) => {
+  const check = (question: RunQuestion, here: () => Generator<unknown, RunCheckResult>, signal: AbortSignal) => {
     asked.push(question);
     signals.push(signal);
     return Promise.resolve(runToEnd(here()));
   };
-  return { asked, signals, judged };
+  return { asked, signals, check };
 }
 
 test('where the judge that watches a run gives up, the whole run is judged, and the verdict stands like any other', async () => {
@@ -50,12 +50,12 @@ test('where the judge that watches a run gives up, the whole run is judged, and 
   const { lost } = branch.monitors.at(-1)!;
   expect([verdictAt(branch, lost! - 1).state, verdictAt(branch, 900).state]).toEqual(['holds', 'asking']);
   const told = vi.fn();
-  const whole = new WholeRunJudge(told, judge().judged);
+  const whole = new WholeRunChecker(told, makeChecker().check);
   whole.follow(branch);
   await vi.waitFor(() => expect(told).toHaveBeenCalledOnce());
   whole.stop();
-  const { state, returned, broken } = verdictAt(branch, 900);
-  expect({ state, broken }).toEqual({ state: 'holds', broken: null });
+  const { state, returned, violated } = verdictAt(branch, 900);
+  expect({ state, violated }).toEqual({ state: 'holds', violated: null });
   const answered = branch.moments.flatMap(({ effects }) =>
     effects.flatMap((effect) => (effect.type === 'reply' && effect.outcome === 'ok' ? [effect.op] : [])),
   );
@@ -69,9 +69,9 @@ test('where the judge that watches a run gives up, the whole run is judged, and 
 
 test('a run that goes on is judged again once a client has got another answer', async () => {
   const branch = cutAfter(run, 900);
-  const { asked, judged } = judge();
+  const { asked, check } = makeChecker();
   const told = vi.fn();
-  const whole = new WholeRunJudge(told, judged);
+  const whole = new WholeRunChecker(told, check);
   whole.follow(branch);
   await vi.waitFor(() => expect(told).toHaveBeenCalledTimes(1));
   for (const moment of run.moments.slice(901)) extend(branch, moment);
@@ -101,17 +101,17 @@ test('a wrong answer after that is found, and breaks the promise where it was gi
     extend(branch, { ...moment, effects });
   }
   expect(wrong).toBeGreaterThan(400);
-  const whole = new WholeRunJudge(() => {}, judge().judged);
+  const whole = new WholeRunChecker(() => {}, makeChecker().check);
   whole.follow(branch);
   await vi.waitFor(() => expect(verdictAt(branch, 1_000).state).toBe('wrong'));
   whole.stop();
-  expect(verdictAt(branch, 1_000)).toMatchObject({ broken: wrong, wrong: { seq: wrong, result: 'never written' } });
+  expect(verdictAt(branch, 1_000)).toMatchObject({ violated: wrong, wrong: { seq: wrong, result: 'never written' } });
   expect([wrong - 1, wrong].map((seq) => violatedAt(branch, seq))).toEqual([false, true]);
 });
 
 test('another run on screen ends the question, and so does the end', () => {
-  const { signals, judged } = judge();
-  const whole = new WholeRunJudge(() => {}, judged);
+  const { signals, check } = makeChecker();
+  const whole = new WholeRunChecker(() => {}, check);
   whole.follow(cutAfter(run, 900));
   whole.follow(cutAfter(run, 950));
   expect(signals.map(({ aborted }) => aborted)).toEqual([true, false]);

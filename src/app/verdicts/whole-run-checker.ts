@@ -3,25 +3,25 @@
  * worker. What it finds is written down where the first would have written it. Fetched when it is needed.
  */
 import type { Monitored } from '#checks/monitor.ts';
-import { clientHistory, judgeRunInSlices, type ClientHistory, type RunJudgement } from '#checks/whole-run.ts';
-import { judgeInWorker } from '#hosts/run-checker/run-checker.ts';
+import { clientHistory, checkRunInSlices, type ClientHistory, type RunCheckResult } from '#checks/whole-run.ts';
+import { checkInWorker } from '#hosts/run-checker/run-checker.ts';
 import { guaranteeOf, type Branch } from '#app/run/branch.ts';
 
 /** Some seconds, where it is not decided sooner. */
 const CONFIGURATIONS = 1_000_000;
 
-type Judge = (...question: Parameters<typeof judgeInWorker>) => ReturnType<typeof judgeInWorker>;
+type Checker = (...question: Parameters<typeof checkInWorker>) => ReturnType<typeof checkInWorker>;
 
-export class WholeRunJudge {
+export class WholeRunChecker {
   private readonly changed: () => void;
-  private readonly judge: Judge;
+  private readonly checker: Checker;
   private work: { readonly moments: Branch['moments']; readonly abort: AbortController } | null = null;
   private pause: ReturnType<typeof setTimeout> | undefined;
 
   /** `changed`: called when something was written down. */
-  constructor(changed: () => void, judge: Judge = judgeInWorker) {
+  constructor(changed: () => void, checker: Checker = checkInWorker) {
     this.changed = changed;
-    this.judge = judge;
+    this.checker = checker;
   }
 
   /** The run on screen is this branch, as long as it is now. What was asked about another one is given up. */
@@ -42,18 +42,18 @@ export class WholeRunJudge {
   }
 
   private async ask(branch: Branch, signal: AbortSignal): Promise<void> {
-    const { scenario, exhibit, moments } = branch;
-    const spec = exhibit.spec!;
+    const { scenario, plugin, moments } = branch;
+    const spec = plugin.spec!;
     const began = performance.now();
     const history = clientHistory(spec, moments);
     const length = moments.length;
     const { events } = history;
     const { protocol, disks } = scenario;
     const question = { protocol, disks, events, configurations: CONFIGURATIONS };
-    const here = () => judgeRunInSlices(spec, disks, events, CONFIGURATIONS);
-    const judgement = await this.judge(question, here, signal);
-    if (judgement === null || signal.aborted) return;
-    writeDown(branch, length, history, judgement);
+    const here = () => checkRunInSlices(spec, disks, events, CONFIGURATIONS);
+    const checkResult = await this.checker(question, here, signal);
+    if (checkResult === null || signal.aborted) return;
+    writeDown(branch, length, history, checkResult);
     this.changed();
     // A run that goes on is judged again, and as long as that takes there is a rest.
     this.pause = setTimeout(() => {
@@ -64,11 +64,11 @@ export class WholeRunJudge {
 }
 
 /** `length`: the moments that were judged. */
-function writeDown(branch: Branch, length: number, history: ClientHistory, judgement: RunJudgement): void {
+function writeDown(branch: Branch, length: number, history: ClientHistory, checkResult: RunCheckResult): void {
   const { monitors, promises, moments } = branch;
   const lost = monitors[length - 1]!.lost!;
-  if (judgement.verdict === false) {
-    const { op, event, states } = judgement;
+  if (checkResult.verdict === false) {
+    const { op, event, states } = checkResult;
     const asked = history.events.find(({ process }) => process === op)!;
     const result = history.events[event]!.value;
     const seq = history.seqs[event]!;
@@ -80,7 +80,7 @@ function writeDown(branch: Branch, length: number, history: ClientHistory, judge
     }
     return;
   }
-  const whole = judgement.verdict === true ? orderOf(judgement.order, history) : 'unknown';
+  const whole = checkResult.verdict === true ? orderOf(checkResult.order, history) : 'unknown';
   const returns = returnsOf(history);
   let known: Monitored = monitors[lost]!;
   let returned = returns.filter((seq) => seq < lost).length;

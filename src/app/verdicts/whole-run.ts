@@ -3,33 +3,35 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Branch } from '#app/run/branch.ts';
 import type { RunState } from '#app/state.ts';
 
-interface Judge {
+interface Checker {
   follow(branch: Branch): void;
   stop(): void;
 }
 
 export class WholeRun {
-  private readonly judges: { orders?: Promise<Judge>; isolation?: Promise<Judge> } = {};
+  private readonly checkers: { orders?: Promise<Checker>; isolation?: Promise<Checker> } = {};
   private over = false;
 
   /** Whenever a run has changed: what is found out about the branch on screen is written down, and its store says so. */
   follow(store: StoreApi<RunState>): void {
-    const { judges } = this;
-    const { monitors, exhibit } = store.getState().branch;
-    const changed = () => store.setState(({ judgements }) => ({ judgements: judgements + 1 }));
+    const { checkers } = this;
+    const { monitors, plugin } = store.getState().branch;
+    const changed = () => store.setState(({ checkRevision }) => ({ checkRevision: checkRevision + 1 }));
     if (monitors.at(-1)?.lost != null)
-      judges.orders ??= import('./whole-run-checker.ts').then((code) => new code.WholeRunJudge(changed));
-    if (exhibit.laws.some((law) => law.isolation))
-      judges.isolation ??= import('#app/attach/isolation-checker.ts').then((code) => new code.IsolationJudge(changed));
-    this.each((judge) => this.over || judge.follow(store.getState().branch));
+      checkers.orders ??= import('./whole-run-checker.ts').then((code) => new code.WholeRunChecker(changed));
+    if (plugin.properties.some((property) => property.isolation))
+      checkers.isolation ??= import('#app/attach/isolation-checker.ts').then(
+        (code) => new code.IsolationChecker(changed),
+      );
+    this.each((checker) => this.over || checker.follow(store.getState().branch));
   }
 
   stop(): void {
     this.over = true;
-    this.each((judge) => judge.stop());
+    this.each((checker) => checker.stop());
   }
 
-  private each(action: (judge: Judge) => unknown): void {
-    for (const judge of Object.values(this.judges)) void judge.then(action);
+  private each(action: (checker: Checker) => unknown): void {
+    for (const checker of Object.values(this.checkers)) void checker.then(action);
   }
 }

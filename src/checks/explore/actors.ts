@@ -4,13 +4,13 @@
  * is no step, and the message stays.
  */
 import { canonical } from '#base/fingerprint.ts';
-import type { Plain, Terms } from '#model/protocol.ts';
+import type { Plain, Params } from '#model/protocol.ts';
 import { Bags } from './bag.ts';
 import { Interner } from './intern.ts';
 import { Memo } from './memo.ts';
 import { Lists } from './lists.ts';
 import { withCapacity, type Column, type Pool } from './pool.ts';
-import type { BrokenLaw, Space, Successors } from './space.ts';
+import type { ViolatedProperty, Space, Successors } from './space.ts';
 
 /** A message that an actor sends, and to whom. */
 export type Sent = readonly [to: number, message: Plain];
@@ -29,7 +29,7 @@ export interface Recorder {
   sent(history: Plain, from: number, message: Plain): Plain;
   delivered(history: Plain, to: number, message: Plain): Plain;
   /** What is wrong with it; null: nothing. */
-  check(history: Plain): BrokenLaw | null;
+  check(history: Plain): ViolatedProperty | null;
 }
 
 export interface ActorSystem {
@@ -77,7 +77,7 @@ export class ActorSpace implements Space {
   /** What a recorder gets of one step: the envelope that was delivered, then those sent. */
   private readonly records = new Lists(() => this.envelopes);
   private readonly recorded = new Memo();
-  private readonly breaches: BrokenLaw[] = [];
+  private readonly breaches: ViolatedProperty[] = [];
   /** Of each history: its verdict + 1; 0: not yet judged. */
   private verdicts: Int32Array = new Int32Array(64);
   private readonly fired = new Map<string, number>();
@@ -135,10 +135,10 @@ export class ActorSpace implements Space {
     }
   }
 
-  judge(states: Int32Array, at: number): number {
+  check(states: Int32Array, at: number): number {
     const history = states[at + this.network + 1]!;
     const known = this.verdicts[history] ?? 0;
-    return known > 0 ? known - 1 : this.judgeHistory(history);
+    return known > 0 ? known - 1 : this.checkHistory(history);
   }
 
   describe(_states: Int32Array, _at: number, action: number): string {
@@ -146,10 +146,10 @@ export class ActorSpace implements Space {
     return `${(action & 1) === 0 ? 'deliver' : 'drop'} ${from}>${to} ${canonical(message)}`;
   }
 
-  breach(verdict: number): BrokenLaw {
+  breach(verdict: number): ViolatedProperty {
     return this.breaches[verdict - 1]!;
   }
-  sightings(): ReadonlyMap<string, Terms> {
+  sightings(): ReadonlyMap<string, Params> {
     return new Map();
   }
   coverage(): ReadonlyMap<string, number> {
@@ -263,7 +263,7 @@ export class ActorSpace implements Space {
     return this.recorded.set(history, record, this.histories.id(after));
   }
 
-  private judgeHistory(history: number): number {
+  private checkHistory(history: number): number {
     const breach = this.system.recorder?.check(this.histories.value(history)) ?? null;
     const verdict = breach === null ? 0 : this.breaches.push(breach);
     this.verdicts = withCapacity(this.verdicts, history + 1);

@@ -74,7 +74,7 @@ test.each<[string, System, number]>([
 
 test('a violation is the one that is found without them, with the same trace', () => {
   const alone = searched(tooEarly(8), 0);
-  expect(alone.found.progress).toMatchObject({ end: 'violation', violations: [{ law: 'consistent' }] });
+  expect(alone.found.progress).toMatchObject({ end: 'violation', violations: [{ property: 'consistent' }] });
   const helped = searched(tooEarly(8), 2);
   expect(helped.blocks).toBeGreaterThan(5);
   expectSameSearch(helped.found, alone.found);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import { ExhibitSpace } from './plugin/space.ts';
+import { PluginSpace } from './plugin/space.ts';
 import { statesAhead } from './forecast.ts';
 import { MODEL_SIZES, modelSpace } from './models/models.ts';
 import { NO_BOUNDS, Search } from './search.ts';
@@ -8,7 +8,7 @@ import { NO_BOUNDS, Search } from './search.ts';
 test.each([
   ['two-phase commit', () => modelSpace('2pc', { ...MODEL_SIZES['2pc'], servers: 7 })],
   ['a register on Paxos', () => modelSpace('paxos-register', MODEL_SIZES['paxos-register'])],
-  ['Raft', () => new ExhibitSpace(raft, raft.search!.setup(3, 1, []))],
+  ['Raft', () => new PluginSpace(raft, raft.search!.setup(3, 1, []))],
 ])(
   '%s: after the first tenth of the search the forecast is between a third and twice its size',
   { tags: 'slow' },

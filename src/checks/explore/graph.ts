@@ -18,7 +18,7 @@ export class StateGraph {
   /** Whether all states are there; else those that were found first. */
   readonly complete: boolean;
   /** States that break a law, or whose step here does. */
-  readonly broken: ReadonlySet<number>;
+  readonly violated: ReadonlySet<number>;
   /** The levels at which states were found, from 1. */
   readonly depths: readonly number[];
   /** The steps of state `index` stand from first[index] to before first[index + 1]. */
@@ -33,7 +33,7 @@ export class StateGraph {
     this.table = table;
     const out = new Successors(space.width);
     const depths: number[] = [];
-    const broken = new Set<number>();
+    const violated = new Set<number>();
     let complete = true;
     const add = (i: number, parent: number): number => {
       const at = i * space.width;
@@ -45,7 +45,7 @@ export class StateGraph {
       }
       const to = index >= 0 ? index : -1 - index;
       if (to === depths.length) depths.push(parent === NO_PARENT ? 1 : depths[parent]! + 1);
-      if (out.verdicts[i]! > 0 || (space.judge?.(out.words, at) ?? 0) > 0) broken.add(to);
+      if (out.verdicts[i]! > 0 || (space.check?.(out.words, at) ?? 0) > 0) violated.add(to);
       return to;
     };
     space.begin(out);
@@ -62,7 +62,7 @@ export class StateGraph {
     this.first.push(this.tos.length);
     this.complete = complete;
     this.depths = depths;
-    this.broken = broken;
+    this.violated = violated;
   }
 
   get size(): number {
@@ -104,7 +104,7 @@ export class StateGraph {
 
 /** A state graph to be drawn. Plain data. */
 export interface Drawing {
-  readonly states: readonly { readonly state: Plain; readonly depth: number; readonly broken: boolean }[];
+  readonly states: readonly { readonly state: Plain; readonly depth: number; readonly violated: boolean }[];
   /** By places in `states`; steps that change nothing are left out. */
   readonly edges: readonly { readonly from: number; readonly to: number; readonly action: string }[];
 }
@@ -113,13 +113,13 @@ export interface Drawing {
 export function drawingOf(space: Space, most: number): Drawing | null {
   const graph = new StateGraph(space, most);
   if (!graph.complete) return null;
-  const { table, depths, broken } = graph;
+  const { table, depths, violated } = graph;
   const indices = [...depths.keys()];
   return {
     states: indices.map((index) => ({
       state: space.show(table.rows(index), table.place(index)),
       depth: depths[index]!,
-      broken: broken.has(index),
+      violated: violated.has(index),
     })),
     edges: indices.flatMap((from) =>
       graph

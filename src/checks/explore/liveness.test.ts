@@ -90,13 +90,13 @@ describe('of a part of the states', () => {
 });
 
 /** States 0 to 4; a step that breaks the law is the goal. */
-const drawnByDice = fc.record({
+const drawnAtRandom = fc.record({
   edges: fc.array(
     fc.record({
       from: fc.nat(4).map(String),
       to: fc.nat(4).map(String),
       action: fc.constantFrom('x', 'y', 'z', 'w'),
-      goal: fc.nat(5).map((dice) => dice === 0),
+      goal: fc.nat(5).map((rng) => rng === 0),
     }),
     { maxLength: 10 },
   ),
@@ -106,7 +106,7 @@ const drawnByDice = fc.record({
 
 /** By the definition: some states, each reachable from each other, such that a fair step that is possible in all of them is taken between them. */
 function hasFairLoop({ edges, unfair = [] }: Toy, first: string): boolean {
-  const kept = edges.filter(({ breaks }) => breaks === undefined);
+  const kept = edges.filter(({ violates }) => violates === undefined);
   const reach = (from: string, among: readonly string[]): ReadonlySet<string> => {
     const reached = new Set([from]);
     for (const state of reached)
@@ -135,11 +135,11 @@ test(
   () => {
     const seen = { lasso: 0, none: 0, part: 0 };
     fc.assert(
-      fc.property(drawnByDice, ({ edges, unfair, most }) => {
+      fc.property(drawnAtRandom, ({ edges, unfair, most }) => {
         const drawn: Toy = {
           first: ['0'],
           unfair,
-          edges: edges.map(({ goal, ...edge }) => (goal ? { ...edge, breaks: 'Goal' } : edge)),
+          edges: edges.map(({ goal, ...edge }) => (goal ? { ...edge, violates: 'Goal' } : edge)),
         };
         const graph = (states: number) => new StateGraph(new ToySpace(drawn), states, (verdict) => verdict > 0);
         const [whole, part] = [lasso(graph(5)), lasso(graph(most))];

@@ -10,7 +10,7 @@ export interface Stage {
 }
 
 /** The path through these states, given by their words; its last step breaks `law`, if it is a step that breaks it. */
-export function pathThrough(space: Space, states: Int32Array, law: string | null): Path {
+export function pathThrough(space: Space, states: Int32Array, property: string | null): Path {
   const { width } = space;
   const out = new Successors(width);
   const actions: number[] = [];
@@ -20,7 +20,7 @@ export function pathThrough(space: Space, states: Int32Array, law: string | null
     const last = at + 2 * width === states.length;
     const ways = [...Array(out.count).keys()].filter((i) => equal(out.words, i * width, states, at + width, width));
     const breaking = last
-      ? ways.find((i) => out.verdicts[i]! > 0 && space.breach(out.verdicts[i]!).law === law)
+      ? ways.find((i) => out.verdicts[i]! > 0 && space.breach(out.verdicts[i]!).property === property)
       : undefined;
     const way = breaking ?? ways[0];
     assert(way !== undefined, 'a state follows from its parent again');

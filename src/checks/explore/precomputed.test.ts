@@ -9,7 +9,7 @@ const edges = Array.from({ length: 30 }, (_, i) => ({
   from: `${(i + 2) >> 1}`,
   to: `${i + 2}`,
   action: 'down',
-  ...(i === 29 ? { breaks: 'law' } : {}),
+  ...(i === 29 ? { violates: 'law' } : {}),
 }));
 
 /** One worker that owns every state, and at the end of each level has time for so many of the next. */
@@ -37,7 +37,7 @@ test.each([
   [100, 31],
 ])('with time for %i states a level, the search is the same and expands each state once', (waiting, early) => {
   const { progress } = searchedByLevels(0);
-  expect(progress).toMatchObject({ distinct: 31, terminal: 16, violations: [{ law: 'law', length: 5 }] });
+  expect(progress).toMatchObject({ distinct: 31, terminal: 16, violations: [{ property: 'law', length: 5 }] });
   expect(searchedByLevels(waiting)).toEqual({ progress, early, expanded: 31 });
 });
 

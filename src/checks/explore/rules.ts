@@ -3,12 +3,12 @@
  * few of them. Parts are numbered values packed into words; what an action does to the parts it reads is remembered as
  * words to exclusive-or with, so that a step is one look-up and one operation a word.
  */
-import type { Plain, Terms } from '#model/protocol.ts';
+import type { Plain, Params } from '#model/protocol.ts';
 import { assert } from '#base/assert.ts';
 import { Interner } from './intern.ts';
 import { Memo } from './memo.ts';
 import { copyTo, withCapacity, type Column, type Field, type Pool } from './pool.ts';
-import type { Allocate, BrokenLaw, Foreseeable, Successors } from './space.ts';
+import type { Allocate, ViolatedProperty, Foreseeable, Successors } from './space.ts';
 
 /** One part of the state: where it begins, and how many different values it can take, as a power of two. */
 export interface Part<V extends Plain = Plain> {
@@ -35,7 +35,7 @@ export interface Invariant<Q extends Plain = Plain> {
   readonly initial: Q;
   gather(sofar: Q, value: Plain, part: number): Q;
   /** null: nothing to say (see Law). */
-  check(gathered: Q): Terms | null;
+  check(gathered: Q): Params | null;
 }
 
 export interface System {
@@ -118,7 +118,7 @@ function idAt({ word, shift, mask }: PartField, states: Int32Array, at: number):
 
 /** An invariant, its steps remembered. */
 class Fold {
-  private readonly law: Invariant;
+  private readonly property: Invariant;
   private readonly fields: readonly PartField[];
   private readonly verdictOf: (gathered: Plain) => number;
   private readonly gathered = new Interner<Plain>();
@@ -127,12 +127,12 @@ class Fold {
   /** Of what has been gathered in the end: its verdict + 1. */
   private verdicts: Int32Array = new Int32Array(64);
 
-  constructor(law: Invariant, fields: readonly PartField[], verdictOf: (gathered: Plain) => number) {
-    this.law = law;
-    this.fields = law.parts.map((part) => fields[part]!);
+  constructor(property: Invariant, fields: readonly PartField[], verdictOf: (gathered: Plain) => number) {
+    this.property = property;
+    this.fields = property.parts.map((part) => fields[part]!);
     this.steps = this.fields.map(({ bits }) => new Int32Array(1 << bits));
     this.verdictOf = verdictOf;
-    this.gathered.id(law.initial);
+    this.gathered.id(property.initial);
   }
 
   get bytes(): number {
@@ -156,7 +156,7 @@ class Fold {
   private learn(i: number, key: number, value: number): number {
     const { pool, bits } = this.fields[i]!;
     const next = this.gathered.id(
-      this.law.gather(this.gathered.value(key >>> bits), pool.value(value), this.law.parts[i]!),
+      this.property.gather(this.gathered.value(key >>> bits), pool.value(value), this.property.parts[i]!),
     );
     this.steps[i] = withCapacity(this.steps[i]!, key + 1);
     this.steps[i]![key] = next + 1;
@@ -178,9 +178,9 @@ export class RuleSpace implements Foreseeable {
   private readonly system: System;
   private readonly fields: readonly PartField[];
   private readonly groups: readonly Remembered[];
-  private readonly laws: readonly Fold[];
-  private readonly breaches: BrokenLaw[] = [];
-  private readonly seen = new Map<string, Terms>();
+  private readonly properties: readonly Fold[];
+  private readonly breaches: ViolatedProperty[] = [];
+  private readonly seen = new Map<string, Params>();
   private readonly fired = new Map<string, number>();
   /** What each way to act does: a list is its length + 1 (0: nothing was written there), then (action, words to exclusive-or with) for each. */
   private code: Int32Array = new Int32Array(1024);
@@ -200,11 +200,16 @@ export class RuleSpace implements Foreseeable {
         (values) => this.encode(actions, values),
       );
     });
-    this.laws = system.invariants.map((law) => new Fold(law, this.fields, (gathered) => this.verdictOf(law, gathered)));
+    this.properties = system.invariants.map(
+      (property) => new Fold(property, this.fields, (gathered) => this.verdictOf(property, gathered)),
+    );
   }
 
   get bytes(): number {
-    return [...this.groups, ...this.laws, ...this.pools].reduce((sum, { bytes }) => sum + bytes, this.code.byteLength);
+    return [...this.groups, ...this.properties, ...this.pools].reduce(
+      (sum, { bytes }) => sum + bytes,
+      this.code.byteLength,
+    );
   }
 
   begin(out: Successors): void {
@@ -260,10 +265,10 @@ export class RuleSpace implements Foreseeable {
     return true;
   }
 
-  judge(states: Int32Array, at: number): number {
-    const { laws } = this;
-    for (let i = 0; i < laws.length; i++) {
-      const verdict = laws[i]!.of(states, at);
+  check(states: Int32Array, at: number): number {
+    const { properties } = this;
+    for (let i = 0; i < properties.length; i++) {
+      const verdict = properties[i]!.of(states, at);
       if (verdict > 0) return verdict;
     }
     return 0;
@@ -272,10 +277,10 @@ export class RuleSpace implements Foreseeable {
   describe(_states: Int32Array, _at: number, action: number): string {
     return this.system.actions[action]!.name;
   }
-  breach(verdict: number): BrokenLaw {
+  breach(verdict: number): ViolatedProperty {
     return this.breaches[verdict - 1]!;
   }
-  sightings(): ReadonlyMap<string, Terms> {
+  sightings(): ReadonlyMap<string, Params> {
     return this.seen;
   }
   coverage(): ReadonlyMap<string, number> {
@@ -316,11 +321,11 @@ export class RuleSpace implements Foreseeable {
     return from;
   }
 
-  private verdictOf(law: Invariant, gathered: Plain): number {
-    const terms = law.check(gathered);
-    if (terms === null) return 0;
-    if (law.kind === 'always') return this.breaches.push({ law: law.name, terms });
-    this.seen.set(law.name, terms);
+  private verdictOf(property: Invariant, gathered: Plain): number {
+    const params = property.check(gathered);
+    if (params === null) return 0;
+    if (property.kind === 'always') return this.breaches.push({ property: property.name, params });
+    this.seen.set(property.name, params);
     return 0;
   }
 }

@@ -20,16 +20,16 @@ function searched(space: Space, options: Partial<SearchOptions> = {}, slice = 10
 
 /** The actions on the way to the first violation. */
 function trace(search: Search): string[] {
-  const { law, from, to, length } = search.progress().violations[0]!;
+  const { property, from, to, length } = search.progress().violations[0]!;
   const states = search.words(from === NO_PARENT ? [to] : [...search.path(from), to]);
-  const stages = stagesOf(search.space, pathThrough(search.space, states, law));
+  const stages = stagesOf(search.space, pathThrough(search.space, states, property));
   expect(stages).toHaveLength(length);
   return stages.slice(1).map(({ action }) => action);
 }
 
-const edge = (text: string, breaks?: string): ToyEdge => {
+const edge = (text: string, violates?: string): ToyEdge => {
   const [from, action, to] = text.split(' ') as [string, string, string];
-  return { from, action, to, ...(breaks === undefined ? {} : { breaks }) };
+  return { from, action, to, ...(violates === undefined ? {} : { violates }) };
 };
 
 /** A chain of detours with a short cut: depth first falls for the detours. */
@@ -48,14 +48,14 @@ const DETOURS: Toy = {
 
 /** Few states, many edges, some of which break a law. */
 const toys = fc
-  .array(fc.record({ from: fc.nat(7), to: fc.nat(7), breaks: fc.nat(5) }), { maxLength: 20 })
+  .array(fc.record({ from: fc.nat(7), to: fc.nat(7), violates: fc.nat(5) }), { maxLength: 20 })
   .map((edges): Toy => ({
     first: ['0'],
-    edges: edges.map(({ from, to, breaks }, i) => ({
+    edges: edges.map(({ from, to, violates }, i) => ({
       from: `${from}`,
       to: `${to}`,
       action: `a${i}`,
-      ...(breaks === 0 ? { breaks: 'law' } : {}),
+      ...(violates === 0 ? { violates: 'law' } : {}),
     })),
   }));
 
@@ -64,7 +64,7 @@ function shortest({ edges }: Toy): number | null {
   let reached = new Set(['0']);
   for (let steps = 1; steps <= 9; steps++) {
     const here = edges.filter(({ from }) => reached.has(from));
-    if (here.some(({ breaks }) => breaks !== undefined)) return steps;
+    if (here.some(({ violates }) => violates !== undefined)) return steps;
     reached = new Set([...reached, ...here.map(({ to }) => to)]);
   }
   return null;
@@ -98,7 +98,7 @@ describe('breadth first', () => {
     const progress = searched(new ToySpace({ ...DETOURS, bad: { 2: 'no two', 3: 'no two' } }), {
       all: true,
     }).progress();
-    expect(progress.violations.map(({ law, length }) => [law, length])).toEqual([
+    expect(progress.violations.map(({ property, length }) => [property, length])).toEqual([
       ['never x', 3],
       ['no two', 3],
     ]);
@@ -128,7 +128,7 @@ describe('in every order', () => {
     const broken = () => new ActorSpace(singleCopy(2, 2));
     const lengths = (['breadth', 'depth', 'random'] as const).map((order) => {
       const search = searched(broken(), { order, seed: 7 });
-      expect(search.progress()).toMatchObject({ end: 'violation', violations: [{ law: 'linearizable' }] });
+      expect(search.progress()).toMatchObject({ end: 'violation', violations: [{ property: 'linearizable' }] });
       return trace(search).length;
     });
     expect(Math.min(...lengths)).toBe(lengths[0]);
@@ -190,8 +190,8 @@ test('a small space is drawn as a whole, a large one is not', () => {
     drawingOf(new ToySpace({ first: ['0'], edges: [edge('0 a 1'), edge('1 b 1'), edge('1 c 0', 'law')] }), 10),
   ).toEqual({
     states: [
-      { state: '0', depth: 1, broken: true },
-      { state: '1', depth: 2, broken: false },
+      { state: '0', depth: 1, violated: true },
+      { state: '1', depth: 2, violated: false },
     ],
     edges: [
       { from: 0, to: 1, action: 'a' },

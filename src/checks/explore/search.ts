@@ -8,7 +8,7 @@ import { Breadth, Depth, Walk, type Frontier } from './frontier.ts';
 import { Ahead, type ThreadMemory } from './ahead.ts';
 import { Precomputed } from './precomputed.ts';
 import { ELSEWHERE, Origins, type OriginSet } from './ranks.ts';
-import { Successors, type BrokenLaw, type Foreseeable, type Space } from './space.ts';
+import { Successors, type ViolatedProperty, type Foreseeable, type Space } from './space.ts';
 import { REMOTE_PARENT, NO_PARENT, StateTable } from './table.ts';
 
 export type Order = 'breadth' | 'depth' | 'random';
@@ -26,7 +26,7 @@ export interface Bounds {
 export const NO_BOUNDS: Bounds = { states: Infinity, depth: Infinity, bytes: Infinity };
 
 /** A law broken: by the step to the state `to` from `from` (ROOT: a first state breaks it). */
-export interface Violation extends BrokenLaw {
+export interface Violation extends ViolatedProperty {
   readonly from: number;
   readonly to: number;
   /** How long its trace is, in states. */
@@ -92,7 +92,7 @@ export class Search {
   private readonly frontier: Frontier;
   private readonly out: Successors;
   private readonly violations: Violation[] = [];
-  private readonly broken = new Set<string>();
+  private readonly violated = new Set<string>();
   private generated = 0;
   private expanded = 0;
   private foreign = 0;
@@ -276,7 +276,7 @@ export class Search {
       this.generated++;
       const index = table.add(out.words, at, NO_PARENT);
       if (out.verdicts[i]! > 0) this.violate(out.verdicts[i]!, NO_PARENT, index);
-      if (index >= 0) this.judge(out.words, at, NO_PARENT, index);
+      if (index >= 0) this.check(out.words, at, NO_PARENT, index);
     }
   }
 
@@ -294,7 +294,7 @@ export class Search {
       const found = table.addPrepared(i, words, at, parent, index);
       const to = found >= 0 ? found : -1 - found;
       if (!this.alone) this.place(words, at, found, parent, i);
-      if (found >= 0) this.judge(words, at, parent, found);
+      if (found >= 0) this.check(words, at, parent, found);
       if (frontier.listens) frontier.met(to, found >= 0);
       if (verdicts[i]! > 0) this.violate(verdicts[i]!, parent, to);
     }
@@ -308,7 +308,7 @@ export class Search {
     for (let left = ahead.fresh; left > 0; left--) {
       const at = ahead.next();
       const index = this.table.addHashed(notes, at, parent);
-      if (index >= 0) this.judge(notes, at + 1, parent, index);
+      if (index >= 0) this.check(notes, at + 1, parent, index);
     }
   }
 
@@ -344,15 +344,15 @@ export class Search {
     return (this.space.owner(words, at) & 0x3fff_ffff) % this.share!.workers;
   }
 
-  private judge(words: Int32Array, at: number, parent: number, index: number): void {
-    const verdict = this.space.judge?.(words, at) ?? 0;
+  private check(words: Int32Array, at: number, parent: number, index: number): void {
+    const verdict = this.space.check?.(words, at) ?? 0;
     if (verdict > 0) this.violate(verdict, parent, index);
   }
 
   private violate(verdict: number, from: number, to: number): void {
     const breach = this.space.breach(verdict);
-    if (this.broken.has(breach.law)) return;
-    this.broken.add(breach.law);
+    if (this.violated.has(breach.property)) return;
+    this.violated.add(breach.property);
     this.violations.push({
       ...breach,
       from,

@@ -3,13 +3,13 @@
  * if the states are), the first ones, and what follows from each. Deterministic: the same state has the same successors
  * in the same order, or a trace could not be found again.
  */
-import type { Plain, Terms } from '#model/protocol.ts';
+import type { Plain, Params } from '#model/protocol.ts';
 import { withCapacity, type Column, type Pool } from './pool.ts';
 
 /** A law that a step breaks, with the terms that words are made of. */
-export interface BrokenLaw {
-  readonly law: string;
-  readonly terms: Terms;
+export interface ViolatedProperty {
+  readonly property: string;
+  readonly params: Params;
 }
 
 /** A way through a space: its states one after another, and the action between each and the next. */
@@ -28,13 +28,13 @@ export interface Space {
   /** All that may follow from the state whose words begin at `states[at]`; those that equal it as well. */
   expand(states: Int32Array, at: number, out: Successors): void;
   /** The verdict on a state by itself, asked once for each that is new. Absent: steps are judged, in `expand`. */
-  judge?(states: Int32Array, at: number): number;
+  check?(states: Int32Array, at: number): number;
   /** An action in words, taken in that state. */
   describe(states: Int32Array, at: number, action: number): string;
   /** What a verdict's number (from 1) says. 0: all laws hold. */
-  breach(verdict: number): BrokenLaw;
+  breach(verdict: number): ViolatedProperty;
   /** Laws of the kind `sometimes` that have been seen on the way, by name. */
-  sightings(): ReadonlyMap<string, Terms>;
+  sightings(): ReadonlyMap<string, Params>;
   /** In how many situations each law that must hold had something to judge, as far as that is counted. Absent: in all. */
   cases?(): ReadonlyMap<string, number>;
   /** How often each note (or rule) has been computed; those that never were stand with 0 as far as they are known. */

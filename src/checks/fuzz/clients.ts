@@ -5,7 +5,7 @@ import { specModel } from '#checks/linearizability/spec-model.ts';
 import { checkConsistency } from '#checks/linearizability/weaker.ts';
 import { PROMISES, type HistoryPromise, type Verdict } from '#checks/properties.ts';
 import { concerns } from '#checks/monitor.ts';
-import type { Exhibit, Guarantee, Spec } from '#model/plugin.ts';
+import type { ProtocolPlugin, Guarantee, Spec } from '#model/plugin.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
@@ -36,10 +36,10 @@ export class Clients {
   }
 
   /** null: nobody knows what they should see, for want of a spec or because the first disks do not say what is true. */
-  static of(exhibit: Exhibit, scenario: Scenario): Clients | null {
-    const { spec } = exhibit;
+  static of(plugin: ProtocolPlugin, scenario: Scenario): Clients | null {
+    const { spec } = plugin;
     if (spec === null || (spec.given === undefined && Object.keys(scenario.disks).length > 0)) return null;
-    return new Clients(spec, exhibit.guarantee(scenario), scenario.disks);
+    return new Clients(spec, plugin.guarantee(scenario), scenario.disks);
   }
 
   see({ effects, node, world: { seq } }: Moment): void {
@@ -76,14 +76,14 @@ export class Clients {
       if (firstBad === null) return verdict === true ? null : 'unknown';
       const { process, value, return: end } = operations[firstBad.operation]!;
       return {
-        law: PROMISES.linearizable,
+        property: PROMISES.linearizable,
         seq: this.seqs[end!]!,
-        terms: { client: String(process).split('/')[0]!, value },
+        params: { client: String(process).split('/')[0]!, value },
       };
     }
     const verdict = checkConsistency(this.events, model, promise, budget);
     if (verdict === 'unknown') return verdict;
-    return verdict ? null : { law: PROMISES[promise], seq: this.seqs.at(-1)!, terms: {} };
+    return verdict ? null : { property: PROMISES[promise], seq: this.seqs.at(-1)!, params: {} };
   }
 
   private record(process: string, type: HistoryEvent['type'], value: HistoryEvent['value'], seq: number): void {

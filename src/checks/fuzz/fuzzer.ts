@@ -4,7 +4,7 @@
  */
 import type { Verdict } from '#checks/properties.ts';
 import { permittedScript } from '#kernel/schedule.ts';
-import type { Exhibit, RandomTest, RandomTests } from '#model/plugin.ts';
+import type { ProtocolPlugin, RandomTest, RandomTests } from '#model/plugin.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { traceUntil, type Scripted, type Trace } from '#model/trace.ts';
 import { Run, type Outcome } from './run.ts';
@@ -19,7 +19,7 @@ export interface FuzzerOptions {
   readonly from: number;
   readonly step: number;
   /** The laws that count (see `RunOptions`). */
-  readonly laws?: readonly string[];
+  readonly properties?: readonly string[];
   readonly shape?: Shape;
 }
 
@@ -40,19 +40,19 @@ export interface FoundViolation {
 
 /** The run of a seed: a random test, a lesson varied, or a random variant. With all rules on, and where somebody shapes them, random tests alone: some lessons are about what no rule promises. */
 export function runOf(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   randomTests: RandomTests,
   seed: number,
   off: readonly RuleId[],
   shape?: Shape,
 ): RandomTest {
-  if (shape !== undefined) return shaped(exhibit, randomTests, shape)(seed, off);
-  if (off.length === 0 || exhibit.lessons.length === 0) return randomTests(seed, off);
+  if (shape !== undefined) return shaped(plugin, randomTests, shape)(seed, off);
+  if (off.length === 0 || plugin.scenarios.length === 0) return randomTests(seed, off);
   if (seed % 2 === 0) return randomTests(seed / 2, off);
   const odd = (seed + 1) / 2;
-  return odd > exhibit.lessons.length && odd % 3 === 0
-    ? randomVariant(exhibit, odd / 3, off)
-    : variation(exhibit, odd, off);
+  return odd > plugin.scenarios.length && odd % 3 === 0
+    ? randomVariant(plugin, odd / 3, off)
+    : variation(plugin, odd, off);
 }
 
 export class Fuzzer {
@@ -63,18 +63,18 @@ export class Fuzzer {
   seed: number;
   /** No run of a later seed is begun. */
   last = Infinity;
-  private readonly exhibit: Exhibit;
+  private readonly plugin: ProtocolPlugin;
   private readonly randomTests: RandomTests;
-  private readonly terms: FuzzerOptions;
+  private readonly options: FuzzerOptions;
   private current: { readonly randomTest: RandomTest; readonly script: readonly Scripted[]; readonly run: Run } | null =
     null;
 
   /** `randomTests`: what the exhibit's `randomTests` came to. */
-  constructor(exhibit: Exhibit, randomTests: RandomTests, terms: FuzzerOptions) {
-    this.exhibit = exhibit;
+  constructor(plugin: ProtocolPlugin, randomTests: RandomTests, options: FuzzerOptions) {
+    this.plugin = plugin;
     this.randomTests = randomTests;
-    this.terms = terms;
-    this.seed = terms.from;
+    this.options = options;
+    this.seed = options.from;
   }
 
   /** Plays so many events more, of as many runs as they make; returns early with what it finds. Goes on with the next seed when it is called again. */
@@ -95,22 +95,22 @@ export class Fuzzer {
   /** null: the dice made a scenario that the protocol refuses. */
   private begun(): typeof this.current {
     const {
-      exhibit,
+      plugin,
       randomTests,
-      terms: { off, laws, shape },
+      options: { off, properties, shape },
     } = this;
-    const randomTest = runOf(exhibit, randomTests, this.seed, off, shape);
+    const randomTest = runOf(plugin, randomTests, this.seed, off, shape);
     const script: Scripted[] = [];
     try {
       return {
         randomTest,
         script,
         run: new Run(
-          exhibit,
+          plugin,
           randomTest,
           withTornSteps(randomTest, script),
           this.fired,
-          laws === undefined ? {} : { laws },
+          properties === undefined ? {} : { properties },
         ),
       };
     } catch {
@@ -122,14 +122,14 @@ export class Fuzzer {
     const { current, seed, tally } = this;
     this.tally = { runs: tally.runs + 1, events: tally.events + events, millis: tally.millis + now };
     this.current = null;
-    this.seed += this.terms.step;
+    this.seed += this.options.step;
     if (violation === null || current === null) return null;
     const {
       randomTest: { scenario },
       script,
     } = current;
     const trace = traceUntil(scenario, script, violation.seq);
-    return isDueToRules(this.exhibit, trace, violation.law, now) ? { seed, verdict: violation, trace } : null;
+    return isDueToRules(this.plugin, trace, violation.property, now) ? { seed, verdict: violation, trace } : null;
   }
 }
 
@@ -139,17 +139,16 @@ const NOTHING: Outcome = { events: 0, now: 0, violation: null };
 const SLICE = 500;
 
 /** False if the law breaks with all rules on, too, before that time: then what was found is no fault of theirs. */
-export function isDueToRules(exhibit: Exhibit, { scenario, script }: Trace, law: string, until: Millis): boolean {
+export function isDueToRules(
+  plugin: ProtocolPlugin,
+  { scenario, script }: Trace,
+  property: string,
+  until: Millis,
+): boolean {
   if (scenario.off.length === 0) return true;
   const ruled = { ...scenario, off: [] };
-  const run = new Run(
-    exhibit,
-    { scenario: ruled, until },
-    permittedScript(exhibit.protocol, ruled, script),
-    new Set(),
-    {
-      laws: [law],
-    },
-  );
+  const run = new Run(plugin, { scenario: ruled, until }, permittedScript(plugin.protocol, ruled, script), new Set(), {
+    properties: [property],
+  });
   return run.advance(Infinity)!.violation === null;
 }

@@ -2,9 +2,9 @@
  * A handful of choices in a moment, on the cluster of some lesson: what takes a candidate, a link that is slow and a vote
  * that comes too late is rare in a random test of seconds, and common among dozens of choices within a few hundred milliseconds.
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit, RandomTest } from '#model/plugin.ts';
+import type { ProtocolPlugin, RandomTest } from '#model/plugin.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { LinkId } from '#model/ids.ts';
@@ -20,35 +20,35 @@ const NETWORKS: readonly Network[] = [
   { ...DEFAULT_NETWORK, latency: [1, 60] },
 ];
 
-export function randomVariant(exhibit: Exhibit, seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 13);
-  const cluster = clusterOf(dice, exhibit);
-  const window = dice.pick([150, 400, 1_000]);
+export function randomVariant(plugin: ProtocolPlugin, seed: number, off: readonly RuleId[]): RandomTest {
+  const rng = new Rng(seed * 7919 + 13);
+  const cluster = clusterOf(rng, plugin);
+  const window = rng.pick([150, 400, 1_000]);
   const plan: Planned[] = [];
-  for (let left = 4 + dice.below(16); left > 0; left -= 1) {
-    const choice = choiceIn(dice, cluster, exhibit);
-    if (choice !== null) plan.push([dice.below(window), choice]);
+  for (let left = 4 + rng.below(16); left > 0; left -= 1) {
+    const choice = choiceIn(rng, cluster, plugin);
+    if (choice !== null) plan.push([rng.below(window), choice]);
   }
-  if (dice.once(2))
+  if (rng.once(2))
     plan.push(
       [window, { type: 'heal' }],
       ...cluster.servers.map((node): Planned => [window, { type: 'restart', node }]),
     );
   const scenario: Scenario = { ...cluster, seed, off, plan: plan.toSorted(([a], [b]) => a - b) };
-  return { scenario, until: window + dice.pick([300, 300, 1_000, 6_000]), tears: dice.once(8) ? 60 : 0 };
+  return { scenario, until: window + rng.pick([300, 300, 1_000, 6_000]), tears: rng.once(8) ? 60 : 0 };
 }
 
 /** The cluster of a lesson, now and then of three of its servers; as it was left, or from nothing. */
-function clusterOf(dice: Dice, { lessons }: Exhibit): Scenario {
-  let { scenario } = dice.pick(lessons);
-  if (dice.once(2)) for (const id of scenario.servers.slice(3)) scenario = withoutNode(scenario, id);
-  return { ...scenario, network: dice.pick(NETWORKS), ...(dice.once(3) ? { disks: {} } : {}) };
+function clusterOf(rng: Rng, { scenarios }: ProtocolPlugin): Scenario {
+  let { scenario } = rng.pick(scenarios);
+  if (rng.once(2)) for (const id of scenario.servers.slice(3)) scenario = withoutNode(scenario, id);
+  return { ...scenario, network: rng.pick(NETWORKS), ...(rng.once(3) ? { disks: {} } : {}) };
 }
 
 interface Draw {
-  readonly dice: Dice;
+  readonly rng: Rng;
   readonly scenario: Scenario;
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly node: NodeId;
   /** The link from that node to another; null: the other is the same. */
   readonly link: LinkId | null;
@@ -57,22 +57,22 @@ interface Draw {
 
 type Way = (draw: Draw) => Choice | null;
 
-const fire: Way = ({ dice, node, exhibit }) => {
+const fire: Way = ({ rng, node, plugin }) => {
   // The first is the one that elections wait for; those of clients come last.
-  const { timers } = exhibit;
-  return { type: 'fire', node, timer: timers[dice.below(1 + dice.below(timers.length))]! };
+  const { timers } = plugin;
+  return { type: 'fire', node, timer: timers[rng.below(1 + rng.below(timers.length))]! };
 };
 
 const restart: Way = ({ node }) => ({ type: 'restart', node });
 
-const request: Way = ({ dice, node, scenario: { servers, clients }, exhibit: { commands } }) =>
+const request: Way = ({ rng, node, scenario: { servers, clients }, plugin: { commands } }) =>
   clients.length === 0
     ? null
     : {
         type: 'request',
-        node: dice.pick(clients),
-        command: withoutRepeats(dice.pick(commands.examples).replaceAll(/\bn\d\b/g, () => dice.pick(servers))),
-        ...(dice.once(2) ? { to: node } : {}),
+        node: rng.pick(clients),
+        command: withoutRepeats(rng.pick(commands.examples).replaceAll(/\bn\d\b/g, () => rng.pick(servers))),
+        ...(rng.once(2) ? { to: node } : {}),
       };
 
 /**
@@ -89,14 +89,14 @@ const WAYS: { readonly [T in Choice['type']]: readonly Way[] } = {
   holdLink: [({ link }) => (link === null ? null : { type: 'holdLink', links: [link] })],
   releaseLink: [({ link }) => (link === null ? { type: 'heal' } : { type: 'releaseLink', links: [link] })],
   slow: [
-    ({ dice, link }) => (link === null ? null : { type: 'slow', links: [link], latency: [50, 50 + dice.below(200)] }),
+    ({ rng, link }) => (link === null ? null : { type: 'slow', links: [link], latency: [50, 50 + rng.below(200)] }),
   ],
-  crash: [({ dice, node }) => ({ type: 'crash', node, lose: dice.below(3) })],
+  crash: [({ rng, node }) => ({ type: 'crash', node, lose: rng.below(3) })],
   restart: [restart, restart],
   partition: [
-    ({ dice, node, scenario: { servers } }) =>
-      dice.once(3)
-        ? { type: 'clock', node, rate: dice.pick([0.25, 4]) }
+    ({ rng, node, scenario: { servers } }) =>
+      rng.once(3)
+        ? { type: 'clock', node, rate: rng.pick([0.25, 4]) }
         : { type: 'partition', groups: [[node], servers.filter((id) => id !== node)] },
   ],
   request: [request, request],
@@ -126,10 +126,10 @@ const WAYS: { readonly [T in Choice['type']]: readonly Way[] } = {
 };
 const ALL_WAYS = Object.values(WAYS).flat();
 
-function choiceIn(dice: Dice, scenario: Scenario, exhibit: Exhibit): Choice | null {
-  const [node, other] = [dice.pick(scenario.servers), dice.pick(scenario.servers)];
+function choiceIn(rng: Rng, scenario: Scenario, plugin: ProtocolPlugin): Choice | null {
+  const [node, other] = [rng.pick(scenario.servers), rng.pick(scenario.servers)];
   const link = node === other ? null : linkId(node, other);
-  return dice.pick(ALL_WAYS)({ dice, scenario, exhibit, node, link, back: linkId(other, node) });
+  return rng.pick(ALL_WAYS)({ rng, scenario, plugin, node, link, back: linkId(other, node) });
 }
 
 /** `members n3,n3,n2` is no command: a list names each server once. */

@@ -3,17 +3,17 @@
  * a slice at a time; no moment is kept, so that a run of any length costs the memory of its world.
  */
 import {
-  judgeMoment,
+  checkMoment,
   PROMISES,
-  initialJudgement,
-  lawsWithoutCase,
-  type Judged,
+  initialCheckState,
+  propertiesWithoutCase,
+  type CheckState,
   type Verdict,
 } from '#checks/properties.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply, initialMoment } from '#kernel/kernel.ts';
 import type { Scheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Law, RandomTest } from '#model/plugin.ts';
+import type { ProtocolPlugin, Property, RandomTest } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS, type Moment, type World } from '#model/world.ts';
@@ -33,23 +33,23 @@ export const NODE_THREW = 'no-error';
 
 export interface RunOptions {
   /** The laws that count as violations; without it all, and promises to clients and errors of nodes too. */
-  readonly laws?: readonly string[];
+  readonly properties?: readonly string[];
   /** Moments after which the run ends. */
   readonly most?: number;
 }
 
 export class Run {
-  private readonly exhibit: Exhibit;
+  private readonly plugin: ProtocolPlugin;
   private readonly scenario: Scenario;
   private readonly until: Millis;
   private readonly scheduler: Scheduler;
-  private readonly laws: ReadonlySet<string> | null;
+  private readonly properties: ReadonlySet<string> | null;
   private readonly most: number;
   private readonly clients: Clients | null;
   private readonly fired: Set<string>;
-  private verdicts: Judged;
+  private verdicts: CheckState;
   /** Laws that no run has had anything to judge by. */
-  private untried: readonly Law[];
+  private untried: readonly Property[];
   private world: World;
   private outcome: Outcome | null = null;
 
@@ -58,27 +58,28 @@ export class Run {
    * protocol refuses.
    */
   constructor(
-    exhibit: Exhibit,
+    plugin: ProtocolPlugin,
     { scenario, until }: Pick<RandomTest, 'scenario' | 'until'>,
     scheduler: Scheduler,
     fired = new Set<string>(),
-    { laws, most = LIMITS.moments }: RunOptions = {},
+    { properties, most = LIMITS.moments }: RunOptions = {},
   ) {
-    this.exhibit = exhibit;
+    this.plugin = plugin;
     this.scenario = scenario;
     this.until = until;
     this.scheduler = scheduler;
-    this.laws = laws === undefined ? null : new Set(laws);
+    this.properties = properties === undefined ? null : new Set(properties);
     this.most = most;
     this.clients =
-      laws === undefined || Object.values(PROMISES).some((promise) => laws.includes(promise))
-        ? Clients.of(exhibit, scenario)
+      properties === undefined || Object.values(PROMISES).some((promise) => properties.includes(promise))
+        ? Clients.of(plugin, scenario)
         : null;
     this.fired = fired;
-    this.untried = exhibit.laws.filter(({ kind, name }) => kind === 'always' && !fired.has(name));
-    const asked = laws === undefined ? exhibit.laws : exhibit.laws.filter(({ name }) => laws.includes(name));
-    this.verdicts = initialJudgement({ ...exhibit, laws: asked }, scenario);
-    this.world = initialMoment(initialWorld(exhibit.protocol, scenario)).world;
+    this.untried = plugin.properties.filter(({ kind, name }) => kind === 'always' && !fired.has(name));
+    const asked =
+      properties === undefined ? plugin.properties : plugin.properties.filter(({ name }) => properties.includes(name));
+    this.verdicts = initialCheckState({ ...plugin, properties: asked }, scenario);
+    this.world = initialMoment(initialWorld(plugin.protocol, scenario)).world;
   }
 
   /** At most so many moments more; null: it is not over yet. Once it is, the outcome stays. Throws what `begin` throws: a script that the world does not permit. */
@@ -88,35 +89,37 @@ export class Run {
   }
 
   private next(): Outcome | null {
-    const { exhibit, scenario, world } = this;
+    const { plugin, scenario, world } = this;
     const next = world.seq < this.most ? this.scheduler(world) : null;
     if (next === null || Math.max(next[0], world.now) > this.until) return this.ended(this.clients?.wrong() ?? null);
-    const moment = apply(exhibit.protocol, scenario, world, next[1], next[0]);
+    const moment = apply(plugin.protocol, scenario, world, next[1], next[0]);
     this.world = moment.world;
     this.note(moment);
     this.clients?.see(moment);
     const before = this.verdicts;
-    this.verdicts = judgeMoment(exhibit, before, moment, world);
+    this.verdicts = checkMoment(plugin, before, moment, world);
     this.tried(moment, world);
-    if (this.verdicts.broken !== before.broken) {
-      const found = this.verdicts.broken.find(({ law }, index) => index >= before.broken.length && this.counts(law));
+    if (this.verdicts.violated !== before.violated) {
+      const found = this.verdicts.violated.find(
+        ({ property }, index) => index >= before.violated.length && this.counts(property),
+      );
       if (found !== undefined) return this.ended(found);
     }
     const threw = moment.node !== null && this.counts(NODE_THREW) ? moment.world.nodes[moment.node]?.error : undefined;
     return threw == null
       ? null
-      : this.ended({ law: NODE_THREW, seq: moment.world.seq, terms: { node: moment.node, error: threw } });
+      : this.ended({ property: NODE_THREW, seq: moment.world.seq, params: { node: moment.node, error: threw } });
   }
 
-  private counts(law: string): boolean {
-    return this.laws === null || this.laws.has(law);
+  private counts(property: string): boolean {
+    return this.properties === null || this.properties.has(property);
   }
 
   private tried(moment: Moment, was: World): void {
     if (this.untried.length === 0) return;
-    const left = lawsWithoutCase(this.untried, moment, was, this.verdicts.observed);
+    const left = propertiesWithoutCase(this.untried, moment, was, this.verdicts.observed);
     if (left === this.untried) return;
-    for (const { name } of this.untried) if (!left.some((law) => law.name === name)) this.fired.add(name);
+    for (const { name } of this.untried) if (!left.some((property) => property.name === name)) this.fired.add(name);
     this.untried = left;
   }
 
@@ -125,7 +128,7 @@ export class Run {
   }
 
   private ended(violation: Verdict | null): Outcome {
-    for (const { law } of this.verdicts.sighted) this.fired.add(law);
+    for (const { property } of this.verdicts.sighted) this.fired.add(property);
     return { events: violation?.seq ?? this.world.seq, now: this.world.now, violation };
   }
 }

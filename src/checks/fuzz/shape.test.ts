@@ -1,15 +1,15 @@
 /** Random tests have the shape that somebody wants, and are otherwise what their seeds make. */
 import { expect, test } from 'vitest';
 import { CATEGORY } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { Fuzzer } from './fuzzer.ts';
 import { FAULT_KINDS, shaped, settingsError, type Shape } from './shape.ts';
 
-const loaded = await Promise.all(exhibits.map(({ load }) => load()));
-const named = (name: string): Exhibit => loaded.find(({ protocol }) => protocol.name === name)!;
+const loaded = await Promise.all(plugins.map(({ load }) => load()));
+const named = (name: string): ProtocolPlugin => loaded.find(({ protocol }) => protocol.name === name)!;
 const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1);
 
 async function testsOf(name: string, shape: Shape) {
@@ -80,7 +80,7 @@ test(
     const hunt = (shape: Shape) =>
       new Fuzzer(raft, randomTests, {
         off: ['fsync-before-ack'],
-        laws: ['LeaderCompleteness'],
+        properties: ['LeaderCompleteness'],
         from: 1,
         step: 1,
         shape,

@@ -2,11 +2,11 @@
  * Random tests as somebody wants them: which faults, how often, with which settings, and a plan that every run begins with.
  * Clusters, clients and all that is left open stay as the exhibit's own tests draw them.
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { envOf } from '#kernel/initial-world.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
-import type { Exhibit, RandomTest, RandomTests } from '#model/plugin.ts';
+import type { ProtocolPlugin, RandomTest, RandomTests } from '#model/plugin.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { linkId } from '#model/world.ts';
@@ -41,16 +41,16 @@ export interface Shape {
   readonly plan?: readonly Planned[];
 }
 
-export function shaped(exhibit: Exhibit, randomTests: RandomTests, shape: Shape): RandomTests {
+export function shaped(plugin: ProtocolPlugin, randomTests: RandomTests, shape: Shape): RandomTests {
   const { faults, every, plan = [] } = shape;
   return (seed, off) => {
-    const own = fitting(exhibit, randomTests, shape, seed, off);
-    return after(plan, faults === undefined && every === undefined ? own : withFaults(exhibit, own, seed, shape));
+    const own = fitting(plugin, randomTests, shape, seed, off);
+    return after(plan, faults === undefined && every === undefined ? own : withFaults(plugin, own, seed, shape));
   };
 }
 
 /** What keeps the servers of a run from starting with its settings: what they throw; null: nothing. */
-export function settingsError({ protocol }: Exhibit, scenario: Scenario): unknown {
+export function settingsError({ protocol }: ProtocolPlugin, scenario: Scenario): unknown {
   try {
     for (const server of scenario.servers) protocol.boot(envOf(protocol, scenario, server), null, 0);
     return null;
@@ -67,7 +67,7 @@ const [TRIES, STRIDE] = [200, 1_000_003];
  * plan, or most of them.
  */
 function fitting(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   randomTests: RandomTests,
   { settings, plan = [] }: Shape,
   seed: number,
@@ -79,7 +79,7 @@ function fitting(
     return { ...test, scenario: { ...scenario, seed, config: { ...scenario.config, ...settings } } };
   };
   const fitOf = ({ scenario }: RandomTest): number => {
-    if (settings !== undefined && settingsError(exhibit, scenario) !== null) return -1;
+    if (settings !== undefined && settingsError(plugin, scenario) !== null) return -1;
     const nodes = [...scenario.servers, ...scenario.clients];
     // Of those that lack as many the largest: what it lacks, all lack.
     return named.filter((id) => nodes.includes(id)).length + nodes.length / 100;
@@ -98,7 +98,7 @@ function fitting(
  * Its own faults are replaced by the requested ones, up to where the faults end; its requests and the repairs at its
  * end stay.
  */
-function withFaults(exhibit: Exhibit, test: RandomTest, seed: number, { faults, every }: Shape): RandomTest {
+function withFaults(plugin: ProtocolPlugin, test: RandomTest, seed: number, { faults, every }: Shape): RandomTest {
   const { scenario, until, tears } = test;
   const { plan, network } = scenario;
   const own = plan.filter(([, { type }]) => CATEGORY[type] === 'fault' || type === 'fire');
@@ -108,7 +108,7 @@ function withFaults(exhibit: Exhibit, test: RandomTest, seed: number, { faults, 
     ([at, { type }]) => CATEGORY[type] === 'request' || (CATEGORY[type] === 'repair' && at > calm),
   );
   const gap = every ?? Math.max(1, Math.round(calm / Math.max(1, own.length)));
-  const drawn = kinds.length === 0 ? [] : drawnFaults(exhibit, scenario, new Dice(seed * 7919 + 31), kinds, gap, calm);
+  const drawn = kinds.length === 0 ? [] : drawnFaults(plugin, scenario, new Rng(seed * 7919 + 31), kinds, gap, calm);
   const has = (kind: FaultKind): boolean => faults === undefined || faults.includes(kind);
   return {
     ...test,
@@ -127,56 +127,56 @@ function withFaults(exhibit: Exhibit, test: RandomTest, seed: number, { faults, 
 }
 
 function drawnFaults(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   scenario: Scenario,
-  dice: Dice,
+  rng: Rng,
   kinds: readonly FaultKind[],
   every: Millis,
   until: Millis,
 ): readonly Planned[] {
   const { servers } = scenario;
   const plan: Planned[] = [];
-  for (let at = dice.below(2 * every); at < until; at += 1 + dice.below(2 * every)) {
-    const [node, other] = [dice.pick(servers), dice.pick(servers)];
+  for (let at = rng.below(2 * every); at < until; at += 1 + rng.below(2 * every)) {
+    const [node, other] = [rng.pick(servers), rng.pick(servers)];
     const draw: VariationDraft = {
-      dice,
+      rng,
       scenario,
-      exhibit,
+      plugin,
       node,
       links: node === other ? null : [linkId(node, other)],
     };
-    const possible = faultsOf(KINDS[dice.pick(kinds)], draw);
+    const possible = faultsOf(KINDS[rng.pick(kinds)], draw);
     if (possible.length === 0) continue;
-    const [begins, ends] = dice.pick(possible);
+    const [begins, ends] = rng.pick(possible);
     plan.push([at, begins]);
     // One that does not end would leave nobody to go on.
-    if (ends !== null) plan.push([Math.min(until, at + 1 + dice.below(4 * every)), ends]);
+    if (ends !== null) plan.push([Math.min(until, at + 1 + rng.below(4 * every)), ends]);
   }
   return plan;
 }
 
 /** Beside those that lessons are varied with, which are fixed: what their seeds make depends on them. */
 function faultsOf(type: Choice['type'], draw: VariationDraft): readonly Fault[] {
-  const { dice, node, links, scenario } = draw;
+  const { rng, node, links, scenario } = draw;
   switch (type) {
     case 'latency':
       return [
         [
-          { type, latency: [1, 20 + dice.below(400)] },
+          { type, latency: [1, 20 + rng.below(400)] },
           { type, latency: scenario.network.latency },
         ],
       ];
     case 'loss':
       return [
         [
-          { type, probability: (1 + dice.below(30)) / 100 },
+          { type, probability: (1 + rng.below(30)) / 100 },
           { type, probability: 0 },
         ],
       ];
     case 'clock':
       return [
         [
-          { type, node, rate: 0.96 + dice.below(9) / 100 },
+          { type, node, rate: 0.96 + rng.below(9) / 100 },
           { type, node, rate: 1 },
         ],
       ];

@@ -4,7 +4,7 @@
  */
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario, type Scripted } from '#model/trace.ts';
 import type { Network } from '#model/world.ts';
@@ -17,10 +17,10 @@ export interface ShrinkCase {
   readonly length: number;
 }
 
-export type ShrinkPass = (exhibit: Exhibit, now: () => ShrinkCase) => Generator<ShrinkCase, void, boolean>;
+export type ShrinkPass = (plugin: ProtocolPlugin, now: () => ShrinkCase) => Generator<ShrinkCase, void, boolean>;
 
 /** Torn steps as lines of the plan: those keep their meaning when something else goes. */
-function* planned(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+function* planned(_plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
   const { scenario, script, length } = now();
   if (script.length > 0)
     yield {
@@ -31,7 +31,7 @@ function* planned(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPa
 }
 
 /** Delta debugging (Zeller & Hildebrandt 2002): halves of the lines, quarters, single ones. */
-function* fewerLines(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+function* fewerLines(_plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
   for (let size = Math.ceil(now().scenario.plan.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let at = Math.max(0, now().scenario.plan.length - size); ; at -= size) {
       const from = Math.max(0, at);
@@ -45,7 +45,7 @@ function* fewerLines(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<Shrin
 }
 
 /** With fewer nodes other dice fall, so that several seeds are tried. */
-function* fewerNodes(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+function* fewerNodes(_plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
   const { servers, clients, seed } = now().scenario;
   for (const id of [...clients.toReversed(), ...servers.toReversed()]) {
     for (const other of [seed, 1, 2, 3]) {
@@ -58,7 +58,7 @@ function* fewerNodes(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<Shrin
 
 const CALM: readonly Network[] = [{ ...DEFAULT_NETWORK, latency: [10, 10] }, DEFAULT_NETWORK];
 
-function* plainer(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+function* plainer(_plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
   for (const network of CALM) {
     if (yield { ...now(), scenario: { ...now().scenario, network } }) break;
   }
@@ -70,7 +70,7 @@ function* plainer(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPa
 }
 
 /** Later lines come earlier: a gap is closed, or half of it; all gaps at once first. */
-function* earlier(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+function* earlier(_plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
   for (const share of [0.25, 0.5, 0.75])
     yield retimed(now(), ({ plan }) => plan.map(([at, choice]): Planned => [Math.round(at * share), choice]));
   for (let index = now().scenario.plan.length - 1; index >= 0; index -= 1) {
@@ -89,8 +89,8 @@ function* earlier(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPa
 }
 
 /** Alarms that were waited for go off sooner, by a line of the plan; and what repeats itself does so less often. */
-function* hurried(exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
-  for (const { node, timer, set, due } of waits(exhibit, now()).slice(0, 20)) {
+function* hurried(plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+  for (const { node, timer, set, due } of waits(plugin, now()).slice(0, 20)) {
     for (const at of [set + 1, Math.round((set + due) / 2)]) {
       const line: Planned = [at, { type: 'fire', node, timer }];
       const pulled = now().scenario.plan.map(([when, choice]): Planned => [
@@ -104,8 +104,8 @@ function* hurried(exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPas
 }
 
 /** A steady load becomes the few requests at its end that matter. */
-function* fewerRequests(exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
-  const asked = requests(exhibit, now());
+function* fewerRequests(plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+  const asked = requests(plugin, now());
   for (const [at, choice] of now().scenario.plan) {
     if (choice.type !== 'request' || !choice.command.startsWith('workload')) continue;
     const own = asked.filter(([, made]) => made.type === 'request' && made.node === choice.node);
@@ -125,7 +125,7 @@ function* fewerRequests(exhibit: Exhibit, now: () => ShrinkCase): ReturnType<Shr
 }
 
 /** Timers of a minute: who waits for them does so in silence. */
-function* patient({ protocol }: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+function* patient({ protocol }: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
   for (const setting of protocol.settings) {
     if (setting.kind !== 'number' || setting.unit !== 'ms') continue;
     for (const value of [setting.value * 10, setting.value * 3].filter((amount) => amount <= setting.max)) {
@@ -138,7 +138,7 @@ function* patient({ protocol }: Exhibit, now: () => ShrinkCase): ReturnType<Shri
 }
 
 /** The same run with another seed may be shorter. */
-function* otherSeeds(_exhibit: Exhibit, now: () => ShrinkCase): ReturnType<ShrinkPass> {
+function* otherSeeds(_plugin: ProtocolPlugin, now: () => ShrinkCase): ReturnType<ShrinkPass> {
   for (let seed = 1; seed <= 12; seed += 1) yield { ...now(), scenario: { ...now().scenario, seed } };
 }
 
@@ -171,10 +171,10 @@ interface Wait {
 }
 
 /** Alarms that went off by themselves after a while, the longest waits first. */
-function waits(exhibit: Exhibit, { scenario, script, length }: ShrinkCase): readonly Wait[] {
+function waits(plugin: ProtocolPlugin, { scenario, script, length }: ShrinkCase): readonly Wait[] {
   const found: Wait[] = [];
   let world = null;
-  for (const moment of play(exhibit.protocol, scenario, scriptScheduler(script, clockScheduler(scenario)), length)) {
+  for (const moment of play(plugin.protocol, scenario, scriptScheduler(script, clockScheduler(scenario)), length)) {
     const { choice } = moment;
     const alarm = choice?.type === 'fire' ? world?.nodes[choice.node]?.timers[choice.timer] : undefined;
     if (choice?.type === 'fire' && alarm !== undefined && alarm.due - alarm.set >= 20)
@@ -185,7 +185,10 @@ function waits(exhibit: Exhibit, { scenario, script, length }: ShrinkCase): read
 }
 
 /** What clients asked, as lines of a plan. */
-function requests({ protocol, commands }: Exhibit, { scenario, script, length }: ShrinkCase): readonly Planned[] {
+function requests(
+  { protocol, commands }: ProtocolPlugin,
+  { scenario, script, length }: ShrinkCase,
+): readonly Planned[] {
   const asked: Planned[] = [];
   for (const { effects, node, world } of play(
     protocol,

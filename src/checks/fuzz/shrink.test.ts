@@ -1,11 +1,11 @@
 /** What a hunt finds becomes small, still breaks the same law, and does so wherever it is replayed. */
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parse, print } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import { gossipExhibit } from '#testing/gossip-plugin.ts';
+import { gossipPlugin } from '#testing/gossip-plugin.ts';
 import { gossipScenario } from '#testing/gossip.ts';
 import { sweep } from '#testing/sweep.ts';
 import { describe, expect, test } from 'vitest';
@@ -14,41 +14,45 @@ import { Run } from './run.ts';
 import { Shrink } from './shrink.ts';
 import { withoutNode } from './without.ts';
 
-async function found(exhibit: Exhibit, off: readonly string[], laws?: readonly string[]): Promise<FoundViolation> {
-  return new Fuzzer(exhibit, await exhibit.randomTests(), {
+async function found(
+  plugin: ProtocolPlugin,
+  off: readonly string[],
+  properties?: readonly string[],
+): Promise<FoundViolation> {
+  return new Fuzzer(plugin, await plugin.randomTests(), {
     off,
     from: 1,
     step: 1,
-    ...(laws === undefined ? {} : { laws }),
+    ...(properties === undefined ? {} : { properties }),
   }).advance(1_000_000)!;
 }
 
-function shrunk(exhibit: Exhibit, { trace, verdict }: FoundViolation, slice = Infinity): Trace {
-  const shrink = new Shrink(exhibit, trace, verdict.law);
+function shrunk(plugin: ProtocolPlugin, { trace, verdict }: FoundViolation, slice = Infinity): Trace {
+  const shrink = new Shrink(plugin, trace, verdict.property);
   while (!shrink.advance(slice));
   return shrink.trace;
 }
 
 /** Where the law breaks when the trace is played again. */
-function breaksAt(exhibit: Exhibit, { scenario, script, length }: Trace, law: string): number | undefined {
-  return new Run(exhibit, { scenario, until: Infinity }, scriptScheduler(script, clockScheduler(scenario)), new Set(), {
-    laws: [law],
+function violatesAt(plugin: ProtocolPlugin, { scenario, script, length }: Trace, property: string): number | undefined {
+  return new Run(plugin, { scenario, until: Infinity }, scriptScheduler(script, clockScheduler(scenario)), new Set(), {
+    properties: [property],
     most: length,
   }).advance(Infinity)!.violation?.seq;
 }
 
-const CASES: readonly (readonly [name: string, exhibit: Exhibit, off: readonly string[], law: string])[] = [
+const CASES: readonly (readonly [name: string, plugin: ProtocolPlugin, off: readonly string[], property: string])[] = [
   ['a vote that is not kept', raft, ['persist-vote'], 'MessageOnDisk'],
   ['a read that asks nobody', raft, ['read-round'], 'linearizability'],
   ['a vote that is counted twice', twoPhase, ['count-each-vote-once'], 'AC2'],
 ];
 
 describe('a small run breaks the law at its end, and holds with all rules on', () => {
-  sweep(CASES)('%s', async (_name, exhibit, off, law) => {
-    const large = await found(exhibit, off, [law]);
-    const small = shrunk(exhibit, large);
-    expect(breaksAt(exhibit, small, law)).toBe(small.length);
-    expect(isDueToRules(exhibit, small, law, 60_000)).toBe(true);
+  sweep(CASES)('%s', async (_name, plugin, off, property) => {
+    const large = await found(plugin, off, [property]);
+    const small = shrunk(plugin, large);
+    expect(violatesAt(plugin, small, property)).toBe(small.length);
+    expect(isDueToRules(plugin, small, property, 60_000)).toBe(true);
     expect(small.length).toBeLessThanOrEqual(large.trace.length);
     expect(small.scenario.plan.length + small.script.length).toBeLessThan(20);
     expect(small.scenario.servers.length).toBeLessThanOrEqual(3);
@@ -56,7 +60,7 @@ describe('a small run breaks the law at its end, and holds with all rules on', (
 });
 
 test('gossip says its first list after three ticks of one node, and nothing else is needed', async () => {
-  const { scenario, script, length } = shrunk(gossipExhibit, await found(gossipExhibit, []));
+  const { scenario, script, length } = shrunk(gossipPlugin, await found(gossipPlugin, []));
   expect([scenario.servers.length, scenario.clients, scenario.plan, script]).toEqual([1, [], [], []]);
   expect(length).toBe(4);
 });

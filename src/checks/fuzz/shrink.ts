@@ -4,8 +4,8 @@
  */
 import { canonical } from '#base/fingerprint.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import type { Terms } from '#model/protocol.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Params } from '#model/protocol.ts';
 import { choicesOf, type Trace } from '#model/trace.ts';
 import { isDueToRules } from './fuzzer.ts';
 import { Run } from './run.ts';
@@ -24,31 +24,31 @@ export interface ShrinkProgress {
   /** Lines of its plan and script. */
   readonly choices: number;
   /** Of its violation, whose nodes and numbers may be others than at first; null: nothing smaller was found yet. */
-  readonly terms: Terms | null;
+  readonly params: Params | null;
 }
 
 export class Shrink {
-  private readonly exhibit: Exhibit;
-  private readonly law: string;
+  private readonly plugin: ProtocolPlugin;
+  private readonly property: string;
   private readonly budget: number;
   private readonly work: Generator<void, void>;
   private best: ShrinkCase;
-  private terms: Terms | null = null;
+  private params: Params | null = null;
   private tried = 0;
   private played = 0;
   private readonly known = new Set<string>();
 
   /** `trace` breaks `law` at its last moment. */
-  constructor(exhibit: Exhibit, { scenario, script, length }: Trace, law: string, budget = EVENT_BUDGET) {
-    this.exhibit = exhibit;
-    this.law = law;
+  constructor(plugin: ProtocolPlugin, { scenario, script, length }: Trace, property: string, budget = EVENT_BUDGET) {
+    this.plugin = plugin;
+    this.property = property;
     this.budget = budget;
     this.best = { scenario, script, length };
     this.work = this.working();
   }
 
   get progress(): ShrinkProgress {
-    return { tried: this.tried, events: this.best.length, choices: choicesOf(this.best), terms: this.terms };
+    return { tried: this.tried, events: this.best.length, choices: choicesOf(this.best), params: this.params };
   }
 
   /** Replays to the violation, which is its last moment. */
@@ -66,7 +66,7 @@ export class Shrink {
     for (let before = Infinity; weight(this.best) < before;) {
       before = weight(this.best);
       for (const pass of SHRINK_PASSES) {
-        const proposals = pass(this.exhibit, () => this.best);
+        const proposals = pass(this.plugin, () => this.best);
         for (let next = proposals.next(); next.done !== true; next = proposals.next(this.take(next.value))) {
           if (this.played > this.budget) return;
           yield;
@@ -87,20 +87,20 @@ export class Shrink {
     const found = this.violation(proposal, room);
     if (found === null) return false;
     this.best = found.cut;
-    this.terms = found.terms;
+    this.params = found.params;
     return true;
   }
 
   /** The proposal cut to its violation; null: it breaks nothing within so many events, or is no run at all. */
-  private violation({ scenario, script }: ShrinkCase, most: number): { cut: ShrinkCase; terms: Terms } | null {
+  private violation({ scenario, script }: ShrinkCase, most: number): { cut: ShrinkCase; params: Params } | null {
     try {
       const run = new Run(
-        this.exhibit,
+        this.plugin,
         { scenario, until: Infinity },
         scriptScheduler(script, clockScheduler(scenario)),
         new Set(),
         {
-          laws: [this.law],
+          properties: [this.property],
           most,
         },
       );
@@ -113,7 +113,9 @@ export class Shrink {
         length: violation.seq,
       };
       this.played += violation.seq;
-      return isDueToRules(this.exhibit, { version: 1, ...cut }, this.law, now) ? { cut, terms: violation.terms } : null;
+      return isDueToRules(this.plugin, { version: 1, ...cut }, this.property, now)
+        ? { cut, params: violation.params }
+        : null;
     } catch {
       return null; // A setting that the protocol refuses, or a script that the world does not permit.
     }

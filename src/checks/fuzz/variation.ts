@@ -2,10 +2,10 @@
  * A lesson, varied by the seed: its shape may be just what a broken rule needs. The first seeds are the lessons as they
  * are, later ones change a few things: other times, other nodes, a line more or less, another setting, another network.
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { renameNodes } from '#model/choice-nodes.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
-import type { Exhibit, Lesson, RandomTest } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset, RandomTest } from '#model/plugin.ts';
 import type { NodeId, Plain, RuleId, Setting } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { LinkId } from '#model/ids.ts';
@@ -15,41 +15,40 @@ import { linkId, type Network } from '#model/world.ts';
 const LATER = 600;
 
 /** The rules that are off are `off`, whatever the lesson says. */
-export function variation(exhibit: Exhibit, seed: number, off: readonly RuleId[]): RandomTest {
-  const { lessons } = exhibit;
-  const as = lessons[seed - 1];
+export function variation(plugin: ProtocolPlugin, seed: number, off: readonly RuleId[]): RandomTest {
+  const { scenarios } = plugin;
+  const as = scenarios[seed - 1];
   if (as !== undefined) return { scenario: { ...as.scenario, off }, until: as.until, tears: 0 };
-  const dice = new Dice(seed * 7919 + 11);
-  const { scenario, until } = dice.pick<Lesson>(lessons);
+  const rng = new Rng(seed * 7919 + 11);
+  const { scenario, until } = rng.pick<ScenarioPreset>(scenarios);
   let varied: Scenario = { ...scenario, off, seed };
-  for (let changes = dice.below(6); changes > 0; changes -= 1)
-    varied = dice.pick(CHANGES)(dice, varied, exhibit, until);
-  return { scenario: { ...varied, plan: sorted(varied.plan) }, until: until + LATER, tears: dice.once(8) ? 60 : 0 };
+  for (let changes = rng.below(6); changes > 0; changes -= 1) varied = rng.pick(CHANGES)(rng, varied, plugin, until);
+  return { scenario: { ...varied, plan: sorted(varied.plan) }, until: until + LATER, tears: rng.once(8) ? 60 : 0 };
 }
 
-type Change = (dice: Dice, scenario: Scenario, exhibit: Exhibit, until: number) => Scenario;
+type Change = (rng: Rng, scenario: Scenario, plugin: ProtocolPlugin, until: number) => Scenario;
 
 const CHANGES: readonly Change[] = [
-  (dice, scenario) => line(dice, scenario, (plan, at) => plan.toSpliced(at, 1)),
-  (dice, scenario) => line(dice, scenario, (plan, at) => plan.with(at, [moved(dice, plan[at]![0]), plan[at]![1]])),
-  (dice, scenario) =>
-    line(dice, scenario, (plan, at) => {
-      const by = moved(dice, plan[at]![0]) - plan[at]![0];
+  (rng, scenario) => line(rng, scenario, (plan, at) => plan.toSpliced(at, 1)),
+  (rng, scenario) => line(rng, scenario, (plan, at) => plan.with(at, [moved(rng, plan[at]![0]), plan[at]![1]])),
+  (rng, scenario) =>
+    line(rng, scenario, (plan, at) => {
+      const by = moved(rng, plan[at]![0]) - plan[at]![0];
       return plan.map((planned, index): Planned => (index < at ? planned : [Math.max(0, planned[0] + by), planned[1]]));
     }),
-  (dice, scenario, _exhibit, until) => line(dice, scenario, (plan, at) => [...plan, [dice.below(until), plan[at]![1]]]),
-  (dice, scenario) =>
-    line(dice, scenario, (plan, at) => plan.with(at, [plan[at]![0], swapped(dice, scenario, plan[at]![1])])),
-  (dice, scenario, exhibit, until) => ({
+  (rng, scenario, _plugin, until) => line(rng, scenario, (plan, at) => [...plan, [rng.below(until), plan[at]![1]]]),
+  (rng, scenario) =>
+    line(rng, scenario, (plan, at) => plan.with(at, [plan[at]![0], swapped(rng, scenario, plan[at]![1])])),
+  (rng, scenario, plugin, until) => ({
     ...scenario,
-    plan: [...scenario.plan, ...fault(dice, scenario, exhibit, until)],
+    plan: [...scenario.plan, ...fault(rng, scenario, plugin, until)],
   }),
-  (dice, scenario, exhibit, until) => ({
+  (rng, scenario, plugin, until) => ({
     ...scenario,
-    plan: [...scenario.plan, ...asked(dice, scenario, exhibit, until)],
+    plan: [...scenario.plan, ...asked(rng, scenario, plugin, until)],
   }),
-  (dice, scenario, exhibit) => set(dice, scenario, dice.pick(exhibit.protocol.settings)),
-  (dice, scenario) => ({ ...scenario, network: dice.pick(NETWORKS) }),
+  (rng, scenario, plugin) => set(rng, scenario, rng.pick(plugin.protocol.settings)),
+  (rng, scenario) => ({ ...scenario, network: rng.pick(NETWORKS) }),
 ];
 
 const NETWORKS: readonly Network[] = [
@@ -61,13 +60,13 @@ const NETWORKS: readonly Network[] = [
 ];
 
 function line(
-  dice: Dice,
+  rng: Rng,
   scenario: Scenario,
   change: (plan: readonly Planned[], at: number) => readonly Planned[],
 ): Scenario {
   return scenario.plan.length === 0
     ? scenario
-    : { ...scenario, plan: change(scenario.plan, dice.below(scenario.plan.length)) };
+    : { ...scenario, plan: change(scenario.plan, rng.below(scenario.plan.length)) };
 }
 
 function sorted(plan: Scenario['plan']): Scenario['plan'] {
@@ -75,23 +74,23 @@ function sorted(plan: Scenario['plan']): Scenario['plan'] {
 }
 
 /** Mostly by a little, sometimes by much. */
-function moved(dice: Dice, at: number): number {
-  const by = dice.pick([5, 30, 200, 600]);
-  return Math.max(0, at + dice.below(2 * by + 1) - by);
+function moved(rng: Rng, at: number): number {
+  const by = rng.pick([5, 30, 200, 600]);
+  return Math.max(0, at + rng.below(2 * by + 1) - by);
 }
 
 /** The same line about another server, also where a command names it. */
-function swapped(dice: Dice, { servers }: Scenario, choice: Choice): Choice {
-  const [from, to] = [dice.pick(servers), dice.pick(servers)];
+function swapped(rng: Rng, { servers }: Scenario, choice: Choice): Choice {
+  const [from, to] = [rng.pick(servers), rng.pick(servers)];
   const name = (id: NodeId) => (id === from ? to : id === to ? from : id);
   const next = renameNodes(choice, name);
   return next.type === 'request' ? { ...next, command: next.command.replaceAll(/\w+/g, name) } : next;
 }
 
 export interface VariationDraft {
-  readonly dice: Dice;
+  readonly rng: Rng;
   readonly scenario: Scenario;
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly node: NodeId;
   /** The link from that node to another; null: the other is the same. */
   readonly links: readonly [LinkId] | null;
@@ -108,13 +107,13 @@ const none = (): readonly Fault[] => [];
  * on that of the draws.
  */
 export const FAULTS: { readonly [T in Choice['type']]: (draw: VariationDraft) => readonly Fault[] } = {
-  crash: ({ dice, node }) => [
+  crash: ({ rng, node }) => [
     [
       { type: 'crash', node },
       { type: 'restart', node },
     ],
     [
-      { type: 'crash', node, lose: 1 + dice.below(3) },
+      { type: 'crash', node, lose: 1 + rng.below(3) },
       { type: 'restart', node },
     ],
     [
@@ -123,16 +122,16 @@ export const FAULTS: { readonly [T in Choice['type']]: (draw: VariationDraft) =>
     ],
   ],
   pause: ({ node }) => one({ type: 'pause', node }, { type: 'resume', node }),
-  fire: ({ dice, node, exhibit }) => one({ type: 'fire', node, timer: dice.pick(exhibit.timers) }, null),
+  fire: ({ rng, node, plugin }) => one({ type: 'fire', node, timer: rng.pick(plugin.timers) }, null),
   duplication: () => one({ type: 'duplication', probability: 1 }, { type: 'duplication', probability: 0 }),
   partition: ({ node, scenario: { servers } }) =>
     one({ type: 'partition', groups: [[node], servers.filter((id) => id !== node)] }, { type: 'heal' }),
   cut: ({ links }) => (links === null ? [] : one({ type: 'cut', links }, { type: 'mend', links })),
   holdLink: ({ links }) => (links === null ? [] : one({ type: 'holdLink', links }, { type: 'releaseLink', links })),
-  slow: ({ dice, links }) =>
+  slow: ({ rng, links }) =>
     links === null
       ? []
-      : one({ type: 'slow', links, latency: [100, 100 + dice.below(300)] }, { type: 'slow', links, latency: null }),
+      : one({ type: 'slow', links, latency: [100, 100 + rng.below(300)] }, { type: 'slow', links, latency: null }),
   // They end what others begin.
   restart: none,
   resume: none,
@@ -160,13 +159,13 @@ export const FAULTS: { readonly [T in Choice['type']]: (draw: VariationDraft) =>
   say: none,
 };
 
-function fault(dice: Dice, scenario: Scenario, exhibit: Exhibit, until: number): readonly Planned[] {
+function fault(rng: Rng, scenario: Scenario, plugin: ProtocolPlugin, until: number): readonly Planned[] {
   const { servers } = scenario;
-  const [node, other] = [dice.pick(servers), dice.pick(servers)];
-  const at = dice.below(until);
-  const end = at + 1 + dice.below(400);
-  const draw: VariationDraft = { dice, scenario, exhibit, node, links: node === other ? null : [linkId(node, other)] };
-  const [begins, ends] = dice.pick(Object.values(FAULTS).flatMap((faults) => faults(draw)));
+  const [node, other] = [rng.pick(servers), rng.pick(servers)];
+  const at = rng.below(until);
+  const end = at + 1 + rng.below(400);
+  const draw: VariationDraft = { rng, scenario, plugin, node, links: node === other ? null : [linkId(node, other)] };
+  const [begins, ends] = rng.pick(Object.values(FAULTS).flatMap((faults) => faults(draw)));
   return ends === null
     ? [[at, begins]]
     : [
@@ -175,29 +174,29 @@ function fault(dice: Dice, scenario: Scenario, exhibit: Exhibit, until: number):
       ];
 }
 
-function asked(dice: Dice, { clients }: Scenario, { commands }: Exhibit, until: number): readonly Planned[] {
+function asked(rng: Rng, { clients }: Scenario, { commands }: ProtocolPlugin, until: number): readonly Planned[] {
   return clients.length === 0
     ? []
     : [
         [
-          dice.below(until),
-          { type: 'request', node: dice.pick(clients), command: dice.pick([...commands.examples, 'workload 40ms']) },
+          rng.below(until),
+          { type: 'request', node: rng.pick(clients), command: rng.pick([...commands.examples, 'workload 40ms']) },
         ],
       ];
 }
 
-function set(dice: Dice, scenario: Scenario, setting: Setting): Scenario {
+function set(rng: Rng, scenario: Scenario, setting: Setting): Scenario {
   const value = ((): Plain => {
     switch (setting.kind) {
       case 'switch':
-        return dice.once(2);
+        return rng.once(2);
       case 'choice':
-        return dice.pick(setting.options);
+        return rng.pick(setting.options);
       case 'number':
-        return dice.pick(
+        return rng.pick(
           [
             setting.min,
-            setting.min + dice.below(4),
+            setting.min + rng.below(4),
             Math.ceil(setting.value / 2),
             setting.value,
             setting.value * 2,

@@ -8,19 +8,20 @@ import { resultText } from '#model/result.ts';
 import { parse, print } from '#model/text.ts';
 import { linkId, type NodeRecord } from '#model/world.ts';
 import { goalTest, textOf } from './goals.ts';
-import { actionKind, actionsBetween, type JudgedRun } from './checked-run.ts';
+import { actionKind, actionsBetween, type CheckedRun } from './checked-run.ts';
 import { goalError } from './syntax/errors.ts';
 import { compares, listedActions, type Condition, type ConditionKind } from './syntax/forms.ts';
 
 /** Whether something holds at a moment. Asked once for each moment, in order: it may remember. */
 export type Holds = (seq: number) => boolean;
 
-type Meaning = (condition: Condition, run: JudgedRun, from: number) => Holds;
+type Meaning = (condition: Condition, run: CheckedRun, from: number) => Holds;
 
 /** The event that led to `from` happened before the goal was set. */
-const event: Meaning = ({ text }, { moments, judgements }, from) => {
+const event: Meaning = ({ text }, { moments, checkStates }, from) => {
   const test = goalTest(text);
-  return (seq) => seq > from && test({ moment: moments[seq]!, was: moments[seq - 1]!.world, judged: judgements[seq]! });
+  return (seq) =>
+    seq > from && test({ moment: moments[seq]!, was: moments[seq - 1]!.world, checkState: checkStates[seq]! });
 };
 
 const status: Meaning = ({ kind, node, servers }, run) => {
@@ -60,17 +61,17 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
       return isEnough(Math.max(0, ...counts), servers);
     },
   broken:
-    ({ law }, { judgements }) =>
+    ({ law: property }, { checkStates }) =>
     (seq) =>
-      judgements[seq]!.broken.some((verdict) => verdict.law === law),
+      checkStates[seq]!.violated.some((verdict) => verdict.property === property),
   seen:
-    ({ law }, { judgements }) =>
+    ({ law: property }, { checkStates }) =>
     (seq) =>
-      judgements[seq]!.sighted.some((verdict) => verdict.law === law),
+      checkStates[seq]!.sighted.some((verdict) => verdict.property === property),
   calm:
-    (_, { judgements, promises }) =>
+    (_, { checkStates, promises }) =>
     (seq) =>
-      judgements[seq]!.broken.length === 0 && promises[seq] === null,
+      checkStates[seq]!.violated.length === 0 && promises[seq] === null,
   wrong:
     ({ op }, { monitors }) =>
     (seq) => {
@@ -88,8 +89,8 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
     ({ rule }, { scenario }) =>
     () =>
       scenario.off.includes(rule!),
-  set({ setting, value }, { exhibit, scenario }) {
-    const isSet = textOf(completeSettings(exhibit.protocol, scenario.config)[setting!]) === value;
+  set({ setting, value }, { plugin, scenario }) {
+    const isSet = textOf(completeSettings(plugin.protocol, scenario.config)[setting!]) === value;
     return () => isSet;
   },
   hand(condition, run, from) {
@@ -111,7 +112,7 @@ export const MEANINGS: { readonly [kind in ConditionKind]: Meaning } = {
     };
   },
   moved() {
-    throw goalError((words) => words.onlyPlacement);
+    throw goalError((strings) => strings.onlyPlacement);
   },
 };
 
@@ -120,15 +121,15 @@ function isEnough(count: number, wanted: string | undefined): boolean {
   return Number(wanted) === 0 ? count === 0 : count >= Number(wanted);
 }
 
-function countServers({ scenario, moments }: JudgedRun, seq: number, has: (record: NodeRecord) => boolean): number {
+function countServers({ scenario, moments }: CheckedRun, seq: number, has: (record: NodeRecord) => boolean): number {
   return scenario.servers.filter((id) => has(moments[seq]!.world.nodes[id]!)).length;
 }
 
 /** One for each of these nodes that believes to lead, paused ones included. */
-function epochsLed({ exhibit, moments }: JudgedRun, seq: number, nodes: readonly NodeId[]): readonly number[] {
+function epochsLed({ plugin, moments }: CheckedRun, seq: number, nodes: readonly NodeId[]): readonly number[] {
   return nodes.flatMap((id) => {
     const state = moments[seq]!.world.nodes[id]?.state ?? null;
-    return state === null ? [] : (exhibit.protocol.leads(state) ?? []);
+    return state === null ? [] : (plugin.protocol.leads(state) ?? []);
   });
 }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { cutAfter, firstBranch, latestAt } from '#app/run/branch.ts';
-import { playByHand, playOn } from '#app/exercises/play-on.ts';
+import { playManually, playOn } from '#app/exercises/play-on.ts';
 import { parsePlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import raft from '#protocols/raft/index.ts';
-import { lessonOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/scenario-run.ts';
 import { sweep } from '#testing/sweep.ts';
 import { reachedAt, watchGoal } from './evaluate.ts';
 import { goalTest } from './goals.ts';
@@ -13,13 +13,13 @@ import { holdsOfMoved } from './placement.ts';
 import { checkGoal } from './syntax/names.ts';
 
 const run = firstBranch(raft, {
-  ...lessonOf(raft, 'first-election').scenario,
+  ...presetOf(raft, 'first-election').scenario,
   servers: servers(5),
   clients: ['c1'],
   config: { sessions: false },
   plan: parsePlan('20 fire n3 election'),
 });
-playByHand(
+playManually(
   run,
   parsePlan(
     '400 request c1>n3 put x tea\n600 request c1>n3 get x\n800 pause n3\n1500 crash n1\n1600 restart n1\n1700 cut n1>n2',
@@ -75,17 +75,17 @@ test('a run that grows is judged like the whole of it', () => {
   expect(reached(5)).toBeNull();
 });
 
-sweep(exhibits.slice(0, 2))('the goals of the guides of $name mean the same over a whole run', async ({ load }) => {
-  const exhibit = await load();
-  for (const [id, { stops }] of Object.entries((await exhibit.guides?.())?.en ?? {})) {
-    const { scenario, until } = exhibit.lessons.find((lesson) => lesson.id === id)!;
-    const branch = playOn(firstBranch(exhibit, scenario), until);
-    const { moments, judgements } = branch;
+sweep(plugins.slice(0, 2))('the goals of the guides of $name mean the same over a whole run', async ({ load }) => {
+  const plugin = await load();
+  for (const [id, { stops }] of Object.entries((await plugin.guides?.())?.en ?? {})) {
+    const { scenario, until } = plugin.scenarios.find((preset) => preset.id === id)!;
+    const branch = playOn(firstBranch(plugin, scenario), until);
+    const { moments, checkStates } = branch;
     for (const { when } of stops) {
       checkGoal(when, branch);
       const comes = goalTest(when);
       const first = moments.findIndex(
-        (moment, seq) => seq > 0 && comes({ moment, was: moments[seq - 1]!.world, judged: judgements[seq]! }),
+        (moment, seq) => seq > 0 && comes({ moment, was: moments[seq - 1]!.world, checkState: checkStates[seq]! }),
       );
       expect(reachedAt(when, branch) ?? -1, `${id}: ${when}`).toBe(first);
     }

@@ -3,16 +3,16 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Millis } from '#model/protocol.ts';
 import { MEANINGS, type Holds } from './conditions.ts';
-import type { JudgedRun } from './checked-run.ts';
+import type { CheckedRun } from './checked-run.ts';
 import { parseGoal, type Formula } from './syntax/parse.ts';
 
 /** The first moment, `from` or later, at which the goal holds; null: none so far. Events and actions count after `from`. */
-export function reachedAt(goal: Goal, run: JudgedRun, from = 0): number | null {
+export function reachedAt(goal: Goal, run: CheckedRun, from = 0): number | null {
   return watchGoal(goal, run, from)();
 }
 
 /** The same for a run that grows: each call looks only at the moments that are new, and at none after `upTo`. */
-export function watchGoal(goal: Goal | Formula, run: JudgedRun, from = 0): (upTo?: number) => number | null {
+export function watchGoal(goal: Goal | Formula, run: CheckedRun, from = 0): (upTo?: number) => number | null {
   const holds = compile(typeof goal === 'string' ? parseGoal(goal) : goal, run, from);
   let next = from;
   let reached: number | null = null;
@@ -23,7 +23,7 @@ export function watchGoal(goal: Goal | Formula, run: JudgedRun, from = 0): (upTo
 }
 
 /** No operand is ever skipped: each may remember what it has seen. */
-function compile(formula: Formula, run: JudgedRun, from: number): Holds {
+function compile(formula: Formula, run: CheckedRun, from: number): Holds {
   if (formula.type === 'condition') return MEANINGS[formula.condition.kind](formula.condition, run, from);
   if ('left' in formula) {
     const left = compile(formula.left, run, from);
@@ -67,7 +67,7 @@ function earlier(holds: Holds): Holds {
 }
 
 /** Where nothing can happen any more the clock stands still, and what holds there holds for ever. */
-function lasting(holds: Holds, time: Millis, { moments, scenario }: JudgedRun): Holds {
+function lasting(holds: Holds, time: Millis, { moments, scenario }: CheckedRun): Holds {
   const nextEvent = clockScheduler(scenario);
   let since: Millis | null = null;
   return (seq) => {

@@ -15,22 +15,22 @@
  * Several are joined by ` and `: they come true at the same moment.
  * These are the events of the language, and all that guides need. `evaluate.ts` builds goals over whole runs on them.
  */
-import type { Judged, Verdict } from '#checks/properties.ts';
+import type { CheckState, Verdict } from '#checks/properties.ts';
 import type { Goal } from '#model/guide.ts';
 import type { Plain } from '#model/protocol.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { print } from '#model/text.ts';
-import { goalWords } from './strings/strings.ts';
+import { goalStrings } from './strings/strings.ts';
 import type { Moment, World } from '#model/world.ts';
 
 /** A moment, the world before it, and how it was judged. */
-export interface JudgedMoment {
+export interface CheckedMoment {
   readonly moment: Moment;
   readonly was: World;
-  readonly judged: Judged;
+  readonly checkState: CheckState;
 }
 
-export type GoalTest = (at: JudgedMoment) => boolean;
+export type GoalTest = (at: CheckedMoment) => boolean;
 
 /** Reads a goal. Throws a TextError that says which there are. */
 export function goalTest(goal: Goal): GoalTest {
@@ -44,7 +44,7 @@ export function goalTest(goal: Goal): GoalTest {
 }
 
 function unknown(goal: string): TextError {
-  return new TextError(sentence((language) => goalWords[language].notAGoal(goal, Object.keys(KINDS))));
+  return new TextError(sentence((language) => goalStrings[language].notAGoal(goal, Object.keys(KINDS))));
 }
 
 type Read = (words: readonly string[]) => GoalTest;
@@ -52,14 +52,14 @@ type Read = (words: readonly string[]) => GoalTest;
 const KINDS = {
   note(words) {
     const [note, node] = words.filter((word) => !word.includes('='));
-    const terms = words.filter((word) => word.includes('=')).map((word) => splitAt(word, word.indexOf('=')));
+    const params = words.filter((word) => word.includes('=')).map((word) => splitAt(word, word.indexOf('=')));
     return ({ moment: { effects, node: acting } }) =>
       (node === undefined || node === acting) &&
       effects.some(
         (effect) =>
           effect.type === 'note' &&
           effect.note === note &&
-          terms.every(([name, value]) => textOf(effect.with[name]) === value),
+          params.every(([name, value]) => textOf(effect.with[name]) === value),
       );
   },
   asks:
@@ -104,13 +104,13 @@ const KINDS = {
     return ({ moment: { choice } }) => choice !== null && print(choice) === text;
   },
   broken:
-    ([law]) =>
+    ([property]) =>
     (at) =>
-      isNews(at, at.judged.broken, law),
+      isNews(at, at.checkState.violated, property),
   seen:
-    ([law]) =>
+    ([property]) =>
     (at) =>
-      isNews(at, at.judged.sighted, law),
+      isNews(at, at.checkState.sighted, property),
 } satisfies { readonly [kind: string]: Read };
 
 function becomes([node = '']: readonly string[], status: 'up' | 'down'): GoalTest {
@@ -122,8 +122,12 @@ function isCut([link = '']: readonly string[], cut: boolean): GoalTest {
     (world.links[link]?.cut ?? false) === cut && (was.links[link]?.cut ?? false) !== cut;
 }
 
-function isNews({ moment: { world } }: JudgedMoment, verdicts: readonly Verdict[], law: string | undefined): boolean {
-  return verdicts.some((verdict) => verdict.law === law && verdict.seq === world.seq);
+function isNews(
+  { moment: { world } }: CheckedMoment,
+  verdicts: readonly Verdict[],
+  property: string | undefined,
+): boolean {
+  return verdicts.some((verdict) => verdict.property === property && verdict.seq === world.seq);
 }
 
 function splitAt(text: string, at: number): readonly [string, string] {

@@ -13,7 +13,7 @@ export function holdsOfMoved(goal: Goal, share: number): boolean {
     if (formula.type === 'and') return holds(formula.left) && holds(formula.right);
     if (formula.type === 'or') return holds(formula.left) || holds(formula.right);
     if (formula.type === 'not') return !holds(formula.inner);
-    throw goalError((words) => words.onlyMoved);
+    throw goalError((strings) => strings.onlyMoved);
   };
   return holds(parseGoal(goal));
 }

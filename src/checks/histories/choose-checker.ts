@@ -7,37 +7,37 @@ import type { Plain } from '#model/protocol.ts';
 import type { HistoryEvent } from './event.ts';
 import { withInitialValue } from './initial.ts';
 import { modelFor } from './model-for.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 /** What can be promised, of single operations and of transactions. */
 export const PROMISES = [...CONSISTENCIES, ...CONSISTENCY_MODELS] as const;
 export type Promised = Consistency | ConsistencyModel;
 
 /** `model`: of operations on one object each; `workload`: of transactions. */
-export type JudgeFor =
+export type CheckerChoice =
   | { readonly model: Model; readonly workload: null; readonly consistency: Consistency }
   | { readonly model: null; readonly workload: Workload; readonly consistency: ConsistencyModel };
 
 /** `initial`: see `withInitialValue`. Throws a TextError where the names do not exist, or do not fit the history or each other. */
-export function judgeFor(
+export function chooseChecker(
   events: readonly HistoryEvent[],
   name: string | undefined,
   consistency: Promised | undefined,
   initial?: Plain,
-): JudgeFor {
+): CheckerChoice {
   const workload = name === undefined ? workloadOf(events) : (WORKLOADS.find((known) => known === name) ?? null);
-  if (workload !== null && initial !== undefined) throw historyComplaint(null, (words) => words.noStart(workload));
+  if (workload !== null && initial !== undefined) throw historyError(null, (strings) => strings.noStart(workload));
   if (workload !== null)
     return {
       model: null,
       workload,
       consistency: promiseAmong(CONSISTENCY_MODELS, consistency, workload, 'strict-serializable'),
     };
-  return judgeBy(withInitialValue(modelFor(events, name), initial), consistency);
+  return checkerFor(withInitialValue(modelFor(events, name), initial), consistency);
 }
 
 /** Of operations on an object that is known. Throws a TextError where the promise is one for transactions. */
-export function judgeBy(model: Model, consistency: Promised | undefined): JudgeFor {
+export function checkerFor(model: Model, consistency: Promised | undefined): CheckerChoice {
   return { model, workload: null, consistency: promiseAmong(CONSISTENCIES, consistency, model.name, 'linearizable') };
 }
 
@@ -48,13 +48,13 @@ function promiseAmong<P extends Promised>(
   usual: P,
 ): P {
   const found = known.find((one) => one === (asked ?? usual));
-  if (found === undefined) throw historyComplaint(null, (words) => words.otherConsistency(model, asked!, known));
+  if (found === undefined) throw historyError(null, (strings) => strings.otherConsistency(model, asked!, known));
   return found;
 }
 
 /** A promise by its name. Throws a TextError that says which there are. */
 export function consistencyNamed(name: string): Promised {
   const found = PROMISES.find((known) => known === name);
-  if (found === undefined) throw historyComplaint(null, (words) => words.unknownConsistency(name, PROMISES));
+  if (found === undefined) throw historyError(null, (strings) => strings.unknownConsistency(name, PROMISES));
   return found;
 }

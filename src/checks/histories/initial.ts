@@ -3,14 +3,14 @@ import { canonical } from '#base/fingerprint.ts';
 import type { Model } from '#checks/linearizability/model.ts';
 import type { Plain } from '#model/protocol.ts';
 import { printableText, ValueReader } from './values.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 /** The value that a person has typed, as EDN or JSON; a bare word is a text. Throws a TextError. */
 export function initialValue(text: string): Plain {
   if (/^\s*null\s*$/.test(text)) return null;
   const reader = new ValueReader(text, /^\s*\{\s*"[^"]*"\s*:/.test(text));
   const value = reader.data();
-  if (reader.peek() !== '') throw historyComplaint(null, (words) => words.trailing(reader.rest()));
+  if (reader.peek() !== '') throw historyError(null, (strings) => strings.trailing(reader.rest()));
   return value;
 }
 
@@ -18,7 +18,7 @@ export function initialValue(text: string): Plain {
 export function withInitialValue(model: Model, initial: Plain | undefined): Model {
   if (initial === undefined) return model;
   const refuse = (example: string): Error =>
-    historyComplaint(null, (words) => words.badStart(model.name, printableText(JSON.stringify(initial)), example));
+    historyError(null, (strings) => strings.badStart(model.name, printableText(JSON.stringify(initial)), example));
   if (Array.isArray(model.initial)) {
     if (!Array.isArray(initial)) throw refuse('[1 2]');
     // Only a queue that keeps its order has one: other collections are known in the order of their texts.

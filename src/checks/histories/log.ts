@@ -5,7 +5,7 @@
 import type { Plain } from '#model/protocol.ts';
 import { NEMESIS, type EventType, type HistoryEvent } from './event.ts';
 import { printableText, transactionOf, ValueReader } from './values.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 /** Before the event, in a log: `INFO  jepsen.util - `, or `… INFO [worker 1] jepsen.util: `. */
 const PREFIX = /^.*?\bjepsen\.util(?:\s+-|:)\s+/;
@@ -37,7 +37,7 @@ export function* readingLog(
     events.push(event);
     places.push(at + 1);
   }
-  if (events.length === 0) throw historyComplaint(null, (words) => words.empty);
+  if (events.length === 0) throw historyError(null, (strings) => strings.empty);
   return { events, lines: places };
 }
 
@@ -50,7 +50,7 @@ function saidIn(line: string): string | null {
 
 function eventOf(said: string, index: number, line: number, asked: ReadonlyMap<number | string, Plain>): HistoryEvent {
   const [, who, type, f, rest = ''] = EVENT.exec(said) ?? [];
-  if (who === undefined) throw historyComplaint(line, (words) => words.notALogLine(printableText(said.slice(0, 160))));
+  if (who === undefined) throw historyError(line, (strings) => strings.notALogLine(printableText(said.slice(0, 160))));
   const process = who === ':nemesis' ? NEMESIS : Number(who);
   const head = { index, process, type: type as EventType, f: f! };
   if (process === NEMESIS) return { ...head, value: looseValue(rest) };
@@ -60,7 +60,7 @@ function eventOf(said: string, index: number, line: number, asked: ReadonlyMap<n
   const data = why ? (asked.get(process) ?? null) : reader.peek() === '' ? null : reader.data();
   const value = f === 'txn' ? transactionOf(data) : data;
   const error = reader.peek() === '' ? undefined : type === 'invoke' ? reader.value() : looseValue(reader.remaining());
-  if (type === 'invoke' && reader.peek() !== '') throw historyComplaint(line, (words) => words.trailing(reader.rest()));
+  if (type === 'invoke' && reader.peek() !== '') throw historyError(line, (strings) => strings.trailing(reader.rest()));
   return { ...head, value, ...(error === undefined ? {} : { error }) };
 }
 

@@ -2,7 +2,7 @@
 import type { Plain } from '#model/protocol.ts';
 import { NEMESIS, type EventType, type HistoryEvent } from './event.ts';
 import { transactionOf, ValueReader, withoutColons } from './values.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 interface Maps {
   readonly events: readonly HistoryEvent[];
@@ -22,7 +22,7 @@ type Fields = { readonly [field: string]: Plain };
 /** The events, yielding the characters read so far. Throws a TextError that says in which line what was expected. */
 export function* readingMaps(text: string, json: boolean): Generator<number, Maps> {
   const reader = new ValueReader(text, json);
-  if (reader.peek() === '') throw historyComplaint(null, (words) => words.empty);
+  if (reader.peek() === '') throw historyError(null, (strings) => strings.empty);
   const read: Found[] = [];
   for (const one of reader.all()) {
     read.push(one);
@@ -68,7 +68,7 @@ const WITHOUT_VALUES = ['acquire', 'release'];
 function requireValues(found: readonly Found[], events: readonly HistoryEvent[]): void {
   if (!events.some(({ type, f }) => type === 'ok' && !WITHOUT_VALUES.includes(f))) return;
   const fields = new Set(found.flatMap(({ value }) => (isMap(value) ? Object.keys(value) : [])));
-  if (!fields.has('value')) throw historyComplaint(null, (words) => words.noValues([...fields]));
+  if (!fields.has('value')) throw historyError(null, (strings) => strings.noValues([...fields]));
 }
 
 /** Where all events have a number of their own, these are their names and their order: files are sorted and joined. */
@@ -93,17 +93,17 @@ function isMap(value: Plain): value is Fields {
 }
 
 function eventOf(map: Plain, index: number, nameless: boolean, line: () => number): HistoryEvent {
-  if (!isMap(map)) throw historyComplaint(line(), (words) => words.notAnEvent);
+  if (!isMap(map)) throw historyError(line(), (strings) => strings.notAnEvent);
   const { type, f: said, process: who, value = null, key, time, error } = map;
   if (!TYPES.includes(type))
-    throw historyComplaint(line(), (words) =>
-      words.noType(type === undefined ? null : JSON.stringify(type), Object.keys(map)),
+    throw historyError(line(), (strings) =>
+      strings.noType(type === undefined ? null : JSON.stringify(type), Object.keys(map)),
     );
   const process = nameless ? 0 : who;
   if (typeof process !== 'string' && !Number.isInteger(process))
-    throw historyComplaint(line(), (words) => words.noProcess(process === undefined ? null : JSON.stringify(process)));
+    throw historyError(line(), (strings) => strings.noProcess(process === undefined ? null : JSON.stringify(process)));
   const f = said === undefined && nameless && Array.isArray(value) ? 'txn' : said;
-  if (typeof f !== 'string') throw historyComplaint(line(), (words) => words.noFunction);
+  if (typeof f !== 'string') throw historyError(line(), (strings) => strings.noFunction);
   return {
     index,
     process: process as number | string,

@@ -4,13 +4,13 @@ import type { Model } from '#checks/linearizability/model.ts';
 import { modelNamed, MODELS } from '#checks/linearizability/models/models.ts';
 import { WORKLOADS } from '#checks/transactions/workload.ts';
 import { NEMESIS, type HistoryEvent } from './event.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 /** All by which a history may be judged; those of transactions come last. */
 export const MODEL_NAMES: readonly string[] = [...MODELS.map(({ name }) => name), ...WORKLOADS];
 
 /** What each model can be asked; the first that knows all words of a history is meant, where nobody says which. */
-const WORDS: readonly (readonly [model: string, words: readonly string[]])[] = [
+const WORDS: readonly (readonly [model: string, strings: readonly string[]])[] = [
   ['cas-register', ['read', 'write', 'cas']],
   ['key-value', ['get', 'put', 'append', 'cas', 'delete', 'read', 'write']],
   ['mutex', ['acquire', 'release']],
@@ -33,14 +33,14 @@ const WORDS: readonly (readonly [model: string, words: readonly string[]])[] = [
  */
 export function modelFor(events: readonly HistoryEvent[], name: string | undefined): Model {
   if (name !== undefined && modelNamed(name) === undefined)
-    throw historyComplaint(null, (words) => words.unknownModel(name, MODEL_NAMES));
+    throw historyError(null, (strings) => strings.unknownModel(name, MODEL_NAMES));
   const asked = wordsOf(events);
   const [found] =
     WORDS.find(([model, words]) => (name ?? model) === model && asked.every((word) => words.includes(word))) ?? [];
   if (found !== undefined) return modelNamed(found)!;
-  if (name === undefined) throw historyComplaint(null, (words) => words.noUsualModel(asked, MODEL_NAMES));
+  if (name === undefined) throw historyError(null, (strings) => strings.noUsualModel(asked, MODEL_NAMES));
   const words = WORDS.find(([model]) => model === name)![1];
-  throw historyComplaint(null, (says) =>
+  throw historyError(null, (says) =>
     says.strangeWords(
       name,
       words,

@@ -2,7 +2,7 @@
 import type { Plain } from '#model/protocol.ts';
 import type { HistoryEvent } from './event.ts';
 import { printableText } from './values.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 export type Fields = { readonly [field: string]: Plain };
 
@@ -37,14 +37,14 @@ function nameOf(name: string): string {
 /** `put('x', '1')`, `get('x') -> '1'`, `cas(1, 2) -> fail`. Throws a TextError where it is none of this kind. */
 export function described(text: string): PorcupineOperation {
   const found = /^\s*([\w.-]+)\s*\((.*?)\)\s*(?:(?:->|=>|:)\s*(.*?))?\s*$/s.exec(text);
-  if (found === null) throw historyComplaint(null, (words) => words.otherDescription(printableText(text)));
+  if (found === null) throw historyError(null, (strings) => strings.otherDescription(printableText(text)));
   const [, name = '', inside = '', result] = found;
   const f = nameOf(name);
   const values = argumentsIn(inside);
   const own = f === 'cas' ? 2 : READS.includes(f) || f === 'delete' ? 0 : 1;
   const key = values.length > own ? values[0] : undefined;
   const rest = key === undefined ? values : values.slice(1);
-  if (rest.length > own) throw historyComplaint(null, (words) => words.otherDescription(printableText(text)));
+  if (rest.length > own) throw historyError(null, (strings) => strings.otherDescription(printableText(text)));
   const asked = f === 'cas' ? rest : (rest[0] ?? null);
   return { f, ...(key === undefined ? {} : { key }), asked, ...answerOf(f, asked, result) };
 }
@@ -104,7 +104,7 @@ export function operationFromFields(input: Plain, output: Plain): PorcupineOpera
         ? NUMBERED[name]
         : undefined;
   if (f === undefined)
-    throw historyComplaint(null, (words) => words.unknownInput(printableText(JSON.stringify(input))));
+    throw historyError(null, (strings) => strings.unknownInput(printableText(JSON.stringify(input))));
   const asked =
     f === 'cas'
       ? [fieldOf(asks, 'from') ?? null, fieldOf(asks, 'to') ?? fieldOf(asks, 'value') ?? null]

@@ -16,7 +16,7 @@ const json = (value: unknown): string => JSON.stringify(value).replaceAll('>', '
 const page = (data: unknown): string =>
   `<!doctype html>\n<html>\n<script>\n${'function render(data) {}\n'.repeat(1_000)}\n      const data = ${json(data)}\n\n      render(data)\n</script></html>\n`;
 
-const judged = (text: string) => {
+const runCheck = (text: string) => {
   const { format, events } = readHistory(text);
   const { verdict, firstBad, operations } = check(events, modelFor(events, undefined));
   return { format, verdict, operations: operations.length, bad: operations[firstBad?.operation ?? -1]?.process };
@@ -49,7 +49,7 @@ test.each([
   ],
 ])('%s: the read that comes too late is found', (_, text) => {
   expect(isHistory(text)).toBe(true);
-  expect(judged(text)).toEqual({ format: 'porcupine', verdict: false, operations: 3, bad: 2 });
+  expect(runCheck(text)).toEqual({ format: 'porcupine', verdict: false, operations: 3, bad: 2 });
 });
 
 test('times are exact, calls come first, and a client that asks twice at once is two processes', () => {

@@ -13,7 +13,7 @@ import {
   type PorcupineOperation,
 } from './porcupine-operation.ts';
 import { printableText, ValueReader } from './values.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 /** One operation; times are whole numbers, perhaps larger than a number can hold. */
 interface Timed extends PorcupineOperation {
@@ -36,7 +36,7 @@ export function isPorcupine(text: string): boolean {
 export function* readingPorcupine(text: string): Generator<number, { readonly events: readonly HistoryEvent[] }> {
   const page = /^[\s\ufeff]*</.test(text);
   const data = page ? /^\s*(?:const|let|var) data = (.*)$/m.exec(text)?.[1] : text;
-  if (data === undefined) throw historyComplaint(null, (words) => words.noPorcupineData);
+  if (data === undefined) throw historyError(null, (strings) => strings.noPorcupineData);
   const found: Plain[] = [];
   for (const { value, at } of new ValueReader(data, true).all()) {
     found.push(value);
@@ -50,7 +50,7 @@ export function* readingPorcupine(text: string): Generator<number, { readonly ev
 function lowered(value: Plain): Fields {
   const fields = fieldsOf(value);
   if (fields === null)
-    throw historyComplaint(null, (words) => words.notOfPorcupine(printableText(JSON.stringify(value))));
+    throw historyError(null, (strings) => strings.notOfPorcupine(printableText(JSON.stringify(value))));
   return fields;
 }
 
@@ -96,7 +96,7 @@ function pairedEvents(found: readonly Fields[]): readonly Timed[] {
 
 function timeOf(value: Plain): bigint {
   if (!/^-?\d+$/.test(String(value)))
-    throw historyComplaint(null, (words) => words.notATime(printableText(String(value))));
+    throw historyError(null, (strings) => strings.notATime(printableText(String(value))));
   return BigInt(String(value));
 }
 

@@ -9,7 +9,7 @@ import { isLog, readingLog } from './log.ts';
 import { readingMaps } from './maps.ts';
 import { isPorcupine, readingPorcupine } from './porcupine.ts';
 import { withoutWrapping } from './wrapping.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 /**
  * jepsen-text: `INFO jepsen.util - 0 :invoke :read nil`, and `history.txt`; edn, json: what Jepsen, Knossos and elle-cli
@@ -37,7 +37,7 @@ export function* readingHistory(written: string, format?: HistoryFormat): Genera
   const text = withoutWrapping(written);
   const found = format ?? recognised(text);
   if (found === null)
-    throw historyComplaint(null, (words) => (isBlank(text) ? words.empty : words.notAHistory(HISTORY_FORMATS)));
+    throw historyError(null, (strings) => (isBlank(text) ? strings.empty : strings.notAHistory(HISTORY_FORMATS)));
   admit(text, found);
   const { events: read, ...about } = yield* readingEvents(text, found);
   const events = independent(read);
@@ -63,13 +63,13 @@ function admit(text: string, format: HistoryFormat): void {
   const mark = CALLED[format] ?? 'invoke';
   let count = 0;
   for (let at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + mark.length)) count += 1;
-  if (count > MOST_OPERATIONS) throw historyComplaint(null, (words) => words.tooMany(count, MOST_OPERATIONS));
+  if (count > MOST_OPERATIONS) throw historyError(null, (strings) => strings.tooMany(count, MOST_OPERATIONS));
 }
 
 /** A format by its name. Throws a TextError that says which there are. */
 export function historyFormat(name: string): HistoryFormat {
   const found = HISTORY_FORMATS.find((known) => known === name);
-  if (found === undefined) throw historyComplaint(null, (words) => words.unknownFormat(name, HISTORY_FORMATS));
+  if (found === undefined) throw historyError(null, (strings) => strings.unknownFormat(name, HISTORY_FORMATS));
   return found;
 }
 

@@ -3,7 +3,7 @@
  * and what broke stands in lines of the nemesis.
  */
 import { concerns } from '#checks/monitor.ts';
-import type { Exhibit, Spec } from '#model/plugin.ts';
+import type { ProtocolPlugin, Spec } from '#model/plugin.ts';
 import type { NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
@@ -19,26 +19,31 @@ export interface Transition {
 const NANOSECONDS = 1_000_000;
 
 /** The history of a run; what is no operation on the replicated object (an administrator's command) is left out. */
-export function historyOf(
-  exhibit: Judgeable,
-  scenario: Scenario,
-  steps: Iterable<Transition>,
-): readonly HistoryEvent[] {
-  const events = runEvents(exhibit, scenario, steps);
-  return exhibit.exported === undefined ? events.map(({ event }) => event) : inOwnWords(events, exhibit.exported);
+export function historyOf(plugin: Checkable, scenario: Scenario, steps: Iterable<Transition>): readonly HistoryEvent[] {
+  const events = runEvents(plugin, scenario, steps);
+  return plugin.exported === undefined ? events.map(({ event }) => event) : inOwnWords(events, plugin.exported);
 }
 
 /** See `Exhibit.exported`. */
-function inOwnWords(all: readonly RunEvent[], exported: NonNullable<Exhibit['exported']>): readonly HistoryEvent[] {
+function inOwnWords(
+  all: readonly RunEvent[],
+  exported: NonNullable<ProtocolPlugin['exported']>,
+): readonly HistoryEvent[] {
   const leftOut = new Set<Begun>();
   const events = all.map(({ event, operation }) => {
     if (operation === undefined) return event;
     const { begun, outcome, result } = operation;
     const said = exported(begun.command, outcome, result);
     if (said === null) leftOut.add(begun);
-    const { hasFailed = false, ...words } = said ?? {};
+    const { hasFailed = false, ...strings } = said ?? {};
     const { index, time, process } = event;
-    return { index, time, process, type: hasFailed ? 'fail' : outcome === null ? 'invoke' : TYPES[outcome], ...words };
+    return {
+      index,
+      time,
+      process,
+      type: hasFailed ? 'fail' : outcome === null ? 'invoke' : TYPES[outcome],
+      ...strings,
+    };
   }) as readonly HistoryEvent[];
   return events
     .filter((_, at) => !leftOut.has(all[at]!.operation?.begun as Begun))
@@ -47,17 +52,17 @@ function inOwnWords(all: readonly RunEvent[], exported: NonNullable<Exhibit['exp
 
 /** The same events for a judge that knows the exhibit's own specification: `value` is the command, and in the end its result. */
 export function operationsAsked(
-  exhibit: Judgeable,
+  plugin: Checkable,
   scenario: Scenario,
   steps: Iterable<Transition>,
 ): readonly HistoryEvent[] {
-  return runEvents(exhibit, scenario, steps).map(({ event: { key: _, error: __, ...event }, exactly }) => ({
+  return runEvents(plugin, scenario, steps).map(({ event: { key: _, error: __, ...event }, exactly }) => ({
     ...event,
     ...exactly,
   }));
 }
 
-type Judgeable = Pick<Exhibit, 'spec' | 'exported'>;
+type Checkable = Pick<ProtocolPlugin, 'spec' | 'exported'>;
 
 interface RunEvent {
   readonly event: HistoryEvent;
@@ -67,7 +72,7 @@ interface RunEvent {
   readonly operation?: { readonly begun: Begun; readonly outcome: Outcome | null; readonly result: Plain };
 }
 
-function runEvents({ spec }: Judgeable, scenario: Scenario, steps: Iterable<Transition>): readonly RunEvent[] {
+function runEvents({ spec }: Checkable, scenario: Scenario, steps: Iterable<Transition>): readonly RunEvent[] {
   const all: RunEvent[] = [];
   const processes = new Processes(scenario.clients);
   for (const { moment, was } of steps) {

@@ -4,7 +4,7 @@
  * passed over. JSON is read by the same rules, its colons being white space, so that both can say in which line they err.
  */
 import type { Plain } from '#model/protocol.ts';
-import { historyComplaint } from './strings/strings.ts';
+import { historyError } from './strings/strings.ts';
 
 const DEEPEST = 500;
 const CLOSER: { readonly [opener: string]: string } = { '[': ']', '(': ')', '{': '}' };
@@ -76,19 +76,19 @@ export class ValueReader {
     const opened = this.at;
     if (bracketed) this.at += 1;
     for (let next = this.peek(); next !== (bracketed ? CLOSER[opener] : ''); next = this.peek()) {
-      if (next === '') throw historyComplaint(this.line(opened), (words) => words.unclosed(opener));
+      if (next === '') throw historyError(this.line(opened), (strings) => strings.unclosed(opener));
       const at = this.at;
       yield { value: this.value(bracketed ? opened : null), at };
     }
     if (!bracketed) return;
     this.at += 1;
-    if (this.peek() !== '') throw historyComplaint(this.line(), (words) => words.trailing(this.rest()));
+    if (this.peek() !== '') throw historyError(this.line(), (strings) => strings.trailing(this.rest()));
   }
 
   /** One value; there must be one. `within`: where the innermost open bracket stands. */
   value(within: number | null = null): Plain {
     this.depth += 1;
-    if (this.depth > DEEPEST) throw historyComplaint(this.line(), (words) => words.deep(DEEPEST));
+    if (this.depth > DEEPEST) throw historyError(this.line(), (strings) => strings.deep(DEEPEST));
     const value = this.next(within);
     this.depth -= 1;
     return value;
@@ -107,7 +107,7 @@ export class ValueReader {
     const next = this.peek();
     switch (next) {
       case '':
-        throw within === null ? historyComplaint(this.line(), (words) => words.noValue) : this.unclosed(within);
+        throw within === null ? historyError(this.line(), (strings) => strings.noValue) : this.unclosed(within);
       case '[':
       case '(':
         return this.items();
@@ -146,7 +146,7 @@ export class ValueReader {
     this.at += 1;
     while (this.peek() !== '}') {
       const key = this.key(opened);
-      if (this.peek() === '}') throw historyComplaint(this.line(), (words) => words.lonelyKey(key));
+      if (this.peek() === '}') throw historyError(this.line(), (strings) => strings.lonelyKey(key));
       entries.push([key, key === 'value' ? this.data(opened) : this.value(opened)]);
     }
     this.at += 1;
@@ -195,12 +195,12 @@ export class ValueReader {
       const code = letter === 'u' ? /^[\da-f]{4}/i.exec(text.slice(i + 2, i + 6))?.[0] : undefined;
       const plain = code === undefined ? ESCAPES[letter] : String.fromCharCode(Number.parseInt(code, 16));
       if (plain === undefined)
-        throw historyComplaint(this.line(i), (words) => words.badEscape(printableText(text.slice(i, i + 2))));
+        throw historyError(this.line(i), (strings) => strings.badEscape(printableText(text.slice(i, i + 2))));
       read += text.slice(from, i) + plain;
       i += code === undefined ? 1 : 5;
       from = i + 1;
     }
-    throw historyComplaint(this.line(opened), (words) => words.endlessString);
+    throw historyError(this.line(opened), (strings) => strings.endlessString);
   }
 
   /** `\a`, `\space`, `\u0041`. */
@@ -221,7 +221,7 @@ export class ValueReader {
     if (!this.json && token !== '' && token !== ':')
       return token.startsWith(':') && !this.isData ? token.slice(1) : token;
     this.at = began;
-    throw historyComplaint(this.line(), (words) => words.notAValue(this.rest()));
+    throw historyError(this.line(), (strings) => strings.notAValue(this.rest()));
   }
 
   /** Up to the next bracket, quote or white space; may be empty. */
@@ -246,12 +246,12 @@ export class ValueReader {
   }
 
   private unclosed(within: number): Error {
-    return historyComplaint(this.line(within), (words) => words.unclosed(this.text[within]!));
+    return historyError(this.line(within), (strings) => strings.unclosed(this.text[within]!));
   }
 
   private wrongClose(bracket: string, within: number | null): Error {
-    if (within === null) return historyComplaint(this.line(), (words) => words.unopened(bracket));
-    return historyComplaint(this.line(), (words) => words.wrongClose(bracket, this.text[within]!, this.line(within)));
+    if (within === null) return historyError(this.line(), (strings) => strings.unopened(bracket));
+    return historyError(this.line(), (strings) => strings.wrongClose(bracket, this.text[within]!, this.line(within)));
   }
 }
 

@@ -76,11 +76,11 @@ function store(
     processes: clients,
     operations,
     lost: 0,
-    request: (dice, operation, process) => ({
-      key: String(dice.below(keys)),
-      ...(dice.once(2)
+    request: (rng, operation, process) => ({
+      key: String(rng.below(keys)),
+      ...(rng.once(2)
         ? { f: 'get', asked: null }
-        : { f: dice.once(9) ? 'put' : 'append', asked: `x ${process} ${operation} y` }),
+        : { f: rng.once(9) ? 'put' : 'append', asked: `x ${process} ${operation} y` }),
     }),
     object: ({ f, asked, key = null }) => {
       const was = texts.get(key) ?? '';
@@ -180,11 +180,11 @@ function lab(seed: number, stale: boolean): readonly HistoryEvent[] {
     processes: 4,
     operations: 60,
     lost: 10,
-    request: (dice, operation) => ({
+    request: (rng, operation) => ({
       f: 'command',
-      asked: dice.pick([
+      asked: rng.pick([
         { op: 'get', key: 'x' },
-        { op: 'put', key: dice.pick(['x', 'y']), value: `${operation}` },
+        { op: 'put', key: rng.pick(['x', 'y']), value: `${operation}` },
         { op: 'append', key: 'x', value: '+' },
       ]),
     }),

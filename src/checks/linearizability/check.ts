@@ -10,7 +10,7 @@
 import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { firstBad } from './first-bad.ts';
-import type { HistoryJudgement, JudgedOperation } from './result.ts';
+import type { HistoryCheckResult, CheckedOperation } from './result.ts';
 import type { Model } from './model.ts';
 import { operationsOf, type Operation } from './pairing.ts';
 import { Part, type Budget } from './part.ts';
@@ -25,7 +25,7 @@ export interface CheckOptions {
 export const DEFAULT_CONFIGURATIONS = 5_000_000;
 
 /** The answer at once. Throws a TextError where the history is none (see `operationsOf`). */
-export function check(events: readonly HistoryEvent[], model: Model, options: CheckOptions = {}): HistoryJudgement {
+export function check(events: readonly HistoryEvent[], model: Model, options: CheckOptions = {}): HistoryCheckResult {
   return runToEnd(checking(events, model, options));
 }
 
@@ -34,19 +34,23 @@ export function* checking(
   events: readonly HistoryEvent[],
   model: Model,
   { configurations = DEFAULT_CONFIGURATIONS }: CheckOptions = {},
-): Generator<number, HistoryJudgement> {
+): Generator<number, HistoryCheckResult> {
   const operations = operationsOf(events).filter(({ outcome }) => outcome !== 'fail' || model.failed === 'observed');
   yield 0;
   const budget: Budget = { steps: 0, limit: configurations };
-  const work = judging(model, operations, budget);
+  const work = checkInSteps(model, operations, budget);
   for (let next = work.next(); ; next = work.next()) {
     if (next.done === true) return next.value;
     yield budget.steps;
   }
 }
 
-function* judging(model: Model, operations: readonly Operation[], budget: Budget): Generator<void, HistoryJudgement> {
-  const judged = { operations: operations.map(judgedOperation), order: null, firstBad: null };
+function* checkInSteps(
+  model: Model,
+  operations: readonly Operation[],
+  budget: Budget,
+): Generator<void, HistoryCheckResult> {
+  const checked = { operations: operations.map(checkedOperation), order: null, firstBad: null };
   const parts: Part[] = [];
   for (const places of partitions(model, operations)) {
     yield;
@@ -54,14 +58,14 @@ function* judging(model: Model, operations: readonly Operation[], budget: Budget
   }
   for (let open: readonly Part[] = parts; open.length > 0; open = open.filter(({ verdict }) => verdict === null)) {
     for (const part of open) {
-      if (budget.steps >= budget.limit) return { ...judged, verdict: 'unknown', steps: budget.steps };
+      if (budget.steps >= budget.limit) return { ...checked, verdict: 'unknown', steps: budget.steps };
       part.advance(budget);
       yield;
       if (part.verdict !== false) continue;
       const bad = yield* firstBad(parts, budget);
       const operation = operations.findIndex((one) => one.return !== null && one.return === bad?.return);
       return {
-        ...judged,
+        ...checked,
         verdict: false,
         firstBad: bad === null ? null : { operation, states: bad.states },
         steps: budget.steps,
@@ -69,7 +73,7 @@ function* judging(model: Model, operations: readonly Operation[], budget: Budget
     }
   }
   return {
-    ...judged,
+    ...checked,
     verdict: true,
     order: merged(
       operations,
@@ -96,6 +100,6 @@ function merged(operations: readonly Operation[], orders: readonly (readonly num
   return effects.sort((a, b) => a.at - b.at).map(({ operation }) => operation);
 }
 
-function judgedOperation({ process, f, asked, answered, key, call, return: end }: Operation): JudgedOperation {
+function checkedOperation({ process, f, asked, answered, key, call, return: end }: Operation): CheckedOperation {
   return { process, f, value: answered ?? asked, ...(key === undefined ? {} : { key }), call, return: end };
 }

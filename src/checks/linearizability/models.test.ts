@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 import { SAMPLES } from '#testing/model-samples.ts';
@@ -15,7 +15,7 @@ const history = (
   name: string,
   seed: number,
   size: Partial<Parameters<typeof simulateHistory>[0]> = {},
-  broken = false,
+  violated = false,
 ) => {
   const sample = SAMPLES[name]!;
   return simulateHistory({
@@ -23,18 +23,18 @@ const history = (
     processes: 3,
     operations: 30,
     lost: 8,
-    request: sample.wish,
-    object: broken ? sample.broken() : sample.object(),
+    request: sample.request,
+    object: violated ? sample.broken() : sample.object(),
     ...size,
   });
 };
 
 /** Some of the answers are not what was said: another's, or that it was done when it was not. */
-function garbled(events: readonly HistoryEvent[], dice: Dice): readonly HistoryEvent[] {
+function garbled(events: readonly HistoryEvent[], rng: Rng): readonly HistoryEvent[] {
   return events.map((event) => {
-    if (event.type === 'invoke' || event.type === 'info' || !dice.once(3)) return event;
+    if (event.type === 'invoke' || event.type === 'info' || !rng.once(3)) return event;
     const others = events.filter(({ type, f }) => type === 'ok' && f === event.f);
-    return { ...event, type: 'ok', value: others.length > 0 ? dice.pick(others).value : event.value };
+    return { ...event, type: 'ok', value: others.length > 0 ? rng.pick(others).value : event.value };
   });
 }
 
@@ -144,7 +144,7 @@ sweep(Object.keys(SAMPLES))(
     let wrong = 0;
     fc.assert(
       fc.property(fc.nat(), (seed) => {
-        const events = garbled(history(name, seed, { operations: 7, lost: 5 }, seed % 2 === 0), new Dice(seed));
+        const events = garbled(history(name, seed, { operations: 7, lost: 5 }, seed % 2 === 0), new Rng(seed));
         const operations = kept(model, events);
         // One object at a time: that parts are judged apart is another test.
         const one = operations.map(({ key: _, ...rest }) => rest);

@@ -59,14 +59,14 @@ test('who drains a queue dequeues each of its items, in any order and until the 
     'dequeue unknown',
     'dequeue unknown',
   ]);
-  const judged = (items: readonly number[], model: string) =>
+  const runCheck = (items: readonly number[], model: string) =>
     check(events(...put(0, 1), ...put(0, 2), [1, 'invoke', 'drain'], [1, 'ok', 'drain', items]), modelNamed(model)!)
       .verdict;
-  expect([judged([2, 1], 'unordered-queue'), judged([1, 2], 'fifo-queue'), judged([1, 1], 'unordered-queue')]).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  expect([
+    runCheck([2, 1], 'unordered-queue'),
+    runCheck([1, 2], 'fifo-queue'),
+    runCheck([1, 1], 'unordered-queue'),
+  ]).toEqual([true, true, false]);
 });
 
 test('a history that is none is refused with the event where it goes wrong', () => {

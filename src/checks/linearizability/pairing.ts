@@ -4,7 +4,7 @@
  */
 import { NEMESIS, type HistoryEvent } from '#checks/histories/event.ts';
 import type { Outcome, Plain } from '#model/protocol.ts';
-import { pairingComplaint } from './strings/strings.ts';
+import { pairingError } from './strings/strings.ts';
 
 /** From a call to its return: places in the history (`HistoryEvent.index`). */
 export interface Operation {
@@ -41,8 +41,8 @@ export function operationsOf(events: readonly HistoryEvent[]): readonly Operatio
     if (event.type === 'invoke') {
       if (before !== undefined) {
         const since = before.invocation.index;
-        throw pairingComplaint((words) =>
-          words[before.lost ? 'afterUnknown' : 'alreadyOpen'](index, String(process), since),
+        throw pairingError((strings) =>
+          strings[before.lost ? 'afterUnknown' : 'alreadyOpen'](index, String(process), since),
         );
       }
       open.set(process, { invocation: event, lost: false });
@@ -50,9 +50,9 @@ export function operationsOf(events: readonly HistoryEvent[]): readonly Operatio
       if (before !== undefined) open.set(process, { ...before, lost: true });
     } else {
       if (before === undefined || before.lost)
-        throw pairingComplaint((words) => words.neverAsked(index, String(process)));
+        throw pairingError((strings) => strings.neverAsked(index, String(process)));
       if (before.invocation.f !== event.f)
-        throw pairingComplaint((words) => words.otherQuestion(index, String(process), event.f, before.invocation.f));
+        throw pairingError((strings) => strings.otherQuestion(index, String(process), event.f, before.invocation.f));
       open.delete(process);
       found.push(operation(before.invocation, event));
     }

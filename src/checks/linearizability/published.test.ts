@@ -38,7 +38,7 @@ function published(): readonly Published[] {
 const eventsIn = (file: string) => readHistory(readFileSync(`${DATA}/${file}`, 'utf8')).events;
 
 /** 'false at 85' */
-function judged(file: string, model: string): string {
+function runCheck(file: string, model: string): string {
   const { verdict, firstBad, operations } = check(eventsIn(file), modelNamed(model)!);
   return firstBad === null ? `${verdict}` : `${verdict} at ${operations[firstBad.operation]!.return}`;
 }
@@ -48,7 +48,7 @@ describe.skipIf(ABSENT)('published histories (skipped without ../shared)', () =>
     const all = published();
     expect(all.length).toBeGreaterThan(180);
     const wrong = all.flatMap(({ file, model, verdict, firstBad }) => {
-      const said = judged(file, model);
+      const said = runCheck(file, model);
       const expected = firstBad === '' ? verdict : `${verdict} at ${firstBad}`;
       return (firstBad === '' ? said.split(' ')[0] : said) === expected ? [] : [`${file}: ${said}, not ${expected}`];
     });
@@ -57,7 +57,9 @@ describe.skipIf(ABSENT)('published histories (skipped without ../shared)', () =>
 
   test('of etcd it makes no difference whether a failed compare-and-set has seen another value or did not happen', () => {
     const all = published().filter(({ model }) => model === 'cas-register-strict');
-    expect(all.filter(({ file }) => judged(file, 'cas-register') !== judged(file, 'cas-register-strict'))).toEqual([]);
+    expect(all.filter(({ file }) => runCheck(file, 'cas-register') !== runCheck(file, 'cas-register-strict'))).toEqual(
+      [],
+    );
   });
 
   test('the log of etcd and what Jepsen wrote of the same run are judged alike', () => {
@@ -65,7 +67,9 @@ describe.skipIf(ABSENT)('published histories (skipped without ../shared)', () =>
       .filter(({ model }) => model === 'cas-register-strict')
       .slice(0, 10)) {
       const edn = file.replace('etcd-jepsen', 'etcd-jepsen-edn').replace('.log', '.edn');
-      expect(judged(edn, 'cas-register').split(' ')[0], file).toBe(judged(file, 'cas-register-strict').split(' ')[0]);
+      expect(runCheck(edn, 'cas-register').split(' ')[0], file).toBe(
+        runCheck(file, 'cas-register-strict').split(' ')[0],
+      );
     }
   });
 });

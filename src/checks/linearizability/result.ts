@@ -9,7 +9,7 @@ export const CONSISTENCIES = ['linearizable', 'sequential', 'causal', 'pram', 'p
 export type Consistency = (typeof CONSISTENCIES)[number];
 
 /** One operation from its call to its return, as places in the history (`HistoryEvent.index`). */
-export interface JudgedOperation {
+export interface CheckedOperation {
   readonly process: number | string;
   readonly f: string;
   /** What was asked and what came back, in one value: a read's is what it read. */
@@ -20,9 +20,9 @@ export interface JudgedOperation {
   readonly return: number | null;
 }
 
-export interface HistoryJudgement {
+export interface HistoryCheckResult {
   readonly verdict: HistoryVerdict;
-  readonly operations: readonly JudgedOperation[];
+  readonly operations: readonly CheckedOperation[];
   /** An order that works: places in `operations`; those of unknown outcome stand in it only where one needs them. null unless true. */
   readonly order: readonly number[] | null;
   /**

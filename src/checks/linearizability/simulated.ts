@@ -1,5 +1,5 @@
 /** Histories made by a seed: processes that ask an object at random times, which does one thing after another. For tests and figures. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 
@@ -19,7 +19,7 @@ export interface Simulation {
   readonly operations: number;
   /** One operation in so many has an unknown outcome, whether it happened or not; its process goes on under another number. 0: none. */
   readonly lost: number;
-  readonly request: (dice: Dice, operation: number, process: number) => RequestedOperation;
+  readonly request: (rng: Rng, operation: number, process: number) => RequestedOperation;
   readonly object: Respond;
 }
 
@@ -39,25 +39,25 @@ export function simulateHistory({
   request,
   object,
 }: Simulation): readonly HistoryEvent[] {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const events: HistoryEvent[] = [];
   const log = (type: HistoryEvent['type'], process: number, { f, key }: RequestedOperation, value: Plain): void => {
     events.push({ index: events.length, process, type, f, value, ...(key === undefined ? {} : { key }) });
   };
   const all = Array.from({ length: processes }, (_, process): Asking => ({ process, request: null, done: null }));
   for (let asked = 0, ended = 0; ended < operations;) {
-    const one = dice.pick(all);
+    const one = rng.pick(all);
     if (one.request === null) {
       if (asked === operations) {
-        if (all.every((other) => other.request === null) || dice.once(4 * operations)) break;
+        if (all.every((other) => other.request === null) || rng.once(4 * operations)) break;
         continue;
       }
-      one.request = request(dice, asked, one.process);
+      one.request = request(rng, asked, one.process);
       asked += 1;
       log('invoke', one.process, one.request, one.request.asked);
     } else if (one.done === null) {
-      if (lost > 0 && dice.once(lost)) {
-        if (dice.once(2)) object(one.request);
+      if (lost > 0 && rng.once(lost)) {
+        if (rng.once(2)) object(one.request);
         log('info', one.process, one.request, one.request.asked);
         one.process += processes;
         one.request = null;

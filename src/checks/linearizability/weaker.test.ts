@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { CONSISTENCIES } from './result.ts';
 import type { Model } from './model.ts';
@@ -75,7 +75,7 @@ function sequential(model: Model, operations: readonly Operation[]): boolean {
 
 /** Answers of registers that lag: often an older value. */
 function lagging(seed: number): readonly HistoryEvent[] {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const past: { [key: string]: number[] } = { x: [0], y: [0] };
   return simulateHistory({
     seed,
@@ -89,7 +89,7 @@ function lagging(seed: number): readonly HistoryEvent[] {
     object: ({ f, asked, key }) => {
       const values = past[key as string]!;
       if (f === 'write') values.push(asked as number);
-      return f === 'write' ? asked : dice.once(2) ? values.at(-1)! : dice.pick(values);
+      return f === 'write' ? asked : rng.once(2) ? values.at(-1)! : rng.pick(values);
     },
   });
 }

@@ -38,14 +38,14 @@ export function* checkingConsistency(
   const parts = partitions(model, operations);
   const limit = options.configurations ?? DEFAULT_CONFIGURATIONS;
   const remaining: SearchBudget = { left: limit };
-  const work = judging(new ObjectOperations(model, operations, parts), parts, consistency, remaining);
+  const work = checkInSteps(new ObjectOperations(model, operations, parts), parts, consistency, remaining);
   for (let next = work.next(); ; next = work.next()) {
     if (next.done === true) return next.value ?? 'unknown';
     yield limit - remaining.left;
   }
 }
 
-function* judging(
+function* checkInSteps(
   objects: ObjectOperations,
   parts: readonly (readonly number[])[],
   consistency: Exclude<Consistency, 'linearizable'>,

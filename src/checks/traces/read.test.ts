@@ -8,7 +8,7 @@ import { TRACE_LIMITS } from './limits.ts';
 import { readTrace } from './read.ts';
 import { newTimes } from './shiviz.ts';
 import type { Execution, ForeignTrace, State } from './trace.ts';
-import { traceWords } from '#app/traces/strings/strings.ts';
+import { traceStrings } from '#app/traces/strings/strings.ts';
 
 const SHARED = '../shared/histories/traces';
 
@@ -322,7 +322,7 @@ function printer(): Answer {
     const reading = readTrace(`${lines.join('\n')}\n`, line === 'log' ? { lines: expression, executions } : null);
     [lines, expression, executions] = [[], DEFAULT_EXPRESSION, ''];
     return 'wrong' in reading
-      ? `wrong: ${traceWords.en.wrong(reading.wrong)}`
+      ? `wrong: ${traceStrings.en.wrong(reading.wrong)}`
       : reading.trace.executions.map(drawn).join('\n');
   };
 }

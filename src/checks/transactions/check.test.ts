@@ -4,7 +4,7 @@ import { runToEnd } from '#base/run-to-end.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { checkingTransactions, type TransactionJudgement } from './check.ts';
+import { checkingTransactions, type TransactionCheckResult } from './check.ts';
 import type { ConsistencyModel } from './consistency-models.ts';
 import { explained } from './explain.ts';
 import type { Workload } from './workload.ts';
@@ -37,15 +37,15 @@ function atOnce(workload: Workload, ...texts: readonly string[]): readonly Histo
   ];
 }
 
-function judged(
+function check(
   events: readonly HistoryEvent[],
   workload: Workload = 'list-append',
   consistency: ConsistencyModel = 'strict-serializable',
-): TransactionJudgement {
+): TransactionCheckResult {
   return runToEnd(checkingTransactions(events, workload, consistency));
 }
 
-const found = ({ verdict, counts, not }: TransactionJudgement): unknown => [
+const found = ({ verdict, counts, not }: TransactionCheckResult): unknown => [
   verdict,
   counts.map(([name]) => name).join(),
   not.join(),
@@ -139,7 +139,7 @@ describe('lists', () => {
       'strong-read-uncommitted',
     ],
   ])('%s', (_, events, names, not) => {
-    expect(found(judged(events))).toEqual([false, names, not]);
+    expect(found(check(events))).toEqual([false, names, not]);
   });
 });
 
@@ -195,26 +195,26 @@ describe('registers', () => {
       'strong-snapshot-isolation',
     ],
   ])('%s', (_, events, names, not) => {
-    expect(found(judged(events, REGISTERS))).toEqual([false, names, not]);
+    expect(found(check(events, REGISTERS))).toEqual([false, names, not]);
   });
 });
 
 test('a promise is judged by what it says of order: a stale read breaks no serializability', () => {
   const stale = inTurn(LISTS, [0, 'append x 1'], [1, 'append x 2'], [2, 'r x 1'], [3, 'r x 1,2']);
-  expect(judged(stale, LISTS, 'serializable')).toMatchObject({ verdict: true, anomalies: [], not: [] });
+  expect(check(stale, LISTS, 'serializable')).toMatchObject({ verdict: true, anomalies: [], not: [] });
   const skew = atOnce(LISTS, 'r x · append y 1', 'r y · append x 1');
-  expect(found(judged(skew, LISTS, 'snapshot-isolation'))).toEqual([true, 'G2-item', 'repeatable-read']);
+  expect(found(check(skew, LISTS, 'snapshot-isolation'))).toEqual([true, 'G2-item', 'repeatable-read']);
 });
 
 test('where no transaction shows anything of another, nothing is claimed', () => {
-  expect(judged(atOnce(LISTS, 'append x 1'))).toMatchObject({ verdict: 'unknown', unknown: 'unrelated' });
-  expect(judged([])).toMatchObject({ verdict: 'unknown', unknown: 'unrelated' });
+  expect(check(atOnce(LISTS, 'append x 1'))).toMatchObject({ verdict: 'unknown', unknown: 'unrelated' });
+  expect(check([])).toMatchObject({ verdict: 'unknown', unknown: 'unrelated' });
 });
 
 test('each step of a cycle is a sentence about two transactions that can be looked up', () => {
   const events = atOnce(LISTS, 'append x 1 · append y 1', 'r x 1 · r y');
-  const judgement = judged(events);
-  expect(explained(judgement, { events }, FIXED_LANGUAGE)).toEqual([
+  const checkResult = check(events);
+  expect(explained(checkResult, { events }, FIXED_LANGUAGE)).toEqual([
     {
       name: 'G-single-item',
       title: 'read skew',
@@ -244,5 +244,5 @@ test.each<readonly [string, Plain, RegExp]>([
     /^event 0 writes 1 to x, as event 0 did/,
   ],
 ])('%s is refused', (_, value, why) => {
-  expect(() => judged([{ index: 0, process: 0, type: 'ok', f: 'txn', value }])).toThrow(why);
+  expect(() => check([{ index: 0, process: 0, type: 'ok', f: 'txn', value }])).toThrow(why);
 });

@@ -22,7 +22,7 @@ import { findingNoOrder } from './serial-order.ts';
 import { readingTransactions, type Transaction } from './transaction.ts';
 import type { Workload } from './workload.ts';
 
-export interface TransactionJudgement extends RuledOut {
+export interface TransactionCheckResult extends RuledOut {
   /** 'unknown': no transaction shows anything of another, or the search was cut off. */
   readonly verdict: HistoryVerdict;
   readonly unknown: 'unrelated' | 'limit' | null;
@@ -41,7 +41,7 @@ export function* checkingTransactions(
   events: readonly HistoryEvent[],
   workload: Workload,
   consistency: ConsistencyModel,
-): Generator<void, TransactionJudgement> {
+): Generator<void, TransactionCheckResult> {
   const { all: transactions, timed } = yield* readingTransactions(events, workload);
   const order = timed ? orderIn(consistency) : 'data';
   const versions =
@@ -58,11 +58,11 @@ export function* checkingTransactions(
   )
     yield* findingNoOrder(transactions, versions.initial, order === 'realtime', findings);
   const ruledOut = ruledOutBy(findings.names);
-  const isBroken = [...ruledOut.not, ...ruledOut.alsoNot].includes(consistency);
-  const unknown = isBroken ? null : dependencies.isEmpty ? 'unrelated' : isLimited ? 'limit' : null;
+  const isViolated = [...ruledOut.not, ...ruledOut.alsoNot].includes(consistency);
+  const unknown = isViolated ? null : dependencies.isEmpty ? 'unrelated' : isLimited ? 'limit' : null;
   return {
     ...ruledOut,
-    verdict: isBroken ? false : unknown === null ? true : 'unknown',
+    verdict: isViolated ? false : unknown === null ? true : 'unknown',
     unknown,
     workload,
     consistency,

@@ -2,11 +2,11 @@
 import type { ReadHistory } from '#checks/histories/read.ts';
 import type { Language } from '#model/language.ts';
 import type { Anomaly } from './anomaly.ts';
-import type { TransactionJudgement } from './check.ts';
+import type { TransactionCheckResult } from './check.ts';
 import type { AnomalyName, CyclicAnomaly } from './consistency-models.ts';
 import type { EdgeKind } from './dependency-graph.ts';
 import type { Id, Part } from './transaction.ts';
-import { anomalyWords } from './strings/strings.ts';
+import { anomalyStrings } from './strings/strings.ts';
 
 export interface ExplainedTransaction {
   /** T1, T2, … */
@@ -39,30 +39,30 @@ export interface ExplainedAnomaly {
 
 /** `history`: the one that was judged. */
 export function explained(
-  judgement: Pick<TransactionJudgement, 'transactions' | 'workload' | 'anomalies'>,
+  checkResult: Pick<TransactionCheckResult, 'transactions' | 'workload' | 'anomalies'>,
   { events, lines }: Pick<ReadHistory, 'events' | 'lines'>,
   language: Language,
 ): readonly ExplainedAnomaly[] {
-  const { anomalies, transactions } = judgement;
+  const { anomalies, transactions } = checkResult;
   const cited = new Set(anomalies.flatMap((anomaly) => anomaly.transactions.map((at) => transactions[at]!.call)));
   const lineOf = new Map<number, number>();
   if (lines !== undefined)
     for (const [place, { index }] of events.entries()) if (cited.has(index)) lineOf.set(index, lines[place]!);
-  return anomalies.map((anomaly) => explanation(anomaly, judgement, lineOf, language));
+  return anomalies.map((anomaly) => explanation(anomaly, checkResult, lineOf, language));
 }
 
 function explanation(
   { name, steps, key, values, transactions: involved }: Anomaly,
-  { transactions, workload }: Pick<TransactionJudgement, 'transactions' | 'workload'>,
+  { transactions, workload }: Pick<TransactionCheckResult, 'transactions' | 'workload'>,
   lineOf: ReadonlyMap<number, number>,
   language: Language,
 ): ExplainedAnomaly {
-  const words = anomalyWords[language];
+  const strings = anomalyStrings[language];
   const names = involved.map((_, at) => `T${at + 1}`);
-  const say = (value: Id | readonly Id[]): string => valueText(value, words.nil);
+  const say = (value: Id | readonly Id[]): string => valueText(value, strings.nil);
   return {
     name,
-    title: words.titles[name],
+    title: strings.titles[name],
     transactions: involved.map((transaction, at) => {
       const { call, return: end, parts } = transactions[transaction]!;
       const text = parts.map((part) => partText(part, say)).join(', ');
@@ -70,19 +70,19 @@ function explanation(
     }),
     reasons:
       steps.length === 0
-        ? [{ kind: null, from: null, to: null, text: evidence(words, name)(names, say(key), values.map(say)) }]
+        ? [{ kind: null, from: null, to: null, text: evidence(strings, name)(names, say(key), values.map(say)) }]
         : steps.map(({ kind, key: about, values: said }, from) => {
             const to = (from + 1) % steps.length;
             const who = [names[from]!, names[to]!];
-            return { kind, from, to, text: words.steps[workload][kind](who, say(about), said.map(say)) };
+            return { kind, from, to, text: strings.steps[workload][kind](who, say(about), said.map(say)) };
           }),
   };
 }
 
-type Evidence = (typeof anomalyWords)[Language]['evidence'];
+type Evidence = (typeof anomalyStrings)[Language]['evidence'];
 
-function evidence(words: (typeof anomalyWords)[Language], name: AnomalyName): Evidence[keyof Evidence] {
-  return words.evidence[name as Exclude<AnomalyName, CyclicAnomaly>];
+function evidence(strings: (typeof anomalyStrings)[Language], name: AnomalyName): Evidence[keyof Evidence] {
+  return strings.evidence[name as Exclude<AnomalyName, CyclicAnomaly>];
 }
 
 function partText({ writes, key, value, list }: Part, say: (value: Id | readonly Id[]) => string): string {

@@ -9,7 +9,7 @@ import { ANOMALIES, ruledOutBy, type ConsistencyModel } from './consistency-mode
 
 const DATA = '../shared/histories/elle';
 
-function judged(file: string, consistency: ConsistencyModel): unknown {
+function check(file: string, consistency: ConsistencyModel): unknown {
   const { events } = readHistory(readFileSync(`${DATA}/${file}`, 'utf8'));
   const { verdict, counts, not } = runToEnd(checkingTransactions(events, 'list-append', consistency));
   return [verdict, counts.map(([name]) => name), not];
@@ -17,7 +17,7 @@ function judged(file: string, consistency: ConsistencyModel): unknown {
 
 describe.skipIf(!existsSync(DATA))('histories of Elle (skipped without ../shared)', () => {
   test('the example of the paper is not strict serializable', () => {
-    expect(judged('paper-example.edn', 'strict-serializable')).toEqual([
+    expect(check('paper-example.edn', 'strict-serializable')).toEqual([
       false,
       ['G-single-item'],
       ['consistent-view', 'repeatable-read'],
@@ -26,8 +26,8 @@ describe.skipIf(!existsSync(DATA))('histories of Elle (skipped without ../shared
 
   test('only G2-item: snapshot isolation holds, repeatable read does not', () => {
     const found = [['G2-item'], ['repeatable-read']];
-    expect(judged('si-without-g-single.edn', 'snapshot-isolation')).toEqual([true, ...found]);
-    expect(judged('si-without-g-single.edn', 'repeatable-read')).toEqual([false, ...found]);
+    expect(check('si-without-g-single.edn', 'snapshot-isolation')).toEqual([true, ...found]);
+    expect(check('si-without-g-single.edn', 'repeatable-read')).toEqual([false, ...found]);
   });
 });
 

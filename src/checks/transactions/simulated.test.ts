@@ -17,13 +17,13 @@ const simulation = fc.record<TransactionSimulation>({
   stale: fc.constant(0),
 });
 
-const judged = (events: readonly HistoryEvent[], workload: Workload) =>
+const check = (events: readonly HistoryEvent[], workload: Workload) =>
   runToEnd(checkingTransactions(events, workload, 'strict-serializable'));
 
 test('a serial store is clean', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(simulation, (made) => {
-      const { verdict, counts } = judged(simulatedTransactions(made), made.workload);
+      const { verdict, counts } = check(simulatedTransactions(made), made.workload);
       expect([verdict, counts]).toEqual([true, []]);
     }),
     { numRuns: 40 },
@@ -63,7 +63,7 @@ test('one read that misses a write is found', () => {
     fc.property(simulation, (made) => {
       const events = withStaleRead(simulatedTransactions(made), made.workload);
       fc.pre(events !== null);
-      const { verdict, not } = judged(events, made.workload);
+      const { verdict, not } = check(events, made.workload);
       expect(verdict).toBe(false);
       expect(not).not.toEqual([]);
     }),

@@ -37,11 +37,11 @@ export function simulatedTransactions(simulation: TransactionSimulation): readon
     processes,
     operations: transactions,
     lost,
-    request: (dice) => ({
+    request: (rng) => ({
       f: 'txn',
-      asked: Array.from({ length: 1 + dice.below(4) }, (): Part => {
-        const key = `k${Math.floor(writes / (LIFE * KEYS)) * KEYS + dice.below(KEYS)}`;
-        return dice.once(2) ? ['r', key, null] : [write, key, (writes += 1)];
+      asked: Array.from({ length: 1 + rng.below(4) }, (): Part => {
+        const key = `k${Math.floor(writes / (LIFE * KEYS)) * KEYS + rng.below(KEYS)}`;
+        return rng.once(2) ? ['r', key, null] : [write, key, (writes += 1)];
       }),
     }),
     object: ({ asked }) => {

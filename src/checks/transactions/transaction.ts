@@ -4,7 +4,7 @@ import { NEMESIS } from '#checks/histories/event.ts';
 import { operationsOf, type Operation } from '#checks/linearizability/pairing.ts';
 import { canonical } from '#base/fingerprint.ts';
 import type { Outcome, Plain } from '#model/protocol.ts';
-import { transactionComplaint } from './strings/strings.ts';
+import { transactionError } from './strings/strings.ts';
 import type { Workload } from './workload.ts';
 
 /** A key or value by which it is compared and looked up: itself or, of lists and maps, their text. */
@@ -91,16 +91,16 @@ function partsOf(
   event: number,
   workload: Workload,
 ): readonly Part[] {
-  if (!Array.isArray(value)) throw transactionComplaint((words) => words.noTransaction(event, workload));
+  if (!Array.isArray(value)) throw transactionError((strings) => strings.noTransaction(event, workload));
   return (value as readonly Plain[]).map((part) => {
     const [f, named, said = null] = Array.isArray(part) ? (part as readonly Plain[]) : [];
     const writes = WRITES[workload].includes(f);
     if (named === undefined || (!writes && !READS.includes(f)))
-      throw transactionComplaint((words) => words.noPart(event, JSON.stringify(part), workload));
+      throw transactionError((strings) => strings.noPart(event, JSON.stringify(part), workload));
     const key = idOf(object === undefined ? named : [object, named]);
     if (writes || workload === 'rw-register') return { writes, key, value: idOf(said), list: null };
     if (ok && said !== null && !Array.isArray(said))
-      throw transactionComplaint((words) => words.noList(event, String(key), JSON.stringify(said)));
+      throw transactionError((strings) => strings.noList(event, String(key), JSON.stringify(said)));
     return { writes, key, value: null, list: ok ? idsOf((said ?? []) as readonly Plain[]) : null };
   });
 }
@@ -123,7 +123,7 @@ function requireUnique(parts: readonly Part[], call: number, written: Map<Id, Ma
     written.set(key, values);
     const before = values.get(value);
     if (before !== undefined)
-      throw transactionComplaint((words) => words.twice(call, JSON.stringify(value), String(key), before));
+      throw transactionError((strings) => strings.twice(call, JSON.stringify(value), String(key), before));
     values.set(value, call);
   }
 }

@@ -15,7 +15,7 @@ export type Workload = (typeof WORKLOADS)[number];
 export function workloadOf(events: readonly HistoryEvent[]): Workload | null {
   const clients = events.filter(({ process }) => process !== NEMESIS);
   if (clients.length === 0) return null;
-  const words = new Set<Plain | undefined>();
+  const strings = new Set<Plain | undefined>();
   const written = new Set<string>();
   let isUnique = true;
   const timed = clients.some(({ type }) => type === 'invoke');
@@ -24,7 +24,7 @@ export function workloadOf(events: readonly HistoryEvent[]): Workload | null {
     if (timed && type !== 'invoke') continue;
     for (const part of Array.isArray(value) ? (value as readonly Plain[]) : []) {
       const [word, key = null, what = null] = Array.isArray(part) ? (part as readonly Plain[]) : [];
-      words.add(word);
+      strings.add(word);
       if (word !== 'w') continue;
       const write = canonical([object, key, what]);
       isUnique &&= !written.has(write);
@@ -32,9 +32,9 @@ export function workloadOf(events: readonly HistoryEvent[]): Workload | null {
     }
   }
   const isOf = (write: string): boolean =>
-    words.has(write) && [...words].every((word) => word === 'r' || word === write);
-  if (isOf('append') || (words.size === 1 && words.has('r') && readsLists(clients))) return 'list-append';
-  return isOf('w') && words.has('r') && isUnique ? 'rw-register' : null;
+    strings.has(write) && [...strings].every((word) => word === 'r' || word === write);
+  if (isOf('append') || (strings.size === 1 && strings.has('r') && readsLists(clients))) return 'list-append';
+  return isOf('w') && strings.has('r') && isUnique ? 'rw-register' : null;
 }
 
 function readsLists(events: readonly HistoryEvent[]): boolean {

@@ -1,7 +1,7 @@
 /** `lab check`: verdicts and exit codes, histories of others and runs of the lab, and a line for every kind of bad input. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 import { gossipSource } from '#testing/gossip-plugin.ts';
 import type { CheckDocument } from './check.ts';
@@ -30,7 +30,7 @@ const FILES: { [path: string]: string } = {
 };
 
 const call = (line: string, files: { [path: string]: string } = { ...FILES }) =>
-  commandLine(line, { exhibits: [gossipSource, ...exhibits], files });
+  commandLine(line, { plugins: [gossipSource, ...plugins], files });
 
 async function documentOf(line: string): Promise<CheckDocument & { readonly code: number }> {
   const { code, out, err } = await call(`check ${line} --json`);
@@ -226,8 +226,8 @@ test('a run of the lab, from its link or its file, by what its exhibit promises;
 test('a stale read of a run is found, at the event that the exported history has there', async () => {
   const { out } = await call('run --scenario stale-read raft --json');
   const { link } = JSON.parse(out) as { readonly link: string };
-  const { code, out: judged } = await call(`check ${link} --json`);
-  const { firstBad } = JSON.parse(judged) as CheckDocument;
+  const { code, out: checked } = await call(`check ${link} --json`);
+  const { firstBad } = JSON.parse(checked) as CheckDocument;
   expect([code, firstBad]).toEqual([
     1,
     { index: expect.any(Number), op: expect.stringMatching(/^c\d+ get \w+ local ok /) },

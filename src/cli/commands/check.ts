@@ -6,11 +6,11 @@ import { explain } from '#app/share/strings/strings.ts';
 import { matchName } from '#base/names.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import {
-  judgeBy,
-  judgeFor,
+  checkerFor,
+  chooseChecker,
   consistencyNamed,
   PROMISES,
-  type JudgeFor,
+  type CheckerChoice,
   type Promised,
 } from '#checks/histories/choose-checker.ts';
 import { initialValue } from '#checks/histories/initial.ts';
@@ -29,17 +29,17 @@ import { specModel } from '#checks/linearizability/spec-model.ts';
 import { checkingTransactions } from '#checks/transactions/check.ts';
 import { runToEnd } from '#base/run-to-end.ts';
 import { badInputOf, readText } from '#library/input.ts';
-import { eventText, judgementOf } from '#library/judge.ts';
+import { eventText, checkResultOf } from '#library/judge.ts';
 import { findingsOf } from '#library/transactions.ts';
 import type { TransactionFindings } from '#library/types.ts';
-import { exhibitFor } from '#model/plugin.ts';
+import { pluginFor } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
-import { parsed, wholeNumber } from '#cli/arguments.ts';
+import { parseFlags, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, EXIT, writeJson, type Command, type Context } from '#cli/command.ts';
 import { isLink, refuseOtherKinds, openRun, textOf } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
-const words = cli.check;
+const strings = cli.check;
 
 /** With what was found, where the history is one of transactions. */
 export interface CheckDocument extends Partial<TransactionFindings> {
@@ -100,23 +100,23 @@ export const check: Command = {
     ['--json', cli.commands.check.options.json],
   ],
   async run(given, context) {
-    const { values: flags, positionals } = parsed(given, OPTIONS);
-    if (positionals.length === 0) throw new BadInput(cli.wrong.missing(words.what));
+    const { values: flags, positionals } = parseFlags(given, OPTIONS);
+    if (positionals.length === 0) throw new BadInput(cli.wrong.missing(strings.what));
     const question: Question = {
       // Before anything is read: a name that does not exist is refused at once.
-      model: named(flags.model, MODEL_NAMES, (name) => judgeFor([], name, undefined) && name),
+      model: named(flags.model, MODEL_NAMES, (name) => chooseChecker([], name, undefined) && name),
       format: named(flags.format, HISTORY_FORMATS, historyFormat),
       consistency: named(flags.consistency, PROMISES, consistencyNamed),
       initial: flags.initial === undefined ? undefined : readText(() => initialValue(flags.initial!), '--initial'),
       options: flags.budget === undefined ? {} : { configurations: wholeNumber('--budget', flags.budget, 0) },
     };
-    const judged: { readonly file: string; readonly found: Found }[] = [];
-    for (const file of positionals) judged.push({ file, found: await judgedFile(context, file, question) });
+    const checked: { readonly file: string; readonly found: Found }[] = [];
+    for (const file of positionals) checked.push({ file, found: await checkFile(context, file, question) });
     if (flags.json !== true)
-      for (const { file, found } of judged) context.write(report(isLink(file) ? cli.wrong.theLink : file, found));
-    else if (judged.length === 1) writeJson(context, judged[0]!.found.document);
-    else writeJson(context, { histories: judged.map(({ file, found }) => ({ file, ...found.document })) });
-    return exitCode(judged.map(({ found }) => found.document.verdict));
+      for (const { file, found } of checked) context.write(report(isLink(file) ? cli.wrong.theLink : file, found));
+    else if (checked.length === 1) writeJson(context, checked[0]!.found.document);
+    else writeJson(context, { histories: checked.map(({ file, found }) => ({ file, ...found.document })) });
+    return exitCode(checked.map(({ found }) => found.document.verdict));
   },
 };
 
@@ -137,11 +137,11 @@ interface Found {
 /** What is to be judged, by whom, and how an operation is written. */
 interface Case extends Pick<ReadHistory, 'events' | 'lines'> {
   readonly format: CheckDocument['format'];
-  readonly judge: JudgeFor;
+  readonly checker: CheckerChoice;
   readonly opText: (completion: HistoryEvent) => string;
 }
 
-async function judgedFile(context: Context, file: string, question: Question): Promise<Found> {
+async function checkFile(context: Context, file: string, question: Question): Promise<Found> {
   const text = isLink(file) ? null : textOf(context, file);
   const where = isLink(file) ? cli.wrong.theLink : file;
   // Who names a format knows better; an empty file is refused by the reader, which says what it should hold.
@@ -152,44 +152,44 @@ async function judgedFile(context: Context, file: string, question: Question): P
     text === null || isRun(text)
       ? await runCase({ ...context, read: () => text ?? '' }, file, question)
       : readText(() => historyCase(context, text, question), where);
-  const { states, isUnrelated, ...judged } = readText(() => judgedCase(opened, question), where);
+  const { states, isUnrelated, ...checked } = readText(() => checkCase(opened, question), where);
   return {
     document: {
-      ...judged,
-      nothingToJudge: judged.operations === 0,
+      ...checked,
+      nothingToJudge: checked.operations === 0,
       milliseconds: Math.round((performance.now() - began) * 10) / 10,
       format: opened.format,
-      model: opened.judge.workload ?? opened.judge.model.name,
-      consistency: opened.judge.consistency,
+      model: opened.checker.workload ?? opened.checker.model.name,
+      consistency: opened.checker.consistency,
     },
     states,
     isUnrelated,
     others:
-      question.model !== undefined || judged.verdict === true || opened.format === 'run'
+      question.model !== undefined || checked.verdict === true || opened.format === 'run'
         ? []
-        : otherModels(opened.events, opened.judge.workload ?? opened.judge.model.name),
+        : otherModels(opened.events, opened.checker.workload ?? opened.checker.model.name),
   };
 }
 
-type Judged = Pick<CheckDocument, 'verdict' | 'firstBad' | 'operations'> & Partial<TransactionFindings>;
+type CheckOutcome = Pick<CheckDocument, 'verdict' | 'firstBad' | 'operations'> & Partial<TransactionFindings>;
 
-function judgedCase(opened: Case, { options }: Question): Judged & Omit<Found, 'document' | 'others'> {
-  const { events, judge, opText } = opened;
-  if (judge.workload !== null) {
-    const judgement = runToEnd(checkingTransactions(events, judge.workload, judge.consistency));
-    const { verdict, unknown, transactions } = judgement;
+function checkCase(opened: Case, { options }: Question): CheckOutcome & Omit<Found, 'document' | 'others'> {
+  const { events, checker, opText } = opened;
+  if (checker.workload !== null) {
+    const checkResult = runToEnd(checkingTransactions(events, checker.workload, checker.consistency));
+    const { verdict, unknown, transactions } = checkResult;
     return {
       verdict,
       firstBad: null,
       operations: transactions.length,
-      ...findingsOf(judgement, opened),
+      ...findingsOf(checkResult, opened),
       states: [],
       isUnrelated: unknown === 'unrelated',
     };
   }
   // A budget that is named holds; otherwise the search ends after the default time.
   const until = options.configurations === undefined ? performance.now() + TIME_BUDGET : Infinity;
-  const { verdict, firstBad, operations } = judgementOf(events, judge.model, judge.consistency, options, until);
+  const { verdict, firstBad, operations } = checkResultOf(events, checker.model, checker.consistency, options, until);
   return {
     verdict,
     firstBad: firstBad === null ? null : { index: firstBad.end.index, op: opText(firstBad.end) },
@@ -201,40 +201,40 @@ function judgedCase(opened: Case, { options }: Question): Judged & Omit<Found, '
 
 function historyCase(context: Context, text: string, { format, model, consistency, initial }: Question): Case {
   const read = readHistory(text, format);
-  if (read.sorted === true) context.warn(words.sorted);
-  return { ...read, judge: judgeFor(read.events, model, consistency, initial), opText: eventText };
+  if (read.sorted === true) context.warn(strings.sorted);
+  return { ...read, checker: chooseChecker(read.events, model, consistency, initial), opText: eventText };
 }
 
 /** A run, replayed; by the promise of its exhibit, or by a model that is named, in the terms of the export. */
 async function runCase(context: Context, file: string, question: Question): Promise<Case> {
-  const { exhibit: general, shared } = await openRun(context, file);
+  const { plugin: general, shared } = await openRun(context, file);
   const { scenario } = shared.trace;
-  const exhibit = exhibitFor(general, scenario);
-  const { isolation } = exhibit.laws.find((law) => law.isolation !== undefined) ?? {};
+  const plugin = pluginFor(general, scenario);
+  const { isolation } = plugin.properties.find((property) => property.isolation !== undefined) ?? {};
   const { model = isolation?.workload, consistency = isolation?.model as Promised | undefined, initial } = question;
-  const { moments, flaw } = replayWithMoments(exhibit, shared);
-  const differed = flaw?.kind === 'differs' || flaw?.kind === 'ended-early';
-  if (flaw !== null && !differed) throw badInputOf(flaw);
-  if (flaw !== null) context.warn(explain(flaw, LANGUAGE));
-  const run = runOf(exhibit, scenario, moments, LANGUAGE);
+  const { moments, loadError } = replayWithMoments(plugin, shared);
+  const differed = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
+  if (loadError !== null && !differed) throw badInputOf(loadError);
+  if (loadError !== null) context.warn(explain(loadError, LANGUAGE));
+  const run = runOf(plugin, scenario, moments, LANGUAGE);
   if (model !== undefined) {
-    const events = historyOf(exhibit, scenario, run.events);
-    return { format: 'run', events, judge: judgeFor(events, model, consistency, initial), opText: eventText };
+    const events = historyOf(plugin, scenario, run.events);
+    return { format: 'run', events, checker: chooseChecker(events, model, consistency, initial), opText: eventText };
   }
-  if (initial !== undefined) throw new BadInput(words.knownBeginning);
-  const { spec } = exhibit;
-  if (spec === null) throw new BadInput(words.noPromise(scenario.protocol));
-  if (exhibit.guarantee(scenario) === 'convergent') throw new BadInput(words.promisesLess(scenario.protocol));
-  if (spec.given === undefined && Object.keys(scenario.disks).length > 0) throw new BadInput(words.unknownBeginning);
-  const events = operationsAsked(exhibit, scenario, run.events);
+  if (initial !== undefined) throw new BadInput(strings.knownBeginning);
+  const { spec } = plugin;
+  if (spec === null) throw new BadInput(strings.noPromise(scenario.protocol));
+  if (plugin.guarantee(scenario) === 'convergent') throw new BadInput(strings.promisesLess(scenario.protocol));
+  if (spec.given === undefined && Object.keys(scenario.disks).length > 0) throw new BadInput(strings.unknownBeginning);
+  const events = operationsAsked(plugin, scenario, run.events);
   const asked = (end: HistoryEvent): HistoryEvent =>
     events.findLast(({ index, type, process }) => index < end.index && type === 'invoke' && process === end.process)!;
   return {
     format: 'run',
     events,
-    judge: readText(() => judgeBy(specModel(spec, spec.given?.(scenario.disks) ?? spec.initial), consistency)),
+    checker: readText(() => checkerFor(specModel(spec, spec.given?.(scenario.disks) ?? spec.initial), consistency)),
     opText: (end) =>
-      `${clientOf(scenario.clients, end)} ${valueText(exhibit, asked(end).value)} ${end.type} ${valueText(exhibit, end.value)}`,
+      `${clientOf(scenario.clients, end)} ${valueText(plugin, asked(end).value)} ${end.type} ${valueText(plugin, end.value)}`,
   };
 }
 
@@ -246,12 +246,12 @@ function clientOf(clients: readonly string[], { process }: HistoryEvent): string
 function report(name: string, { document, states, isUnrelated, others }: Found): string {
   const { verdict, firstBad, operations, milliseconds, format, model, consistency } = document;
   return [
-    `${name}: ${operations === 0 ? words.nothingAsked : isUnrelated ? words.unrelated(consistency) : words.verdict(verdict, consistency)}`,
-    `  ${words.about(format, model, operations, milliseconds)}`,
-    ...(firstBad === null ? [] : [`  ${words.firstBad(firstBad.index, cut(firstBad.op))}`]),
-    ...(states.length === 0 ? [] : [`  ${words.states(states.map((state) => cut(JSON.stringify(state))))}`]),
+    `${name}: ${operations === 0 ? strings.nothingAsked : isUnrelated ? strings.unrelated(consistency) : strings.verdict(verdict, consistency)}`,
+    `  ${strings.about(format, model, operations, milliseconds)}`,
+    ...(firstBad === null ? [] : [`  ${strings.firstBad(firstBad.index, cut(firstBad.op))}`]),
+    ...(states.length === 0 ? [] : [`  ${strings.states(states.map((state) => cut(JSON.stringify(state))))}`]),
     ...anomalyLines(document).map((line) => `  ${cut(line)}`),
-    ...(others.length === 0 ? [] : [`  ${words.otherModels(others)}`]),
+    ...(others.length === 0 ? [] : [`  ${strings.otherModels(others)}`]),
   ]
     .map((line) => `${line}\n`)
     .join('');
@@ -261,19 +261,19 @@ function report(name: string, { document, states, isUnrelated, others }: Found):
 function anomalyLines({ anomalies = [], not = [] }: Partial<TransactionFindings>): readonly string[] {
   return [
     ...anomalies.flatMap(({ name, count, examples: [example] }) => [
-      words.anomaly(name, count),
+      strings.anomaly(name, count),
       ...example!.reasons.map((reason) => `  ${reason}`),
       ...example!.transactions.map(
-        ({ name: who, call, line, text }) => `  ${words.transaction(who, call, line, text)}`,
+        ({ name: who, call, line, text }) => `  ${strings.transaction(who, call, line, text)}`,
       ),
     ]),
-    ...(not.length === 0 ? [] : [words.ruledOut(not)]),
+    ...(not.length === 0 ? [] : [strings.ruledOut(not)]),
   ];
 }
 
 /** A value may be of any length, and a line is for reading. */
 function cut(text: string): string {
-  return text.length <= LONGEST ? text : `${text.slice(0, LONGEST)}… (${words.characters(text.length)})`;
+  return text.length <= LONGEST ? text : `${text.slice(0, LONGEST)}… (${strings.characters(text.length)})`;
 }
 
 const LONGEST = 200;

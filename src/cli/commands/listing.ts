@@ -1,15 +1,15 @@
 /** The listings `scenarios`, `rules` and `settings`: what there is to choose from, of all protocols or of one. */
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
-import { parsed } from '#cli/arguments.ts';
-import { BadInput, exhibitsOf, EXIT, table, writeJson, type Command } from '#cli/command.ts';
+import { parseFlags } from '#cli/arguments.ts';
+import { BadInput, pluginsOf, EXIT, table, writeJson, type Command } from '#cli/command.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 interface Listing<Item extends object> {
   readonly name: 'scenarios' | 'rules' | 'settings';
-  readonly items: (exhibit: Exhibit) => readonly Item[];
+  readonly items: (plugin: ProtocolPlugin) => readonly Item[];
   /** For programs, which may know them: what is no longer offered and still opens. */
-  readonly earlier?: (exhibit: Exhibit) => readonly Item[];
+  readonly earlier?: (plugin: ProtocolPlugin) => readonly Item[];
   /** The columns after the protocol's. */
   readonly columns: (item: Item) => readonly string[];
 }
@@ -19,16 +19,16 @@ function listing<Item extends object>({ name, items, earlier = () => [], columns
     usage: `${name} [<protocol>]`,
     about: cli.commands[name].about,
     options: [['--json', cli.commands[name].options.json]],
-    async run(words, context) {
+    async run(args, context) {
       const {
         values: flags,
         positionals: [protocol, extra],
-      } = parsed(words, { json: { type: 'boolean' } });
+      } = parseFlags(args, { json: { type: 'boolean' } });
       if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, name));
       const json = flags.json === true;
-      const listed = (await exhibitsOf(context, protocol)).flatMap((exhibit) =>
-        [...items(exhibit), ...(json ? earlier(exhibit) : [])].map((item) => ({
-          protocol: exhibit.protocol.name,
+      const listed = (await pluginsOf(context, protocol)).flatMap((plugin) =>
+        [...items(plugin), ...(json ? earlier(plugin) : [])].map((item) => ({
+          protocol: plugin.protocol.name,
           item,
         })),
       );
@@ -39,7 +39,8 @@ function listing<Item extends object>({ name, items, earlier = () => [], columns
   };
 }
 
-interface ListedScenario extends Pick<Lesson, 'id' | 'until' | 'breaks'> {
+interface ListedScenario extends Pick<ScenarioPreset, 'id' | 'until'> {
+  readonly breaks: ScenarioPreset['violates'];
   readonly title: string;
   readonly watch: string;
   /** Of an earlier name: the scenario that it opens. */
@@ -48,13 +49,13 @@ interface ListedScenario extends Pick<Lesson, 'id' | 'until' | 'breaks'> {
 
 export const scenarios = listing<ListedScenario>({
   name: 'scenarios',
-  items: ({ lessons, words: { [LANGUAGE]: said } }) =>
-    lessons.map(({ id, until, breaks }) => ({ id, ...said.lessons[id]!, until, breaks })),
-  earlier: ({ lessons, words: { [LANGUAGE]: said } }) =>
-    lessons.flatMap(({ id, until, also = [] }) =>
+  items: ({ scenarios, strings: { [LANGUAGE]: said } }) =>
+    scenarios.map(({ id, until, violates }) => ({ id, ...said.scenarios[id]!, until, breaks: violates })),
+  earlier: ({ scenarios, strings: { [LANGUAGE]: said } }) =>
+    scenarios.flatMap(({ id, until, also = [] }) =>
       also.map((name) => ({
         id: name,
-        title: said.lessons[id]!.title,
+        title: said.scenarios[id]!.title,
         watch: cli.commands.scenarios.earlier(id),
         until,
         breaks: null,
@@ -66,14 +67,14 @@ export const scenarios = listing<ListedScenario>({
 
 export const rules = listing({
   name: 'rules',
-  items: ({ rules: all, words: { [LANGUAGE]: said } }) =>
+  items: ({ rules: all, strings: { [LANGUAGE]: said } }) =>
     all.map(({ id, source, guards }) => ({ id, ...said.rules[id]!, source, guards })),
   columns: ({ id, title, source }) => [id, title, source],
 });
 
 export const settings = listing({
   name: 'settings',
-  items: ({ protocol, words: { [LANGUAGE]: said } }) =>
+  items: ({ protocol, strings: { [LANGUAGE]: said } }) =>
     protocol.settings.map((setting) => ({
       ...setting,
       title: said.settings[setting.key]?.title ?? '',

@@ -4,9 +4,9 @@
 import { resolve } from 'node:path';
 import { assemble } from '#app/share/scenario.ts';
 import { badInputOf } from '#library/input.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import { singleArgument, parsed, rulesIn, settingsIn, type Parsed } from '#cli/arguments.ts';
-import { BadInput, exhibitOf, EXIT, type Command, type Context } from '#cli/command.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { singleArgument, parseFlags, rulesIn, settingsIn, type Parsed } from '#cli/arguments.ts';
+import { BadInput, pluginOf, EXIT, type Command, type Context } from '#cli/command.ts';
 import { fileDisk, NO_DISK } from '#cli/maelstrom/disk.ts';
 import { MaelstromNode, type NodeEnvironment, type Settings } from '#cli/maelstrom/node.ts';
 import { cli } from '#cli/strings/strings.ts';
@@ -35,29 +35,29 @@ export const node: Command = {
     ['--off RULE', cli.commands.node.options.off],
     ['--log', cli.commands.node.options.log],
   ],
-  async run(words, context) {
-    const { values: flags, positionals } = parsed(words, OPTIONS);
-    const exhibit = await exhibitOf(context, singleArgument(positionals, cli.wrong.aProtocol));
-    return serving(settingsOf(exhibit, flags), flags, context);
+  async run(args, context) {
+    const { values: flags, positionals } = parseFlags(args, OPTIONS);
+    const plugin = await pluginOf(context, singleArgument(positionals, cli.wrong.aProtocol));
+    return serving(settingsOf(plugin, flags), flags, context);
   },
 };
 
-function settingsOf(exhibit: Exhibit, { set = [], off = [] }: Flags): Settings {
-  requireStore(exhibit);
-  const wanted = settingsIn(exhibit.protocol.settings, set);
-  const real = Object.entries(REAL).filter(([name]) => exhibit.protocol.settings.some(({ key }) => key === name));
+function settingsOf(plugin: ProtocolPlugin, { set = [], off = [] }: Flags): Settings {
+  requireStore(plugin);
+  const wanted = settingsIn(plugin.protocol.settings, set);
+  const real = Object.entries(REAL).filter(([name]) => plugin.protocol.settings.some(({ key }) => key === name));
   const {
     scenario,
-    flaws: [flaw],
-  } = assemble(exhibit, { settings: { ...Object.fromEntries(real), ...wanted }, off: rulesIn(exhibit, off) });
-  if (flaw !== undefined) throw badInputOf(flaw);
+    loadErrors: [loadError],
+  } = assemble(plugin, { settings: { ...Object.fromEntries(real), ...wanted }, off: rulesIn(plugin, off) });
+  if (loadError !== undefined) throw badInputOf(loadError);
   // Who chooses how to read gets that and nothing else.
-  const barrier = !('reads' in wanted) && exhibit.guarantee(assemble(exhibit, {}).scenario) !== 'linearizable';
-  return { exhibit, config: scenario.config, off: scenario.off, barrier };
+  const barrier = !('reads' in wanted) && plugin.guarantee(assemble(plugin, {}).scenario) !== 'linearizable';
+  return { plugin, config: scenario.config, off: scenario.off, barrier };
 }
 
 /** Maelstrom's workload needs a store that can be read, written and compared. */
-function requireStore({ protocol, commands }: Exhibit): void {
+function requireStore({ protocol, commands }: ProtocolPlugin): void {
   try {
     for (const command of ['get 1', 'put 1 1', 'cas 1 1 2']) commands.parse(command);
   } catch {

@@ -5,7 +5,7 @@ import { signature } from '#app/share/signature.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
-import { singleArgument, parsed } from '#cli/arguments.ts';
+import { singleArgument, parseFlags } from '#cli/arguments.ts';
 import { EXIT, type Command } from '#cli/command.ts';
 import { printReport } from '#cli/document.ts';
 import { openRun } from '#cli/input.ts';
@@ -15,22 +15,22 @@ export const replay: Command = {
   usage: 'replay <link|file>',
   about: cli.commands.replay.about,
   options: [['--json', cli.commands.replay.options.json]],
-  async run(words, context) {
-    const { values: flags, positionals } = parsed(words, { json: { type: 'boolean' } });
-    const { exhibit, shared } = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
+  async run(args, context) {
+    const { values: flags, positionals } = parseFlags(args, { json: { type: 'boolean' } });
+    const { plugin, shared } = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
     const { scenario } = shared.trace;
-    const record = new RunRecord(exhibit, scenario);
-    const run = replaying(exhibit, shared);
+    const record = new RunRecord(plugin, scenario);
+    const run = replaying(plugin, shared);
     let next = run.next();
     for (; next.done !== true; next = run.next()) record.add(next.value);
-    const { trace, flaw } = next.value;
-    const isOther = flaw?.kind === 'differs' || flaw?.kind === 'ended-early';
-    if (flaw !== null && !isOther) throw badInputOf(flaw);
+    const { trace, loadError } = next.value;
+    const isOther = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
+    if (loadError !== null && !isOther) throw badInputOf(loadError);
     const same = { ...shared, trace, checksum: signature(record.world) };
-    const link = `#${(await encodeLink(exhibit, same)).fragment}`;
-    const code = printReport(context, exhibit, scenario, record, { link, json: flags.json === true });
-    if (flaw === null) return code;
-    context.warn(explain(flaw, LANGUAGE));
+    const link = `#${(await encodeLink(plugin, same)).fragment}`;
+    const code = printReport(context, plugin, scenario, record, { link, json: flags.json === true });
+    if (loadError === null) return code;
+    context.warn(explain(loadError, LANGUAGE));
     return EXIT.broken;
   },
 };

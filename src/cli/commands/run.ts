@@ -10,12 +10,12 @@ import { clockSchedulerUntil } from '#kernel/schedule.ts';
 import { badInputOf, withSuggestion } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
 import { DEFAULT_UNTIL, partsOf } from '#library/run.ts';
-import { lessonNamed, lessonUnderName, type Exhibit } from '#model/plugin.ts';
+import { presetNamed, presetUnderName, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
-import { splitList, parsed, rulesIn, settingsIn, time, wholeNumber, type Parsed } from '#cli/arguments.ts';
-import { BadInput, exhibitOf, exhibitsOf, EXIT, type Command, type Context } from '#cli/command.ts';
+import { splitList, parseFlags, rulesIn, settingsIn, time, wholeNumber, type Parsed } from '#cli/arguments.ts';
+import { BadInput, pluginOf, pluginsOf, EXIT, type Command, type Context } from '#cli/command.ts';
 import { printReport } from '#cli/document.ts';
 import { fileProblem, openScenario, planIn } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
@@ -64,19 +64,19 @@ export const run: Command = {
     ['--save FILE', cli.commands.run.options.save],
     ['--json', cli.commands.run.options.json],
   ],
-  async run(words, context) {
-    const { values: flags, positionals } = parsed(words, OPTIONS);
+  async run(args, context) {
+    const { values: flags, positionals } = parseFlags(args, OPTIONS);
     const base = await baseOf(context, flags, positionals);
-    const { exhibit } = base;
+    const { plugin } = base;
     const scenario = scenarioOf(context, flags, base);
     if (flags.save === '-' && flags.json === true) throw new BadInput(cli.wrong.saveAndJson);
-    return played(context, flags, exhibit, scenario, endOf(context, flags, base.until));
+    return runAndReport(context, flags, plugin, scenario, endOf(context, flags, base.until));
   },
 };
 
 /** What the flags are laid over: nothing, a lesson's scenario, or a file's. */
 interface Base {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly parts: ScenarioParts;
   readonly until: Millis;
 }
@@ -86,43 +86,43 @@ export async function baseOf(context: Context, flags: Flags, positionals: readon
   if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'run'));
   const { scenario: typed } = flags;
   if (typed === undefined) {
-    if (protocol === undefined) throw new BadInput(cli.wrong.noProtocol(context.exhibits.map(({ name }) => name)));
-    return { exhibit: await exhibitOf(context, protocol), parts: {}, until: DEFAULT_UNTIL };
+    if (protocol === undefined) throw new BadInput(cli.wrong.noProtocol(context.plugins.map(({ name }) => name)));
+    return { plugin: await pluginOf(context, protocol), parts: {}, until: DEFAULT_UNTIL };
   }
-  const exhibits = await exhibitsOf(context, protocol);
-  const known = exhibits.flatMap(({ lessons }) => lessons.flatMap(({ id, also = [] }) => [id, ...also]));
+  const plugins = await pluginsOf(context, protocol);
+  const known = plugins.flatMap(({ scenarios }) => scenarios.flatMap(({ id, also = [] }) => [id, ...also]));
   const name = matchName(typed, [...new Set(known)]);
-  const named = exhibits.flatMap((exhibit) => {
-    const lesson = lessonNamed(exhibit, name);
-    return lesson === undefined ? [] : [{ exhibit, lesson: lessonUnderName(lesson, name) }];
+  const named = plugins.flatMap((plugin) => {
+    const preset = presetNamed(plugin, name);
+    return preset === undefined ? [] : [{ plugin, lesson: presetUnderName(preset, name) }];
   });
   if (named.length > 1)
     throw new BadInput(
       cli.wrong.severalScenarios(
         name,
-        named.map(({ lesson }) => lesson.scenario.protocol),
+        named.map(({ lesson: preset }) => preset.scenario.protocol),
       ),
     );
   const [only] = named;
   if (only !== undefined)
-    return { exhibit: only.exhibit, parts: partsOf(only.lesson.scenario), until: only.lesson.until };
+    return { plugin: only.plugin, parts: partsOf(only.lesson.scenario), until: only.lesson.until };
   if (!/[./\\]|^-$/.test(name)) {
-    const offered = exhibits.flatMap(({ lessons }) => lessons.map(({ id }) => id));
+    const offered = plugins.flatMap(({ scenarios }) => scenarios.map(({ id }) => id));
     throw new BadInput(withSuggestion(cli.wrong.unknownScenario(name, offered), name, offered));
   }
-  const { exhibit, shared } = await openScenario(context, name);
+  const { plugin, shared } = await openScenario(context, name);
   const { scenario } = shared.trace;
-  if (protocol !== undefined && scenario.protocol !== exhibits[0]!.protocol.name)
+  if (protocol !== undefined && scenario.protocol !== plugins[0]!.protocol.name)
     throw new BadInput(cli.wrong.otherProtocol(name, scenario.protocol, protocol));
-  return { exhibit, parts: partsOf(scenario), until: DEFAULT_UNTIL };
+  return { plugin, parts: partsOf(scenario), until: DEFAULT_UNTIL };
 }
 
-export function scenarioOf(context: Context, flags: Flags, { exhibit, parts: base }: Omit<Base, 'until'>): Scenario {
+export function scenarioOf(context: Context, flags: Flags, { plugin, parts: base }: Omit<Base, 'until'>): Scenario {
   const plan = flags.plan === undefined ? undefined : planIn(context, flags.plan);
   const {
     scenario,
-    flaws: [flaw],
-  } = assemble(exhibit, {
+    loadErrors: [loadError],
+  } = assemble(plugin, {
     ...base,
     servers: flags.servers === undefined ? base.servers : namesOrNumber('--servers', flags.servers),
     clients: flags.clients === undefined ? base.clients : namesOrNumber('--clients', flags.clients),
@@ -134,13 +134,13 @@ export function scenarioOf(context: Context, flags: Flags, { exhibit, parts: bas
       ...given('duplicate', flags.duplication),
       ...(flags.reorder === undefined ? {} : { reorder: onOrOff('--reorder', flags.reorder) }),
     },
-    settings: { ...base.settings, ...settingsIn(exhibit.protocol.settings, flags.set) },
-    off: [...(base.off ?? []), ...rulesIn(exhibit, flags.off)],
+    settings: { ...base.settings, ...settingsIn(plugin.protocol.settings, flags.set) },
+    off: [...(base.off ?? []), ...rulesIn(plugin, flags.off)],
     plan: plan ?? base.plan,
   });
-  if (flaw?.kind === 'bad-plan' && flags.plan !== undefined)
-    throw new BadInput(`${flags.plan}:${flaw.line}: ${flaw.detail[LANGUAGE]}`);
-  if (flaw !== undefined) throw badInputOf(flaw);
+  if (loadError?.kind === 'bad-plan' && flags.plan !== undefined)
+    throw new BadInput(`${flags.plan}:${loadError.line}: ${loadError.detail[LANGUAGE]}`);
+  if (loadError !== undefined) throw badInputOf(loadError);
   return scenario;
 }
 
@@ -151,16 +151,16 @@ function endOf(context: Context, flags: Flags, otherwise: Millis): readonly [unt
   return [flags.until === undefined ? otherwise : time(context, '--until', flags.until), LIMITS.moments];
 }
 
-async function played(
+async function runAndReport(
   context: Context,
   flags: Flags,
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   scenario: Scenario,
   [until, events]: readonly [until: Millis, events: number],
 ): Promise<number> {
   const scheduler = clockSchedulerUntil(scenario, until);
-  const record = new RunRecord(exhibit, scenario);
-  for (const moment of play(exhibit.protocol, scenario, scheduler, events)) record.add(moment);
+  const record = new RunRecord(plugin, scenario);
+  for (const moment of play(plugin.protocol, scenario, scheduler, events)) record.add(moment);
   const { world } = record;
   const shared: Shared = {
     trace: { version: 1, scenario, script: [], length: world.seq },
@@ -169,13 +169,13 @@ async function played(
   };
   if (world.seq === LIMITS.moments && scheduler(world) !== null)
     context.warn(cli.wrong.longest(world.now, LIMITS.moments));
-  const link = `#${(await encodeLink(exhibit, shared)).fragment}`;
+  const link = `#${(await encodeLink(plugin, shared)).fragment}`;
   if (flags.save !== '-') {
-    if (flags.save !== undefined) save(context, flags.save, writeFile(exhibit, shared));
-    return printReport(context, exhibit, scenario, record, { link, json: flags.json === true });
+    if (flags.save !== undefined) save(context, flags.save, writeFile(plugin, shared));
+    return printReport(context, plugin, scenario, record, { link, json: flags.json === true });
   }
-  context.write(writeFile(exhibit, shared));
-  return record.verdicts().broken.length > 0 ? EXIT.broken : EXIT.ok;
+  context.write(writeFile(plugin, shared));
+  return record.verdicts().violated.length > 0 ? EXIT.broken : EXIT.ok;
 }
 
 function save(context: Context, path: string, text: string): void {

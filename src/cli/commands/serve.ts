@@ -2,12 +2,12 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import type { RequestListener, Server } from 'node:http';
-import { parsed } from '#cli/arguments.ts';
+import { parseFlags } from '#cli/arguments.ts';
 import { BadInput, EXIT, type Command, type Context } from '#cli/command.ts';
 import { addressOf, listen, SITE_FOLDER, siteIn } from '#cli/site.ts';
 import { cli } from '#cli/strings/strings.ts';
 
-const words = cli.serve;
+const strings = cli.serve;
 
 /** Where `npm start` serves too: what the browser keeps of the page is kept by address. */
 const USUAL_PORT = 4173;
@@ -15,13 +15,13 @@ const LAST_PORT = 65_535;
 
 export const serve: Command = {
   usage: 'serve [--port N] [--open]',
-  about: words.about,
+  about: strings.about,
   options: [
-    ['--port N', words.options.port],
-    ['--open', words.options.open],
+    ['--port N', strings.options.port],
+    ['--open', strings.options.open],
   ],
   async run(given, context) {
-    const { values: flags, positionals } = parsed(given, { port: { type: 'string' }, open: { type: 'boolean' } });
+    const { values: flags, positionals } = parseFlags(given, { port: { type: 'string' }, open: { type: 'boolean' } });
     if (positionals[0] !== undefined) throw new BadInput(cli.wrong.tooMuchFor(positionals[0], 'serve'));
     const site = siteIn(builtSite());
     const server = flags.port === undefined ? await onFreePort(site) : await listenAt(site, flags.port);
@@ -32,23 +32,23 @@ export const serve: Command = {
 
 /** The folder of the built page. Throws BadInput if there is none. */
 export function builtSite(): string {
-  if (!existsSync(SITE_FOLDER)) throw new BadInput(words.notBuilt);
+  if (!existsSync(SITE_FOLDER)) throw new BadInput(strings.notBuilt);
   return SITE_FOLDER;
 }
 
 export function announce(address: string, opens: boolean, context: Context): void {
   context.write(`${address}\n`);
-  if (opens) open(address, () => context.warn(words.noBrowser(address)));
+  if (opens) open(address, () => context.warn(strings.noBrowser(address)));
 }
 
 /** `text`: what `--port` says. Throws BadInput. */
 export async function listenAt(site: RequestListener, text: string): Promise<Server> {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : Infinity;
-  if (port > LAST_PORT) throw new BadInput(words.noPort(text, LAST_PORT));
+  if (port > LAST_PORT) throw new BadInput(strings.noPort(text, LAST_PORT));
   try {
     return await listen(site, port);
   } catch (error) {
-    throw new BadInput(words.portRefused(port, (error as { readonly code?: string }).code === 'EADDRINUSE'));
+    throw new BadInput(strings.portRefused(port, (error as { readonly code?: string }).code === 'EADDRINUSE'));
   }
 }
 

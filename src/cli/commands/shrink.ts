@@ -1,16 +1,16 @@
 /** `shrink`: a run that breaks a law, made small. */
 import { matchName } from '#base/names.ts';
 import { PROMISES } from '#checks/properties.ts';
-import { shortenRun } from '#library/fuzz.ts';
+import { shrinkRun } from '#library/fuzz.ts';
 import { linkOf } from '#library/run.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { choicesOf } from '#model/trace.ts';
-import { singleArgument, parsed } from '#cli/arguments.ts';
+import { singleArgument, parseFlags } from '#cli/arguments.ts';
 import { EXIT, writeJson, type Command } from '#cli/command.ts';
 import { openRun } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 
-const { fuzz: words } = cli;
+const { fuzz: strings } = cli;
 
 /** What `shrink --json` prints: sizes before and after. */
 export interface ShrinkDocument {
@@ -23,19 +23,19 @@ export interface ShrinkDocument {
 
 export const shrink: Command = {
   usage: 'shrink <link|file> [--law LAW]',
-  about: words.shrink.about,
+  about: strings.shrink.about,
   options: [
-    ['--law LAW', words.shrink.options.law],
-    ['--json', words.shrink.options.json],
+    ['--law LAW', strings.shrink.options.law],
+    ['--json', strings.shrink.options.json],
   ],
   async run(given, context) {
-    const { values: flags, positionals } = parsed(given, { law: { type: 'string' }, json: { type: 'boolean' } });
-    const { exhibit, shared } = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
-    const wanted = flags.law === undefined ? undefined : matchName(flags.law, lawsOf(exhibit));
-    const { law, trace: small } = shortenRun(exhibit, shared.trace, wanted);
+    const { values: flags, positionals } = parseFlags(given, { law: { type: 'string' }, json: { type: 'boolean' } });
+    const { plugin, shared } = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
+    const wanted = flags.law === undefined ? undefined : matchName(flags.law, propertiesOf(plugin));
+    const { property, trace: small } = shrinkRun(plugin, shared.trace, wanted);
     const document: ShrinkDocument = {
-      law,
-      link: await linkOf(exhibit, small),
+      law: property,
+      link: await linkOf(plugin, small),
       events: small.length,
       choices: choicesOf(small),
       before: { events: shared.trace.length, choices: choicesOf(shared.trace) },
@@ -43,12 +43,12 @@ export const shrink: Command = {
     if (flags.json === true) writeJson(context, document);
     else
       context.write(
-        `${words.small(document.events, document.choices, document.before.events, document.before.choices)}\n${document.link}\n`,
+        `${strings.small(document.events, document.choices, document.before.events, document.before.choices)}\n${document.link}\n`,
       );
     return EXIT.ok;
   },
 };
 
-function lawsOf({ laws }: Exhibit): readonly string[] {
-  return [...laws.map(({ name }) => name), ...Object.values(PROMISES)];
+function propertiesOf({ properties }: ProtocolPlugin): readonly string[] {
+  return [...properties.map(({ name }) => name), ...Object.values(PROMISES)];
 }

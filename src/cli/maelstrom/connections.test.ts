@@ -186,7 +186,7 @@ test('what was said before a connection is closed still arrives, and then the ot
   pair.ends.a.close();
   const before = pair.ends.b.segment;
   pair.calm(400);
-  expect(pair.ends.b.heard.map((words) => words.length)).toContain(2);
+  expect(pair.ends.b.heard.map((strings) => strings.length)).toContain(2);
   expect(pair.ends.b.segment).toBe(before + 1);
 });
 

@@ -21,16 +21,16 @@ afterEach(() => {
 });
 
 /** A node in this process, whose clock stands still. `said`: what it wrote; `order`: writes to the disk and to the network as they came. */
-function node(config: Settings['config'] = {}, exhibit = raft) {
+function node(config: Settings['config'] = {}, plugin = raft) {
   const said: Envelope[] = [];
   const order: string[] = [];
-  const complaints: string[] = [];
+  const errors: string[] = [];
   const failures: unknown[] = [];
   const clock = { reads: 0 };
   const subject = new MaelstromNode(
     {
-      exhibit,
-      config: completeSettings(exhibit.protocol, {
+      plugin,
+      config: completeSettings(plugin.protocol, {
         diskLatency: 0,
         electionTimeout: 20,
         heartbeat: 10,
@@ -39,7 +39,7 @@ function node(config: Settings['config'] = {}, exhibit = raft) {
         ...config,
       }),
       off: [],
-      barrier: exhibit === zab,
+      barrier: plugin === zab,
     },
     {
       disk: () => ({
@@ -57,7 +57,7 @@ function node(config: Settings['config'] = {}, exhibit = raft) {
         order.push(...lines.map(({ body }) => body.type));
       },
       log: (line) => {
-        complaints.push(line);
+        errors.push(line);
       },
       trace: null,
       now: () => clock.reads,
@@ -82,14 +82,14 @@ function node(config: Settings['config'] = {}, exhibit = raft) {
     });
     return bodies.map((_, index) => answer(first + index)!);
   };
-  return { subject, said, order, complaints, failures, clock, send, answers };
+  return { subject, said, order, errors, failures, clock, send, answers };
 }
 
 const init = (...node_ids: readonly string[]): Body => ({ type: 'init', msg_id: 1, node_id: 'n0', node_ids });
 
 /** A cluster of one, which leads. */
-async function alone(config: Settings['config'] = {}, exhibit = raft) {
-  const one = node(config, exhibit);
+async function alone(config: Settings['config'] = {}, plugin = raft) {
+  const one = node(config, plugin);
   one.send(init('n0'));
   await vi.waitFor(
     async () =>
@@ -126,7 +126,7 @@ test.each<[string, object, object]>([
 });
 
 test('init comes once; answers, errors and what is no message are not answered, and the node goes on', () => {
-  const { subject, send, said, complaints } = node();
+  const { subject, send, said, errors } = node();
   send(init('n0', 'n1', 'n2'));
   send({ ...init('n0'), msg_id: 2 });
   const before = said.length;
@@ -141,7 +141,7 @@ test('init comes once; answers, errors and what is no message are not answered, 
     '{"src":"n1","dest":"n0","body":{"type":"lab","via":"pigeon"}}',
   ]);
   expect(said.slice(before)).toEqual([]);
-  expect(complaints).toHaveLength(5);
+  expect(errors).toHaveLength(5);
   send({ type: 'echo', echo: 1 });
   expect(said.map(({ body }) => [body.type, body.in_reply_to, body['code']])).toEqual([
     ['init_ok', 1, undefined],
@@ -273,12 +273,12 @@ test('what comes from a peer and makes the protocol throw ends the node', () => 
 /** Longest wait on a busy machine, ms. */
 const BUSY = 60_000;
 
-function spawned(lab: readonly string[], ...words: readonly string[]) {
+function spawned(lab: readonly string[], ...args: readonly string[]) {
   const lines: string[] = [];
   const logs: string[] = [];
   const process = new NodeProcess(
     lab,
-    words,
+    args,
     (line) => {
       lines.push(line);
     },

@@ -2,7 +2,7 @@
  * A node of Maelstrom: one server of a protocol and its co-located clients, driven by lines. What it says is collected
  * and leaves when a batch is done and the disk, if it changed, is forced: write before you speak.
  */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Env, NodeId, Plain } from '#model/protocol.ts';
 import { Actor, type Channel, type ActorEnvironment } from './actor.ts';
 import { ConnectionTable, type Frame } from './connections.ts';
@@ -13,7 +13,7 @@ import { cli } from '#cli/strings/strings.ts';
 import { processNodeOf, Proxies } from './proxies.ts';
 
 export interface Settings {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   /** Complete. */
   readonly config: Env['config'];
   readonly off: Env['off'];
@@ -161,7 +161,7 @@ export class MaelstromNode {
   /** A client says nothing to a command that it does not understand: so that is found out before. */
   private objection({ commands }: StoreRequest): string | null {
     try {
-      for (const command of commands) this.settings.exhibit.commands.parse(command);
+      for (const command of commands) this.settings.plugin.commands.parse(command);
       return null;
     } catch (error) {
       return (error as Error).message;
@@ -206,7 +206,7 @@ class Running {
 
   constructor(settings: Settings, outside: NodeEnvironment, self: NodeId, servers: readonly NodeId[], lines: Lines) {
     const {
-      exhibit: { protocol },
+      plugin: { protocol },
       config,
       off,
     } = settings;

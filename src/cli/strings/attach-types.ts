@@ -1,8 +1,8 @@
 /** The words of `attach`. */
-import type { WorkloadWords } from './workload-types.ts';
+import type { WorkloadStrings } from './workload-types.ts';
 
-export interface AttachWords {
-  readonly workloads: WorkloadWords;
+export interface AttachStrings {
+  readonly workloads: WorkloadStrings;
   readonly about: string;
   /** By the flag as the help shows it. */
   readonly options: { readonly [flag: string]: string };
@@ -35,9 +35,9 @@ export interface AttachWords {
     readonly ofSeed: (seed: number) => string;
     readonly totals: (runs: number, failed: number, undecided: number) => string;
     readonly cutShort: (why: string) => string;
-    readonly shortening: (seed: number, faults: number) => string;
+    readonly shrinking: (seed: number, faults: number) => string;
     readonly left: (faults: number) => string;
-    readonly shortened: (before: number, after: number) => string;
+    readonly shrunk: (before: number, after: number) => string;
     readonly repeat: (command: string) => string;
     readonly failsIn: (failures: number, runs: number) => string;
     readonly noNemesis: (typed: string, known: readonly string[]) => string;
@@ -63,7 +63,7 @@ export interface AttachWords {
     readonly noLeader: string;
     readonly ownClock: string;
     readonly ownDisk: string;
-    readonly notByHand: (verb: string) => string;
+    readonly notManual: (verb: string) => string;
     readonly noEvent: (event: string, last: number) => string;
   };
 }

@@ -1,5 +1,5 @@
 /** The words of `compare`. */
-export interface CompareWords {
+export interface CompareStrings {
   readonly about: string;
   readonly options: {
     readonly [option in 'plan' | 'scenario' | 'off' | 'set' | 'bOff' | 'bOn' | 'bSet' | 'bPlan']: string;

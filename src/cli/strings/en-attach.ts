@@ -1,13 +1,13 @@
 import { LIMITS } from '#model/world.ts';
 import { TOPOLOGIES, WORKLOADS } from '#protocols/attached/node/state.ts';
-import type { AttachWords } from './attach-types.ts';
+import type { AttachStrings } from './attach-types.ts';
 import { workloadEnglish } from './en-workloads.ts';
 
 const lastWords = (lines: readonly string[]) => (lines.length === 0 ? '' : `; its last lines: ${lines.join(' | ')}`);
 
 const faults = (count: number) => (count === 1 ? '1 fault' : `${count} faults`);
 
-export const attachEnglish: AttachWords = {
+export const attachEnglish: AttachStrings = {
   workloads: workloadEnglish,
   about: 'Runs your own program, in any language, as the servers of a run, and shows it live.',
   options: {
@@ -75,10 +75,10 @@ export const attachEnglish: AttachWords = {
     totals: (runs, failed, undecided) =>
       `${failed} of ${runs} runs failed${undecided === 0 ? '' : `, and ${undecided} undecided`}.`,
     cutShort: (why) => `Not all was judged: ${why}. Lower --rate or --time-limit.`,
-    shortening: (seed, count) =>
+    shrinking: (seed, count) =>
       `shortening the ${faults(count)} of seed ${seed}, which takes many runs; --no-shrink leaves this out`,
     left: (count) => `${faults(count)} left`,
-    shortened(before, after) {
+    shrunk(before, after) {
       if (after === 0) return 'It fails without any fault.';
       return after === before ? 'No fault could be left out:' : `Shortened from ${faults(before)} to ${after}:`;
     },
@@ -135,7 +135,7 @@ export const attachEnglish: AttachWords = {
     noLeader: 'the lab cannot see which program leads; name a node',
     ownClock: 'a program has its own clock and timers, which the lab cannot set',
     ownDisk: 'a program has its own disk, so the lab cannot tear its steps or lose its writes',
-    notByHand: (verb) => `"${verb}" cannot be done by hand`,
+    notManual: (verb) => `"${verb}" cannot be done by hand`,
     noEvent: (event, last) => `there is no event ${event}; the last is ${last}`,
   },
 };

@@ -1,6 +1,6 @@
-import type { CompareWords } from './compare-types.ts';
+import type { CompareStrings } from './compare-types.ts';
 
-export const compareEnglish: CompareWords = {
+export const compareEnglish: CompareStrings = {
   about: 'Compares two runs, A and B, under the same faults.',
   options: {
     plan: 'requests and faults for both runs; `leader` means each run’s own',

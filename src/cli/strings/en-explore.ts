@@ -1,4 +1,4 @@
-import type { ExploreWords } from './types.ts';
+import type { ExploreStrings } from './types.ts';
 
 const NUMBERS = new Intl.NumberFormat('en-GB');
 /** Notes that are named; the JSON document has all. */
@@ -18,7 +18,7 @@ const ENDS = {
   failed: 'it failed',
 };
 
-export const exploreEnglish: ExploreWords = {
+export const exploreEnglish: ExploreStrings = {
   about: (models) =>
     `Searches all schedules of a small cluster within bounds for one that breaks a law. Also searches a reference model: ${models.join(', ')}.`,
   options: {
@@ -50,11 +50,11 @@ export const exploreEnglish: ExploreWords = {
     json: 'prints one JSON document',
   },
   noOrder: (order) => `--order: '${order}' is not an order; use breadth, depth or random`,
-  answer(name, epoch, within, { distinct, complete, end }, laws, law, said) {
+  answer(name, epoch, within, { distinct, complete, end }, properties, property, said) {
     const what = within === null ? name : `${name} with ${faults(epoch, within)}`;
-    const hold = laws === null ? 'every law holds' : `all ${laws} laws hold`;
-    if (law !== null)
-      return `${what}: ${law} is broken, found after ${count(distinct, 'state')}.${said === null ? '' : ` ${said}`}`;
+    const hold = properties === null ? 'every law holds' : `all ${properties} laws hold`;
+    if (property !== null)
+      return `${what}: ${property} is broken, found after ${count(distinct, 'state')}.${said === null ? '' : ` ${said}`}`;
     if (complete) return `All schedules of ${what}: ${count(distinct, 'state')}, ${hold}.`;
     return `Schedules of ${what}: ${count(distinct, 'state')} so far, ${hold}. Not all were searched: ${ENDS[end]}.`;
   },
@@ -79,17 +79,17 @@ export const exploreEnglish: ExploreWords = {
     }
   },
   round: 'then this repeats for ever:',
-  unseen: (laws) => `not seen: ${laws.join(', ')}`,
+  unseen: (properties) => `not seen: ${properties.join(', ')}`,
   toldApart: (servers) =>
     `${servers} servers are too many to treat as equal: states that differ only in names were counted separately`,
-  nothingToJudge: (laws) =>
-    `nothing to judge for ${laws.join(', ')}: allow more to happen, such as commands and crashes`,
-  notTried: (laws) => `not checked, because a search has no time: ${laws.join(', ')}`,
+  nothingToJudge: (properties) =>
+    `nothing to judge for ${properties.join(', ')}: allow more to happen, such as commands and crashes`,
+  notTried: (properties) => `not checked, because a search has no time: ${properties.join(', ')}`,
   coverage: (fired, all, never) =>
     `${fired} of ${all} notes were written; never: ${never.slice(0, SHOWN).join(', ')}${never.length > SHOWN ? ', …' : ''}`,
 };
 
-function faults(epoch: string, within: Parameters<ExploreWords['answer']>[2] & object): string {
+function faults(epoch: string, within: Parameters<ExploreStrings['answer']>[2] & object): string {
   const counts: readonly (readonly [number, string])[] = [
     [within.servers, 'server'],
     [within.clients, 'client'],

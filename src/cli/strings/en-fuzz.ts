@@ -1,10 +1,10 @@
-import type { FuzzWords } from './types.ts';
+import type { FuzzStrings } from './types.ts';
 
 function rulesOff(rules: readonly string[]): string {
   return rules.length === 0 ? 'all rules are on' : `${rules.join(', ')} is off`;
 }
 
-export const fuzzEnglish: FuzzWords = {
+export const fuzzEnglish: FuzzStrings = {
   fuzz: {
     about:
       'Plays random tests, each made by its seed, until one breaks a law; then shortens that run and prints its link.',
@@ -34,7 +34,7 @@ export const fuzzEnglish: FuzzWords = {
   title: (name, off, runs, events, hours, seconds) =>
     `${name}${off.length === 0 ? '' : ` without ${off.join(', ')}`}: ${runs} runs, ${events} events, ${hours.toFixed(1)} cluster-hours in ${seconds.toFixed(1)} s`,
   holds: 'no violation was found',
-  broken: (law, seed, events) => `${law} is broken by seed ${seed}, after ${events} events`,
+  broken: (property, seed, events) => `${property} is broken by seed ${seed}, after ${events} events`,
   small: (events, choices, before, choicesBefore) =>
     `shortened to ${events} events and ${choices} choices, from ${before} and ${choicesBefore}`,
   coverage: (fired, all, never) =>

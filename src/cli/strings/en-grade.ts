@@ -1,6 +1,6 @@
-import type { GradeWords } from './grade-types.ts';
+import type { GradeStrings } from './grade-types.ts';
 
-export const gradeEnglish: GradeWords = {
+export const gradeEnglish: GradeStrings = {
   about:
     'Replays the links that students handed in (a list, or a CSV file) and prints a line for each. Exits with 1 unless all have passed.',
   options: {

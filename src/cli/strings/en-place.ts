@@ -1,10 +1,10 @@
-import type { CliWords, PlaceWords } from './types.ts';
+import type { CliStrings, PlaceStrings } from './types.ts';
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)} %`;
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 const who = (name: string | null): string => name ?? 'nobody';
 
-export const placeEnglish: PlaceWords = {
+export const placeEnglish: PlaceStrings = {
   about: 'Places keys on nodes: the owner of each key, its copies, and how even the load is.',
   options: {
     nodes: 'names, with weights or without: a,b:2,10.0.1.1:11211:600 (see: help nodes)',
@@ -61,7 +61,7 @@ export const placeEnglish: PlaceWords = {
   },
 };
 
-export const placeHelpEnglish: Pick<CliWords['help'], 'placeFields' | 'moveFields' | 'nodesNotes' | 'nodesLines'> = {
+export const placeHelpEnglish: Pick<CliStrings['help'], 'placeFields' | 'moveFields' | 'nodesNotes' | 'nodesLines'> = {
   placeFields: {
     scheme: 'its name',
     settings: 'all of them',

@@ -1,6 +1,6 @@
-import type { WorkloadWords } from './workload-types.ts';
+import type { WorkloadStrings } from './workload-types.ts';
 
-export const workloadEnglish: WorkloadWords = {
+export const workloadEnglish: WorkloadStrings = {
   wrong: {
     unknownModel: (name, known) => `--consistency-model: there is no model "${name}"; there are ${known.join(', ')}`,
     unrelatedModels: (models) =>
@@ -8,8 +8,8 @@ export const workloadEnglish: WorkloadWords = {
     availability: (text) =>
       `--availability: "${text}" is neither total nor a share from 0 to 1 with at most two decimals, such as 0.95`,
   },
-  pass: (laws) => `pass: ${laws.join('; ')}`,
-  fail: (law, seq, at) => `FAIL ${law}  (event ${seq}, ${at} ms)`,
+  pass: (properties) => `pass: ${properties.join('; ')}`,
+  fail: (property, seq, at) => `FAIL ${property}  (event ${seq}, ${at} ms)`,
   undecided: (why) => `undecided: ${why}`,
   why: {
     nothingAsked: 'nothing was asked',
@@ -17,7 +17,7 @@ export const workloadEnglish: WorkloadWords = {
     nothingSucceeded: 'no operation succeeded',
     neverSucceeded: (type, count) => `no ${type} succeeded (${count} asked)`,
     notRead: (servers) => `no final read of ${servers.join(', ')} was answered`,
-    shareNotJudged: 'the run ended before its availability was judged',
+    shareNotChecked: 'the run ended before its availability was judged',
     tooManyOrders: 'the search for an order of the operations ended at its limit',
   },
   notLinearizable: (op, command, server, result, instead) =>

@@ -4,7 +4,7 @@ import { exploreEnglish } from './en-explore.ts';
 import { fuzzEnglish } from './en-fuzz.ts';
 import { gradeEnglish } from './en-grade.ts';
 import { placeEnglish, placeHelpEnglish } from './en-place.ts';
-import type { CliWords } from './types.ts';
+import type { CliStrings } from './types.ts';
 
 const JSON_OPTION = 'prints one JSON document';
 
@@ -22,7 +22,7 @@ function count(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
 
-export const en: CliWords = {
+export const en: CliStrings = {
   attach: attachEnglish,
   compare: compareEnglish,
   commands: {
@@ -208,7 +208,7 @@ export const en: CliWords = {
       decided: 'decided',
       messages: 'messages',
       operations: 'operations',
-      laws: 'laws',
+      properties: 'laws',
       broken: 'BROKEN',
       clients: 'clients',
       lost: 'LOST',
@@ -221,13 +221,13 @@ export const en: CliWords = {
       `${sent} sent, ${delivered} delivered, ${lost} lost; ${count(forcedWrites, 'forced write')}`,
     operations: (called, ok, failed, unknown) =>
       `${called} requested, ${ok} ok${failed === 0 ? '' : `, ${failed} failed`}${unknown === 0 ? '' : `, ${unknown} of unknown outcome`}`,
-    allHold: (laws, unjudged, nothing) =>
+    allHold: (properties, unchecked, nothing) =>
       [
-        unjudged.length + nothing.length === 0 ? `all ${laws} hold` : `${laws} hold`,
-        ...(unjudged.length === 0 ? [] : [`not judged: ${unjudged.join(', ')}`]),
+        unchecked.length + nothing.length === 0 ? `all ${properties} hold` : `${properties} hold`,
+        ...(unchecked.length === 0 ? [] : [`not judged: ${unchecked.join(', ')}`]),
         ...(nothing.length === 0 ? [] : [`nothing to judge for ${nothing.join(', ')}`]),
       ].join('; '),
-    brokenAt: (event, at, violation) => `event ${event}, ${at}ms: ${violation}`,
+    violatedAt: (event, at, violation) => `event ${event}, ${at}ms: ${violation}`,
     withoutEffect: (line, why) => `${line}: ${why}`,
     lostWrite: (op, command) => `${op}, ${command}: acknowledged, but no read can ever return it`,
     undecided: {

@@ -1,7 +1,7 @@
 /** What `lab grade` says. */
 import type { About } from './about.ts';
 
-export interface GradeWords extends About<'exercise' | 'challenge' | 'lesson' | 'json'> {
+export interface GradeStrings extends About<'exercise' | 'challenge' | 'lesson' | 'json'> {
   readonly list: string;
   readonly oneAssignment: string;
   readonly noLinks: string;

@@ -4,9 +4,9 @@ import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import type { RunDocument, ExploreDocument, LivenessDocument, MoveDocument, PlaceDocument } from '#cli/documents.ts';
 import type { Measures } from '#placement/measures.ts';
 import type { About } from './about.ts';
-import type { AttachWords } from './attach-types.ts';
-import type { CompareWords } from './compare-types.ts';
-import type { GradeWords } from './grade-types.ts';
+import type { AttachStrings } from './attach-types.ts';
+import type { CompareStrings } from './compare-types.ts';
+import type { GradeStrings } from './grade-types.ts';
 
 type RunOption =
   | 'scenario'
@@ -40,9 +40,9 @@ type PlanLine =
   | 'latency'
   | 'drop';
 
-export interface CliWords {
-  readonly attach: AttachWords;
-  readonly compare: CompareWords;
+export interface CliStrings {
+  readonly attach: AttachStrings;
+  readonly compare: CompareStrings;
   readonly commands: {
     readonly run: About<RunOption>;
     readonly replay: About<'json'>;
@@ -72,21 +72,21 @@ export interface CliWords {
     /** Examples of nodes, and how they are read. */
     readonly nodesLines: readonly (readonly [example: string, about: string])[];
   };
-  readonly wrong: WrongWords;
-  readonly summary: SummaryWords;
-  readonly grade: GradeWords;
-  readonly node: NodeWords;
-  readonly check: CheckWords;
-  readonly serve: ServeWords;
-  readonly fuzz: FuzzWords;
-  readonly explore: ExploreWords;
-  readonly place: PlaceWords;
+  readonly wrong: WrongStrings;
+  readonly summary: SummaryStrings;
+  readonly grade: GradeStrings;
+  readonly node: NodeStrings;
+  readonly check: CheckStrings;
+  readonly serve: ServeStrings;
+  readonly fuzz: FuzzStrings;
+  readonly explore: ExploreStrings;
+  readonly place: PlaceStrings;
   /** A setting's range. */
   readonly range: (min: number, max: number, unit: string) => string;
 }
 
 /** Bad input, one line each; `flag` is as it was written. */
-export interface WrongWords {
+export interface WrongStrings {
   readonly noCommand: (known: readonly string[]) => string;
   readonly unknownCommand: (name: string, known: readonly string[]) => string;
   readonly unknownOption: (name: string, known: readonly string[]) => string;
@@ -128,7 +128,7 @@ export interface WrongWords {
 }
 
 /** What `node` says to its clients in errors, and to people of lines that it cannot use. */
-export interface NodeWords {
+export interface NodeStrings {
   readonly wrong: { readonly [wrong in 'not-json' | 'not-a-message' | 'no-type' | 'not-ours']: string };
   readonly ignored: (why: string, text: string) => string;
   readonly initNeeds: string;
@@ -145,7 +145,7 @@ export interface NodeWords {
 }
 
 /** Of `serve`, which shows the page. */
-interface ServeWords extends About<'port' | 'open'> {
+interface ServeStrings extends About<'port' | 'open'> {
   readonly notBuilt: string;
   readonly noPort: (text: string, max: number) => string;
   /** `isTaken`: by another program; else this machine forbids it. */
@@ -154,14 +154,14 @@ interface ServeWords extends About<'port' | 'open'> {
 }
 
 /** The first words of lines are as wide as `heads` says; the rest is what stands behind them. */
-export interface SummaryWords {
+export interface SummaryStrings {
   readonly title: (name: string, servers: number, clients: number, seed: number, events: number, now: number) => string;
   readonly heads: {
     readonly leaders: string;
     readonly decided: string;
     readonly messages: string;
     readonly operations: string;
-    readonly laws: string;
+    readonly properties: string;
     readonly broken: string;
     readonly clients: string;
     readonly lost: string;
@@ -172,8 +172,8 @@ export interface SummaryWords {
   readonly nothing: string;
   readonly messages: (sent: number, delivered: number, lost: number, forcedWrites: number) => string;
   readonly operations: (called: number, ok: number, failed: number, unknown: number) => string;
-  readonly allHold: (count: number, unjudged: readonly string[], nothingToJudge: readonly string[]) => string;
-  readonly brokenAt: (event: number, at: number, violation: string) => string;
+  readonly allHold: (count: number, unchecked: readonly string[], nothingToJudge: readonly string[]) => string;
+  readonly violatedAt: (event: number, at: number, violation: string) => string;
   readonly withoutEffect: (line: string, why: string) => string;
   readonly lostWrite: (op: string, command: string) => string;
   /** Why nobody can tell whether the operations of clients are linearizable. */
@@ -188,7 +188,7 @@ export interface SummaryWords {
 type Part = { readonly index: number; readonly count: number };
 
 /** Of `fuzz --shard` and `fuzz --merge`. `its`: of the file in question; `wanted`: of most others. */
-interface ShardWords {
+interface ShardStrings {
   readonly part: (part: Part, from: number, last: number) => string;
   readonly noShard: (text: string) => string;
   readonly tooMany: (count: number, seeds: number) => string;
@@ -207,7 +207,7 @@ interface ShardWords {
 }
 
 /** Of `fuzz` and `shrink`. */
-export interface FuzzWords {
+export interface FuzzStrings {
   readonly fuzz: {
     readonly about: string;
     readonly options: About<
@@ -235,10 +235,10 @@ export interface FuzzWords {
     seconds: number,
   ) => string;
   readonly holds: string;
-  readonly broken: (law: string, seed: number, events: number) => string;
+  readonly broken: (property: string, seed: number, events: number) => string;
   readonly small: (events: number, choices: number, before: number, choicesBefore: number) => string;
   readonly coverage: (fired: number, all: number, never: readonly string[]) => string;
-  readonly shards: ShardWords;
+  readonly shards: ShardStrings;
   readonly wrong: {
     readonly positive: (flag: string, text: string) => string;
     readonly unknownFault: (name: string, known: readonly string[]) => string;
@@ -273,7 +273,7 @@ type ExploreOption =
   | 'early'
   | 'json';
 
-export interface ExploreWords {
+export interface ExploreStrings {
   readonly about: (models: readonly string[]) => string;
   readonly options: { readonly [option in ExploreOption]: string };
   readonly noOrder: (order: string) => string;
@@ -283,8 +283,8 @@ export interface ExploreWords {
     epoch: string,
     within: ExploreDocument['within'],
     result: Pick<ExploreDocument, 'distinct' | 'complete' | 'end'>,
-    laws: number | null,
-    law: string | null,
+    properties: number | null,
+    property: string | null,
     said: string | null,
   ) => string;
   readonly figures: (
@@ -294,9 +294,9 @@ export interface ExploreWords {
     statesPerSecond: number,
     bytesPerState: number,
   ) => string;
-  readonly unseen: (laws: readonly string[]) => string;
-  readonly notTried: (laws: readonly string[]) => string;
-  readonly nothingToJudge: (laws: readonly string[]) => string;
+  readonly unseen: (properties: readonly string[]) => string;
+  readonly notTried: (properties: readonly string[]) => string;
+  readonly nothingToJudge: (properties: readonly string[]) => string;
   readonly toldApart: (servers: number) => string;
   readonly coverage: (fired: number, all: number, never: readonly string[]) => string;
   readonly noGoal: (name: string, known: readonly string[]) => string;
@@ -307,7 +307,7 @@ export interface ExploreWords {
 }
 
 /** Of `place`, `move` and `schemes`. */
-export interface PlaceWords {
+export interface PlaceStrings {
   readonly about: string;
   readonly options: {
     readonly [
@@ -363,7 +363,7 @@ interface CheckAbout {
 }
 
 /** Of a history that was judged. */
-export interface CheckWords {
+export interface CheckStrings {
   /** What the command takes. */
   readonly what: string;
   readonly verdict: (verdict: HistoryVerdict, consistency: Promised) => string;

@@ -1,13 +1,13 @@
 /** The words of `attach` for its workloads and verdicts. */
-export interface WorkloadWords {
+export interface WorkloadStrings {
   readonly wrong: {
     readonly unknownModel: (name: string, known: readonly string[]) => string;
     readonly unrelatedModels: (models: readonly string[]) => string;
     readonly availability: (text: string) => string;
   };
   /** `laws`: the titles of those that hold. */
-  readonly pass: (laws: readonly string[]) => string;
-  readonly fail: (law: string, seq: number, at: number) => string;
+  readonly pass: (properties: readonly string[]) => string;
+  readonly fail: (property: string, seq: number, at: number) => string;
   readonly undecided: (why: string) => string;
   readonly why: {
     readonly nothingAsked: string;
@@ -15,7 +15,7 @@ export interface WorkloadWords {
     readonly nothingSucceeded: string;
     readonly neverSucceeded: (type: string, count: number) => string;
     readonly notRead: (servers: readonly string[]) => string;
-    readonly shareNotJudged: string;
+    readonly shareNotChecked: string;
     readonly tooManyOrders: string;
   };
   /** The first operation that no order explains. `instead`: the results that it could have had. */

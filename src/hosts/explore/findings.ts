@@ -7,11 +7,11 @@ export interface Finding extends Violation {
 }
 
 /** The earliest of each law, earliest first. `found`: by worker, each in its own order. */
-export function earliestOfEachLaw(found: readonly (readonly Violation[])[]): readonly Finding[] {
+export function earliestOfEachProperty(found: readonly (readonly Violation[])[]): readonly Finding[] {
   const all = found.flatMap((violations, worker) => violations.map((violation) => ({ ...violation, worker })));
   // One worker has its order already, also where it does not go by levels.
   if (found.length > 1) all.sort(byOrigin);
-  return all.filter(({ law }, at) => all.findIndex((other) => other.law === law) === at);
+  return all.filter(({ property }, at) => all.findIndex((other) => other.property === property) === at);
 }
 
 /** Those that follow from the same state as the first: a search that ends at a violation comes no further. */

@@ -29,7 +29,7 @@ import { HelperLine, lookingAhead, SHARED_MEMORY } from './helper.ts';
 export interface OpenedSubject {
   readonly space: Space;
   /** A path that breaks a law as something that can be replayed elsewhere; null: there is no such thing. */
-  describe(path: Path, law: string): Plain;
+  describe(path: Path, property: string): Plain;
 }
 
 /** Real milliseconds of work between two looks at the messages. */
@@ -184,7 +184,7 @@ class Explorer {
         this.post(this.chain(message.index, message.parents));
         break;
       case 'describe':
-        this.post(this.description(message.law, message.chains));
+        this.post(this.description(message.property, message.chains));
         break;
     }
   }
@@ -287,7 +287,7 @@ class Explorer {
     return { type: 'chain', encoded: new StateCodec(this.opened.space).pack(this.search.words(indices)), next };
   }
 
-  private description(law: string, chains: readonly EncodedStates[]): FromExplorer {
+  private description(property: string, chains: readonly EncodedStates[]): FromExplorer {
     const { space } = this.opened;
     const { width } = space;
     const states = chains
@@ -298,8 +298,8 @@ class Explorer {
       .toReversed();
     const words = new Int32Array(states.length * width);
     states.forEach((state, i) => words.set(state, i * width));
-    const path = pathThrough(space, words, law);
-    return { type: 'description', stages: stagesOf(space, path), proof: this.opened.describe(path, law) };
+    const path = pathThrough(space, words, property);
+    return { type: 'description', stages: stagesOf(space, path), proof: this.opened.describe(path, property) };
   }
 }
 

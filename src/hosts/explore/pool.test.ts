@@ -23,7 +23,7 @@ const model = (name: ModelName, size = {}): Subject => ({
   size: { ...MODEL_SIZES[name], ...size },
 });
 
-interface Terms extends Partial<ExploreOptions> {
+interface Params extends Partial<ExploreOptions> {
   readonly size?: object;
   readonly spawn?: () => WorkerLike;
   /** Until the others join; 0: at once. */
@@ -33,7 +33,7 @@ interface Terms extends Partial<ExploreOptions> {
 
 function explore(
   name: ModelName,
-  { size, spawn = here, alone = 0, heard = () => {}, ...options }: Terms = {},
+  { size, spawn = here, alone = 0, heard = () => {}, ...options }: Params = {},
 ): Exploration {
   const whole = {
     subject: model(name, size),
@@ -98,7 +98,7 @@ describe('several workers find what one finds', () => {
       [1, 2, 3].map((workers) => explore('single-copy', { workers, size: { servers: 2 } }).result),
     );
     const lengths = results.map(({ end, violations: [found] }) => {
-      expect([end, found!.law, found!.stages.length]).toEqual(['violation', 'linearizable', found!.length]);
+      expect([end, found!.property, found!.stages.length]).toEqual(['violation', 'linearizable', found!.length]);
       expect(found!.stages.slice(1).every(({ action }) => action.startsWith('deliver'))).toBe(true);
       return found!.length;
     });
@@ -135,7 +135,7 @@ describe('an exhibit in several workers', () => {
     const [one, two] = await Promise.all(
       [1, 2].map(
         (workers) =>
-          explore('2pc', { workers, spawn, subject: { type: 'exhibit', setup: setupOf([]), symmetric: true } }).result,
+          explore('2pc', { workers, spawn, subject: { type: 'plugin', setup: setupOf([]), symmetric: true } }).result,
       ),
     );
     expect(one).toMatchObject({ end: 'all', violations: [], error: null });
@@ -153,15 +153,15 @@ describe('an exhibit in several workers', () => {
     const { violations } = await explore('2pc', {
       workers: 2,
       spawn,
-      subject: { type: 'exhibit', setup, symmetric: true },
+      subject: { type: 'plugin', setup, symmetric: true },
     }).result;
-    expect(violations).toMatchObject([{ law: 'VoteOnce', proof: { verdict: { law: 'VoteOnce' } } }]);
+    expect(violations).toMatchObject([{ property: 'VoteOnce', proof: { verdict: { property: 'VoteOnce' } } }]);
   });
 });
 
 test.each(['depth', 'random'] as const)('%s: the planted fault is found and told', async (order) => {
   const { end, violations } = await explore('single-copy', { order, workers: 2, size: { servers: 2 } }).result;
-  expect([end, violations[0]!.law]).toEqual(['violation', 'linearizable']);
+  expect([end, violations[0]!.property]).toEqual(['violation', 'linearizable']);
   expect(violations[0]!.stages).toHaveLength(violations[0]!.length);
 });
 
@@ -268,8 +268,8 @@ describe('states are shared out only if the search will last', () => {
       if (++workers === 2) exploration.stop();
       return here();
     };
-    const terms = { size: { servers }, bounds: { ...NO_BOUNDS, ...bounds }, workers: 2, alone: 250, spawn };
-    const exploration = explore('2pc', terms);
+    const params = { size: { servers }, bounds: { ...NO_BOUNDS, ...bounds }, workers: 2, alone: 250, spawn };
+    const exploration = explore('2pc', params);
     const result = await exploration.result;
     expect(result.milliseconds).toBeGreaterThan(250);
     return { workers, ...result };
@@ -288,13 +288,13 @@ describe('states are shared out only if the search will last', () => {
     'the first worker has all the memory while it is alone; later the bound is for all together',
     { tags: 'slow' },
     async () => {
-      const terms = { size: { servers: 8 }, bounds: { ...NO_BOUNDS, bytes: 4e6 } };
-      const one = await explore('2pc', terms).result;
-      const alone = await explore('2pc', { ...terms, workers: 2, alone: Infinity }).result;
+      const params = { size: { servers: 8 }, bounds: { ...NO_BOUNDS, bytes: 4e6 } };
+      const one = await explore('2pc', params).result;
+      const alone = await explore('2pc', { ...params, workers: 2, alone: Infinity }).result;
       expect(alone).toMatchObject({ end: 'bytes', distinct: one.distinct });
-      const shared = await explore('2pc', { ...terms, workers: 3 }).result;
+      const shared = await explore('2pc', { ...params, workers: 3 }).result;
       expect(shared.end).toBe('bytes');
-      expect(shared.bytes).toBeLessThan(2 * terms.bounds.bytes);
+      expect(shared.bytes).toBeLessThan(2 * params.bounds.bytes);
     },
   );
 });
@@ -346,7 +346,7 @@ describe('a worker that fails', () => {
 
   test('to open its subject says why', async () => {
     const subject = {
-      type: 'exhibit',
+      type: 'plugin',
       symmetric: false,
       setup: { scenario: { protocol: 'nothing' } },
     } as unknown as Subject;

@@ -9,8 +9,8 @@ import type { EncodedStates } from '#checks/explore/state-codec.ts';
 import type { Stage } from '#checks/explore/path.ts';
 import type { SearchEnd, Violation } from '#checks/explore/search.ts';
 import { NO_PARENT } from '#checks/explore/table.ts';
-import type { Plain, Terms } from '#model/protocol.ts';
-import { earliestOfEachLaw, ofFirstState, type Finding } from './findings.ts';
+import type { Plain, Params } from '#model/protocol.ts';
+import { earliestOfEachProperty, ofFirstState, type Finding } from './findings.ts';
 import {
   canLookAhead,
   portsAmong,
@@ -41,8 +41,8 @@ export interface ExploreProgress extends Omit<WorkerProgress, 'end' | 'violation
 
 /** `stages`: what happens, state by state; empty if the workers were gone by then. `proof`: a `Proof` (exhibits), or null. */
 export interface ExploreViolation {
-  readonly law: string;
-  readonly terms: Terms;
+  readonly property: string;
+  readonly params: Params;
   /** States on its path. */
   readonly length: number;
   readonly stages: readonly Stage[];
@@ -326,7 +326,7 @@ export class Exploration {
       chains.push(encoded);
       ref = next;
     }
-    const answer = await this.ask(finding.worker, { type: 'describe', law: finding.law, chains });
+    const answer = await this.ask(finding.worker, { type: 'describe', property: finding.property, chains });
     assert(answer.type === 'description', 'a description was asked for');
     return { ...withoutProof(finding), stages: answer.stages, proof: answer.proof };
   }
@@ -343,7 +343,7 @@ export class Exploration {
   }
 
   private findings(): readonly Finding[] {
-    const findings = earliestOfEachLaw(this.parts.map((part) => part?.violations ?? []));
+    const findings = earliestOfEachProperty(this.parts.map((part) => part?.violations ?? []));
     return this.shared && !this.options.all ? ofFirstState(findings) : findings;
   }
 
@@ -377,6 +377,6 @@ export class Exploration {
   }
 }
 
-function withoutProof({ law, terms, length }: Violation): ExploreViolation {
-  return { law, terms, length, stages: [], proof: null };
+function withoutProof({ property, params, length }: Violation): ExploreViolation {
+  return { property, params, length, stages: [], proof: null };
 }

@@ -1,6 +1,6 @@
 /** What a subject of a search is: a model by its name, or an exhibit that is loaded for it. */
 import { modelSpace } from '#checks/explore/models/models.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { OpenedSubject, LivenessCheck } from './loop.ts';
 import type { Subject } from './wire.ts';
@@ -8,21 +8,21 @@ import type { Subject } from './wire.ts';
 /** `load` finds an exhibit by its protocol's name. Rejects with an Error that says what is wrong with the subject. */
 export async function openSubject(
   subject: Subject,
-  load: (protocol: string) => Promise<Exhibit>,
+  load: (protocol: string) => Promise<ProtocolPlugin>,
 ): Promise<OpenedSubject> {
   if (subject.type === 'model') return { space: modelSpace(subject.name, subject.size), describe: () => null };
-  const [{ ExhibitSpace }, { proveViolation }] = await Promise.all([
+  const [{ PluginSpace }, { proveViolation }] = await Promise.all([
     import('#checks/explore/plugin/space.ts'),
     import('#checks/explore/plugin/trace.ts'),
   ]);
-  const space = new ExhibitSpace(await load(subject.setup.scenario.protocol), subject.setup, subject.symmetric);
+  const space = new PluginSpace(await load(subject.setup.scenario.protocol), subject.setup, subject.symmetric);
   return {
     space,
-    describe({ states }, law) {
+    describe({ states }, property) {
       const path = Array.from({ length: states.length / space.width }, (_, i) =>
         states.slice(i * space.width, (i + 1) * space.width),
       );
-      return proveViolation(space, path, law) as unknown as Plain;
+      return proveViolation(space, path, property) as unknown as Plain;
     },
   };
 }
@@ -30,9 +30,9 @@ export async function openSubject(
 /** Whether an exhibit can go on for ever without what it says should happen. */
 export async function checkLiveness(
   { setup, early, states }: Parameters<LivenessCheck>[0],
-  load: (protocol: string) => Promise<Exhibit>,
+  load: (protocol: string) => Promise<ProtocolPlugin>,
 ): ReturnType<LivenessCheck> {
-  const { judgeLiveness, goalsOf } = await import('#checks/explore/plugin/liveness.ts');
-  const exhibit = await load(setup.scenario.protocol);
-  return judgeLiveness(exhibit, { setup, goals: goalsOf(exhibit), early, states });
+  const { checkLiveness, goalsOf } = await import('#checks/explore/plugin/liveness.ts');
+  const plugin = await load(setup.scenario.protocol);
+  return checkLiveness(plugin, { setup, goals: goalsOf(plugin), early, states });
 }

@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest';
 import { setupFor } from '#checks/explore/plugin/find.ts';
 import { MODEL_SIZES } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS } from '#checks/explore/search.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import { exhibits } from '#protocols/index.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { plugins } from '#protocols/index.ts';
 import { explorerInPlace } from './in-place.ts';
 import { Exploration } from './pool.ts';
 import { openSubject } from './subject.ts';
 import type { ExploreOptions, Subject } from './wire.ts';
 
-const all = await Promise.all(exhibits.map(({ load }) => load()));
-const exhibitOf = (name: string): Exhibit => all.find(({ protocol }) => protocol.name === name)!;
+const all = await Promise.all(plugins.map(({ load }) => load()));
+const pluginOf = (name: string): ProtocolPlugin => all.find(({ protocol }) => protocol.name === name)!;
 
 function without(protocol: string, ...off: string[]): Subject {
-  return { type: 'exhibit', setup: setupFor(exhibitOf(protocol), off), symmetric: true };
+  return { type: 'plugin', setup: setupFor(pluginOf(protocol), off), symmetric: true };
 }
 
 /** The others join as early as they can. */
@@ -21,7 +21,7 @@ async function search(subject: Subject, workers: number, options: Partial<Explor
   let spawned = 0;
   const spawn = () => {
     spawned++;
-    return explorerInPlace((wanted) => openSubject(wanted, async (name) => exhibitOf(name)));
+    return explorerInPlace((wanted) => openSubject(wanted, async (name) => pluginOf(name)));
   };
   const usual = { subject, order: 'breadth', bounds: NO_BOUNDS, all: false, seed: 1, workers, opening: 2 } as const;
   const result = await new Exploration({ ...usual, ...options }, () => {}, spawn, 0).result;
@@ -30,7 +30,7 @@ async function search(subject: Subject, workers: number, options: Partial<Explor
 }
 
 /** The laws that one worker finds broken, after it is shown that two and three report the same to the last step. */
-async function brokenAlike(subject: Subject, options: Partial<ExploreOptions> = {}): Promise<readonly string[]> {
+async function violatedAlike(subject: Subject, options: Partial<ExploreOptions> = {}): Promise<readonly string[]> {
   const { violations, end } = await search(subject, 1, options);
   for (const { stages, length } of violations) expect(stages).toHaveLength(length);
   for (const workers of [2, 3]) {
@@ -38,7 +38,7 @@ async function brokenAlike(subject: Subject, options: Partial<ExploreOptions> = 
     expect(shared.violations).toEqual(violations);
     expect(shared.end).toBe(end);
   }
-  return violations.map(({ law }) => law);
+  return violations.map(({ property }) => property);
 }
 
 describe('workers that share out the states report the traces of one worker', () => {
@@ -52,23 +52,23 @@ describe('workers that share out the states report the traces of one worker', ()
     ['three-phase', 'unanimous', 'AC2'],
     ['ring', 'read-quorum', 'Fresh'],
     ['sharded', 'install-before-serve', 'ServedByOne'],
-  ])('%s without %s', { tags: 'slow' }, async (protocol, rule, law) => {
-    expect(await brokenAlike(without(protocol, rule))).toEqual([law]);
+  ])('%s without %s', { tags: 'slow' }, async (protocol, rule, property) => {
+    expect(await violatedAlike(without(protocol, rule))).toEqual([property]);
   });
 
   test('when they join later', async () => {
-    expect(await brokenAlike(without('two-phase', 'force-prepared-record'), { opening: 40 })).toEqual(['WAL']);
+    expect(await violatedAlike(without('two-phase', 'force-prepared-record'), { opening: 40 })).toEqual(['WAL']);
   });
 
   test('of a model, whose states are judged and not its steps', async () => {
     const size = { ...MODEL_SIZES['single-copy'], servers: 2 };
-    expect(await brokenAlike({ type: 'model', name: 'single-copy', size })).toEqual(['linearizable']);
+    expect(await violatedAlike({ type: 'model', name: 'single-copy', size })).toEqual(['linearizable']);
   });
 
   test('in the same order, where the search goes on after a violation', async () => {
     const subject = without('raft', 'vote-once', 'persist-vote', 'fsync-before-ack');
-    const laws = await brokenAlike(subject, { all: true, bounds: { ...NO_BOUNDS, depth: 6 } });
-    expect(laws.length).toBeGreaterThan(2);
+    const properties = await violatedAlike(subject, { all: true, bounds: { ...NO_BOUNDS, depth: 6 } });
+    expect(properties.length).toBeGreaterThan(2);
   });
 });
 

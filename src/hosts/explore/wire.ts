@@ -6,14 +6,14 @@ import type { ModelName, ModelSize } from '#checks/explore/models/models.ts';
 import type { OriginSet } from '#checks/explore/ranks.ts';
 import type { Stage } from '#checks/explore/path.ts';
 import type { Progress, SearchOptions } from '#checks/explore/search.ts';
-import type { Plain, Terms } from '#model/protocol.ts';
+import type { Plain, Params } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
 
 /** What is searched: a reference model, or an exhibit in a small cluster. */
 export type Subject =
   | { readonly type: 'model'; readonly name: ModelName; readonly size: ModelSize }
   /** `symmetric`: of states that differ in names alone, one stands for all. */
-  | { readonly type: 'exhibit'; readonly setup: Setup; readonly symmetric: boolean };
+  | { readonly type: 'plugin'; readonly setup: Setup; readonly symmetric: boolean };
 
 /** Models of guarded actions: what follows from their states can be read by other threads (`RuleSpace`). */
 const READABLE: readonly string[] = ['2pc', 'tla-paxos'] satisfies ModelName[];
@@ -35,9 +35,9 @@ export interface WorkerProgress extends Progress {
   /** Notes (or rules) and how often each has been computed; 0: never. */
   readonly coverage: { readonly [note: string]: number };
   /** In how many situations each law that must hold had something to judge; where that is not counted, none stands here. */
-  readonly cases: { readonly [law: string]: number };
+  readonly cases: { readonly [property: string]: number };
   /** Laws of the kind `sometimes` that have been seen. */
-  readonly sightings: { readonly [law: string]: Terms };
+  readonly sightings: { readonly [property: string]: Params };
 }
 
 export type ToExplorer =
@@ -63,7 +63,7 @@ export type ToExplorer =
   /** The states on the way to this one (the last first), as far as this worker knows it. */
   | { readonly type: 'chain'; readonly index: number; readonly parents: boolean }
   /** A path, put together: what happens on it? */
-  | { readonly type: 'describe'; readonly law: string; readonly chains: readonly EncodedStates[] };
+  | { readonly type: 'describe'; readonly property: string; readonly chains: readonly EncodedStates[] };
 
 export type FromExplorer =
   /** It can take a part of the states. */

@@ -1,11 +1,11 @@
 /** A worker that fuzzes: the loop, and the exhibit that it has to load. */
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { fuzzLoop } from './loop.ts';
 import type { ToFuzzer } from './wire.ts';
 
 const receive = fuzzLoop(
   async (name) => {
-    const source = exhibits.find((known) => known.name === name);
+    const source = plugins.find((known) => known.name === name);
     if (source === undefined) throw new Error(`there is no protocol ${name}`);
     return source.load();
   },

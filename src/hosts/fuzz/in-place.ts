@@ -1,10 +1,10 @@
 /** A fuzzing worker that is none: it takes turns with everybody else here, where no worker can be had or none is needed. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { fuzzLoop } from './loop.ts';
 import type { FromFuzzer, ToFuzzer } from './wire.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
-export function fuzzerInPlace(load: (protocol: string) => Promise<Exhibit>): WorkerLike {
+export function fuzzerInPlace(load: (protocol: string) => Promise<ProtocolPlugin>): WorkerLike {
   const fuzzer: WorkerLike = {
     onmessage: null,
     onmessageerror: null,

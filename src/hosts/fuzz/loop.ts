@@ -1,7 +1,7 @@
 /** What a fuzzing worker does: it works in slices, so that it receives messages in between, and reports its progress. */
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import { Shrink } from '#checks/fuzz/shrink.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { atMostEvery, Pausable } from '#hosts/event-loop.ts';
 import type { FromFuzzer, FuzzerState, SeedRange, ToFuzzer } from './wire.ts';
 
@@ -12,16 +12,16 @@ const REPORT_INTERVAL = 200;
 
 /** `load` finds an exhibit by its protocol's name; `post` carries answers out. */
 export function fuzzLoop(
-  load: (protocol: string) => Promise<Exhibit>,
+  load: (protocol: string) => Promise<ProtocolPlugin>,
   post: (message: FromFuzzer) => void,
 ): (message: ToFuzzer) => void {
   const work = new Pausable();
   let last = Infinity;
   let hunt: Fuzzer | null = null;
 
-  const runHunt = async (exhibit: Exhibit, { last: end, ...terms }: SeedRange): Promise<void> => {
+  const runHunt = async (plugin: ProtocolPlugin, { last: end, ...params }: SeedRange): Promise<void> => {
     last = Math.min(last, end ?? Infinity);
-    const running = new Fuzzer(exhibit, await exhibit.randomTests(), terms);
+    const running = new Fuzzer(plugin, await plugin.randomTests(), params);
     hunt = running;
     const report = atMostEvery(REPORT_INTERVAL, () => post({ type: 'hunting', state: stateOf(running) }));
     for (await work.nextSlice(); running.seed <= last; await work.nextSlice()) {
@@ -33,8 +33,11 @@ export function fuzzLoop(
     post({ type: 'hunted', state: stateOf(running), found: null });
   };
 
-  const runShrink = async (exhibit: Exhibit, { trace, law }: Extract<ToFuzzer, { type: 'shrink' }>): Promise<void> => {
-    const shrink = new Shrink(exhibit, trace, law);
+  const runShrink = async (
+    plugin: ProtocolPlugin,
+    { trace, property }: Extract<ToFuzzer, { type: 'shrink' }>,
+  ): Promise<void> => {
+    const shrink = new Shrink(plugin, trace, property);
     const report = atMostEvery(REPORT_INTERVAL, () => post({ type: 'shrinking', progress: shrink.progress }));
     while (!shrink.advance(SLICE)) {
       report();
@@ -43,7 +46,7 @@ export function fuzzLoop(
     post({ type: 'shrunk', progress: shrink.progress, trace: shrink.trace });
   };
 
-  const run = async (protocol: string, task: (exhibit: Exhibit) => Promise<void>): Promise<void> => {
+  const run = async (protocol: string, task: (plugin: ProtocolPlugin) => Promise<void>): Promise<void> => {
     try {
       await task(await load(protocol));
     } catch (error) {
@@ -56,9 +59,9 @@ export function fuzzLoop(
   return (message) => {
     switch (message.type) {
       case 'hunt':
-        return void run(message.lane.protocol, (exhibit) => runHunt(exhibit, message.lane));
+        return void run(message.lane.protocol, (plugin) => runHunt(plugin, message.lane));
       case 'shrink':
-        return void run(message.protocol, (exhibit) => runShrink(exhibit, message));
+        return void run(message.protocol, (plugin) => runShrink(plugin, message));
       case 'until':
         last = Math.min(last, message.last);
         return;

@@ -5,26 +5,26 @@ import { Shrink } from '#checks/fuzz/shrink.ts';
 import type { Trace } from '#model/trace.ts';
 import raft from '#protocols/raft/index.ts';
 import { raftTests } from '#protocols/raft/verify/random-tests.ts';
-import { gossipExhibit, gossipTests } from '#testing/gossip-plugin.ts';
+import { gossipPlugin, gossipTests } from '#testing/gossip-plugin.ts';
 import { expect, test } from 'vitest';
 import { fuzzerInPlace } from './in-place.ts';
-import { FuzzPool, shrinkInWorker, type FuzzProgress, type FuzzTerms } from './pool.ts';
+import { FuzzPool, shrinkInWorker, type FuzzProgress, type FuzzRange } from './pool.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
-const QUIET: FuzzTerms = { protocol: 'gossip', off: [], from: 1, last: 12, laws: [] };
-const PLANTED: FuzzTerms = { ...QUIET, laws: ['Short Lists'] };
-const inPlace = () => fuzzerInPlace(async () => gossipExhibit);
+const QUIET: FuzzRange = { protocol: 'gossip', off: [], from: 1, last: 12, properties: [] };
+const PLANTED: FuzzRange = { ...QUIET, properties: ['Short Lists'] };
+const inPlace = () => fuzzerInPlace(async () => gossipPlugin);
 
 /** Runs until it ends by itself; `each` gets all progress and may interfere. */
 function fuzzed(
-  terms: FuzzTerms,
+  range: FuzzRange,
   workers: number,
   spawn: () => WorkerLike,
   each: (pool: FuzzPool, progress: FuzzProgress) => void = () => {},
 ): Promise<FuzzProgress> {
   return new Promise((resolve) => {
     const pool: FuzzPool = new FuzzPool(
-      terms,
+      range,
       workers,
       (progress) => {
         queueMicrotask(() => each(pool, progress));
@@ -36,33 +36,33 @@ function fuzzed(
 }
 
 test('threads find what is found here, and count what was played', { tags: 'slow' }, async () => {
-  const terms: FuzzTerms = {
+  const range: FuzzRange = {
     protocol: 'raft',
     off: ['majority-quorum'],
     from: 1,
     last: 60,
-    laws: ['CommittedOnQuorum'],
+    properties: ['CommittedOnQuorum'],
   };
-  const hunt = new Fuzzer(raft, raftTests, { off: terms.off, from: 1, step: 1, laws: terms.laws! });
+  const hunt = new Fuzzer(raft, raftTests, { off: range.off, from: 1, step: 1, properties: range.properties! });
   const found = hunt.advance(Infinity)!;
-  const { state, found: theirs, tally } = await fuzzed(terms, 2, () => workerThread('hosts/fuzz/fuzz.worker.ts'));
+  const { state, found: theirs, tally } = await fuzzed(range, 2, () => workerThread('hosts/fuzz/fuzz.worker.ts'));
   expect(state).toBe('found');
   expect(theirs).toEqual(found);
   expect(tally.runs).toBeGreaterThanOrEqual(hunt.tally.runs);
   const small = await shrinkInWorker(
-    { protocol: 'raft', trace: found.trace, law: found.verdict.law },
+    { protocol: 'raft', trace: found.trace, property: found.verdict.property },
     () => {},
     new AbortController().signal,
     () => workerThread('hosts/fuzz/fuzz.worker.ts'),
   );
-  const shrink = new Shrink(raft, found.trace, found.verdict.law);
+  const shrink = new Shrink(raft, found.trace, found.verdict.property);
   while (!shrink.advance(Infinity));
   expect(small).toEqual(shrink.trace);
 });
 
 test.each([1, 2, 5])('of %i workers the earliest violation counts, whoever comes first', async (workers) => {
-  const late: typeof gossipExhibit = {
-    ...gossipExhibit,
+  const late: typeof gossipPlugin = {
+    ...gossipPlugin,
     randomTests: async () => (seed, off) => ({ ...gossipTests(seed, off), until: seed < 4 ? 10 : 2_000 }),
   };
   const { state, found } = await fuzzed(PLANTED, workers, () => fuzzerInPlace(async () => late));
@@ -109,10 +109,10 @@ test('it runs until it is stopped, and what is known stays', async () => {
 });
 
 test('a worker that fails is replaced; its run is tried once more and then left out', async () => {
-  const clumsy: typeof gossipExhibit = {
-    ...gossipExhibit,
+  const clumsy: typeof gossipPlugin = {
+    ...gossipPlugin,
     observer: { initial: ({ seed }) => seed, observe: (observed) => observed },
-    laws: [
+    properties: [
       {
         name: 'clumsy',
         kind: 'always',
@@ -124,7 +124,7 @@ test('a worker that fails is replaced; its run is tried once more and then left 
       },
     ],
   };
-  const { state, tally, failures } = await fuzzed({ ...QUIET, laws: ['clumsy'] }, 2, () =>
+  const { state, tally, failures } = await fuzzed({ ...QUIET, properties: ['clumsy'] }, 2, () =>
     fuzzerInPlace(async () => clumsy),
   );
   expect([state, tally.runs, failures]).toEqual([
@@ -152,9 +152,14 @@ test('shrinking that is given up ends its worker and says so', async () => {
   const trace: Trace = { version: 1, scenario: gossipTests(1, []).scenario, script: [], length: 40 };
   const [now, soon] = [AbortSignal.abort(), new AbortController()];
   await expect(
-    shrinkInWorker({ protocol: 'gossip', trace, law: 'Short Lists' }, () => {}, now, inPlace),
+    shrinkInWorker({ protocol: 'gossip', trace, property: 'Short Lists' }, () => {}, now, inPlace),
   ).rejects.toThrow('stopped');
-  const waiting = shrinkInWorker({ protocol: 'gossip', trace, law: 'Short Lists' }, () => {}, soon.signal, inPlace);
+  const waiting = shrinkInWorker(
+    { protocol: 'gossip', trace, property: 'Short Lists' },
+    () => {},
+    soon.signal,
+    inPlace,
+  );
   soon.abort();
   await expect(waiting).rejects.toThrow('stopped');
 });

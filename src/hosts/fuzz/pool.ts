@@ -15,7 +15,7 @@ export function spawnFuzzer(): Worker {
 }
 
 /** What to fuzz; the pool cuts it into lanes. */
-export type FuzzTerms = Omit<SeedRange, 'step'>;
+export type FuzzRange = Omit<SeedRange, 'step'>;
 
 export interface FuzzProgress {
   readonly state: 'running' | 'paused' | 'stopped' | 'found' | 'ended' | 'failed';
@@ -57,7 +57,7 @@ export class FuzzPool {
 
   /** Begins at once. `changed` is called some times a second, and at every change of the state. */
   constructor(
-    terms: FuzzTerms,
+    range: FuzzRange,
     workers: number,
     changed: (progress: FuzzProgress) => void,
     spawn: () => WorkerLike = spawnFuzzer,
@@ -65,7 +65,7 @@ export class FuzzPool {
     this.spawn = spawn;
     this.changed = changed;
     this.crew = Array.from({ length: workers }, (_, index): LaneWorker => {
-      const lane = { ...terms, from: terms.from + index, step: workers };
+      const lane = { ...range, from: range.from + index, step: workers };
       return {
         lane,
         worker: null,
@@ -188,7 +188,7 @@ export class FuzzPool {
  * progress.
  */
 export function shrinkInWorker(
-  { protocol, trace, law }: Omit<Extract<ToFuzzer, { type: 'shrink' }>, 'type'>,
+  { protocol, trace, property }: Omit<Extract<ToFuzzer, { type: 'shrink' }>, 'type'>,
   changed: (progress: ShrinkProgress) => void,
   signal: AbortSignal,
   spawn: () => WorkerLike = spawnFuzzer,
@@ -212,6 +212,6 @@ export function shrinkInWorker(
     };
     if (signal.aborted) return abandon();
     signal.addEventListener('abort', abandon, { once: true });
-    worker.post({ type: 'shrink', protocol, trace, law });
+    worker.post({ type: 'shrink', protocol, trace, property });
   });
 }

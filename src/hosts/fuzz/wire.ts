@@ -13,14 +13,14 @@ export interface SeedRange {
   readonly step: number;
   readonly last: number | null;
   /** The laws that count; without it all. */
-  readonly laws?: readonly string[];
+  readonly properties?: readonly string[];
   readonly shape?: Shape;
 }
 
 /** `hunt` or `shrink` once, first; the rest at any time. */
 export type ToFuzzer =
   | { readonly type: 'hunt'; readonly lane: SeedRange }
-  | { readonly type: 'shrink'; readonly protocol: string; readonly trace: Trace; readonly law: string }
+  | { readonly type: 'shrink'; readonly protocol: string; readonly trace: Trace; readonly property: string }
   /** There is no need for later seeds any more. */
   | { readonly type: 'until'; readonly last: number }
   | { readonly type: 'pause' | 'resume' };

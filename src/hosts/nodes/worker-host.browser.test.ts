@@ -7,7 +7,7 @@ import type { Choice } from '#model/choice.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { raft } from '#protocols/raft/raft.ts';
 import { difference } from '#testing/difference.ts';
 import { gossip, gossipScenario as scenario } from '#testing/gossip.ts';
@@ -139,12 +139,12 @@ function firstLongRun(of: Protocol, scenarios: readonly Scenario[]): Trace {
   throw new Error(`no scenario of ${of.name} lasts for more than 200 events`);
 }
 
-test.each(exhibits.filter(({ name }) => name !== 'raft'))(
+test.each(plugins.filter(({ name }) => name !== 'raft'))(
   '$name lives in workers as it does in place, with torn steps, power failures and pauses',
   async ({ load }) => {
-    const { protocol: other, lessons, randomTests } = await load();
+    const { protocol: other, scenarios: presets, randomTests } = await load();
     // The simplest scenarios, which come first, are over after a dozen events; a lock row has no longer ones.
-    const scenarios = [...lessons.slice(0, 8), (await randomTests())(1, [])].map(({ scenario }) => scenario);
+    const scenarios = [...presets.slice(0, 8), (await randomTests())(1, [])].map(({ scenario }) => scenario);
     const trace = firstLongRun(other, scenarios);
     const { host, fallback } = await openHost(other, 7, spawnNode, { start: 30_000, answer: 30_000 });
     expect(fallback).toBeNull();

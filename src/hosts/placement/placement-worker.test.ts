@@ -1,8 +1,8 @@
 /** The desk of the placement lab: the last question is answered, by a worker or, where there is none, here. */
 import { expect, test, vi } from 'vitest';
 import { newMembers, type Plan } from '#placement/lab/plan.ts';
-import { Surveyor, type Answer, type Question } from '#placement/lab/stats.ts';
-import { startSurveyWorker } from './placement-worker.ts';
+import { PlacementWorker, type Answer, type Question } from '#placement/lab/stats.ts';
+import { startPlacementWorker } from './placement-worker.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
 const plan: Plan = {
@@ -29,7 +29,7 @@ class SlowWorker implements WorkerLike {
     this.ended = true;
   }
   answer(): void {
-    this.onmessage?.({ data: { surveys: new Surveyor(() => 0).survey(this.asked.at(-1)!) } });
+    this.onmessage?.({ data: { paneStats: new PlacementWorker(() => 0).computeStats(this.asked.at(-1)!) } });
   }
   fail(): void {
     this.onerror?.call(this as never, { message: 'out of memory', preventDefault: () => {} } as never);
@@ -39,7 +39,7 @@ class SlowWorker implements WorkerLike {
 test('of questions that come meanwhile only the last is asked', () => {
   const worker = new SlowWorker();
   const heard: Answer[] = [];
-  const desk = startSurveyWorker(
+  const desk = startPlacementWorker(
     (answer) => heard.push(answer),
     () => {},
     () => worker,
@@ -55,7 +55,7 @@ test('of questions that come meanwhile only the last is asked', () => {
 test('a worker that fails is replaced by the page itself, and nothing is forgotten', async () => {
   const worker = new SlowWorker();
   const heard: Answer[] = [];
-  const desk = startSurveyWorker(
+  const desk = startPlacementWorker(
     (answer) => heard.push(answer),
     () => {},
     () => worker,
@@ -65,14 +65,16 @@ test('a worker that fails is replaced by the page itself, and nothing is forgott
   await vi.waitFor(() => expect(heard.map((answer) => answer.question.follow)).toEqual(['a']));
   desk.ask(question('b'));
   await vi.waitFor(() => expect(heard).toHaveLength(2));
-  expect(heard[1]!.surveys).toEqual(
-    new Surveyor(() => 0).survey(question('b')).map((survey) => ({ ...survey, times: expect.anything() as unknown })),
+  expect(heard[1]!.paneStats).toEqual(
+    new PlacementWorker(() => 0)
+      .computeStats(question('b'))
+      .map((stats) => ({ ...stats, times: expect.anything() as unknown })),
   );
 });
 
 test('where workers are not allowed the page computes', async () => {
   const heard: Answer[] = [];
-  startSurveyWorker(
+  startPlacementWorker(
     (answer) => heard.push(answer),
     () => {},
     () => {
@@ -85,7 +87,7 @@ test('where workers are not allowed the page computes', async () => {
 test('after it was closed nothing is heard', () => {
   const worker = new SlowWorker();
   const heard: Answer[] = [];
-  const desk = startSurveyWorker(
+  const desk = startPlacementWorker(
     (answer) => heard.push(answer),
     () => {},
     () => worker,

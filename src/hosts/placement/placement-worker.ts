@@ -6,25 +6,25 @@ import type { Answer, Question } from '#placement/lab/stats.ts';
 import { startWorker, type BackgroundWorker } from '#hosts/pool.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 
-export type FromSurveyor = { readonly surveys: Answer['surveys'] };
+export type FromPlacementWorker = { readonly paneStats: Answer['paneStats'] };
 
-export interface SurveyWorker {
+export interface PlacementWorkerHandle {
   /** Answers come in the order of the questions; not every question is answered, but the last one is. */
   ask(question: Question): void;
   close(): void;
 }
 
 /** A worker that runs `placement.worker.ts`. Throws a SecurityError in frames that forbid it. */
-function spawnSurveyor(): Worker {
+function spawnPlacementWorker(): Worker {
   return new Worker(new URL('./placement.worker.ts', import.meta.url), { type: 'module' });
 }
 
 /** `onAnswer`: with each answer; `failed`: a sentence without a full stop, when even the page itself cannot answer. */
-export function startSurveyWorker(
+export function startPlacementWorker(
   onAnswer: (answer: Answer) => void,
   failed: (why: string) => void,
-  spawn: () => WorkerLike = spawnSurveyor,
-): SurveyWorker {
+  spawn: () => WorkerLike = spawnPlacementWorker,
+): PlacementWorkerHandle {
   let asked: Question | null = null;
   let next: Question | null = null;
   let worker: BackgroundWorker<Question> | null = null;
@@ -39,14 +39,14 @@ export function startSurveyWorker(
       });
     else worker.post(asked);
   };
-  const answered = (surveys: Answer['surveys']): void => {
+  const answered = (paneStats: Answer['paneStats']): void => {
     const question = asked;
     asked = null;
-    if (question !== null && !closed) onAnswer({ question, surveys });
+    if (question !== null && !closed) onAnswer({ question, paneStats });
     go();
   };
-  worker = startWorker<Question, FromSurveyor>(spawn, {
-    receive: ({ surveys }) => answered(surveys),
+  worker = startWorker<Question, FromPlacementWorker>(spawn, {
+    receive: ({ paneStats }) => answered(paneStats),
     // What it was asked is asked again, here.
     failed: () => {
       worker = null;
@@ -66,13 +66,13 @@ export function startSurveyWorker(
   };
 }
 
-const surveyor = async () => {
-  const { Surveyor } = await import('#placement/lab/stats.ts');
-  return new Surveyor(() => performance.now());
+const placementWorker = async () => {
+  const { PlacementWorker } = await import('#placement/lab/stats.ts');
+  return new PlacementWorker(() => performance.now());
 };
-let here: ReturnType<typeof surveyor> | null = null;
+let here: ReturnType<typeof placementWorker> | null = null;
 
-async function inPlace(question: Question): Promise<Answer['surveys']> {
-  here ??= surveyor();
-  return (await here).survey(question);
+async function inPlace(question: Question): Promise<Answer['paneStats']> {
+  here ??= placementWorker();
+  return (await here).computeStats(question);
 }

@@ -1,7 +1,7 @@
 /** A worker that answers the questions of the placement lab. */
-import { Surveyor, type Question } from '#placement/lab/stats.ts';
-import type { FromSurveyor } from './placement-worker.ts';
+import { PlacementWorker, type Question } from '#placement/lab/stats.ts';
+import type { FromPlacementWorker } from './placement-worker.ts';
 
-const surveyor = new Surveyor(() => performance.now());
-const say = (message: FromSurveyor): void => self.postMessage(message);
-self.onmessage = ({ data }: MessageEvent<Question>) => say({ surveys: surveyor.survey(data) });
+const placementWorker = new PlacementWorker(() => performance.now());
+const say = (message: FromPlacementWorker): void => self.postMessage(message);
+self.onmessage = ({ data }: MessageEvent<Question>) => say({ paneStats: placementWorker.computeStats(data) });

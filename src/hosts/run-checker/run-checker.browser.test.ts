@@ -1,7 +1,7 @@
 /** The judge of whole runs in a real worker: it knows the specification by the protocol's name. */
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '#checks/histories/event.ts';
-import { judgeInWorker } from './run-checker.ts';
+import { checkInWorker } from './run-checker.ts';
 
 const never = () => {
   throw new Error('the page was to do it');
@@ -17,7 +17,7 @@ const seen = (read: string): readonly HistoryEvent[] => [
 
 test('a worker finds an order, or the first operation that none explains', async () => {
   const ask = (read: string) =>
-    judgeInWorker(
+    checkInWorker(
       { protocol: 'raft', disks: {}, events: seen(read), configurations: 1_000 },
       never,
       new AbortController().signal,

@@ -1,6 +1,6 @@
 /** Judges what clients saw of a run beside the page. Where no worker can be had, the page does it in turns. */
 import type { HistoryEvent } from '#checks/histories/event.ts';
-import type { RunJudgement } from '#checks/whole-run.ts';
+import type { RunCheckResult } from '#checks/whole-run.ts';
 import type { Scenario } from '#model/trace.ts';
 import { yieldToEventLoop } from '#hosts/event-loop.ts';
 import { startWorker } from '#hosts/pool.ts';
@@ -15,7 +15,7 @@ export interface RunQuestion {
 }
 
 /** A worker that runs `run-checker.worker.ts`. Throws a SecurityError in frames that forbid it. */
-function spawnJudge(): Worker {
+function spawnChecker(): Worker {
   return new Worker(new URL('./run-checker.worker.ts', import.meta.url), { type: 'module' });
 }
 
@@ -23,17 +23,17 @@ function spawnJudge(): Worker {
 const SLICE = 12;
 
 /** `here`: the same work, for a page without workers. null: the signal said that nobody waits any more. */
-export function judgeInWorker(
+export function checkInWorker(
   question: RunQuestion,
-  here: () => Generator<unknown, RunJudgement>,
+  here: () => Generator<unknown, RunCheckResult>,
   signal: AbortSignal,
-  spawn: () => WorkerLike = spawnJudge,
-): Promise<RunJudgement | null> {
+  spawn: () => WorkerLike = spawnChecker,
+): Promise<RunCheckResult | null> {
   return new Promise((resolve, reject) => {
-    const worker = startWorker<RunQuestion, RunJudgement>(spawn, {
-      receive: (judgement) => {
+    const worker = startWorker<RunQuestion, RunCheckResult>(spawn, {
+      receive: (checkResult) => {
         worker.stop();
-        resolve(judgement);
+        resolve(checkResult);
       },
       failed: () => inTurns(here(), signal).then(resolve, reject),
     });

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { LibraryWords } from './types.ts';
+import type { LibraryStrings } from './types.ts';
 
-export const libraryWords: { readonly [language in Language]: LibraryWords } = { en };
+export const libraryStrings: { readonly [language in Language]: LibraryStrings } = { en };

@@ -1,9 +1,9 @@
 /** What the library says of bad input. */
-export interface LibraryWords {
+export interface LibraryStrings {
   readonly didYouMean: (name: string) => string;
-  readonly nothingBroken: string;
+  readonly nothingViolated: string;
   readonly attachedShrink: string;
-  readonly otherLaw: (law: string, broken: string) => string;
+  readonly otherProperty: (property: string, broken: string) => string;
   readonly noTrace: string;
   readonly unknownScenario: (name: string, known: readonly string[]) => string;
   readonly unknownTimer: (name: string, known: readonly string[]) => string;

@@ -1,8 +1,8 @@
-import type { ModelWords } from './types.ts';
+import type { ModelStrings } from './types.ts';
 
 const STATUSES = { up: 'up', down: 'down', paused: 'paused' } as const;
 
-export const en: ModelWords = {
+export const en: ModelStrings = {
   refusals: {
     'no-packet': ({ packet }) => `no packet ${packet} is in flight`,
     'no-node': ({ node }) => `there is no node ${node}`,

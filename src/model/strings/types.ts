@@ -2,15 +2,15 @@
 import type { Refusal } from '#model/refusal.ts';
 import type { NodeRecord } from '#model/world.ts';
 
-export interface ModelWords {
+export interface ModelStrings {
   /** In one line and without a full stop. */
   readonly refusals: { readonly [K in Refusal['kind']]: (refusal: Extract<Refusal, { readonly kind: K }>) => string };
   readonly statuses: { readonly [S in NodeRecord['status']]: string };
-  readonly text: TextWords;
+  readonly text: TextStrings;
 }
 
 /** What was wrong, and what would be right. `word` is what was read. */
-export interface TextWords {
+export interface TextStrings {
   readonly line: (number: number, why: string) => string;
   readonly notAChoice: (word: string, known: readonly string[]) => string;
   readonly lonelyTime: string;

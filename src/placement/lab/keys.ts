@@ -1,5 +1,5 @@
 /** The keys that are placed: made by a seed, or brought by somebody. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 
 export type KeyPlan =
   /** uniform: names without order; sequential: `key-0`, `key-1`, …; zipf: requests, of which a few keys get most. */
@@ -43,15 +43,15 @@ function once(names: readonly string[]): Keys {
 
 /** Eight hexadecimal digits, and a number where that draw was made before. */
 function uniform(count: number, seed: number): readonly string[] {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const names = new Set<string>();
-  while (names.size < count) names.add(`k${(dice.below(0x1_0000_0000) >>> 0).toString(16).padStart(8, '0')}`);
+  while (names.size < count) names.add(`k${(rng.below(0x1_0000_0000) >>> 0).toString(16).padStart(8, '0')}`);
   return [...names];
 }
 
 /** By inversion in the table of cumulative shares. Ranks that nobody asked for are left out. */
 function zipf({ count, seed, distinct, exponent }: Extract<KeyPlan, { readonly kind: 'zipf' }>): Keys {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const cumulated = new Float64Array(distinct);
   let sum = 0;
   for (let rank = 0; rank < distinct; rank += 1) cumulated[rank] = sum += 1 / (rank + 1) ** exponent;
@@ -60,7 +60,7 @@ function zipf({ count, seed, distinct, exponent }: Extract<KeyPlan, { readonly k
   const asked: number[] = [];
   const order = new Int32Array(count);
   for (let i = 0; i < count; i += 1) {
-    const rank = firstAbove(cumulated, (dice.below(0x1_0000_0000) / 0x1_0000_0000) * sum);
+    const rank = firstAbove(cumulated, (rng.below(0x1_0000_0000) / 0x1_0000_0000) * sum);
     if (index[rank] === -1) {
       index[rank] = names.length;
       names.push(`key-${rank + 1}`);

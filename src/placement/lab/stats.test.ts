@@ -6,7 +6,7 @@ import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { sweep } from '#testing/sweep.ts';
 import { keysOf, type KeyPlan } from './keys.ts';
 import { changed, newMembers, membersAfter, rosterOf, type Change, type Plan } from './plan.ts';
-import { Surveyor, type Survey } from './stats.ts';
+import { PlacementWorker, type PlacementStats } from './stats.ts';
 
 const plan = (parts: Partial<Plan> = {}): Plan => ({
   members: newMembers([], 4),
@@ -17,10 +17,10 @@ const plan = (parts: Partial<Plan> = {}): Plan => ({
   panes: [{ scheme: 'ring', settings: {} }],
   ...parts,
 });
-const surveyed = (given: Plan, at = given.changes.length, follow: string | null = null): Survey => {
-  const [survey] = new Surveyor(() => 0).survey({ plan: given, at, follow });
-  if (survey === undefined || 'id' in survey) throw new Error(`no survey: ${JSON.stringify(survey)}`);
-  return survey;
+const statsFor = (given: Plan, at = given.changes.length, follow: string | null = null): PlacementStats => {
+  const [stats] = new PlacementWorker(() => 0).computeStats({ plan: given, at, follow });
+  if (stats === undefined || 'id' in stats) throw new Error(`no survey: ${JSON.stringify(stats)}`);
+  return stats;
 };
 
 describe('keys', () => {
@@ -114,21 +114,19 @@ sweep(working)(
             type === 'add' ? { type, member: member(`m${i}`) } : { type: type as 'fail' | 'remove', id: `n${i + 2}` },
           );
           const given = plan({ members: newMembers([], count), keys, changes, panes: [{ scheme, settings: {} }] });
-          const survey = surveyed(given, undefined, 'some key');
+          const stats = statsFor(given, undefined, 'some key');
           const { names, asked } = keysOf(keys);
-          expect(survey.balance.loads.reduce((sum, one) => sum + one, 0)).toBe(
-            survey.members.some(({ up }) => up) ? asked.reduce((sum, one) => sum + one, 0) : 0,
+          expect(stats.balance.loads.reduce((sum, one) => sum + one, 0)).toBe(
+            stats.members.some(({ up }) => up) ? asked.reduce((sum, one) => sum + one, 0) : 0,
           );
-          expect(survey.owners).toHaveLength(names.length);
-          expect(survey.members).toEqual(membersAfter(given, changes.length));
-          for (const owner of survey.owners) if (owner >= 0) expect(survey.places).toContain(owner);
+          expect(stats.owners).toHaveLength(names.length);
+          expect(stats.members).toEqual(membersAfter(given, changes.length));
+          for (const owner of stats.owners) if (owner >= 0) expect(stats.places).toContain(owner);
           if (changes.length > 0) {
-            expect(survey.moves!.moved).toBe(
-              [...survey.owners].filter((owner, i) => owner !== survey.before![i]).length,
-            );
-            expect(survey.moves!.keys).toBe(names.length);
-          } else expect(survey.moves).toBeNull();
-          const { owner, replicas } = survey.followed!;
+            expect(stats.moves!.moved).toBe([...stats.owners].filter((owner, i) => owner !== stats.before![i]).length);
+            expect(stats.moves!.keys).toBe(names.length);
+          } else expect(stats.moves).toBeNull();
+          const { owner, replicas } = stats.followed!;
           expect(replicas[0] ?? -1).toBe(owner);
           expect(new Set(replicas).size).toBe(replicas.length);
         },
@@ -139,7 +137,7 @@ sweep(working)(
 );
 
 test('what is answered after other questions is what a fresh surveyor answers', () => {
-  const old = new Surveyor(() => 0);
+  const old = new PlacementWorker(() => 0);
   const change = (i: number): Change => ({ type: 'add', member: member(`m${i}`) });
   const panes = [
     { scheme: 'directory', settings: {} },
@@ -154,18 +152,18 @@ test('what is answered after other questions is what a fresh surveyor answers', 
     { plan: plan({ panes: [panes[0]], members: newMembers([], 2), changes: [change(3)] }), at: 1 },
   ];
   for (const question of questions)
-    expect(old.survey({ ...question, follow: 'k' })).toEqual(
-      new Surveyor(() => 0).survey({ ...question, follow: 'k' }),
+    expect(old.computeStats({ ...question, follow: 'k' })).toEqual(
+      new PlacementWorker(() => 0).computeStats({ ...question, follow: 'k' }),
     );
 });
 
 test('hash mod N stands beside every change: 4 to 5 nodes moves four fifths of all keys', () => {
-  const survey = surveyed(
+  const stats = statsFor(
     plan({ keys: { kind: 'uniform', count: 20_000, seed: 1 }, changes: [{ type: 'add', member: member('n5') }] }),
   );
-  expect(survey.moves!.modulo).toBeCloseTo(0.8, 1);
-  expect(survey.moves!.even).toBeCloseTo(0.2, 12);
-  expect(survey.moves!.needless).toBe(0);
+  expect(stats.moves!.modulo).toBeCloseTo(0.8, 1);
+  expect(stats.moves!.even).toBeCloseTo(0.2, 12);
+  expect(stats.moves!.needless).toBe(0);
 });
 
 test(
@@ -175,18 +173,18 @@ test(
     const keys: KeyPlan = { kind: 'uniform', count: 5_000, seed: 1 };
     const joins = plan({ keys, changes: [{ type: 'add', member: member('n5') }] });
     for (const { id: scheme } of working) {
-      const { moves } = surveyed({ ...joins, panes: [{ scheme, settings: {} }] });
+      const { moves } = statsFor({ ...joins, panes: [{ scheme, settings: {} }] });
       expect(moves!.least, scheme).toBeLessThanOrEqual(moves!.share);
     }
     for (let points = 1; points <= 10; points += 1) {
-      const { moves } = surveyed({ ...joins, panes: [{ scheme: 'ring', settings: { points } }] });
+      const { moves } = statsFor({ ...joins, panes: [{ scheme: 'ring', settings: { points } }] });
       expect(moves!.least).toBe(moves!.share);
     }
   },
 );
 
 test('the histogram counts every node that is up, and theory as many', () => {
-  const { histogram, members } = surveyed(
+  const { histogram, members } = statsFor(
     plan({
       members: newMembers([], 50),
       keys: { kind: 'uniform', count: 5_000, seed: 2 },
@@ -195,14 +193,14 @@ test('the histogram counts every node that is up, and theory as many', () => {
   );
   expect(histogram.members.reduce((sum, one) => sum + one, 0)).toBe(members.length);
   expect(histogram.expected!.members.reduce((sum, one) => sum + one, 0)).toBeCloseTo(50, 0);
-  expect(surveyed(plan({ members: newMembers([], 9), keys: keyPlans[2]! })).histogram.expected).toBeNull();
+  expect(statsFor(plan({ members: newMembers([], 9), keys: keyPlans[2]! })).histogram.expected).toBeNull();
   expect(
-    surveyed(plan({ changes: [{ type: 'fail', id: 'n1' }] })).histogram.members.reduce((sum, one) => sum + one, 0),
+    statsFor(plan({ changes: [{ type: 'fail', id: 'n1' }] })).histogram.members.reduce((sum, one) => sum + one, 0),
   ).toBe(3);
 });
 
 test('what cannot be placed is said, and the other pane is there all the same', () => {
-  const [wrong, right] = new Surveyor(() => 0).survey({
+  const [wrong, right] = new PlacementWorker(() => 0).computeStats({
     plan: plan({
       members: newMembers([], 2),
       panes: [
@@ -225,7 +223,7 @@ test('copies keep apart: of three racks no two share one, and who is down has no
     changes: [{ type: 'fail', id: 'n4' }],
   });
   for (let i = 0; i < 30; i += 1) {
-    const { followed, members } = surveyed(given, 1, `key-${i}`);
+    const { followed, members } = statsFor(given, 1, `key-${i}`);
     const chosen = followed!.replicas.map((place) => members[place]!);
     expect(new Set(chosen.map(({ rack }) => rack)).size).toBe(3);
     expect(chosen.every(({ up }) => up)).toBe(true);
@@ -234,12 +232,12 @@ test('copies keep apart: of three racks no two share one, and who is down has no
 
 test('building is asked of the scheme once for each point of the story', () => {
   let times = 0;
-  const surveyor = new Surveyor(() => (times += 1));
+  const placementWorker = new PlacementWorker(() => (times += 1));
   const given = plan({ changes: [{ type: 'add', member: member('x') }] });
-  surveyor.survey({ plan: given, at: 1, follow: null });
+  placementWorker.computeStats({ plan: given, at: 1, follow: null });
   const before = times;
-  surveyor.survey({ plan: given, at: 0, follow: 'a' });
-  surveyor.survey({ plan: { ...given, replicas: 4 }, at: 1, follow: null });
+  placementWorker.computeStats({ plan: given, at: 0, follow: 'a' });
+  placementWorker.computeStats({ plan: { ...given, replicas: 4 }, at: 1, follow: null });
   expect(times).toBe(before);
   expect(before).toBeGreaterThan(0);
 });

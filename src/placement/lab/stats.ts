@@ -19,7 +19,7 @@ import {
 } from '#placement/placement.ts';
 import { replicasOf } from '#placement/replicas.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
-import type { Terms } from '#model/protocol.ts';
+import type { Params } from '#model/protocol.ts';
 import { keysOf, type Keys } from './keys.ts';
 import { membersAfter, rosterOf, type Pane, type Plan } from './plan.ts';
 
@@ -35,11 +35,11 @@ export interface Question {
 export interface Answer {
   readonly question: Question;
   /** One for each pane. */
-  readonly surveys: readonly (Survey | SurveyError)[];
+  readonly paneStats: readonly (PlacementStats | StatsError)[];
 }
 
 /** Owners are places in the roster of the plan (`rosterOf`); -1: nobody. */
-export interface Survey {
+export interface PlacementStats {
   readonly members: readonly Member[];
   /** By member: its place in the roster. */
   readonly places: readonly number[];
@@ -90,9 +90,9 @@ export interface Followed {
 }
 
 /** Why there is no survey. */
-export interface SurveyError {
+export interface StatsError {
   readonly id: string;
-  readonly terms: Terms;
+  readonly params: Params;
 }
 
 /** Real time, ms; only differences are used. */
@@ -106,7 +106,7 @@ interface Built {
   /** By request and by key, as places in the placement's own members. */
   readonly served: Int32Array;
   readonly owners: Int32Array;
-  readonly times: Survey['times'];
+  readonly times: PlacementStats['times'];
 }
 
 /** What everything is measured against. */
@@ -117,7 +117,7 @@ const BINS = 40;
 const SAMPLE = 1_000;
 
 /** Answers one question after another; what a question shares with the one before is not computed anew. */
-export class Surveyor {
+export class PlacementWorker {
   private readonly watch: ReadClock;
   private beginning = '';
   private keys: Keys = { names: [], asked: new Float64Array(), order: null };
@@ -130,13 +130,13 @@ export class Surveyor {
   }
 
   /** A survey for each pane, in their order. */
-  survey(question: Question): readonly (Survey | SurveyError)[] {
+  computeStats(question: Question): readonly (PlacementStats | StatsError)[] {
     this.take(question.plan);
     return question.plan.panes.map((pane) => {
       try {
-        return this.surveyed(question, pane!);
+        return this.statsFor(question, pane!);
       } catch (error) {
-        if (error instanceof PlacementError) return { id: error.id, terms: error.terms };
+        if (error instanceof PlacementError) return { id: error.id, params: error.params };
         throw error;
       }
     });
@@ -191,7 +191,7 @@ export class Surveyor {
     return owners;
   }
 
-  private surveyed({ plan, at, follow }: Question, pane: Pane): Survey {
+  private statsFor({ plan, at, follow }: Question, pane: Pane): PlacementStats {
     const { placement, owners, served, times } = this.built(plan, pane, at);
     const { members } = placement;
     const { names, order } = this.keys;

@@ -1,5 +1,5 @@
 /** Cassandra's Murmur3Partitioner: tokens of 64 bits with a sign; a node owns (the token before, its own]. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { drawnTokens, Points } from './circle.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';
@@ -7,7 +7,7 @@ import { PlacementError, type Member, type Scheme, type Settings } from '#placem
 import { asSigned, RingPlacement } from './ring-placement.ts';
 
 /** A member's own dice: who else is there does not change what it draws. */
-export const ownDice = (seed: number) => (member: Member) => new Dice(murmur3x32(member.id, seed));
+export const ownRng = (seed: number) => (member: Member) => new Rng(murmur3x32(member.id, seed));
 
 /** The tokens of `n` nodes with one each, evenly spaced: 2^64 / n * i - 2^63, in whole numbers (DataStax, "Generating tokens"). */
 export function evenTokens(n: number): bigint[] {
@@ -29,7 +29,7 @@ function givenTokens(text: string, members: readonly Member[]): bigint[][] {
 function tokensOf(members: readonly Member[], settings: Settings): Points {
   const initial = String(settings['initial']).trim();
   if (initial === '' && settings['allocation'] === 'random')
-    return drawnTokens(members, Number(settings['tokens']), ownDice(Number(settings['seed'])));
+    return drawnTokens(members, Number(settings['tokens']), ownRng(Number(settings['seed'])));
   const tokens = initial === '' ? evenTokens(members.length).map((token) => [token]) : givenTokens(initial, members);
   const points = new Points(tokens.flat().length);
   for (const [owner, own] of tokens.entries())

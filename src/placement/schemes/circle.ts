@@ -3,7 +3,7 @@
  * upper ones, so that one search serves all of them. (`ring.ts` is for the few points of a running cluster, of whatever kind.)
  */
 import { assert } from '#base/assert.ts';
-import type { Dice } from '#base/rng.ts';
+import type { Rng } from '#base/rng.ts';
 import { PlacementError, type Member } from '#placement/placement.ts';
 
 /** Ascending; of points at one place the first given comes first. Owners are indices into the members. */
@@ -121,11 +121,11 @@ export function shares(
 }
 
 /** Points at random: a member's own dice draw its tokens. */
-export function drawnTokens(members: readonly Member[], tokens: number, diceOf: (member: Member) => Dice): Points {
+export function drawnTokens(members: readonly Member[], tokens: number, rngOf: (member: Member) => Rng): Points {
   const { counts, points } = shares(members, tokens);
   for (const [owner, member] of members.entries()) {
-    const dice = diceOf(member);
-    for (let i = 0; i < counts[owner]!; i += 1) points.put(dice.below(2 ** 32), dice.below(2 ** 32), owner);
+    const rng = rngOf(member);
+    for (let i = 0; i < counts[owner]!; i += 1) points.put(rng.below(2 ** 32), rng.below(2 ** 32), owner);
   }
   return points;
 }

@@ -1,5 +1,5 @@
 /** How Dynamo's third strategy deals out partitions (§6.2): everybody has Q/S; who leaves gives back, who joins steals, and nothing else moves. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 
 /**
  * How many of `count` partitions each should hold: its share by weight, whole. What is left over goes to the largest
@@ -30,13 +30,13 @@ export function dealPartitions(count: number, weights: readonly number[], seed: 
     owners[q] = owner;
     left[owner] = left[owner]! - 1;
   }
-  return seed === null ? owners : shuffled(owners, new Dice(seed));
+  return seed === null ? owners : shuffled(owners, new Rng(seed));
 }
 
 /** Fisher and Yates. */
-function shuffled(list: Int32Array, dice: Dice): Int32Array {
+function shuffled(list: Int32Array, rng: Rng): Int32Array {
   for (let i = list.length - 1; i > 0; i -= 1) {
-    const j = dice.below(i + 1);
+    const j = rng.below(i + 1);
     [list[i], list[j]] = [list[j]!, list[i]!];
   }
   return list;
@@ -44,13 +44,13 @@ function shuffled(list: Int32Array, dice: Dice): Int32Array {
 
 /** The same partitions for other members: those of nobody (-1) and what somebody has too many of go to who has too few. */
 export function redealPartitions(before: Int32Array, weights: readonly number[], seed: number): Int32Array {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const held = weights.map(() => 0);
   for (const owner of before) if (owner >= 0) held[owner] = held[owner]! + 1;
   const want = quotas(before.length, weights, held);
   const owners = before.slice();
   const free: number[] = [];
-  for (const q of shuffled(Int32Array.from(before.keys()), dice)) {
+  for (const q of shuffled(Int32Array.from(before.keys()), rng)) {
     const owner = owners[q]!;
     if (owner >= 0 && held[owner]! <= want[owner]!) continue;
     if (owner >= 0) held[owner] = held[owner]! - 1;
@@ -58,7 +58,7 @@ export function redealPartitions(before: Int32Array, weights: readonly number[],
   }
   const poor = [...weights.keys()].filter((i) => held[i]! < want[i]!);
   for (const q of free) {
-    const at = dice.below(poor.length);
+    const at = rng.below(poor.length);
     const owner = poor[at]!;
     owners[q] = owner;
     held[owner] = held[owner]! + 1;

@@ -3,7 +3,7 @@
  * random and equal partitions; 3, equal partitions, dealt out so that everybody has Q/S of them.
  */
 import { around, drawnTokens, pointAt, type Circle } from './circle.ts';
-import { ownDice } from './cassandra.ts';
+import { ownRng } from './cassandra.ts';
 import { dealPartitions, redealPartitions } from './dynamo-deal.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import type { Setting } from '#model/protocol.ts';
@@ -18,7 +18,7 @@ const seed: Setting = { key: 'seed', kind: 'number', value: 1, min: 0, max: 0x7f
 const hash = HASHES.get('md5')!;
 
 function tokenCircle(members: readonly Member[], settings: Settings): Circle {
-  return drawnTokens(members, Number(settings['tokens']), ownDice(Number(settings['seed']))).circle();
+  return drawnTokens(members, Number(settings['tokens']), ownRng(Number(settings['seed']))).circle();
 }
 
 export const dynamo1: Scheme = {
@@ -117,11 +117,11 @@ export const dynamo3: Scheme = {
     const count = members.length === 0 ? 0 : Number(settings['partitions']);
     const before = ownersBefore(given?.before, members, count);
     const weights = members.map(({ weight }) => weight);
-    const dice = Number(settings['seed']);
+    const rng = Number(settings['seed']);
     const owners =
       before === null
-        ? dealPartitions(count, weights, settings['deal'] === 'random' ? dice : null)
-        : redealPartitions(before, weights, dice);
+        ? dealPartitions(count, weights, settings['deal'] === 'random' ? rng : null)
+        : redealPartitions(before, weights, rng);
     return new PartitionPlacement({ scheme: dynamo3, members, settings, hash, circle: partitionCircle(owners) });
   },
 };

@@ -103,7 +103,7 @@ describe('ranges', () => {
 
   test('the lookup compares bounds as a binary search does', () => {
     const placement = built(range, nodes, { most: 1, least: 0 }, { keys: ['a', 'b', 'c', 'd'], before: null });
-    expect(placement.lookup('c').map(({ step, with: terms }) => [step, ...Object.values(terms)].join(' '))).toEqual([
+    expect(placement.lookup('c').map(({ step, with: params }) => [step, ...Object.values(params)].join(' '))).toEqual([
       'compare c c false',
       'compare c d true',
       'range 2 c d',

@@ -40,7 +40,7 @@ describe('ketama', () => {
   test('beyond the last point a key goes around to the first (ketama.hpp, key VDEAAAAA)', () => {
     const placement = built(ketama, servers);
     expect(placement.points()!.at(-1)![0]).toBe(String(0xfffbdf7f));
-    expect(placement.lookup('VDEAAAAA').map(({ step, with: terms }) => [step, terms])).toMatchObject([
+    expect(placement.lookup('VDEAAAAA').map(({ step, with: params }) => [step, params])).toMatchObject([
       ['hash', { value: String(0xfffcd1b5) }],
       ['wrap', {}],
       ['point', { point: '2148620', member: '10.0.1.3:11211' }],

@@ -1,6 +1,6 @@
-import type { PlacementWords } from './types.ts';
+import type { PlacementStrings } from './types.ts';
 
-export const schemesEnglish: PlacementWords['schemes'] = {
+export const schemesEnglish: PlacementStrings['schemes'] = {
   mod: {
     name: 'Hash modulo n',
     text: 'The hash of a key, modulo the number of members, is the member.',

@@ -1,10 +1,10 @@
-import type { Terms } from '#model/protocol.ts';
+import type { Params } from '#model/protocol.ts';
 import { schemesEnglish } from './en-schemes.ts';
-import type { PlacementWords } from './types.ts';
+import type { PlacementStrings } from './types.ts';
 
-const quoted = (value: Terms[string] | undefined): string => `“${String(value)}”`;
+const quoted = (value: Params[string] | undefined): string => `“${String(value)}”`;
 
-export const en: PlacementWords = {
+export const en: PlacementStrings = {
   schemes: schemesEnglish,
   settings: {
     hash: { title: 'Hash function', text: 'What makes numbers of names and keys.' },

@@ -5,7 +5,7 @@ import { built } from '#placement/build.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { member, PlacementError, type Scheme } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
-import { errorText, placementWords, stepText } from './strings.ts';
+import { errorText, placementStrings, stepText } from './strings.ts';
 
 const KEYS = ['{user}.name', ...Array.from({ length: 24 }, (_, i) => `key-${i}`)];
 
@@ -20,11 +20,11 @@ const code = Object.entries(sources)
   .join('\n');
 
 describe.each(LANGUAGES)('in %s', (language) => {
-  const words = placementWords[language];
+  const strings = placementStrings[language];
 
   test('every scheme has a name, a sentence, what it promises and what it lacks; and no other has', () => {
-    expect(Object.keys(words.schemes).toSorted()).toEqual(SCHEMES.map(({ id }) => id).toSorted());
-    for (const { name, text, promises, lacks } of Object.values(words.schemes)) {
+    expect(Object.keys(strings.schemes).toSorted()).toEqual(SCHEMES.map(({ id }) => id).toSorted());
+    for (const { name, text, promises, lacks } of Object.values(strings.schemes)) {
       expect(name).not.toMatch(/\.$/);
       for (const sentence of [text, promises, lacks]) expect(sentence).toMatch(/^[^\n]{5,150}\.$/);
     }
@@ -32,13 +32,13 @@ describe.each(LANGUAGES)('in %s', (language) => {
 
   test('every setting has a title and a text; and no other has', () => {
     const keys = new Set(SCHEMES.flatMap(({ settings }) => settings.map(({ key }) => key)));
-    expect(Object.keys(words.settings).toSorted()).toEqual([...keys].toSorted());
+    expect(Object.keys(strings.settings).toSorted()).toEqual([...keys].toSorted());
   });
 
   test('every option that is neither a hash function nor a number has words; and no other has', () => {
     const settings = SCHEMES.flatMap((scheme) => scheme.settings);
     const options = new Set(settings.flatMap((setting) => (setting.kind === 'choice' ? setting.options : [])));
-    expect(Object.keys(words.values).toSorted()).toEqual(
+    expect(Object.keys(strings.values).toSorted()).toEqual(
       [...options].filter((option) => !HASHES.has(option) && !/^\d+$/.test(option)).toSorted(),
     );
   });
@@ -46,8 +46,8 @@ describe.each(LANGUAGES)('in %s', (language) => {
   test('every error that is thrown has a line; and no other has', () => {
     const thrown = [...code.matchAll(/new PlacementError\('([a-z-]+)'/g)].map(([, id]) => id!);
     expect(thrown.length).toBeGreaterThan(6);
-    expect(Object.keys(words.errors).toSorted()).toEqual([...new Set(thrown)].toSorted());
-    for (const id of Object.keys(words.errors))
+    expect(Object.keys(strings.errors).toSorted()).toEqual([...new Set(thrown)].toSorted());
+    for (const id of Object.keys(strings.errors))
       expect(errorText(new PlacementError(id, { member: 'a\nb' }), language)).toMatch(/^[^\n]+[^.\n]$/);
   });
 
@@ -71,7 +71,9 @@ describe.each(LANGUAGES)('in %s', (language) => {
       ]) {
         for (const key of keys)
           for (const step of placement.lookup(key)) {
-            seen.add(words.steps[`${scheme.id} ${step.step}`] === undefined ? step.step : `${scheme.id} ${step.step}`);
+            seen.add(
+              strings.steps[`${scheme.id} ${step.step}`] === undefined ? step.step : `${scheme.id} ${step.step}`,
+            );
             expect(stepText(scheme, step, language)).toMatch(/^[^\n]+[.:]$|^\w+: [\d.e+-]+$/);
             expect(stepText(scheme, step, language)).not.toMatch(/undefined|NaN|\[object/);
           }
@@ -88,6 +90,6 @@ describe.each(LANGUAGES)('in %s', (language) => {
       SCHEMES.find(({ id }) => id === 'seed-ring')!,
       { reading: 'written' },
     );
-    expect([...seen].toSorted()).toEqual(Object.keys(words.steps).toSorted());
+    expect([...seen].toSorted()).toEqual(Object.keys(strings.steps).toSorted());
   });
 });

@@ -1,17 +1,17 @@
 import type { Language } from '#model/language.ts';
 import type { LookupStep, PlacementError, Scheme } from '#placement/placement.ts';
 import { en } from './en.ts';
-import type { PlacementWords } from './types.ts';
+import type { PlacementStrings } from './types.ts';
 
-export const placementWords: { readonly [language in Language]: PlacementWords } = { en };
+export const placementStrings: { readonly [language in Language]: PlacementStrings } = { en };
 
 /** A step of a lookup as a sentence. */
-export function stepText({ id }: Scheme, { step, with: terms }: LookupStep, language: Language): string {
-  const { steps } = placementWords[language];
-  return (steps[`${id} ${step}`] ?? steps[step])!(terms);
+export function stepText({ id }: Scheme, { step, with: params }: LookupStep, language: Language): string {
+  const { steps } = placementStrings[language];
+  return (steps[`${id} ${step}`] ?? steps[step])!(params);
 }
 
 /** What is wrong, in one line. */
-export function errorText({ id, terms }: PlacementError, language: Language): string {
-  return placementWords[language].errors[id]!(terms).replace(/\s+/g, ' ');
+export function errorText({ id, params }: PlacementError, language: Language): string {
+  return placementStrings[language].errors[id]!(params).replace(/\s+/g, ' ');
 }

@@ -1,7 +1,7 @@
 /** The words of placements: schemes, their settings, the steps of a lookup, and what is wrong with members, settings or keys. */
-import type { Terms } from '#model/protocol.ts';
+import type { Params } from '#model/protocol.ts';
 
-export interface SchemeWords {
+export interface SchemeStrings {
   /** 'Jump hash'. */
   readonly name: string;
   /** How it works, one sentence. */
@@ -11,15 +11,15 @@ export interface SchemeWords {
   readonly lacks: string;
 }
 
-export interface PlacementWords {
+export interface PlacementStrings {
   /** By a scheme's id. */
-  readonly schemes: { readonly [scheme: string]: SchemeWords };
+  readonly schemes: { readonly [scheme: string]: SchemeStrings };
   /** By a setting's key: of the same name it means the same in all schemes. */
   readonly settings: { readonly [key: string]: { readonly title: string; readonly text: string } };
   /** What settings may be; hash functions are called the same in every language. */
   readonly values: { readonly [value: string]: string };
   /** By a step's name, or 'SCHEME STEP' where one scheme means something else by it. */
-  readonly steps: { readonly [step: string]: (terms: Terms) => string };
+  readonly steps: { readonly [step: string]: (params: Params) => string };
   /** By a PlacementError's id: one line, without a full stop. */
-  readonly errors: { readonly [id: string]: (terms: Terms) => string };
+  readonly errors: { readonly [id: string]: (params: Params) => string };
 }

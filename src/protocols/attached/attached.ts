@@ -11,7 +11,7 @@ import { stepService } from './node/service.ts';
 import { NO_DATA } from './node/services.ts';
 import { SETTINGS, workloadOf, type AttachedTurn, type Durable, type Message, type State } from './node/state.ts';
 import { parseRequest } from './text/commands.ts';
-import { attachedComplaint } from './strings/strings.ts';
+import { attachedError } from './strings/strings.ts';
 
 export const attached: Protocol<State, Message, Durable> = {
   name: 'attached',
@@ -32,7 +32,7 @@ export const attached: Protocol<State, Message, Durable> = {
   },
   leads: () => null,
   format() {
-    throw attachedComplaint(({ noDisks }) => noDisks);
+    throw attachedError(({ noDisks }) => noDisks);
   },
 };
 

@@ -1,10 +1,10 @@
 /** Attached programs as an exhibit. It has no rules, scenarios, search or random tests: `lab attach` makes its runs. */
-import { exhibit, type Exhibit } from '#model/plugin.ts';
+import { definePlugin, type ProtocolPlugin } from '#model/plugin.ts';
 import { inEachLanguage } from '#model/language.ts';
 import type { Scenario } from '#model/trace.ts';
 import { setupOf } from '#protocols/kit/verify/search.ts';
 import { attached } from './attached.ts';
-import { lawsOf } from './verify/properties.ts';
+import { propertiesOf } from './verify/properties.ts';
 import { attachedObserver, type Observed } from './verify/observer.ts';
 import { exportedOperation, registers } from './verify/spec.ts';
 import type { Request } from './node/requests.ts';
@@ -13,32 +13,32 @@ import { anyCommands, commandsOf } from './text/commands.ts';
 import { stepOverLogs } from './view/events.ts';
 import { withProcesses, type Processes } from './view/processes.ts';
 import { attachedView } from './view/view.ts';
-import { attachedComplaint, attachedWords } from './strings/strings.ts';
+import { attachedError, attachedStrings } from './strings/strings.ts';
 
 const origin = { source: 'Maelstrom, protocol', rule: null };
 
 /** What does not depend on the workload. */
-const general: Exhibit = exhibit<State, Message, Durable, Observed & { readonly processes: Processes }>({
+const general: ProtocolPlugin = definePlugin<State, Message, Durable, Observed & { readonly processes: Processes }>({
   protocol: attached,
-  views: inEachLanguage((language) => attachedView(attachedWords[language])),
-  words: attachedWords,
+  views: inEachLanguage((language) => attachedView(attachedStrings[language])),
+  strings: attachedStrings,
   glossary: async () => (await import('./strings/glossary.ts')).attachedGlossary,
   notes: {
-    ...Object.fromEntries(Object.keys(attachedWords.en.notes).map((note) => [note, origin])),
+    ...Object.fromEntries(Object.keys(attachedStrings.en.notes).map((note) => [note, origin])),
     log: { ...origin, minor: true },
   },
   observer: withProcesses(attachedObserver),
-  laws: [],
+  properties: [],
   rules: [],
   spec: registers,
   commands: anyCommands,
   stepFrom: stepOverLogs,
-  lessons: [],
+  scenarios: [],
   timers: [],
   guarantee: ({ config }) => (workloadOf(config) === 'lin-kv' ? 'linearizable' : null),
   variant: variantFor,
   randomTests: async () => {
-    throw attachedComplaint(({ noRandomTests }) => noRandomTests);
+    throw attachedError(({ noRandomTests }) => noRandomTests);
   },
   search: {
     usual: () => ({ servers: 1, clients: 0 }),
@@ -54,10 +54,10 @@ const general: Exhibit = exhibit<State, Message, Durable, Observed & { readonly 
   },
 });
 
-const variants = new Map<string, Exhibit>();
+const variants = new Map<string, ProtocolPlugin>();
 
 /** With the laws and the commands of the run's workload. */
-function variantFor({ config }: Scenario): Exhibit {
+function variantFor({ config }: Scenario): ProtocolPlugin {
   const workload = workloadOf(config);
   const model = String(config['consistencyModel'] ?? 'strict-serializable');
   const mustBeAvailable = Number(config['availability']) > 0;
@@ -66,16 +66,16 @@ function variantFor({ config }: Scenario): Exhibit {
     variants.get(key) ??
     ({
       ...general,
-      words: inEachLanguage((language) => {
-        const { isolation } = attachedWords[language];
-        const { laws: all, ...words } = general.words[language];
-        return { ...words, laws: { ...all, Isolation: { ...all['Isolation']!, title: isolation(model) } } };
+      strings: inEachLanguage((language) => {
+        const { isolation } = attachedStrings[language];
+        const { properties: all, ...strings } = general.strings[language];
+        return { ...strings, properties: { ...all, Isolation: { ...all['Isolation']!, title: isolation(model) } } };
       }),
-      laws: lawsOf(workload, model, mustBeAvailable) as Exhibit['laws'],
+      properties: propertiesOf(workload, model, mustBeAvailable) as ProtocolPlugin['properties'],
       spec: workload === 'lin-kv' ? registers : null,
       commands: commandsOf(workload),
       exported: (command, outcome, result) => exportedOperation(workload, command as Request, outcome, result),
-    } satisfies Exhibit);
+    } satisfies ProtocolPlugin);
   variants.set(key, variant);
   return variant;
 }

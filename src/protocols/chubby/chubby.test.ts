@@ -4,30 +4,30 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { lockCommands } from '#protocols/locks/text/commands.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
 import type { CellObserved } from './verify/observer.ts';
 import { CHUBBY_RULES } from './verify/rules.ts';
-import type { NoteTerms } from './node/notes.ts';
+import type { NoteParams } from './node/notes.ts';
 
 testLockService(chubby);
 
 type Run = LockRun<CellObserved>;
 
-const run = (id: string, changes = {}): Run => replayLesson(chubby, id, changes);
+const run = (id: string, changes = {}): Run => replayScenario(chubby, id, changes);
 /** `id`: a scenario that lasts long enough. */
 const planned = (id: string, plan: string, changes = {}) => run(id, { plan: parsePlan(plan), off: [], ...changes });
 const answers = (played: Run, client: string) => answersTo(chubby, played, client);
-const notes = notesIn<NoteTerms>();
-const timeOf = (played: Run, note: keyof NoteTerms, node: string) =>
+const notes = notesIn<NoteParams>();
+const timeOf = (played: Run, note: keyof NoteParams, node: string) =>
   notes(played, note).find((one) => one.node === node)!.at;
 const lastRenewal = (played: Run, client: string, before: number) =>
   notes(played, 'lease-extended').findLast((one) => one.with.client === client && one.at < before)!.at;
 
 test('every rule has a scenario in which it alone is off', () => {
-  const shown = chubby.lessons.flatMap(({ scenario: { off }, breaks }) => (breaks === null ? [] : [off.join()]));
+  const shown = chubby.scenarios.flatMap(({ scenario: { off }, violates }) => (violates === null ? [] : [off.join()]));
   expect(shown).toEqual(expect.arrayContaining(CHUBBY_RULES.map(({ id }) => id)));
 });
 
@@ -80,9 +80,9 @@ test('a generation that is skipped is noticed', () => {
   const { observed, moments, world } = run('readers-together');
   const [first, second, third] = observed.ledger.grants;
   const before = { ...observed.ledger, grants: [first, second] };
-  const law = chubby.laws.find(({ name }) => name === 'GenerationRises')!;
+  const property = chubby.properties.find(({ name }) => name === 'GenerationRises')!;
   const check = (token: number) =>
-    law.check(moments.at(-1)!, world, {
+    property.check(moments.at(-1)!, world, {
       ...observed,
       before,
       ledger: { grants: [first, second, { ...third, token }] },
@@ -119,7 +119,7 @@ test('sessions outlive an outage after which the same replica is still the maste
 
 test('a delayed request is refused by its sequencer, and accepted without the check', () => {
   expect(run('delayed-request').observed.counts).toMatchObject({ staleRefused: 1, cycles: 1 });
-  expect(run('delayed-request', { off: ['fence-writes'] }).broken).toContain('NoLostUpdate');
+  expect(run('delayed-request', { off: ['fence-writes'] }).violated).toContain('NoLostUpdate');
 });
 
 test('a write waits for a sleeping cache for one lease, and no longer', () => {
@@ -156,12 +156,12 @@ test('where acceptors ignore the master lease, two masters answer reads, each wi
 
 test('a master that is only paused needs no promise: its lease is over before anybody starts an election', () => {
   const played = run('old-master', { off: ['lease-holds-promises'] });
-  expect(played.broken).toEqual([]);
+  expect(played.violated).toEqual([]);
   expect(notes(played, 'master-lease-over')).toMatchObject([{ node: 'n1' }]);
 });
 
 test('a hasty master also ends the session of a client that has done nothing wrong', () => {
-  expect(run('hasty-fail-over').broken).toContain('SessionOutlivesMaster');
+  expect(run('hasty-fail-over').violated).toContain('SessionOutlivesMaster');
 });
 
 test('with a lock-delay the late write comes before the next holder, without it afterwards', () => {

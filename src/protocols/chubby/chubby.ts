@@ -5,7 +5,7 @@ import { cell } from './node/database.ts';
 import { library } from './node/library.ts';
 import { master } from './node/master.ts';
 import { stepCheckingResource } from './node/resource.ts';
-import { CHUBBY_SETTINGS, PROTECTIONS, switchedOn } from './node/settings.ts';
+import { CHUBBY_SETTINGS, PROTECTIONS, booleanSetting } from './node/settings.ts';
 import type { ChubbyTypes } from './node/state.ts';
 import { chubbyCommands } from './text/commands.ts';
 
@@ -21,7 +21,7 @@ const service = lockProtocol<ChubbyTypes>({
 export const chubby: typeof service = {
   ...service,
   step: (state, input) =>
-    state.kind === 'resource' && switchedOn(state.env, 'checkSequencers')
+    state.kind === 'resource' && booleanSetting(state.env, 'checkSequencers')
       ? stepCheckingResource(state, input)
       : service.step(state, input),
 };

@@ -1,23 +1,23 @@
 /** Handles, events, ephemeral files, ACLs and sequencers do what their scenarios say, and their laws catch planted faults. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import type { LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
 import type { CellObserved } from './verify/observer.ts';
 import { RIGHTS, type Message } from './node/messages.ts';
-import type { NoteTerms } from './node/notes.ts';
+import type { NoteParams } from './node/notes.ts';
 
 type Run = LockRun<CellObserved>;
 
-const run = (id: string, changes = {}, exhibit: Exhibit = chubby): Run => replayLesson(exhibit, id, changes);
+const run = (id: string, changes = {}, plugin: ProtocolPlugin = chubby): Run => replayScenario(plugin, id, changes);
 /** `id`: a scenario that lasts long enough. */
-const planned = (id: string, lines: readonly string[], changes = {}, exhibit: Exhibit = chubby) =>
-  run(id, { plan: parsePlan(lines.join('\n')), ...changes }, exhibit);
+const planned = (id: string, lines: readonly string[], changes = {}, plugin: ProtocolPlugin = chubby) =>
+  run(id, { plan: parsePlan(lines.join('\n')), ...changes }, plugin);
 const answers = (played: Run, client: string) => answersTo(chubby, played, client);
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 const events = (played: Run, client: string) =>
   notes(played, 'event-received').flatMap((one) => (one.node === client ? [`${one.with.kind} ${one.with.file}`] : []));
 const refusals = (played: Run) => notes(played, 'call-refused').map((one) => one.with.why);
@@ -26,8 +26,8 @@ const refusals = (played: Run) => notes(played, 'call-refused').map((one) => one
 function faulty(
   misread: (message: Message) => Message,
   change = (effect: Effect<unknown, unknown>) => effect,
-): Exhibit {
-  const step: Exhibit['protocol']['step'] = (state, input) => {
+): ProtocolPlugin {
+  const step: ProtocolPlugin['protocol']['step'] = (state, input) => {
     const read = input.type === 'message' ? { ...input, message: misread(input.message as Message) } : input;
     const [next, effects] = chubby.protocol.step(state, read);
     return [next, effects.map(change)];
@@ -183,7 +183,7 @@ test('a resource that asks the cell refuses a late write that the highest genera
 
 test('asking the cell protects the resource without any check of its own', () => {
   const played = run('paused-holder', { config: { checkSequencers: true }, off: ['fence-writes', 'fence-reads'] });
-  expect([played.broken, played.observed.counts]).toMatchObject([[], { staleRefused: 1, cycles: 1 }]);
+  expect([played.violated, played.observed.counts]).toMatchObject([[], { staleRefused: 1, cycles: 1 }]);
 });
 
 test('a client chooses its lock-delay, up to the bound of the cell', () => {
@@ -198,22 +198,22 @@ const handle = { file: 'x', instance: 1, ephemeral: false, rights: RIGHTS, numbe
 test('a master that ignores an ACL is caught', () => {
   const { instance } = run('access-control').observed.own.database.metadata!['x']!;
   const allowsAll = faulty((one) => (one.type === 'SetContents' ? { ...one, handle: { ...handle, instance } } : one));
-  expect(run('access-control', {}, allowsAll).broken).toEqual(['AccessChecked']);
+  expect(run('access-control', {}, allowsAll).violated).toEqual(['AccessChecked']);
 });
 
 test('a master that keeps a closed handle is caught', () => {
   const closesOther = faulty((one) => (one.type === 'Close' ? { ...one, handle } : one));
-  expect(planned('handles-after-fail-over', CLOSED, {}, closesOther).broken).toEqual(['EphemeralDeleted']);
+  expect(planned('handles-after-fail-over', CLOSED, {}, closesOther).violated).toEqual(['EphemeralDeleted']);
 });
 
 test('a master that ignores a refresh is caught', () => {
   const ignoresRefresh = faulty((one) => (one.type === 'KeepAlive' ? { ...one, handles: [] } : one));
-  expect(run('handles-after-fail-over', {}, ignoresRefresh).broken).toEqual(['EphemeralKept']);
+  expect(run('handles-after-fail-over', {}, ignoresRefresh).violated).toEqual(['EphemeralKept']);
 });
 
 test('a master that shortens a chosen lock-delay is caught', () => {
   const halvesDelay = faulty((one) => (one.type === 'Acquire' && one.lockDelay ? { ...one, lockDelay: 100 } : one));
-  expect(run('own-lock-delay', {}, halvesDelay).broken).toEqual(['DelayHeld']);
+  expect(run('own-lock-delay', {}, halvesDelay).violated).toEqual(['DelayHeld']);
 });
 
 test('a master that calls every sequencer valid is caught', () => {
@@ -221,15 +221,15 @@ test('a master that calls every sequencer valid is caught', () => {
     (one) => one,
     (one) => (one.type === 'note' && 'valid' in one.with ? { ...one, with: { ...one.with, valid: true } } : one),
   );
-  expect(planned('deleted-file', CHECKS, {}, saysValid).broken).toEqual(['SequencerTrue']);
+  expect(planned('deleted-file', CHECKS, {}, saysValid).violated).toEqual(['SequencerTrue']);
 });
 
 test('events are late without held KeepAlives, and a hasty master deletes a file that is open', () => {
   const written = ['500 request c2 open x events', '600 request c1 set x a'];
-  expect(planned('deleted-file', written, { off: ['keepalive-waits'] }).broken).toEqual(['PromptEvents']);
+  expect(planned('deleted-file', written, { off: ['keepalive-waits'] }).violated).toEqual(['PromptEvents']);
   const hasty = { config: { refreshTime: 1 }, off: ['conservative-fail-over'] };
-  expect(run('handles-after-fail-over', hasty).broken).toContain('EphemeralKept');
-  expect(run('handles-after-fail-over', { ...hasty, off: [] }).broken).toEqual([]);
+  expect(run('handles-after-fail-over', hasty).violated).toContain('EphemeralKept');
+  expect(run('handles-after-fail-over', { ...hasty, off: [] }).violated).toEqual([]);
 });
 
 test('a client’s chip says whether its cache is valid, dropped or off, and shows the grace period', () => {

@@ -1,38 +1,39 @@
 /** Chubby on Multi-Paxos, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/plugin.ts';
+import { lockPlugin } from '#protocols/locks/plugin.ts';
 import { serviceLog } from '#protocols/locks/log.ts';
-import { multiPaxosGroupJudge } from '#protocols/multi-paxos/verify/group.ts';
+import { multiPaxosGroupChecker } from '#protocols/multi-paxos/verify/group.ts';
 import { multiPaxosGroupView } from '#protocols/multi-paxos/view/group.ts';
-import { multiPaxosGroupGlossary, multiPaxosGroupWords } from '#protocols/multi-paxos/strings/group.ts';
+import { multiPaxosGroupGlossary, multiPaxosGroupStrings } from '#protocols/multi-paxos/strings/group.ts';
 import { chubby } from './chubby.ts';
-import { chubbyJudge } from './verify/checker.ts';
-import { CHUBBY_LAWS } from './verify/properties.ts';
+import { chubbyChecker } from './verify/checker.ts';
+import { CHUBBY_PROPERTIES } from './verify/properties.ts';
 import { CHUBBY_RULES } from './verify/rules.ts';
-import { CHUBBY_LESSONS } from './scenarios/scenarios.ts';
+import { CHUBBY_SCENARIOS } from './scenarios/scenarios.ts';
 import { commandText } from './node/database.ts';
 import { CHUBBY_NOTES } from './node/notes.ts';
 import { LIBRARY_TIMERS, MASTER_TIMERS, RESOURCE_TIMERS } from './node/state.ts';
 import { chubbyCommands } from './text/commands.ts';
 import { chubbyReport, chubbyView } from './view/view.ts';
-import { chubbyWords } from './strings/strings.ts';
+import { chubbyStrings } from './strings/strings.ts';
 
-export default lockExhibit({
+export default lockPlugin({
   protocol: chubby,
-  judge: chubbyJudge,
-  laws: CHUBBY_LAWS,
+  checker: chubbyChecker,
+  properties: CHUBBY_PROPERTIES,
   rules: CHUBBY_RULES,
   notes: CHUBBY_NOTES,
   timers: [...MASTER_TIMERS, ...LIBRARY_TIMERS, ...RESOURCE_TIMERS],
   commands: chubbyCommands,
-  lessons: CHUBBY_LESSONS,
-  words: chubbyWords,
+  scenarios: CHUBBY_SCENARIOS,
+  strings: chubbyStrings,
   view: chubbyView,
   report: chubbyReport,
   log: serviceLog({
-    judge: multiPaxosGroupJudge,
-    words: multiPaxosGroupWords,
+    checker: multiPaxosGroupChecker,
+    strings: multiPaxosGroupStrings,
     glossary: multiPaxosGroupGlossary,
-    view: (language) => multiPaxosGroupView(multiPaxosGroupWords[language], { text: commandText, label: commandText }),
+    view: (language) =>
+      multiPaxosGroupView(multiPaxosGroupStrings[language], { text: commandText, label: commandText }),
   }),
   search: { usual: { timers: ['election', 'session', 'lock-delay'], bounds: { timeouts: 7 } } },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomChubby,

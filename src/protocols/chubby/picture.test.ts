@@ -1,7 +1,7 @@
 /** The KeepAlives and the masters in Chubby's picture of locks. */
 import type { LockPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { replayLesson } from '#testing/scenario-run.ts';
+import { replayScenario } from '#testing/scenario-run.ts';
 import { lockPictures } from '#testing/lock-picture.ts';
 import { expect, test } from 'vitest';
 import chubby from './index.ts';
@@ -61,7 +61,7 @@ test('the KeepAlive of a client that crashes does not go on', () => {
 });
 
 test('a search does not tell states apart by the KeepAlives that led to them', () => {
-  const { observed } = replayLesson<Observed>(chubby, 'lease-from-arrival');
+  const { observed } = replayScenario<Observed>(chubby, 'lease-from-arrival');
   expect(Object.keys(observed.own.keepAlives)).toEqual(['c1', 'c2']);
   expect((chubby.search!.forget!(observed) as Observed).own.keepAlives).toEqual({});
 });

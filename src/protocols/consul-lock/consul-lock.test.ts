@@ -3,21 +3,21 @@ import type { TablePanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import consul from './index.ts';
 import type { ConsulObserved } from './verify/checker.ts';
 import { CONSUL_RULES } from './verify/rules.ts';
-import type { NoteTerms } from './node/notes.ts';
+import type { NoteParams } from './node/notes.ts';
 
 testLockService(consul);
 
 type Run = LockRun<ConsulObserved>;
 
-const run = (id: string, changes = {}): Run => replayLesson(consul, id, changes);
+const run = (id: string, changes = {}): Run => replayScenario(consul, id, changes);
 const playing = (plan: string, changes = {}) => run('holder-crashes', { plan: parsePlan(plan), ...changes });
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 const holders = ({ observed }: Run) => observed.ledger.grants.map(({ client }) => client);
 
 /** From the end of the first grant until the second. */
@@ -26,8 +26,8 @@ const gap = ({ observed: { ledger } }: Run) => ledger.grants[1]!.from - ledger.g
 const [LATENCY, COMMIT, ROUND] = [10, 20, 20];
 
 test('every rule has a scenario in which it alone is off', () => {
-  const alone = consul.lessons.flatMap(({ scenario: { off }, breaks }) =>
-    breaks !== null && off.length === 1 ? off : [],
+  const alone = consul.scenarios.flatMap(({ scenario: { off }, violates }) =>
+    violates !== null && off.length === 1 ? off : [],
   );
   expect(alone).toEqual(expect.arrayContaining(CONSUL_RULES.map(({ id }) => id)));
 });
@@ -130,7 +130,7 @@ test.each([
   const played = playing(plan, { config: { nodeCheck } });
   expect(notesIn<OperatorNotes>()(played, 'operator-needs-leader')).toMatchObject([{ node: 'n2' }]);
   expect(notes(played, 'session-invalidated').map((note) => note.with.why)).toEqual(reasons);
-  expect([played.broken, holders(played)]).toEqual([[], reasons.length > 0 ? ['c1', 'c2'] : ['c1']]);
+  expect([played.violated, holders(played)]).toEqual([[], reasons.length > 0 ? ['c1', 'c2'] : ['c1']]);
   expect(played.observed.own.delays).toHaveLength(reasons.length);
 });
 
@@ -168,7 +168,7 @@ test('after a false alarm the holder works on, and the lock-delay keeps the next
 
 test('a restart from a snapshot forgets the lock-delay; one that replays the log begins it anew', () => {
   expect(gap(run('delay-forgotten'))).toBeLessThan(1_500);
-  const { scenario } = consul.lessons.find(({ id }) => id === 'delay-forgotten')!;
+  const { scenario } = consul.scenarios.find(({ id }) => id === 'delay-forgotten')!;
   expect(gap(run('holder-crashes', { plan: scenario.plan }))).toBeGreaterThan(1_500);
 });
 
@@ -181,7 +181,7 @@ test('the lock outlives its leader', () => {
 test('a deleted key’s lock index begins again, and the tokens rise all the same', () => {
   const played = run('holder-crashes', { config: { behavior: 'delete' } });
   expect(notes(played, 'key-acquired').map((note) => note.with.lockIndex)).toEqual([1, 1]);
-  expect([played.broken, answersTo(consul, played, 'c2')]).toEqual([[], ['cycle x → null']]);
+  expect([played.violated, answersTo(consul, played, 'c2')]).toEqual([[], ['cycle x → null']]);
 });
 
 test.each([1, 2, 3, 6, 9])('with %i servers a lock is granted', (count) => {

@@ -1,28 +1,28 @@
 /** Consul's sessions and locks on Raft, as the lab shows them. */
-import { lockExhibit } from '#protocols/locks/plugin.ts';
+import { lockPlugin } from '#protocols/locks/plugin.ts';
 import { raftLog } from '#protocols/locks/raft-log.ts';
 import { consulLock } from './consul-lock.ts';
-import { consulJudge } from './verify/checker.ts';
-import { CONSUL_LAWS } from './verify/properties.ts';
+import { consulChecker } from './verify/checker.ts';
+import { CONSUL_PROPERTIES } from './verify/properties.ts';
 import { CONSUL_RULES } from './verify/rules.ts';
-import { CONSUL_LESSONS } from './scenarios/scenarios.ts';
+import { CONSUL_SCENARIOS } from './scenarios/scenarios.ts';
 import { CONSUL_NOTES } from './node/notes.ts';
 import { CONSUL_TIMERS } from './node/state.ts';
 import { commandText } from './node/store.ts';
 import { consulCommands } from './text/commands.ts';
 import { consulReport, consulView } from './view/view.ts';
-import { consulWords } from './strings/strings.ts';
+import { consulStrings } from './strings/strings.ts';
 
-export default lockExhibit({
+export default lockPlugin({
   protocol: consulLock,
   commands: consulCommands,
-  judge: consulJudge,
-  laws: CONSUL_LAWS,
+  checker: consulChecker,
+  properties: CONSUL_PROPERTIES,
   rules: CONSUL_RULES,
   notes: CONSUL_NOTES,
   timers: CONSUL_TIMERS,
-  lessons: CONSUL_LESSONS,
-  words: consulWords,
+  scenarios: CONSUL_SCENARIOS,
+  strings: consulStrings,
   view: consulView,
   report: consulReport,
   log: raftLog(commandText),

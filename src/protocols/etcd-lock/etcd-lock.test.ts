@@ -5,27 +5,27 @@ import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { CallNotes } from '#protocols/locks/node/leader-client.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import { changeOwnCopy } from '#protocols/locks/node/raft-leader.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import etcd from './index.ts';
 import type { EtcdObserved } from './verify/checker.ts';
 import { ETCD_RULES } from './verify/rules.ts';
 import { etcdLog } from './node/store.ts';
-import type { NoteTerms } from './node/notes.ts';
+import type { NoteParams } from './node/notes.ts';
 
 testLockService(etcd);
 
-const run = (id: string, changes = {}): LockRun<EtcdObserved> => replayLesson(etcd, id, changes);
+const run = (id: string, changes = {}): LockRun<EtcdObserved> => replayScenario(etcd, id, changes);
 const playing = (plan: string, changes = {}) => run('renewed-for-ever', { plan: parsePlan(plan), ...changes });
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 const holders = ({ observed }: LockRun) => observed.ledger.grants.map(({ client }) => client);
 const believers = ({ observed }: LockRun) =>
   observed.beliefs.filter(({ to }) => to === null).map(({ client }) => client);
 
 test('every rule has a scenario in which it alone is off', () => {
-  const alone = etcd.lessons.flatMap(({ scenario: { off }, breaks }) =>
-    breaks !== null && off.length === 1 ? off : [],
+  const alone = etcd.scenarios.flatMap(({ scenario: { off }, violates }) =>
+    violates !== null && off.length === 1 ? off : [],
   );
   expect(alone).toEqual(expect.arrayContaining(ETCD_RULES.map(({ id }) => id)));
 });
@@ -107,7 +107,7 @@ test('a keep-alive is answered only when its lease’s checkpoint is cleared, al
 
 test('a checkpoint from before the latest keep-alive does not shorten the lease at the next leader', () => {
   const played = playing('1400ms crash c1\n1400ms crash n1', { config: { ttl: 3_000, checkpointEvery: 900 } });
-  expect([played.broken, notes(played, 'checkpoint-used')]).toEqual([[], []]);
+  expect([played.violated, notes(played, 'checkpoint-used')]).toEqual([[], []]);
   expect(notes(played, 'lease-ran-out')).toMatchObject([{ with: { client: 'c1' } }]);
 });
 
@@ -286,7 +286,7 @@ test('a key without its lease is noticed', () => {
   const state = { ...(record.state as { log: unknown }) };
   changeOwnCopy({ state }, { ...etcdLog.machine(state.log), leases: {} });
   const world = { ...moment.world, nodes: { ...moment.world.nodes, n1: { ...record, state } } };
-  const law = etcd.laws.find(({ name }) => name === 'LeaseKeys')!;
-  expect(law.check(moment, was, observed)).toBeNull();
-  expect(law.check({ ...moment, world }, was, observed)).toEqual({ node: 'n1', key: 'x/2', lease: 2 });
+  const property = etcd.properties.find(({ name }) => name === 'LeaseKeys')!;
+  expect(property.check(moment, was, observed)).toBeNull();
+  expect(property.check({ ...moment, world }, was, observed)).toEqual({ node: 'n1', key: 'x/2', lease: 2 });
 });

@@ -3,17 +3,17 @@
  * searched, random tests, the report, what clients are promised, and most words.
  */
 import {
-  exhibit,
-  type Catalogue,
+  definePlugin,
+  type ProtocolStrings,
   type CommandLanguage,
-  type Exhibit,
-  type Lesson,
+  type ProtocolPlugin,
+  type ScenarioPreset,
   type Rule,
   type RandomTests,
 } from '#model/plugin.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
 import type { Protocol } from '#model/protocol.ts';
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import { CLIENT_TIMERS } from '#protocols/client/node/client.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
@@ -22,28 +22,29 @@ import { setupOf } from './verify/search.ts';
 import { FAULT_NAMES, withFaults } from './verify/faults.ts';
 import { servers } from './scenarios/scenario-spec.ts';
 import { ownFields, plainView } from '#protocols/kit/view/plain-view.ts';
-import { defaultWords } from './strings/strings.ts';
+import { defaultStrings } from './strings/strings.ts';
 
 type Kind = { readonly kind: 'server' | 'client' };
 
 /** The words that no default can guess; the others may be given too. */
-export type RequiredWords = Pick<Catalogue, 'name' | 'rules' | 'laws' | 'lessons'> & Partial<Catalogue>;
+export type RequiredStrings = Pick<ProtocolStrings, 'name' | 'rules' | 'properties' | 'scenarios'> &
+  Partial<ProtocolStrings>;
 
-interface Parts<S, M, D, G> extends Partial<Omit<Exhibit<S, M, D, G>, 'protocol' | 'words'>> {
+interface Parts<S, M, D, G> extends Partial<Omit<ProtocolPlugin<S, M, D, G>, 'protocol' | 'strings'>> {
   readonly protocol: Protocol<S, M, D>;
-  readonly words: { readonly [language in Language]: RequiredWords };
-  readonly laws: Exhibit<S, M, D, G>['laws'];
+  readonly strings: { readonly [language in Language]: RequiredStrings };
+  readonly properties: ProtocolPlugin<S, M, D, G>['properties'];
   readonly rules: readonly Rule[];
   readonly commands: CommandLanguage;
-  readonly lessons: readonly Lesson[];
+  readonly scenarios: readonly ScenarioPreset[];
 }
 
-export function exhibitWithDefaults<S extends Kind, M extends { readonly type: string }, D extends Kind, G = null>(
+export function pluginWithDefaults<S extends Kind, M extends { readonly type: string }, D extends Kind, G = null>(
   parts: Parts<S, M, D, G>,
-): Exhibit {
+): ProtocolPlugin {
   const { protocol, commands, spec = null } = parts;
-  return exhibit<S, M, D, G>({
-    views: inEachLanguage((language) => plainView(protocol, commands, defaultWords[language])),
+  return definePlugin<S, M, D, G>({
+    views: inEachLanguage((language) => plainView(protocol, commands, defaultStrings[language])),
     notes: clientNotes({ source: protocol.name, rule: null }),
     observer: { initial: () => null as G, observe: (observed) => observed },
     spec,
@@ -53,12 +54,12 @@ export function exhibitWithDefaults<S extends Kind, M extends { readonly type: s
     search: usualSearch(protocol.name, commands),
     report: (record) => ({ status: record.status, ...ownFields(latestOf(record)) }),
     ...parts,
-    words: inEachLanguage((language) => catalogueOf(parts.words[language], language)),
+    strings: inEachLanguage((language) => withDefaultStrings(parts.strings[language], language)),
   });
 }
 
-function catalogueOf(few: RequiredWords, language: Language): Catalogue {
-  const { client, epoch } = defaultWords[language];
+function withDefaultStrings(few: RequiredStrings, language: Language): ProtocolStrings {
+  const { client, epoch } = defaultStrings[language];
   return {
     epoch,
     epochText: String,
@@ -68,7 +69,7 @@ function catalogueOf(few: RequiredWords, language: Language): Catalogue {
     settings: client.settings,
     values: {},
     ...few,
-    notes: { ...few.notes, ...(client.notes as Catalogue['notes']) },
+    notes: { ...few.notes, ...(client.notes as ProtocolStrings['notes']) },
     timers: { ...few.timers, ...client.timers },
   };
 }
@@ -89,7 +90,7 @@ function usualTest(protocol: string, { examples }: CommandLanguage): RandomTests
 }
 
 /** The first two commands, sent to any server, and a crash. */
-function usualSearch(protocol: string, { examples }: CommandLanguage): SearchTerms<never, never, never, never> {
+function usualSearch(protocol: string, { examples }: CommandLanguage): SearchConfig<never, never, never, never> {
   return {
     usual: () => ({ servers: 3, clients: 1 }),
     setup: (count, clients, off) =>

@@ -15,7 +15,7 @@ interface Parts<S, SD, C, CD, M, W> {
   readonly connections?: Connections<S | C, M>;
   readonly operates?: (command: string) => boolean;
   /** Says what is wrong with a setting: a server names the problem, `words` have the sentence. */
-  readonly complaint?: (say: (words: W, language: Language) => string) => TextError;
+  readonly inputError?: (say: (strings: W, language: Language) => string) => TextError;
 }
 
 type Server = { readonly kind: 'server' };
@@ -24,7 +24,7 @@ type Client = { readonly kind: 'client' };
 export function protocolOf<S extends Server, SD extends Server, C extends Client, CD extends Client, M, W>({
   server,
   client,
-  complaint,
+  inputError,
   ...parts
 }: Parts<S, SD, C, CD, M, W>): Protocol<S | C, M, SD | CD> {
   return {
@@ -34,10 +34,10 @@ export function protocolOf<S extends Server, SD extends Server, C extends Client
       try {
         return server.boot(env, disk?.kind === 'server' ? disk : null, clock);
       } catch (error) {
-        if (!(error instanceof SettingError) || complaint === undefined) throw error;
-        const { problem, terms } = error;
-        throw complaint((words) =>
-          (words as { [name: string]: (...terms: readonly unknown[]) => string })[problem]!(...terms),
+        if (!(error instanceof SettingError) || inputError === undefined) throw error;
+        const { problem, params } = error;
+        throw inputError((strings) =>
+          (strings as { [name: string]: (...params: readonly unknown[]) => string })[problem]!(...params),
         );
       }
     },

@@ -1,16 +1,16 @@
 /** The log under a lock service, as observer and views see it: as if it ran alone. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
-import { projectionOf, type GroupJudge } from '#protocols/kit/verify/group.ts';
+import { projectionOf, type GroupChecker } from '#protocols/kit/verify/group.ts';
 import type { GroupView } from '#protocols/kit/view/group.ts';
-import type { GroupWords } from '#protocols/kit/strings/group.ts';
+import type { GroupStrings } from '#protocols/kit/strings/group.ts';
 import { isLogMessage, type ReplicaDisk, type ReplicaState } from './node/replicated.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from './node/service.ts';
 
 export interface ServiceLog<G = unknown, M = unknown, D = unknown, O = unknown> {
-  readonly judge: GroupJudge<G, M, D, O>;
-  readonly words: { readonly [language in Language]: GroupWords<unknown> };
-  readonly glossary: NonNullable<Exhibit['glossary']>;
+  readonly checker: GroupChecker<G, M, D, O>;
+  readonly strings: { readonly [language in Language]: GroupStrings<unknown> };
+  readonly glossary: NonNullable<ProtocolPlugin['glossary']>;
   view(language: Language): GroupView<G, M, D, O>;
 }
 

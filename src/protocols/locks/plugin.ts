@@ -1,9 +1,15 @@
 /** Makes an exhibit of a lock service: its own parts, those that all services share, and those of its log. */
-import { exhibit, type Catalogue, type Exhibit, type GlossaryEntry, type Rule } from '#model/plugin.ts';
+import {
+  definePlugin,
+  type ProtocolStrings,
+  type ProtocolPlugin,
+  type GlossaryEntry,
+  type Rule,
+} from '#model/plugin.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
-import { lawsOfGroup } from '#protocols/kit/verify/group.ts';
-import { lockLaws, type ServiceLaw } from './verify/properties.ts';
-import type { LockObserved, ServiceJudge } from './verify/observed.ts';
+import { propertiesOfGroup } from '#protocols/kit/verify/group.ts';
+import { lockProperties, type ServiceProperty } from './verify/properties.ts';
+import type { LockObserved, ServiceChecker } from './verify/observed.ts';
 import { lockObserver } from './verify/observer.ts';
 import type { LockRecord } from './verify/records.ts';
 import { resourceRules } from './verify/rules.ts';
@@ -19,48 +25,51 @@ import { lockCommands } from './text/commands.ts';
 import { lockReport, type Report } from './view/report.ts';
 import type { ServiceView } from './view/service-view.ts';
 import { lockView } from './view/view.ts';
-import { lockWords } from './strings/strings.ts';
+import { lockStrings } from './strings/strings.ts';
 
-type Shared = 'notes' | 'rules' | 'lessons' | 'timers' | 'randomTests';
+type Shared = 'notes' | 'rules' | 'scenarios' | 'timers' | 'randomTests';
 
 /** `W`: its words, a `ServiceWords`. Its names of notes, timers, laws and settings are not those of its log. */
 export interface ServiceParts<T extends ServiceTypes, O, W>
-  extends Pick<Exhibit, Shared>, Partial<Pick<Exhibit, 'commands' | 'guides' | 'glossary' | 'guarantee' | 'epochKey'>> {
+  extends
+    Pick<ProtocolPlugin, Shared>,
+    Partial<Pick<ProtocolPlugin, 'commands' | 'guides' | 'glossary' | 'guarantee' | 'epochKey'>> {
   readonly protocol: LockProtocol<T>;
-  readonly judge: ServiceJudge<T, O>;
+  readonly checker: ServiceChecker<T, O>;
   /** Beside the laws of locks. */
-  readonly laws: readonly ServiceLaw<T, O>[];
+  readonly properties: readonly ServiceProperty<T, O>[];
   readonly search: ServiceSearch;
-  readonly words: { readonly [language in Language]: W };
-  readonly view: (words: W) => ServiceView<T, O>;
+  readonly strings: { readonly [language in Language]: W };
+  readonly view: (strings: W) => ServiceView<T, O>;
   /** Of a lock server; it has a `role`. */
   readonly report: (record: LockRecord<T>) => Report;
   readonly log?: ServiceLog;
 }
 
-type OwnWords = Omit<Catalogue, 'epoch' | 'epochText'>;
+type OwnStrings = Omit<ProtocolStrings, 'epoch' | 'epochText'>;
 
-export function lockExhibit<T extends ServiceTypes, O, W extends Pick<Catalogue, 'name'>>(
+export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStrings, 'name'>>(
   parts: ServiceParts<T, O, W>,
-): Exhibit {
-  const { judge, view, words, log, report, search, ...own } = parts as unknown as ServiceParts<
+): ProtocolPlugin {
+  const { checker, view, strings, log, report, search, ...own } = parts as unknown as ServiceParts<
     ServiceTypes,
     unknown,
-    OwnWords
+    OwnStrings
   >;
   const { protocol } = own;
   const tokens = hasTokens(protocol.settings);
   const rules = [...own.rules, ...resourceRules(tokens)];
   const notes = Object.entries({
-    ...log?.judge.notes,
+    ...log?.checker.notes,
     ...CYCLE_NOTES,
     ...RESOURCE_NOTES,
     ...OPERATOR_NOTES,
     ...own.notes,
   });
-  const logLaws = log === undefined ? [] : lawsOfGroup(log.judge, logProjection, (seen: LockObserved) => seen.log);
-  const observer = lockObserver(judge, protocol.settings, log);
-  return exhibit({
+  const logProperties =
+    log === undefined ? [] : propertiesOfGroup(log.checker, logProjection, (seen: LockObserved) => seen.log);
+  const observer = lockObserver(checker, protocol.settings, log);
+  return definePlugin({
     guarantee: () => 'linearizable',
     commands: lockCommands,
     ...own,
@@ -69,7 +78,7 @@ export function lockExhibit<T extends ServiceTypes, O, W extends Pick<Catalogue,
     notes: Object.fromEntries(
       notes.map(([name, note]) => [name, rules.some(({ id }) => id === note.rule) ? note : { ...note, rule: null }]),
     ),
-    laws: [...lockLaws(judge), ...own.laws, ...logLaws].toSorted(
+    properties: [...lockProperties(checker), ...own.properties, ...logProperties].toSorted(
       (a, b) => Number(a.kind === 'sometimes') - Number(b.kind === 'sometimes'),
     ),
     observer,
@@ -86,26 +95,28 @@ export function lockExhibit<T extends ServiceTypes, O, W extends Pick<Catalogue,
       return inEachLanguage((language) => joinedGlossary(first?.[language] ?? [], second?.[language] ?? []));
     },
     spec: cycleSpec,
-    timers: [...(log?.judge.timers ?? []), ...own.timers, ...CYCLE_TIMERS],
-    search: lockSearch(protocol.name, judge, search, log),
+    timers: [...(log?.checker.timers ?? []), ...own.timers, ...CYCLE_TIMERS],
+    search: lockSearch(protocol.name, checker, search, log),
     report: (record) => lockReport(record, report),
-    words: inEachLanguage((language) => catalogueOf(words[language], rules, log, language)),
+    strings: inEachLanguage((language) => withDefaultStrings(strings[language], rules, log, language)),
     views: inEachLanguage((language) =>
-      lockView(view(words[language]), judge, log?.view(language), lockWords[language]),
+      lockView(view(strings[language]), checker, log?.view(language), lockStrings[language]),
     ),
   });
 }
 
-function catalogueOf(
-  own: OwnWords,
+function withDefaultStrings(
+  own: OwnStrings,
   rules: readonly Rule[],
   log: ServiceLog | undefined,
   language: Language,
-): Catalogue {
-  const shared = lockWords[language] as unknown as Catalogue;
-  const ofLog = log?.words[language];
-  const { name, promise, survives, fails, lessons } = own;
-  const joined = <K extends 'laws' | 'notes' | 'settings' | 'values' | 'timers'>(table: K): Catalogue[K] => ({
+): ProtocolStrings {
+  const shared = lockStrings[language] as unknown as ProtocolStrings;
+  const ofLog = log?.strings[language];
+  const { name, promise, survives, fails, scenarios } = own;
+  const joined = <K extends 'properties' | 'notes' | 'settings' | 'values' | 'timers'>(
+    table: K,
+  ): ProtocolStrings[K] => ({
     ...ofLog?.[table],
     ...shared[table],
     ...own[table],
@@ -115,12 +126,12 @@ function catalogueOf(
     promise,
     survives,
     fails,
-    lessons,
+    scenarios,
     epoch: ofLog?.epoch ?? shared.epoch,
     epochText: ofLog?.epochText ?? String,
     ...(ofLog?.slotText && { slotText: ofLog.slotText }),
     rules: Object.fromEntries(rules.map(({ id }) => [id, own.rules[id] ?? shared.rules[id]!])),
-    laws: joined('laws'),
+    properties: joined('properties'),
     notes: joined('notes'),
     settings: joined('settings'),
     values: joined('values'),

@@ -9,7 +9,7 @@ import { bootResource, isResourceMessage, stepResource } from './node/resource.t
 import type { DiskOf, LockService, MessageOf, ServiceTypes, StateOf } from './node/service.ts';
 import { lockSettings } from './node/settings.ts';
 import { lockCommands, lockReader } from './text/commands.ts';
-import { complaint } from './strings/errors.ts';
+import { inputError } from './strings/errors.ts';
 
 export type LockProtocol<T extends ServiceTypes = ServiceTypes> = Protocol<StateOf<T>, MessageOf<T>, DiskOf<T>>;
 
@@ -45,7 +45,7 @@ function protocolOf({
     leads: (state) => (state.kind === 'server' ? server.leads(state) : null),
     operates: (text) => isOperatorText(text) || isOwnOperation(commands, text),
     format() {
-      throw complaint((says) => says.noDisks);
+      throw inputError((says) => says.noDisks);
     },
     ...(connections && { connections: besideResource(connections) }),
   };

@@ -1,14 +1,14 @@
 /** Raft as the log under a lock service, for observer and views. */
 import type { Language } from '#model/language.ts';
 import type { CommandTexts } from '#protocols/kit/view/group.ts';
-import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { raftGroupView } from '#protocols/raft/view/group.ts';
-import { raftGroupGlossary, raftGroupWords } from '#protocols/raft/strings/group.ts';
+import { raftGroupGlossary, raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { serviceLog, type ServiceLog } from './log.ts';
 
 /** `text`: a command, as a verb and what it is about. A cell of the log has room for the verb. */
 export function raftLog(text: CommandTexts['text']): ServiceLog {
   const commands: CommandTexts = { text, label: (command) => text(command).split(' ', 1)[0]! };
-  const view = (language: Language) => raftGroupView(raftGroupWords[language], commands);
-  return serviceLog({ judge: raftGroupJudge, words: raftGroupWords, glossary: raftGroupGlossary, view });
+  const view = (language: Language) => raftGroupView(raftGroupStrings[language], commands);
+  return serviceLog({ checker: raftGroupChecker, strings: raftGroupStrings, glossary: raftGroupGlossary, view });
 }

@@ -1,25 +1,25 @@
 /** Multi-Paxos, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
 import { ballotText } from '#protocols/ballots/node/ballot.ts';
-import { exhibit } from '#model/plugin.ts';
+import { definePlugin } from '#model/plugin.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { storeGuarantee } from '#protocols/client/verify/guarantee.ts';
 import { spec } from '#protocols/client/node/key-value.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
+import { stringsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { multiPaxosCommands } from './text/commands.ts';
 import { paxosObserver } from './verify/observer.ts';
-import { MULTI_PAXOS_LAWS } from './verify/properties.ts';
-import { MULTI_PAXOS_LESSONS } from './scenarios/scenarios.ts';
+import { MULTI_PAXOS_PROPERTIES } from './verify/properties.ts';
+import { MULTI_PAXOS_SCENARIOS } from './scenarios/scenarios.ts';
 import { multiPaxos } from './multi-paxos.ts';
 import { MULTI_PAXOS_RULES, multiPaxosSearch } from './verify/rules.ts';
 import { note, SERVER_NOTES } from './node/notes.ts';
 import { MULTI_PAXOS_TIMERS } from './node/state.ts';
 import { multiPaxosReport, multiPaxosView } from './view/view.ts';
-import { multiPaxosWords } from './strings/strings.ts';
+import { multiPaxosStrings } from './strings/strings.ts';
 
-export default exhibit({
+export default definePlugin({
   protocol: multiPaxos,
-  ...wordsAndViews(multiPaxosWords, multiPaxosView),
+  ...stringsAndViews(multiPaxosStrings, multiPaxosView),
   notes: {
     ...SERVER_NOTES,
     ...clientNotes(note('PMMC, clients'), {
@@ -29,7 +29,7 @@ export default exhibit({
     }),
   },
   observer: paxosObserver,
-  laws: MULTI_PAXOS_LAWS,
+  properties: MULTI_PAXOS_PROPERTIES,
   rules: MULTI_PAXOS_RULES,
   spec,
   commands: multiPaxosCommands,
@@ -37,7 +37,7 @@ export default exhibit({
   // whatever the network does.
   guarantee: (scenario) => (scenario.config['sessions'] === false ? null : storeGuarantee(scenario, 'linearizable')),
   randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,
-  lessons: MULTI_PAXOS_LESSONS,
+  scenarios: MULTI_PAXOS_SCENARIOS,
   guides: async () => (await import('./strings/guides.ts')).multiPaxosGuides,
   glossary: async () => (await import('./strings/glossary.ts')).multiPaxosGlossary,
   timers: timersOf(MULTI_PAXOS_TIMERS),

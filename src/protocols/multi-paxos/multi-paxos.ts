@@ -20,7 +20,7 @@ import { MULTI_PAXOS_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { multiPaxosCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { multiPaxosComplaint } from './strings/errors.ts';
+import { multiPaxosError } from './strings/errors.ts';
 
 export const multiPaxos: Protocol<State, Message, Durable> = protocolOf({
   name: 'multi-paxos',
@@ -32,5 +32,5 @@ export const multiPaxos: Protocol<State, Message, Durable> = protocolOf({
   },
   client: clientCode({ ...commandReader(multiPaxosCommands), ...keyValueSemantics }),
   format,
-  complaint: multiPaxosComplaint,
+  inputError: multiPaxosError,
 });

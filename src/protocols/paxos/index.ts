@@ -1,37 +1,37 @@
 /** Single-decree Paxos, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
 import { ballotText } from '#protocols/ballots/node/ballot.ts';
-import { exhibit } from '#model/plugin.ts';
+import { definePlugin } from '#model/plugin.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
+import { stringsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { spec } from './node/commands.ts';
 import { note, SERVER_NOTES } from './node/notes.ts';
 import { paxosCommands } from './text/commands.ts';
 import { paxosObserver } from './verify/observer.ts';
-import { PAXOS_LAWS } from './verify/properties.ts';
-import { PAXOS_LESSONS } from './scenarios/scenarios.ts';
+import { PAXOS_PROPERTIES } from './verify/properties.ts';
+import { PAXOS_SCENARIOS } from './scenarios/scenarios.ts';
 import { paxos } from './paxos.ts';
 import { PAXOS_RULES, paxosSearch } from './verify/rules.ts';
 import { PAXOS_TIMERS } from './node/state.ts';
 import { paxosReport, paxosView } from './view/view.ts';
-import { paxosWords } from './strings/strings.ts';
+import { paxosStrings } from './strings/strings.ts';
 
-export default exhibit({
+export default definePlugin({
   protocol: paxos,
-  ...wordsAndViews(paxosWords, paxosView),
+  ...stringsAndViews(paxosStrings, paxosView),
   notes: {
     ...SERVER_NOTES,
     ...clientNotes(note('§2.1'), { 'client-follows': note('§2.4'), 'client-pauses': note('§2.4') }),
   },
   observer: paxosObserver,
-  laws: PAXOS_LAWS,
+  properties: PAXOS_PROPERTIES,
   rules: PAXOS_RULES,
   spec,
   commands: paxosCommands,
   // A starting disk may hold a vote that the history does not contain.
   guarantee: ({ disks }) => (Object.keys(disks).length === 0 ? 'linearizable' : null),
   randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,
-  lessons: PAXOS_LESSONS,
+  scenarios: PAXOS_SCENARIOS,
   guides: async () => (await import('./strings/guides.ts')).paxosGuides,
   glossary: async () => (await import('./strings/glossary.ts')).paxosGlossary,
   timers: timersOf(PAXOS_TIMERS),

@@ -10,7 +10,7 @@ import { PAXOS_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { paxosCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { paxosComplaint } from './strings/errors.ts';
+import { paxosError } from './strings/errors.ts';
 
 export const paxos: Protocol<State, Message, Durable> = protocolOf({
   name: 'paxos',
@@ -18,5 +18,5 @@ export const paxos: Protocol<State, Message, Durable> = protocolOf({
   server: { boot: bootServer, step: stepServer, leads: (state) => (leads(state) ? state.ballot : null) },
   client: clientCode({ ...commandReader(paxosCommands), ...paxosSemantics }),
   format,
-  complaint: paxosComplaint,
+  inputError: paxosError,
 });

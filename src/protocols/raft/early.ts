@@ -1,15 +1,15 @@
 /** Raft as the page begins with it: all but the explanations of its notes, which `index.ts` adds. */
-import { exhibit } from '#model/plugin.ts';
+import { definePlugin } from '#model/plugin.ts';
 import { inEachLanguage } from '#model/language.ts';
 import { storeGuarantee } from '#protocols/client/verify/guarantee.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { spec } from '#protocols/client/node/key-value.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
+import { stringsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { raftCommands } from './text/commands.ts';
 import { raftObserver } from './verify/observer.ts';
-import { RAFT_LAWS } from './verify/properties.ts';
-import { RAFT_LESSONS } from './scenarios/scenarios.ts';
+import { RAFT_PROPERTIES } from './verify/properties.ts';
+import { RAFT_SCENARIOS } from './scenarios/scenarios.ts';
 import { raft } from './raft.ts';
 import { raftReport } from './view/report.ts';
 import { RAFT_RULES } from './verify/rules.ts';
@@ -17,14 +17,14 @@ import { raftSearch } from './verify/search.ts';
 import { note, SERVER_NOTES } from './node/notes.ts';
 import { RAFT_TIMERS } from './node/state.ts';
 import { raftView } from './view/view.ts';
-import type { RaftWords } from './strings/types.ts';
-import { raftWords } from './strings/strings.ts';
+import type { RaftStrings } from './strings/types.ts';
+import { raftStrings } from './strings/strings.ts';
 
-const unexplained = inEachLanguage((language) => ({ ...raftWords[language], notes: {} }) as RaftWords);
+const unexplained = inEachLanguage((language) => ({ ...raftStrings[language], notes: {} }) as RaftStrings);
 
-export const earlyRaft = exhibit({
+export const earlyRaft = definePlugin({
   protocol: raft,
-  ...wordsAndViews(unexplained, raftView),
+  ...stringsAndViews(unexplained, raftView),
   notes: {
     ...SERVER_NOTES,
     ...clientNotes(note('Raft §6.3'), {
@@ -35,13 +35,13 @@ export const earlyRaft = exhibit({
     }),
   },
   observer: raftObserver,
-  laws: RAFT_LAWS,
+  properties: RAFT_PROPERTIES,
   rules: RAFT_RULES,
   spec,
   commands: raftCommands,
   guarantee: (scenario) => storeGuarantee(scenario, 'linearizable'),
   randomTests: async () => (await import('./verify/random-tests.ts')).raftTests,
-  lessons: RAFT_LESSONS,
+  scenarios: RAFT_SCENARIOS,
   glossary: async () => (await import('./strings/glossary.ts')).raftGlossary,
   guides: async () => (await import('./strings/guides.ts')).raftGuides,
   timers: timersOf(RAFT_TIMERS),

@@ -1,9 +1,9 @@
 /** Raft, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
 import { LANGUAGES } from '#model/language.ts';
 import { earlyRaft } from './early.ts';
-import { raftNoteWords } from './strings/notes.ts';
+import { raftNoteStrings } from './strings/notes.ts';
 
 // The same object, for the run that the page has begun with it goes on.
-for (const language of LANGUAGES) Object.assign(earlyRaft.words[language].notes, raftNoteWords[language]);
+for (const language of LANGUAGES) Object.assign(earlyRaft.strings[language].notes, raftNoteStrings[language]);
 
 export default earlyRaft;

@@ -10,7 +10,7 @@ import type { Durable, Message, State } from './node/state.ts';
 import { isOperation } from './node/stop.ts';
 import { raftCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { raftComplaint } from './strings/errors.ts';
+import { raftError } from './strings/errors.ts';
 
 export const raft: Protocol<State, Message, Durable> = protocolOf({
   name: 'raft',
@@ -23,5 +23,5 @@ export const raft: Protocol<State, Message, Durable> = protocolOf({
   operates: isOperation,
   client: clientCode({ ...commandReader(raftCommands), ...keyValueSemantics }),
   format,
-  complaint: raftComplaint,
+  inputError: raftError,
 });

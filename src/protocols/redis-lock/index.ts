@@ -1,23 +1,23 @@
 /** A lock on one Redis master with asynchronous replicas, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/plugin.ts';
-import { redisLockJudge } from './verify/checker.ts';
+import { lockPlugin } from '#protocols/locks/plugin.ts';
+import { redisLockChecker } from './verify/checker.ts';
 import { RULES } from './verify/rules.ts';
-import { LESSONS } from './scenarios/scenarios.ts';
+import { SCENARIOS } from './scenarios/scenarios.ts';
 import { NOTES } from './node/notes.ts';
 import { TIMERS } from './node/state.ts';
 import { redisLock } from './redis-lock.ts';
 import { redisLockReport, redisLockView } from './view/view.ts';
-import { redisLockWords } from './strings/strings.ts';
+import { redisLockStrings } from './strings/strings.ts';
 
-export default lockExhibit({
+export default lockPlugin({
   protocol: redisLock,
-  judge: redisLockJudge,
-  laws: [],
+  checker: redisLockChecker,
+  properties: [],
   rules: RULES,
   notes: NOTES,
   timers: TIMERS,
-  lessons: LESSONS,
-  words: redisLockWords,
+  scenarios: SCENARIOS,
+  strings: redisLockStrings,
   view: redisLockView,
   report: redisLockReport,
   // In a search clocks stand still, so keys must end by their timers.

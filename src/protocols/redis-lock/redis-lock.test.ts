@@ -2,7 +2,7 @@
 import { parsePlan } from '#model/text.ts';
 import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/redis/node/notes.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import redisLock from './index.ts';
@@ -11,7 +11,7 @@ import type { ReplicationNotes } from './node/notes.ts';
 
 testLockService(redisLock);
 
-const run = (id: string, changes = {}): LockRun => replayLesson(redisLock, id, changes);
+const run = (id: string, changes = {}): LockRun => replayScenario(redisLock, id, changes);
 /** Until 3000 ms. */
 const play = (plan: string, changes = {}) => run('holder-crashes', { plan: parsePlan(plan), ...changes });
 const notes = notesIn<KeyNotes & LibraryNotes & ReplicationNotes>();
@@ -22,7 +22,9 @@ const believers = ({ observed }: LockRun) =>
 const reportOf = ({ world }: LockRun, node: string) => redisLock.report(world.nodes[node]!, node);
 
 test('every rule has a scenario in which it alone is off', () => {
-  const shown = redisLock.lessons.filter(({ breaks }) => breaks !== null).map(({ scenario }) => scenario.off.join());
+  const shown = redisLock.scenarios
+    .filter(({ violates }) => violates !== null)
+    .map(({ scenario }) => scenario.off.join());
   expect(shown).toEqual(expect.arrayContaining(RULES.map(({ id }) => id)));
 });
 
@@ -62,7 +64,7 @@ test.each([
 ])('%s gives two holders, which is seen and not broken', (id, kind, at) => {
   const { sighted, observed } = run(id);
   expect(sighted).toContain('TwoHolders');
-  expect(observed.unpromised.find(({ law }) => law === 'OneHolder')).toMatchObject({ at, because: { kind } });
+  expect(observed.unpromised.find(({ property }) => property === 'OneHolder')).toMatchObject({ at, because: { kind } });
 });
 
 test('a restart without a power failure keeps the lock', () => {

@@ -1,14 +1,14 @@
 /** Redlock, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/plugin.ts';
-import { redlockJudge } from './verify/checker.ts';
-import { LAWS } from './verify/properties.ts';
+import { lockPlugin } from '#protocols/locks/plugin.ts';
+import { redlockChecker } from './verify/checker.ts';
+import { PROPERTIES } from './verify/properties.ts';
 import { RULES } from './verify/rules.ts';
-import { LESSONS } from './scenarios/scenarios.ts';
+import { SCENARIOS } from './scenarios/scenarios.ts';
 import { NOTES } from './node/notes.ts';
 import { TIMERS } from './node/state.ts';
 import { redlock } from './redlock.ts';
 import { redlockReport, redlockView } from './view/view.ts';
-import { redlockWords } from './strings/strings.ts';
+import { redlockStrings } from './strings/strings.ts';
 
 /** A late write needs keys that expire, and one master is enough for it. */
 const withExpiry = (protection: string) => ({
@@ -18,15 +18,15 @@ const withExpiry = (protection: string) => ({
   config: { protection },
 });
 
-export default lockExhibit({
+export default lockPlugin({
   protocol: redlock,
-  judge: redlockJudge,
-  laws: LAWS,
+  checker: redlockChecker,
+  properties: PROPERTIES,
   rules: RULES,
   notes: NOTES,
   timers: TIMERS,
-  lessons: LESSONS,
-  words: redlockWords,
+  scenarios: SCENARIOS,
+  strings: redlockStrings,
   view: redlockView,
   report: redlockReport,
   // Three masters are the fewest of which a majority is not all.

@@ -3,7 +3,7 @@ import { varied } from '#app/guide/variation.ts';
 import { searchViolation } from '#checks/explore/plugin/find.ts';
 import { parsePlan } from '#model/text.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/redis/node/notes.ts';
-import { answersTo, lessonOf, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, presetOf, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import redlock from './index.ts';
@@ -11,15 +11,15 @@ import type { Moment, Observed } from './verify/observer.ts';
 import { RULES } from './verify/rules.ts';
 import type { RestartNotes } from './node/notes.ts';
 import { redlockView } from './view/view.ts';
-import { redlockWords } from './strings/strings.ts';
+import { redlockStrings } from './strings/strings.ts';
 
 testLockService(redlock);
 
 const run = (id: string, variation?: string): LockRun =>
-  replayLesson(redlock, id, variation === undefined ? {} : varied(lessonOf(redlock, id).scenario, variation));
+  replayScenario(redlock, id, variation === undefined ? {} : varied(presetOf(redlock, id).scenario, variation));
 /** Until 3000 ms. */
 const play = (plan: string, config = {}): LockRun =>
-  replayLesson(redlock, 'holder-crashes', { plan: parsePlan(plan), config });
+  replayScenario(redlock, 'holder-crashes', { plan: parsePlan(plan), config });
 const notes = notesIn<KeyNotes & LibraryNotes & RestartNotes>();
 const grants = ({ observed }: LockRun) =>
   observed.ledger.grants.map(({ client, from, end }) => [client, from, end?.at, end?.why]);
@@ -27,7 +27,9 @@ const answers = (played: LockRun) => ['c1', 'c2'].flatMap((client) => answersTo(
 const BOTH_WRITTEN = ['cycle x → null', 'cycle x → c1.1'];
 
 test('every rule has a scenario in which it alone is off', () => {
-  const shown = redlock.lessons.filter(({ breaks }) => breaks !== null).map(({ scenario }) => scenario.off.join());
+  const shown = redlock.scenarios
+    .filter(({ violates }) => violates !== null)
+    .map(({ scenario }) => scenario.off.join());
   expect(shown).toEqual(expect.arrayContaining(RULES.map(({ id }) => id)));
 });
 
@@ -46,21 +48,21 @@ test('in turn a free lock takes five round trips, and a silent master its whole 
   const won = (played: LockRun) => notes(played, 'try-succeeds')[0]!.with;
   expect(won(play('500 request c1 lock x', { inTurn: true }))).toMatchObject({ agreed: 5, elapsed: 100 });
   expect(won(run('masters-in-turn'))).toMatchObject({ agreed: 4, elapsed: 180, validity: 798 });
-  expect(won(replayLesson(redlock, 'masters-in-turn', { config: {} }))).toMatchObject({ elapsed: 20 });
+  expect(won(replayScenario(redlock, 'masters-in-turn', { config: {} }))).toMatchObject({ elapsed: 20 });
 });
 
 test('in turn a late answer does not count, a holder extends its lock, and another client is refused', () => {
   const played = play('400 slow n1>c1 115ms\n500 request c1 lock x\n800 request c2 lock x', { inTurn: true });
   expect(notes(played, 'try-succeeds').map((note) => note.with)).toMatchObject([{ agreed: 4, elapsed: 180 }]);
   expect(notes(played, 'try-fails')[0]).toMatchObject({ node: 'c2', with: { why: 'refused', elapsed: 100 } });
-  expect([grants(played), played.broken]).toEqual([[['c1', 680, undefined, undefined]], []]);
+  expect([grants(played), played.violated]).toEqual([[['c1', 680, undefined, undefined]], []]);
 });
 
 test('1 % for drift is too little where the client is 1 % slow and the masters are 1 % fast; 2 % is enough', () => {
   const fast = ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => `400 clock ${id} rate 1.01`);
   const plan = [...fast, '400 clock c1 rate 0.99', '500 request c1 lock x'].join('\n');
-  expect(play(plan, { drift: 1 }).broken).toContain('LeaseInside');
-  expect(play(plan).broken).toEqual([]);
+  expect(play(plan, { drift: 1 }).violated).toContain('LeaseInside');
+  expect(play(plan).violated).toEqual([]);
 });
 
 test('the next client is let in one TTL after the SET, at its next try, and nobody is woken', () => {
@@ -78,7 +80,7 @@ test('a holder that reaches no majority stops itself when its validity is over; 
 
 test('an unlock that waits for the lock ends the grant in the step that acquires it', () => {
   const played = play('500 request c1 lock x\n505 request c1 unlock x');
-  expect([grants(played), played.broken]).toEqual([[['c1', 520, 520, 'released']], []]);
+  expect([grants(played), played.violated]).toEqual([[['c1', 520, 520, 'released']], []]);
 });
 
 test('two masters may be down, and three may not', () => {
@@ -109,7 +111,7 @@ test('with equal delays nobody ever wins; with random ones all three finish', ()
 test.each(['two-of-five', 'restart-without-fsync', 'clock-jump'])(
   '%s: a grant lacks its majority, and there are two holders',
   (id) => {
-    expect(run(id).broken).toEqual(expect.arrayContaining(['MajorityAlive', 'OneHolder']));
+    expect(run(id).violated).toEqual(expect.arrayContaining(['MajorityAlive', 'OneHolder']));
   },
 );
 
@@ -120,7 +122,7 @@ test.each([
 ])('%s with %s: c2 gets two of five', (id, variation) => {
   const played = run(id, variation);
   expect(notes(played, 'try-fails')[0]).toMatchObject({ node: 'c2', with: { agreed: 2, of: 5 } });
-  expect([played.broken, played.observed.unpromised]).toEqual([[], []]);
+  expect([played.violated, played.observed.unpromised]).toEqual([[], []]);
 });
 
 test('a restarted master is silent for longer than the TTL', () => {
@@ -132,16 +134,16 @@ test('a restarted master is silent for longer than the TTL', () => {
 test('the owner check and the version check save the update without a token; a late read costs the rightful holder its write', () => {
   expect(answers(run('token-or-owner'))).toEqual(['cycle x → fail', 'cycle x → null']);
   expect(run('token-or-owner', 'set protection version').observed.counts.cycles).toBe(1);
-  expect(run('token-or-owner', 'rule owner-check off').broken).toEqual(['NoLostUpdate']);
+  expect(run('token-or-owner', 'rule owner-check off').violated).toEqual(['NoLostUpdate']);
   const late = run('token-or-owner', 'at 515 hold c1>n6; at 1700 release c1>n6');
-  expect([answers(late)[1], late.broken]).toEqual(['cycle x → fail', []]);
+  expect([answers(late)[1], late.violated]).toEqual(['cycle x → fail', []]);
 });
 
 test('a pause before the second look at the clock is harmless, and one as long after it is not', () => {
   const before = run('pause-before-the-look', 'rule second-clock-look on; rule owner-check off');
   expect(notes(before, 'try-fails')[0]).toMatchObject({ node: 'c1', with: { why: 'late', elapsed: 1_300 } });
-  expect([before.broken, before.observed.counts.overlaps]).toEqual([[], 0]);
-  expect(run('pause-after-the-look').broken).toEqual(['NoLostUpdate']);
+  expect([before.violated, before.observed.counts.overlaps]).toEqual([[], 0]);
+  expect(run('pause-after-the-look').violated).toEqual(['NoLostUpdate']);
 });
 
 test('slow answers shorten the validity and give no second holder; a fast clock gives one, which is seen and not broken', () => {
@@ -150,7 +152,7 @@ test('slow answers shorten the validity and give no second holder; a fast clock 
   expect([answers(slow), slow.observed.unpromised]).toEqual([BOTH_WRITTEN, []]);
   const fast = run('slow-links', 'at 400 clock n3 rate 3');
   expect(fast.sighted).toContain('TwoHolders');
-  expect(fast.broken).toEqual([]);
+  expect(fast.violated).toEqual([]);
 });
 
 test('one fast clock does no harm while three other masters have the key', () => {
@@ -159,18 +161,18 @@ test('one fast clock does no harm while three other masters have the key', () =>
 });
 
 test('a client whose clock is set back during a pause misses the pause', () => {
-  const { observed, broken } = run('pause-before-the-look', 'rule second-clock-look on; at 1000 clock c1 jump -2s');
-  expect(observed.unpromised.find(({ law }) => law === 'OneHolder')!.because.kind).toBe('client-clock-back');
-  expect(broken).toEqual([]);
+  const { observed, violated } = run('pause-before-the-look', 'rule second-clock-look on; at 1000 clock c1 jump -2s');
+  expect(observed.unpromised.find(({ property }) => property === 'OneHolder')!.because.kind).toBe('client-clock-back');
+  expect(violated).toEqual([]);
 });
 
 test(
   'a search finds two holders without a majority, and takes an expiry, for which no time passes, as a fast clock',
   { tags: 'slow' },
   () => {
-    expect(searchViolation(redlock, 'majority', 1_000)!.verdict.law).toBe('OneHolder');
+    expect(searchViolation(redlock, 'majority', 1_000)!.verdict.property).toBe('OneHolder');
     const setup = redlock.search.setup(2, 2, ['owner-check']);
-    expect(searchViolation(redlock, 'owner-check', 5_000, setup)!.verdict.law).toBe('NoLostUpdate');
+    expect(searchViolation(redlock, 'owner-check', 5_000, setup)!.verdict.property).toBe('NoLostUpdate');
     expect(
       searchViolation(redlock, 'majority', 5_000, { ...setup, scenario: { ...setup.scenario, off: [] } }),
     ).toBeNull();
@@ -179,8 +181,8 @@ test(
 
 test('the bar of a key ends where its clock jumps past the expiry, and its holder is shown with two of five', () => {
   const plan = parsePlan('400 cut c1-n4,c1-n5\n500 request c1 lock x\n600 clock n3 jump 10s');
-  const { moments, observed } = replayLesson<Observed>(redlock, 'clock-jump', { plan, config: { extendEvery: 0 } });
-  const view = redlockView(redlockWords.en);
+  const { moments, observed } = replayScenario<Observed>(redlock, 'clock-jump', { plan, config: { extendEvery: 0 } });
+  const view = redlockView(redlockStrings.en);
   const last = moments.at(-1) as Moment;
   const ends = view.rows!(last, observed).map(({ bars }) => bars[0]?.to);
   expect(ends.slice(0, 5)).toEqual([1_510, 1_510, 600, undefined, undefined]);

@@ -1,13 +1,13 @@
 /** A Dynamo-style store on a hash ring, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
-import { exhibit } from '#model/plugin.ts';
+import { definePlugin } from '#model/plugin.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
+import { stringsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { ringSpec } from './node/commands.ts';
 import { ringCommands } from './text/commands.ts';
 import { ringObserver } from './verify/observer.ts';
-import { RING_LAWS } from './verify/properties.ts';
-import { RING_LESSONS } from './scenarios/scenarios.ts';
+import { RING_PROPERTIES } from './verify/properties.ts';
+import { RING_SCENARIOS } from './scenarios/scenarios.ts';
 import { RING_NOTES } from './node/notes.ts';
 import { ringReport } from './view/report.ts';
 import { ring } from './ring.ts';
@@ -15,21 +15,21 @@ import { RING_RULES } from './verify/rules.ts';
 import { ringSearch } from './verify/search.ts';
 import { TIMERS } from './node/state.ts';
 import { ringView } from './view/view.ts';
-import { ringWords } from './strings/strings.ts';
+import { ringStrings } from './strings/strings.ts';
 
-export default exhibit({
+export default definePlugin({
   protocol: ring,
-  ...wordsAndViews(ringWords, ringView),
+  ...stringsAndViews(ringStrings, ringView),
   notes: { ...RING_NOTES, ...clientNotes({ source: 'Dynamo §6.4', rule: null }) },
   observer: ringObserver,
-  laws: RING_LAWS,
+  properties: RING_PROPERTIES,
   rules: RING_RULES,
   spec: ringSpec,
   commands: ringCommands,
   // What a get may answer depends on what its reader had seen: the laws judge that.
   guarantee: () => 'convergent',
   randomTests: async () => (await import('./verify/random-tests.ts')).ringTests,
-  lessons: RING_LESSONS,
+  scenarios: RING_SCENARIOS,
   guides: async () => (await import('./strings/guides.ts')).ringGuides,
   glossary: async () => (await import('./strings/glossary.ts')).ringGlossary,
   timers: timersOf(TIMERS),

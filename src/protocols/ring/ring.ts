@@ -9,7 +9,7 @@ import { RING_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { ringCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { complaint } from './strings/errors.ts';
+import { inputError } from './strings/errors.ts';
 
 export const ring: Protocol<State, Message, Durable> = protocolOf({
   name: 'ring',
@@ -17,5 +17,5 @@ export const ring: Protocol<State, Message, Durable> = protocolOf({
   server: { boot: bootServer, step: stepServer, leads: () => null },
   client: ringClients({ ...commandReader(ringCommands), ...ringSemantics }),
   format,
-  complaint,
+  inputError,
 });

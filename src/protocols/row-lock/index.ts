@@ -1,24 +1,24 @@
 /** A lock row in a database, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/plugin.ts';
-import { rowGuarantee, rowJudge } from './verify/checker.ts';
+import { lockPlugin } from '#protocols/locks/plugin.ts';
+import { rowGuarantee, rowChecker } from './verify/checker.ts';
 import { ROW_RULES } from './verify/rules.ts';
-import { ROW_LESSONS } from './scenarios/scenarios.ts';
+import { ROW_SCENARIOS } from './scenarios/scenarios.ts';
 import { ROW_NOTES } from './node/notes.ts';
 import { ROW_TIMERS } from './node/state.ts';
 import { rowLock } from './row-lock.ts';
 import { rowReport, rowView } from './view/view.ts';
-import { rowWords } from './strings/strings.ts';
+import { rowStrings } from './strings/strings.ts';
 
-export default lockExhibit({
+export default lockPlugin({
   protocol: rowLock,
-  judge: rowJudge,
-  laws: [],
+  checker: rowChecker,
+  properties: [],
   rules: ROW_RULES,
   notes: ROW_NOTES,
   timers: ROW_TIMERS,
   guarantee: rowGuarantee,
-  lessons: ROW_LESSONS,
-  words: rowWords,
+  scenarios: ROW_SCENARIOS,
+  strings: rowStrings,
   view: rowView,
   report: rowReport,
   search: {

@@ -1,7 +1,7 @@
 /** The picture of locks says what has happened; a lock row is the simplest service to show it on. */
 import type { LockPanel } from '#model/panels.ts';
 import { parsePlan } from '#model/text.ts';
-import { replayLesson } from '#testing/scenario-run.ts';
+import { replayScenario } from '#testing/scenario-run.ts';
 import { lockPictures } from '#testing/lock-picture.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';
@@ -96,7 +96,7 @@ test.each([
 
 test('a client is marked while it believes, and is offered what it can do', () => {
   const plan = parsePlan('100ms request c1 lock y');
-  const { nodes } = replayLesson(rowLock, 'two-clients', { plan }).world;
+  const { nodes } = replayScenario(rowLock, 'two-clients', { plan }).world;
   const [c1, c2, n2] = ['c1', 'c2', 'n2'].map((id) => rowLock.views.en.node(nodes[id]!, id));
   expect(c1).toMatchObject({
     holds: { text: 'believes it holds y', sure: true },
@@ -107,7 +107,7 @@ test('a client is marked while it believes, and is offered what it can do', () =
 });
 
 test('a law that did not hold after a pause is excused, and the others are not', () => {
-  const { observed } = replayLesson(rowLock, 'paused-holder');
-  const excused = rowLock.laws.filter((law) => law.excused?.(observed) === true);
+  const { observed } = replayScenario(rowLock, 'paused-holder');
+  const excused = rowLock.properties.filter((property) => property.excused?.(observed) === true);
   expect(excused.map(({ name }) => name)).toEqual(['ResourceExclusive', 'BeliefInside']);
 });

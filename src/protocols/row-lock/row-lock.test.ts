@@ -2,14 +2,14 @@
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { parsePlan } from '#model/text.ts';
-import { answersTo, lessonOf, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, presetOf, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { expect, test } from 'vitest';
 import rowLock from './index.ts';
 
 testLockService(rowLock);
 
-const run = (id: string, changes = {}): LockRun => replayLesson(rowLock, id, changes);
+const run = (id: string, changes = {}): LockRun => replayScenario(rowLock, id, changes);
 const answers = (played: LockRun, client: string) => answersTo(rowLock, played, client);
 
 test('a late packet is refused although nobody was paused', () => {
@@ -34,7 +34,7 @@ test('a late read costs the newer holder its write under the owner check, and no
 });
 
 test('a holder stops one renew deadline after its first failed renewal, which leaves room for a slow clock', () => {
-  const { config, plan } = lessonOf(rowLock, 'renew-deadline').scenario;
+  const { config, plan } = presetOf(rowLock, 'renew-deadline').scenario;
   const { beliefs, ledger } = run('renew-deadline').observed;
   // The renewal at 920 ms is the last to succeed.
   expect(beliefs[0]!.to).toBe(920 + 200 + 1_000);

@@ -9,7 +9,7 @@ import { bootServer, stepServer } from './node/server.ts';
 import { SHARDED_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { shardedCommands } from './text/commands.ts';
-import { complaint } from './strings/errors.ts';
+import { inputError } from './strings/errors.ts';
 
 export const sharded: Protocol<State, Message, Durable> = protocolOf({
   name: 'sharded',
@@ -26,6 +26,6 @@ export const sharded: Protocol<State, Message, Durable> = protocolOf({
   client: shardedClients(commandReader(shardedCommands)),
   /** Each disk would be several logs that must agree with those of other servers. */
   format() {
-    throw complaint((words) => words.noDisks);
+    throw inputError((strings) => strings.noDisks);
   },
 });

@@ -1,20 +1,20 @@
 /** The skeleton as an exhibit, with defaults for all that it does not say. It is in the page during development only. */
 import { clientNotes } from '#protocols/client/verify/notes.ts';
-import { exhibitWithDefaults } from '#protocols/kit/plugin.ts';
-import { SKELETON_LAWS, SKELETON_RULES } from './verify/properties.ts';
-import { SKELETON_LESSONS } from './scenarios/scenarios.ts';
+import { pluginWithDefaults } from '#protocols/kit/plugin.ts';
+import { SKELETON_PROPERTIES, SKELETON_RULES } from './verify/properties.ts';
+import { SKELETON_SCENARIOS } from './scenarios/scenarios.ts';
 import { skeleton } from './skeleton.ts';
 import { skeletonCommands } from './text/commands.ts';
-import { skeletonWords } from './strings/strings.ts';
+import { skeletonStrings } from './strings/strings.ts';
 
 const origin = { source: 'Reliable broadcast', rule: null };
 
-export default exhibitWithDefaults({
+export default pluginWithDefaults({
   protocol: skeleton,
-  words: skeletonWords,
+  strings: skeletonStrings,
   notes: { delivers: origin, 'known-already': { ...origin, rule: 'deliver-once' }, ...clientNotes(origin) },
-  laws: SKELETON_LAWS,
+  properties: SKELETON_PROPERTIES,
   rules: SKELETON_RULES,
   commands: skeletonCommands,
-  lessons: SKELETON_LESSONS,
+  scenarios: SKELETON_SCENARIOS,
 });

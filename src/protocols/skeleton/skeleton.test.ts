@@ -1,21 +1,21 @@
 /** What every protocol is asked: its scenarios end as they claim, its rule is missed, and with it all holds under random faults. */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { searchViolation, setupFor } from '#checks/explore/plugin/find.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
-import { expectVerdict, replayLesson } from '#testing/scenario-run.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
+import { expectVerdict, replayScenario } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import skeleton from './index.ts';
 import type { ServerState } from './node/state.ts';
 
-const deliveredBy = (run: ReturnType<typeof replayLesson>, node: string) =>
+const deliveredBy = (run: ReturnType<typeof replayScenario>, node: string) =>
   (run.world.nodes[node]!.state as ServerState | null)?.delivered.map(({ text }) => text);
 
-test.each(skeleton.lessons.map(({ id }) => id))('%s ends as it claims', (id) => {
-  expectVerdict(skeleton, id, replayLesson(skeleton, id));
+test.each(skeleton.scenarios.map(({ id }) => id))('%s ends as it claims', (id) => {
+  expectVerdict(skeleton, id, replayScenario(skeleton, id));
 });
 
 test('a message survives the crash of its first server', () => {
-  const run = replayLesson(skeleton, 'sender-crashes');
+  const run = replayScenario(skeleton, 'sender-crashes');
   expect([deliveredBy(run, 'n1'), deliveredBy(run, 'n2'), deliveredBy(run, 'n3')]).toEqual([
     undefined,
     ['tea'],
@@ -24,7 +24,7 @@ test('a message survives the crash of its first server', () => {
 });
 
 test('the search finds what the rule is for, and nothing while it is on', () => {
-  expect(searchViolation(skeleton, 'deliver-once', 20_000)?.verdict).toMatchObject({ law: 'NoDuplication' });
+  expect(searchViolation(skeleton, 'deliver-once', 20_000)?.verdict).toMatchObject({ property: 'NoDuplication' });
   const setup = setupFor(skeleton, ['deliver-once']);
   const kept = { ...setup, scenario: { ...setup.scenario, off: [] } };
   expect(searchViolation(skeleton, 'deliver-once', 20_000, kept)).toBeNull();
@@ -34,7 +34,7 @@ test('under random faults no law breaks and nothing throws', async () => {
   const randomTests = await skeleton.randomTests();
   for (let seed = 1; seed <= 20; seed += 1) {
     const randomTest = randomTests(seed, []);
-    const { broken, world } = judge(skeleton, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
-    expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+    const { violated, world } = runAndCheck(skeleton, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
+    expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
   }
 });

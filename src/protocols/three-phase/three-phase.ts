@@ -9,7 +9,7 @@ import { bootSite, stepSite } from './node/site.ts';
 import { firstRank, type Durable, type Message, type SiteState, type State } from './node/state.ts';
 import { threePhaseCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { threePhaseComplaint } from './strings/errors.ts';
+import { threePhaseError } from './strings/errors.ts';
 
 export const threePhase: Protocol<State, Message, Durable> = protocolOf({
   name: 'three-phase',
@@ -17,7 +17,7 @@ export const threePhase: Protocol<State, Message, Durable> = protocolOf({
   server: { boot: bootSite, step: stepSite, leads: rankOf },
   client: clientCode({ ...commandReader(threePhaseCommands), ...transactionSemantics }),
   format,
-  complaint: threePhaseComplaint,
+  inputError: threePhaseError,
 });
 
 /** The highest rank in which it coordinates; n1 always coordinates future transactions. */

@@ -1,32 +1,32 @@
 /** Two-phase commit, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
-import { exhibit } from '#model/plugin.ts';
+import { definePlugin } from '#model/plugin.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
+import { stringsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { transactionSpec } from '#protocols/transactions/node/operations.ts';
 import { twoPhaseCommands } from './text/commands.ts';
 import { twoPhaseObserver } from './verify/observer.ts';
-import { TWO_PHASE_LAWS } from './verify/properties.ts';
-import { TWO_PHASE_LESSONS } from './scenarios/scenarios.ts';
+import { TWO_PHASE_PROPERTIES } from './verify/properties.ts';
+import { TWO_PHASE_SCENARIOS } from './scenarios/scenarios.ts';
 import { TWO_PHASE_NOTES } from './node/notes.ts';
 import { TWO_PHASE_RULES, twoPhaseSearch } from './verify/rules.ts';
 import { twoPhase } from './two-phase.ts';
 import { TIMERS } from './node/state.ts';
 import { twoPhaseReport, twoPhaseView } from './view/view.ts';
-import { twoPhaseWords } from './strings/strings.ts';
+import { twoPhaseStrings } from './strings/strings.ts';
 
-export default exhibit({
+export default definePlugin({
   protocol: twoPhase,
-  ...wordsAndViews(twoPhaseWords, twoPhaseView),
+  ...stringsAndViews(twoPhaseStrings, twoPhaseView),
   notes: { ...TWO_PHASE_NOTES, ...clientNotes({ source: 'BHG §7.4', rule: null }) },
   observer: twoPhaseObserver,
-  laws: TWO_PHASE_LAWS,
+  properties: TWO_PHASE_PROPERTIES,
   rules: TWO_PHASE_RULES,
   spec: transactionSpec,
   commands: twoPhaseCommands,
   guarantee: () => 'linearizable',
   randomTests: async () => (await import('./verify/random-tests.ts')).randomTwoPhase,
-  lessons: TWO_PHASE_LESSONS,
+  scenarios: TWO_PHASE_SCENARIOS,
   guides: async () => (await import('./strings/guides.ts')).twoPhaseGuides,
   glossary: async () => (await import('./strings/glossary.ts')).twoPhaseGlossary,
   timers: timersOf(TIMERS),

@@ -11,7 +11,7 @@ import { coordinates, TWO_PHASE_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { twoPhaseCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { complaint } from './strings/errors.ts';
+import { inputError } from './strings/errors.ts';
 
 export const twoPhase: Protocol<State, Message, Durable> = protocolOf({
   name: 'two-phase',
@@ -24,5 +24,5 @@ export const twoPhase: Protocol<State, Message, Durable> = protocolOf({
   operates: isOperation,
   client: clientCode({ ...commandReader(twoPhaseCommands), ...transactionSemantics, route: TO_COORDINATOR }),
   format,
-  complaint,
+  inputError,
 });

@@ -1,26 +1,26 @@
 /** ZAB, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
-import { exhibit } from '#model/plugin.ts';
+import { definePlugin } from '#model/plugin.ts';
 import { spec } from '#protocols/client/node/key-value.ts';
 import { storeGuarantee } from '#protocols/client/verify/guarantee.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
-import { wordsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
+import { stringsAndViews } from '#protocols/kit/strings/protocol-strings.ts';
 import { zabCommands } from './text/commands.ts';
 import { zabObserver } from './verify/observer.ts';
-import { ZAB_LAWS } from './verify/properties.ts';
-import { ZAB_LESSONS } from './scenarios/scenarios.ts';
+import { ZAB_PROPERTIES } from './verify/properties.ts';
+import { ZAB_SCENARIOS } from './scenarios/scenarios.ts';
 import { SERVER_NOTES, zookeeper } from './node/notes.ts';
 import { zabReport } from './view/report.ts';
 import { ZAB_RULES } from './verify/rules.ts';
 import { zabSearch } from './verify/search.ts';
 import { ZAB_TIMERS } from './node/state.ts';
 import { zabView } from './view/view.ts';
-import { zabWords } from './strings/strings.ts';
+import { zabStrings } from './strings/strings.ts';
 import { zab } from './zab.ts';
 
-export default exhibit({
+export default definePlugin({
   protocol: zab,
-  ...wordsAndViews(zabWords, zabView),
+  ...stringsAndViews(zabStrings, zabView),
   notes: {
     ...SERVER_NOTES,
     ...clientNotes(zookeeper('§4.4'), {
@@ -29,7 +29,7 @@ export default exhibit({
     }),
   },
   observer: zabObserver,
-  laws: ZAB_LAWS,
+  properties: ZAB_PROPERTIES,
   rules: ZAB_RULES,
   spec,
   commands: zabCommands,
@@ -39,7 +39,7 @@ export default exhibit({
     return storeGuarantee({ ...scenario, config: { sessions: clientConnections === true || sessions } }, 'sequential');
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).zabTests,
-  lessons: ZAB_LESSONS,
+  scenarios: ZAB_SCENARIOS,
   guides: async () => (await import('./strings/guides.ts')).zabGuides,
   glossary: async () => (await import('./strings/glossary.ts')).zabGlossary,
   timers: timersOf(ZAB_TIMERS),

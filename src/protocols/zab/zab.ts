@@ -5,11 +5,11 @@ import { commandReader } from '#protocols/client/text/reader.ts';
 import { protocolOf } from '#protocols/kit/protocol.ts';
 import { serverOf, zabClients } from './node/client.ts';
 import { bootServer, peersOf, stepServer } from './node/server.ts';
-import { switchedOn, ZAB_SETTINGS } from './node/settings.ts';
+import { booleanSetting, ZAB_SETTINGS } from './node/settings.ts';
 import type { Durable, Message, State } from './node/state.ts';
 import { zabCommands } from './text/commands.ts';
 import { format } from './text/format.ts';
-import { zabComplaint } from './strings/errors.ts';
+import { zabError } from './strings/errors.ts';
 
 export const zab: Protocol<State, Message, Durable> = protocolOf({
   name: 'zab',
@@ -25,7 +25,7 @@ export const zab: Protocol<State, Message, Durable> = protocolOf({
     channel(message, { env }) {
       if (message.type === 'Notification') return 'queue';
       const isOfClient = isClientCall(message) || isClientAnswer(message);
-      return isOfClient && !switchedOn(env, 'clientConnections') ? 'datagram' : 'connection';
+      return isOfClient && !booleanSetting(env, 'clientConnections') ? 'datagram' : 'connection';
     },
     silentCuts: ({ cuts }) => cuts === 'silence',
     peers: (state) => {
@@ -35,7 +35,7 @@ export const zab: Protocol<State, Message, Durable> = protocolOf({
     },
   },
   format,
-  complaint: zabComplaint,
+  inputError: zabError,
 });
 
 const NOBODY: readonly string[] = [];

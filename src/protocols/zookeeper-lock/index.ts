@@ -1,38 +1,38 @@
 /** ZooKeeper's lock recipe, as the lab shows it. */
-import { lockExhibit } from '#protocols/locks/plugin.ts';
+import { lockPlugin } from '#protocols/locks/plugin.ts';
 import { serviceLog } from '#protocols/locks/log.ts';
-import { zabGroupJudge } from '#protocols/zab/verify/group.ts';
+import { zabGroupChecker } from '#protocols/zab/verify/group.ts';
 import { zabGroupView } from '#protocols/zab/view/group.ts';
-import { zabGroupGlossary, zabGroupWords } from '#protocols/zab/strings/group.ts';
-import { zookeeperJudge } from './verify/checker.ts';
-import { ZOOKEEPER_LAWS } from './verify/properties.ts';
+import { zabGroupGlossary, zabGroupStrings } from '#protocols/zab/strings/group.ts';
+import { zookeeperChecker } from './verify/checker.ts';
+import { ZOOKEEPER_PROPERTIES } from './verify/properties.ts';
 import { ZOOKEEPER_RULES } from './verify/rules.ts';
-import { ZOOKEEPER_LESSONS } from './scenarios/scenarios.ts';
+import { ZOOKEEPER_SCENARIOS } from './scenarios/scenarios.ts';
 import { ZOOKEEPER_NOTES } from './node/notes.ts';
 import { CLIENT_TIMERS, SERVER_TIMERS } from './node/state.ts';
 import { transactionText } from './node/tree.ts';
 import { zookeeperCommands } from './text/commands.ts';
 import { transactionLabel, zookeeperReport, zookeeperView } from './view/view.ts';
-import { zookeeperWords } from './strings/strings.ts';
+import { zookeeperStrings } from './strings/strings.ts';
 import { zookeeperLock } from './zookeeper-lock.ts';
 
-export default lockExhibit({
+export default lockPlugin({
   protocol: zookeeperLock,
-  judge: zookeeperJudge,
-  laws: ZOOKEEPER_LAWS,
+  checker: zookeeperChecker,
+  properties: ZOOKEEPER_PROPERTIES,
   rules: ZOOKEEPER_RULES,
   notes: ZOOKEEPER_NOTES,
   timers: [...SERVER_TIMERS, ...CLIENT_TIMERS],
   commands: zookeeperCommands,
-  lessons: ZOOKEEPER_LESSONS,
-  words: zookeeperWords,
+  scenarios: ZOOKEEPER_SCENARIOS,
+  strings: zookeeperStrings,
   view: zookeeperView,
   report: zookeeperReport,
   log: serviceLog({
-    judge: zabGroupJudge,
-    words: zabGroupWords,
+    checker: zabGroupChecker,
+    strings: zabGroupStrings,
     glossary: zabGroupGlossary,
-    view: (language) => zabGroupView(zabGroupWords[language], { text: transactionText, label: transactionLabel }),
+    view: (language) => zabGroupView(zabGroupStrings[language], { text: transactionText, label: transactionLabel }),
   }),
   search: {
     usual: {

@@ -1,19 +1,19 @@
 /** Elections, revocable locks, session passwords and the order of events: their scenarios, and what goes wrong on the way. */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { answersTo, lessonOf, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, presetOf, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import type { LockRun } from '#testing/lock-service.ts';
 import { describe, expect, test } from 'vitest';
 import zookeeperLock from './index.ts';
-import type { NoteTerms } from './node/notes.ts';
+import type { NoteParams } from './node/notes.ts';
 import { treeOf, type ServerState } from './node/state.ts';
 
-const run = (id: string, changes: Partial<Scenario> = {}): LockRun => replayLesson(zookeeperLock, id, changes);
+const run = (id: string, changes: Partial<Scenario> = {}): LockRun => replayScenario(zookeeperLock, id, changes);
 /** Three clients, until 3900 ms. */
 const planned = (plan: string, changes: Partial<Scenario> = {}) =>
   run('session-taken-over', { off: [], plan: parsePlan(plan.replaceAll('; ', '\n')), ...changes });
 const REVOCABLE = { config: { revocable: true } };
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 const answers = (played: LockRun, client: string) => answersTo(zookeeperLock, played, client);
 const grants = ({ observed }: LockRun) =>
   observed.ledger.grants.map(({ client, end }) => `${client} ${end?.why ?? 'holds'}`);
@@ -28,8 +28,11 @@ describe('elections', () => {
     const plan = (at: number) =>
       `500 request c1 elect x; 600 request c2 elect x; ${at} crash c2; 900 request c1 unlock x; 1300 request c3 leader x`;
     const off = ['acknowledge-election'];
-    expect([planned(plan(850), { off }).broken, planned(plan(1_200), { off }).broken]).toEqual([['LeaderKnows'], []]);
-    expect([answers(planned(plan(850)), 'c3'), planned(plan(850)).broken]).toEqual([['leader x → nobody'], []]);
+    expect([planned(plan(850), { off }).violated, planned(plan(1_200), { off }).violated]).toEqual([
+      ['LeaderKnows'],
+      [],
+    ]);
+    expect([answers(planned(plan(850)), 'c3'), planned(plan(850)).violated]).toEqual([['leader x → nobody'], []]);
   });
 
   test('a watch on the absent leader node fires when that is created', () => {
@@ -42,7 +45,7 @@ describe('elections', () => {
     const [created, again] = [notes(missed, 'leader-node-created')[0]!.at, notes(missed, 'sets-watch-again')[0]!.at];
     expect([created < again, notes(missed, 'watches-for-leader').length]).toEqual([true, 2]);
     expect([notes(missed, 'announces-leader'), answers(missed, 'c3')]).toEqual([[], ['await-leader x → …']]);
-    const { plan } = lessonOf(zookeeperLock, 'leader-missed').scenario;
+    const { plan } = presetOf(zookeeperLock, 'leader-missed').scenario;
     expect(answers(run('leader-missed', { plan: plan.slice(0, -1) }), 'c3')).toEqual(['await-leader x → c1']);
   });
 
@@ -67,7 +70,7 @@ describe('elections', () => {
 
   test('the leader node ends with the session of a leader that has crashed', () => {
     const played = planned('500 request c1 elect x; 600 request c2 elect x; 800 crash c1; 2500 request c3 leader x');
-    expect([answers(played, 'c3'), played.broken]).toEqual([['leader x → c2'], []]);
+    expect([answers(played, 'c3'), played.violated]).toEqual([['leader x → c2'], []]);
   });
 
   test.each([590, 635])('an acknowledgement whose connection is reset at %i ms makes one node', (at) => {
@@ -85,7 +88,7 @@ describe('elections', () => {
       const store = { ...tree, leaders: { x: { ...tree.leaders!['x']!, guid } } };
       const planted = { ...n1, state: { ...state, log: { ...log, machine: { ...log.machine, store } } } };
       const moment = { ...moments.at(-1)!, node: 'n1', world: { ...world, nodes: { ...world.nodes, n1: planted } } };
-      return zookeeperLock.laws.find(({ name }) => name === 'LeaderIsFirst')!.check(moment, world, observed);
+      return zookeeperLock.properties.find(({ name }) => name === 'LeaderIsFirst')!.check(moment, world, observed);
     };
     expect([verdict('c2.1'), verdict('c1.1')]).toEqual([null, { server: 'n1', lock: 'x', leader: 'c2' }]);
   });
@@ -124,7 +127,7 @@ describe('revocable locks', () => {
   test('a request that comes between two connections is read afterwards, unless watches are not set again', () => {
     const plan = '500 request c1 lock x; 800 request c3 revoke x; 830 reset c1-n1';
     expect(grants(planned(plan, REVOCABLE))).toEqual(['c1 released']);
-    expect(planned(plan, { ...REVOCABLE, off: ['watches-again'] }).broken).toEqual(['RevocationArrives']);
+    expect(planned(plan, { ...REVOCABLE, off: ['watches-again'] }).violated).toEqual(['RevocationArrives']);
   });
 
   test('the late answer for a revocation that was given up does not reach the next operation', () => {
@@ -154,7 +157,7 @@ describe('versions', () => {
       1,
       at === 800 ? 1 : 0,
     ]);
-    expect([answers(played, 'c3'), played.broken]).toEqual([['evict x 0 → c1', 'leader x → nobody'], []]);
+    expect([answers(played, 'c3'), played.violated]).toEqual([['evict x 0 → c1', 'leader x → nobody'], []]);
   });
 });
 

@@ -6,24 +6,24 @@ import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { ClientState } from '#protocols/locks/node/client-turn.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { testLockService, type LockRun } from '#testing/lock-service.ts';
 import { describe, expect, test } from 'vitest';
 import zookeeperLock from './index.ts';
 import type { Observed } from './verify/observer.ts';
 import { ZOOKEEPER_RULES } from './verify/rules.ts';
-import type { NoteTerms } from './node/notes.ts';
+import type { NoteParams } from './node/notes.ts';
 import { treeOf, type Library, type ServerState, type Watch } from './node/state.ts';
 import { sequenceIn } from './node/tree.ts';
 
 testLockService(zookeeperLock);
 
-const run = (id: string, changes: Partial<Scenario> = {}): LockRun => replayLesson(zookeeperLock, id, changes);
+const run = (id: string, changes: Partial<Scenario> = {}): LockRun => replayScenario(zookeeperLock, id, changes);
 const withRules = (id: string) => run(id, { off: [] });
 /** Until 3600 ms. */
 const planned = (plan: string, changes: Partial<Scenario> = {}) =>
   run('paused-holder', { plan: parsePlan(plan.replaceAll('; ', '\n')), ...changes });
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 const answers = (played: LockRun, client: string) => answersTo(zookeeperLock, played, client);
 const holders = ({ observed }: LockRun) => observed.ledger.grants.map(({ client }) => client);
 const believers = ({ observed }: LockRun) =>
@@ -40,8 +40,8 @@ function calls({ moments }: LockRun, client: string): readonly string[] {
 }
 
 test('every rule of its own has a scenario in which only that rule is off', () => {
-  const shown = zookeeperLock.lessons.flatMap(({ scenario: { off }, breaks }) =>
-    breaks && off.length === 1 ? off : [],
+  const shown = zookeeperLock.scenarios.flatMap(({ scenario: { off }, violates }) =>
+    violates && off.length === 1 ? off : [],
   );
   expect(ZOOKEEPER_RULES.map(({ id }) => id).filter((id) => !shown.includes(id))).toEqual([]);
 });
@@ -81,7 +81,7 @@ describe('scenarios', { tags: 'slow' }, () => {
   test('after a lost answer a client waits behind itself, unless it looks for its name', () => {
     const played = run('lost-create-reply');
     expect([queue(played), believers(played)]).toEqual([['c1 0', 'c1 1', 'c2 2'], []]);
-    expect(played.broken).toEqual(['OneEntry', 'HandedOn']);
+    expect(played.violated).toEqual(['OneEntry', 'HandedOn']);
     expect(queue(withRules('lost-create-reply'))).toEqual(['c1 0', 'c2 1']);
   });
 
@@ -112,7 +112,7 @@ describe('scenarios', { tags: 'slow' }, () => {
       ['c2 1', 'c3 1'],
       ['c2', 'c3'],
     ]);
-    expect(played.broken).toContain('SequenceOnce');
+    expect(played.violated).toContain('SequenceOnce');
   });
 
   test('without reports of followers the session of a connected holder expires', () => {
@@ -137,7 +137,7 @@ describe('scenarios', { tags: 'slow' }, () => {
     const ended = notes({ observed, ...played }, 'ends-session')[0]!.at;
     expect(ended - observed.ledger.grants[0]!.renewed).toSatisfy((after: number) => after >= 500 && after <= 600);
     expect(observed.counts.overlaps).toBe(1);
-    expect(observed.unpromised.map(({ law, because }) => [law, because.kind])).toContainEqual([
+    expect(observed.unpromised.map(({ property, because }) => [property, because.kind])).toContainEqual([
       'BeliefInside',
       'clock-rate',
     ]);
@@ -194,7 +194,7 @@ describe('figures', () => {
     const played = planned(
       `500 request c1 lock x; ${all('700 clock ? jump 60s')}; ${all('1000 crash ? lose 3')}; ${all('1010 restart ?')}`,
     );
-    expect([believers(played), queue(played), played.broken]).toEqual([['c1'], ['c1 0'], []]);
+    expect([believers(played), queue(played), played.violated]).toEqual([['c1'], ['c1 0'], []]);
   });
 });
 
@@ -202,7 +202,7 @@ describe('sessions', () => {
   test('a create that is overtaken by its own repetition is refused, because the session has moved', () => {
     const played = planned('500 hold n1>n3; 500 request c1 lock x; 520 reset c1-n1; 900 release n1>n3');
     expect(notes(played, 'session-checked').map((note) => note.with.outcome)).toEqual(['valid', 'moved']);
-    expect([queue(played), played.broken]).toEqual([['c1 0'], []]);
+    expect([queue(played), played.violated]).toEqual([['c1 0'], []]);
   });
 
   test('a client finds a node that is still on its way to the disks when it looks', () => {
@@ -237,12 +237,12 @@ describe('sessions', () => {
     const asks = '500 request c1 lock x; 520 request c2 lock x; 540 request c3 lock x';
     const played = planned(`${asks}; 600 crash c1; 600 crash c2`, { servers: servers(2), clients: ['c1', 'c2', 'c3'] });
     const [, second] = played.observed.ledger.grants;
-    expect([second!.end?.at, believers(played), played.broken]).toEqual([second!.from, ['c3'], []]);
+    expect([second!.end?.at, believers(played), played.violated]).toEqual([second!.from, ['c3'], []]);
   });
 
   test.each([1, 2, 3, 9])('a cluster of %i servers grants a lock', (count) => {
     const played = run('two-clients', { servers: servers(count), plan: parsePlan('500 request c1 lock x') });
-    expect([believers(played), played.broken]).toEqual([['c1'], []]);
+    expect([believers(played), played.violated]).toEqual([['c1'], []]);
   });
 });
 
@@ -255,7 +255,7 @@ describe('laws that no rule breaks catch a planted fault', () => {
     const n2 = world.nodes['n2']!;
     const nodes = { ...world.nodes, n2: { ...n2, state: plant(n2.state as ServerState) } };
     const moment: Moment = { ...moments.at(-1)!, node: 'n2', world: { ...world, nodes } };
-    return zookeeperLock.laws.find((law) => law.name === name)!.check(moment, world, observed);
+    return zookeeperLock.properties.find((property) => property.name === name)!.check(moment, world, observed);
   }
 
   const inTree = (change: object) => (state: ServerState) => {

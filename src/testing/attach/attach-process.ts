@@ -16,10 +16,10 @@ export async function attachProcess(flags: readonly string[], ...ofProgram: read
   const program = [process.execPath, RUN, 'src/testing/attach/broadcast-process.ts', ...ofProgram];
   const child = spawn(process.execPath, ['lib/cli/bin.js', 'attach', ...flags, '--', ...program], { cwd: root });
   const ended = once(child, 'close');
-  let complaints = '';
-  child.stderr.on('data', (piece) => (complaints += piece));
+  let errors = '';
+  child.stderr.on('data', (piece) => (errors += piece));
   const first = await Promise.race([once(createInterface({ input: child.stdout }), 'line'), ended.then(() => null)]);
-  if (first === null) throw new Error(complaints);
+  if (first === null) throw new Error(errors);
   return {
     address: first[0] as string,
     async end() {

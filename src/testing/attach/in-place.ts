@@ -1,6 +1,6 @@
 /** Programs that run in place, on the test's clock (`vi.useFakeTimers()`): a run of many seconds takes milliseconds, and is always the same. */
 import { vi } from 'vitest';
-import { splitWords } from '#cli/commands/attach/flags.ts';
+import { splitArgs } from '#cli/commands/attach/flags.ts';
 import type { Launcher } from '#cli/commands/attach/process/launch.ts';
 import { setupOf, type Setup } from '#cli/commands/attach/setup.ts';
 import type { Context } from '#cli/command.ts';
@@ -58,7 +58,7 @@ export function inPlaceLauncher(code: ProgramCode): Launcher {
 
 /** As `attach` makes it of these flags. */
 export async function inPlaceSetup(code: ProgramCode, flags: readonly string[]): Promise<Setup> {
-  const setup = await setupOf(splitWords(flags).flags, ['program'], {} as Context);
+  const setup = await setupOf(splitArgs(flags).flags, ['program'], {} as Context);
   return { ...setup, launcher: () => inPlaceLauncher(code) };
 }
 

@@ -15,7 +15,7 @@ export class Pages {
   /** How long a command takes to reach the lab, ms. */
   delay = 0;
   private isReachable = true;
-  private readonly breaks = new Set<() => void>();
+  private readonly violates = new Set<() => void>();
 
   constructor(session: Session) {
     this.feed = new Feed(session);
@@ -38,8 +38,8 @@ export class Pages {
   /** False: the streams break, and nothing is answered. */
   setReachable(isReachable: boolean): void {
     this.isReachable = isReachable;
-    for (const end of this.breaks) end();
-    this.breaks.clear();
+    for (const end of this.violates) end();
+    this.violates.clear();
   }
 
   private readonly fetch: Fetch = async (path, { body }) => {
@@ -59,7 +59,7 @@ export class Pages {
           },
           final: () => controller.close(),
         });
-        this.breaks.add(() => {
+        this.violates.add(() => {
           out.destroy();
           controller.error(new TypeError('network error'));
         });

@@ -32,7 +32,7 @@ const START = 20_000;
 export class Cluster {
   readonly nodes: readonly NodeId[];
   /** Whatever the nodes wrote to stderr, but what `--log` writes. */
-  readonly complaints: string[] = [];
+  readonly errors: string[] = [];
   /** Messages that arrived, and those that were lost or found nobody. */
   readonly count = { delivered: 0, lost: 0 };
   private readonly options: ClusterOptions;
@@ -67,7 +67,7 @@ export class Cluster {
     );
     const answer = await this.ask(id, { type: 'init', node_id: id, node_ids: this.nodes }, START);
     if (answer?.type !== 'init_ok')
-      throw new Error(`${id} did not start: ${JSON.stringify(answer)} ${this.complaints.join(' ')}`);
+      throw new Error(`${id} did not start: ${JSON.stringify(answer)} ${this.errors.join(' ')}`);
   }
 
   /** kill -9: what is on its way to it will find nobody. */
@@ -136,7 +136,7 @@ export class Cluster {
   }
 
   private read(line: string): void {
-    if (!line.startsWith('{')) return void this.complaints.push(line);
+    if (!line.startsWith('{')) return void this.errors.push(line);
     const { node, fact } = JSON.parse(line) as {
       readonly node: NodeId;
       readonly fact?: { readonly type: string; readonly epoch: number };

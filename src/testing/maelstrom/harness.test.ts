@@ -36,11 +36,11 @@ const SETTINGS: { readonly [protocol: string]: readonly string[] } = {
   zab: ['tickTime=80', 'finalizeWait=60', 'notificationMax=400'],
 };
 
-function wordsOf(protocol: string, ...more: readonly string[]): readonly string[] {
+function argsOf(protocol: string, ...more: readonly string[]): readonly string[] {
   return [protocol, ...SETTINGS[protocol]!.flatMap((setting) => ['--set', setting]), ...more];
 }
 
-function judged(events: readonly HistoryEvent[]) {
+function runCheck(events: readonly HistoryEvent[]) {
   return check(events, modelNamed('key-value')!);
 }
 
@@ -72,7 +72,7 @@ test.concurrent.each(Object.keys(SETTINGS))(
   '%s keeps its word through a partition and the death of all its nodes',
   async (protocol) => {
     const cluster = await Cluster.start({
-      start: nodesAsProcesses(lab, wordsOf(protocol, '--data', join(folder, protocol))),
+      start: nodesAsProcesses(lab, argsOf(protocol, '--data', join(folder, protocol))),
       nodes: 3,
       seed: 1,
       latency: [0, 8],
@@ -89,8 +89,8 @@ test.concurrent.each(Object.keys(SETTINGS))(
       runClients(cluster, recorder, { clients: 6, keys: 3, seed: 2, enough: () => over, pause: [5, 40] }),
     ]);
     for (const [index, node] of cluster.nodes.entries()) await recorder.insist(910 + index, node, READ, TIMEOUT);
-    expect([await cluster.stop(), cluster.complaints]).toEqual([[0, 0, 0], []]);
-    expect(judged(recorder.events).verdict).toBe(true);
+    expect([await cluster.stop(), cluster.errors]).toEqual([[0, 0, 0], []]);
+    expect(runCheck(recorder.events).verdict).toBe(true);
     expect(cluster.count.lost).toBeGreaterThan(0);
   },
   BUSY,
@@ -100,7 +100,7 @@ test.concurrent(
   'nodes that keep no disk and die together are caught',
   async () => {
     const cluster = await Cluster.start({
-      start: nodesAsProcesses(lab, wordsOf('raft')),
+      start: nodesAsProcesses(lab, argsOf('raft')),
       nodes: 3,
       seed: 1,
       latency: [0, 2],
@@ -112,7 +112,7 @@ test.concurrent(
     await Promise.all(cluster.nodes.map((id) => cluster.restart(id)));
     await recorder.insist(1, 'n1', READ, TIMEOUT);
     await cluster.stop();
-    expect(judged(recorder.events)).toMatchObject({ verdict: false, firstBad: { states: [1] } });
+    expect(runCheck(recorder.events)).toMatchObject({ verdict: false, firstBad: { states: [1] } });
   },
   BUSY,
 );

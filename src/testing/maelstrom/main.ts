@@ -6,7 +6,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { check } from '#checks/linearizability/check.ts';
 import { keyValue } from '#checks/linearizability/models/key-value.ts';
 import { LAB } from '#testing/lab-program.ts';
@@ -14,11 +14,11 @@ import { Cluster } from './cluster.ts';
 import { nodesAsProcesses } from './node-process.ts';
 import { Recorder, runClients } from './workload.ts';
 
-const [protocol = 'raft', seconds = '60', seed = '1', ...words] = process.argv.slice(2);
+const [protocol = 'raft', seconds = '60', seed = '1', ...args] = process.argv.slice(2);
 const until = performance.now() + Number(seconds) * 1_000;
 const folder = mkdtempSync(join(tmpdir(), 'lab-node-'));
 const cluster = await Cluster.start({
-  start: nodesAsProcesses(LAB, [protocol, '--data', folder, ...words]),
+  start: nodesAsProcesses(LAB, [protocol, '--data', folder, ...args]),
   nodes: 5,
   seed: Number(seed),
   latency: [0, 10],
@@ -33,7 +33,7 @@ await Promise.all([
     enough: () => performance.now() > until,
     pause: [0, 50],
   }),
-  faults(new Dice(Number(seed))),
+  faults(new Rng(Number(seed))),
 ]);
 const codes = await cluster.stop();
 rmSync(folder, { recursive: true });
@@ -52,21 +52,21 @@ line(
 line(
   `linearizable: ${verdict} (${steps} configurations)${firstBad === null ? '' : `; first bad: ${JSON.stringify(operations[firstBad.operation])} in ${JSON.stringify(firstBad.states)}`}`,
 );
-for (const complaint of cluster.complaints) line(complaint);
+for (const inputError of cluster.errors) line(inputError);
 line(`exit codes: ${codes.join(' ')}`);
 process.exitCode = verdict === true ? 0 : 1;
 
 /** Every second or so something else goes wrong, and in the end all is well for a while. */
-async function faults(dice: Dice): Promise<void> {
+async function faults(rng: Rng): Promise<void> {
   const { nodes } = cluster;
   while (performance.now() < until - 3_000) {
-    await wait(300 + dice.below(1_500));
-    const victim = dice.once(2) ? (cluster.leader() ?? dice.pick(nodes)) : dice.pick(nodes);
-    const group = [victim, ...nodes.filter((id) => id !== victim && dice.once(4))];
-    if (dice.once(3)) {
+    await wait(300 + rng.below(1_500));
+    const victim = rng.once(2) ? (cluster.leader() ?? rng.pick(nodes)) : rng.pick(nodes);
+    const group = [victim, ...nodes.filter((id) => id !== victim && rng.once(4))];
+    if (rng.once(3)) {
       recorder.fault('kill', [victim]);
       await cluster.kill(victim);
-      await wait(dice.below(1_000));
+      await wait(rng.below(1_000));
       await cluster.restart(victim);
       recorder.fault('start', [victim]);
     } else {
@@ -75,7 +75,7 @@ async function faults(dice: Dice): Promise<void> {
         group,
         nodes.filter((id) => !group.includes(id)),
       );
-      await wait(300 + dice.below(2_000));
+      await wait(300 + rng.below(2_000));
       cluster.heal();
       recorder.fault('stop-partition', null);
     }

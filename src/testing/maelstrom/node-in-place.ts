@@ -1,12 +1,12 @@
 /** A node in this process, for clusters whose time is a test's: all that is drawn comes from a seed, the disk is a map. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { MaelstromNode, type Settings } from '#cli/maelstrom/node.ts';
 import type { ClusterOptions } from './cluster.ts';
 
 /** For a cluster: nodes in place. What each wrote to its disk outlives it. */
 export function nodesInPlace(settings: Settings, seed: number): ClusterOptions['start'] {
   const disks = new Map<string, string>();
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   return (_node, onLine, onLog) => {
     let alive = true;
     const node = new MaelstromNode(settings, {
@@ -23,7 +23,7 @@ export function nodesInPlace(settings: Settings, seed: number): ClusterOptions['
       trace: onLog,
       now: () => performance.now(),
       today: () => Date.now(),
-      chance: () => dice.below(RESOLUTION) / RESOLUTION,
+      chance: () => rng.below(RESOLUTION) / RESOLUTION,
       failed: (error) => onLog(String(error)),
     });
     const stop = (): Promise<number> => {

@@ -11,11 +11,11 @@ export class NodeProcess {
   /** `lab`: what Node is to run; `words`: what `lab node` takes. */
   constructor(
     lab: readonly string[],
-    words: readonly string[],
+    args: readonly string[],
     onLine: (line: string) => void,
     onLog: (line: string) => void,
   ) {
-    this.child = spawn(process.execPath, [...lab, 'node', ...words]);
+    this.child = spawn(process.execPath, [...lab, 'node', ...args]);
     createInterface(this.child.stdout).on('line', onLine);
     createInterface(this.child.stderr).on('line', onLog);
     // A killed process leaves a broken pipe behind.
@@ -42,6 +42,6 @@ export class NodeProcess {
 }
 
 /** For a cluster: nodes that are processes, each with these words for `lab node`. */
-export function nodesAsProcesses(lab: readonly string[], words: readonly string[]): ClusterOptions['start'] {
-  return (_node, onLine, onLog) => new NodeProcess(lab, [...words, '--log'], onLine, onLog);
+export function nodesAsProcesses(lab: readonly string[], args: readonly string[]): ClusterOptions['start'] {
+  return (_node, onLine, onLog) => new NodeProcess(lab, [...args, '--log'], onLine, onLog);
 }

@@ -1,10 +1,10 @@
 /** The same nodes, clients and faults, but in one process and in the time of the test: many operations, each run the same. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { check } from '#checks/linearizability/check.ts';
 import { keyValue } from '#checks/linearizability/models/key-value.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import zab from '#protocols/zab/index.ts';
@@ -23,44 +23,44 @@ afterEach(() => {
 const UNTIL = 10_000;
 
 /** One node after the other is cut off or crashes, or all crash; in the end everything is repaired. */
-async function randomTest(cluster: Cluster, dice: Dice): Promise<void> {
+async function randomTest(cluster: Cluster, rng: Rng): Promise<void> {
   const wait = (millis: number): Promise<void> =>
     new Promise((go) => {
       setTimeout(go, millis);
     });
   const end = performance.now() + UNTIL - 3_000;
   while (performance.now() < end) {
-    await wait(200 + dice.below(1_500));
-    const victim = dice.pick(cluster.nodes);
-    if (dice.once(3)) {
-      const dying = dice.once(3) ? cluster.nodes : [victim];
+    await wait(200 + rng.below(1_500));
+    const victim = rng.pick(cluster.nodes);
+    if (rng.once(3)) {
+      const dying = rng.once(3) ? cluster.nodes : [victim];
       await Promise.all(dying.map((id) => cluster.kill(id)));
-      await wait(dice.below(700));
+      await wait(rng.below(700));
       await Promise.all(dying.map((id) => cluster.restart(id)));
     } else {
       cluster.partition(
         [victim],
         cluster.nodes.filter((id) => id !== victim),
       );
-      await wait(200 + dice.below(2_500));
+      await wait(200 + rng.below(2_500));
       cluster.heal();
     }
   }
 }
 
 async function run(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   seed: number,
   config: { readonly [key: string]: string | boolean } = {},
   off: readonly string[] = [],
 ) {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const real = { diskLatency: 0, giveUpAfter: 800, sessionLimit: 1_000 };
   const settings = {
-    exhibit,
-    config: completeSettings(exhibit.protocol, { ...real, ...config }),
+    plugin,
+    config: completeSettings(plugin.protocol, { ...real, ...config }),
     off,
-    barrier: exhibit === zab && config['reads'] === undefined,
+    barrier: plugin === zab && config['reads'] === undefined,
   };
   let over = false;
   const living = (async () => {
@@ -68,11 +68,11 @@ async function run(
       start: nodesInPlace(settings, seed),
       nodes: 3,
       seed,
-      latency: [0, dice.pick([5, 20, 60])],
-      loss: dice.pick([0, 0.01, 0.05]),
+      latency: [0, rng.pick([5, 20, 60])],
+      loss: rng.pick([0, 0.01, 0.05]),
     });
     const recorder = new Recorder(cluster);
-    const randomTests = randomTest(cluster, dice).finally(() => {
+    const randomTests = randomTest(cluster, rng).finally(() => {
       over = true;
     });
     await Promise.all([
@@ -80,7 +80,7 @@ async function run(
       runClients(cluster, recorder, { clients: 9, keys: 3, seed, enough: () => over, pause: [1, 60] }),
     ]);
     await cluster.stop();
-    return { ...check(recorder.events, keyValue), done: recorder.done(), complaints: cluster.complaints };
+    return { ...check(recorder.events, keyValue), done: recorder.done(), errors: cluster.errors };
   })();
   return passing(living);
 }
@@ -103,22 +103,22 @@ async function passing<T>(living: Promise<T>): Promise<T> {
   return living;
 }
 
-test.each<[string, Exhibit]>([
+test.each<[string, ProtocolPlugin]>([
   ['raft', raft],
   ['multi-paxos', multiPaxos],
   ['zab', zab],
-])('%s: clients are told the truth under random faults', { tags: 'slow' }, async (_name, exhibit) => {
-  const { verdict, firstBad, done, complaints } = await run(exhibit, 1);
-  expect([verdict, firstBad, complaints]).toEqual([true, null, []]);
+])('%s: clients are told the truth under random faults', { tags: 'slow' }, async (_name, plugin) => {
+  const { verdict, firstBad, done, errors } = await run(plugin, 1);
+  expect([verdict, firstBad, errors]).toEqual([true, null, []]);
   expect(done).toBeGreaterThan(30);
 });
 
-test.each<[string, Exhibit, { readonly [key: string]: string | boolean }, readonly string[]]>([
+test.each<[string, ProtocolPlugin, { readonly [key: string]: string | boolean }, readonly string[]]>([
   ['reads that no quorum confirms', raft, { checkQuorum: false }, ['read-round']],
   ['reads of whatever a server has', zab, { reads: 'local' }, []],
-])('%s are caught', { tags: 'slow' }, async (_name, exhibit, config, off) => {
+])('%s are caught', { tags: 'slow' }, async (_name, plugin, config, off) => {
   const verdicts = [];
-  for (const seed of [1, 2]) verdicts.push((await run(exhibit, seed, config, off)).verdict);
+  for (const seed of [1, 2]) verdicts.push((await run(plugin, seed, config, off)).verdict);
   expect(verdicts).toContain(false);
 });
 
@@ -129,7 +129,7 @@ test.each([
   'a leader that is alone and does not know it, with %j off: linearizable is %s',
   async (off, linearizable) => {
     const settings = {
-      exhibit: raft,
+      plugin: raft,
       config: completeSettings(raft.protocol, { checkQuorum: false, giveUpAfter: 800 }),
       off,
       barrier: false,

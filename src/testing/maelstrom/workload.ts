@@ -1,5 +1,5 @@
 /** Clients that read, write and compare at random, as Jepsen's do, and the history of their requests and answers. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { NEMESIS, type EventType, type HistoryEvent } from '#checks/histories/event.ts';
 import { ERROR, type Body } from '#cli/maelstrom/messages.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
@@ -130,26 +130,26 @@ export async function runClients(
   const fresh = (): number => (written += 1);
   await Promise.all(
     Array.from({ length: clients }, async (_, index) => {
-      const dice = new Dice(seed + index);
+      const rng = new Rng(seed + index);
       const [shortest, longest] = pause;
       const node = cluster.nodes[index % cluster.nodes.length]!;
       let process = index;
       while (!enough()) {
-        const key = dice.below(keys);
-        const { type, f, value } = await recorder.ask(process, node, anything(dice, key, seen.get(key) ?? null, fresh));
+        const key = rng.below(keys);
+        const { type, f, value } = await recorder.ask(process, node, anything(rng, key, seen.get(key) ?? null, fresh));
         if (type === 'ok') seen.set(key, f === 'cas' ? (value as readonly Plain[])[1]! : value);
         // A process whose last operation may still happen sends nothing more.
         if (type === 'info') process += clients;
         await new Promise((go) => {
-          setTimeout(go, shortest + dice.below(longest - shortest + 1));
+          setTimeout(go, shortest + rng.below(longest - shortest + 1));
         });
       }
     }),
   );
 }
 
-function anything(dice: Dice, key: number, last: Plain, fresh: () => number): RegisterRequest {
-  switch (dice.below(last === null ? 2 : 3)) {
+function anything(rng: Rng, key: number, last: Plain, fresh: () => number): RegisterRequest {
+  switch (rng.below(last === null ? 2 : 3)) {
     case 0:
       return { f: 'read', key, value: null };
     case 1:

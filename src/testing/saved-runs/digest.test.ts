@@ -55,10 +55,10 @@ test('the message names the events between which the run changed', async () => {
 async function problemWith(change: (effects: readonly One[], clock: number) => readonly One[]) {
   const saved = savedIn('scenarios.txt').find(({ name }) => name === 'raft/first-election')!;
   const run = await openSaved(saved);
-  const { protocol } = run.exhibit;
+  const { protocol } = run.plugin;
   const step: typeof protocol.step = (state, input) => {
     const [next, effects] = protocol.step(state, input);
     return [next, change(effects as readonly One[], input.clock)];
   };
-  return replaySaved(saved, { ...run, exhibit: { ...run.exhibit, protocol: { ...protocol, step } } });
+  return replaySaved(saved, { ...run, plugin: { ...run.plugin, protocol: { ...protocol, step } } });
 }

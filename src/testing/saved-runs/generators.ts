@@ -4,7 +4,7 @@
  */
 import { randomVariant } from '#checks/fuzz/random-variant.ts';
 import { variation } from '#checks/fuzz/variation.ts';
-import type { Exhibit, RandomTest } from '#model/plugin.ts';
+import type { ProtocolPlugin, RandomTest } from '#model/plugin.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { textOf } from './saved.ts';
@@ -20,37 +20,37 @@ interface Inputs {
 const INPUTS = JSON.parse(textOf('random-inputs.json')) as { readonly [protocol: string]: Inputs };
 
 /** The exhibit as random runs knew it. `scenarios`: the saved ones by their names. */
-export function withSavedLessons(exhibit: Exhibit, scenarios: ReadonlyMap<string, Scenario>): Exhibit {
-  const { protocol } = exhibit;
-  const { settings, commands, lessons } = INPUTS[protocol.name]!;
+export function withSavedScenarios(plugin: ProtocolPlugin, scenarios: ReadonlyMap<string, Scenario>): ProtocolPlugin {
+  const { protocol } = plugin;
+  const { settings, commands, lessons: presets } = INPUTS[protocol.name]!;
   return {
-    ...exhibit,
+    ...plugin,
     protocol: {
       ...protocol,
       settings: Object.entries(settings).map(
         ([key, value]) => ({ ...protocol.settings.find((one) => one.key === key)!, value }) as Setting,
       ),
     },
-    commands: { ...exhibit.commands, examples: commands },
-    lessons: Object.entries(lessons).map(([id, until]) => ({
+    commands: { ...plugin.commands, examples: commands },
+    scenarios: Object.entries(presets).map(([id, until]) => ({
       id,
       scenario: scenarios.get(`${protocol.name}/${id}`)!,
       until,
-      breaks: null,
+      violates: null,
     })),
   };
 }
 
-export async function generatedRun(exhibit: Exhibit, name: string): Promise<RandomTest> {
+export async function generatedRun(plugin: ProtocolPlugin, name: string): Promise<RandomTest> {
   const [, generator, seed, rule] = name.split('/');
   const off = rule === undefined ? [] : [rule];
   switch (generator) {
     case 'storm':
-      return (await exhibit.randomTests())(Number(seed), off);
+      return (await plugin.randomTests())(Number(seed), off);
     case 'scramble':
-      return randomVariant(exhibit, Number(seed), off);
+      return randomVariant(plugin, Number(seed), off);
     case 'variation':
-      return variation(exhibit, Number(seed), off);
+      return variation(plugin, Number(seed), off);
     default:
       throw new Error(`${name}: there is no generator ${generator}`);
   }

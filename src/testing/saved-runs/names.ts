@@ -9,12 +9,12 @@ import { PROMISES } from '#checks/histories/choose-checker.ts';
 import { MODEL_NAMES as HISTORY_MODELS } from '#checks/histories/model-for.ts';
 import { HISTORY_FORMATS } from '#checks/histories/read.ts';
 import { NEMESES } from '#cli/commands/attach/faults/random.ts';
-import { exhibitFor, type Exhibit } from '#model/plugin.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Setting } from '#model/protocol.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { WORKLOADS } from '#protocols/attached/node/state.ts';
-import { attachedSource, exhibits } from '#protocols/index.ts';
+import { attachedSource, plugins } from '#protocols/index.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { namesOf } from '#testing/scenario-run.ts';
 
@@ -22,7 +22,7 @@ type NameList = readonly [title: string, names: readonly string[]];
 
 /** Every list of names, by its title in `testdata/names.txt`. */
 export async function currentNames(): Promise<ReadonlyMap<string, readonly string[]>> {
-  const sources = [...exhibits, attachedSource];
+  const sources = [...plugins, attachedSource];
   const loaded = await Promise.all(sources.map(({ load }) => load()));
   const attached = loaded.at(-1)!;
   return new Map([
@@ -30,7 +30,7 @@ export async function currentNames(): Promise<ReadonlyMap<string, readonly strin
     ...loaded.flatMap(protocolNames),
     ...WORKLOADS.map((workload): NameList => {
       const { scenario } = assemble(attached, { settings: { workload } });
-      return [`attached ${workload} properties`, exhibitFor(attached, scenario).laws.map(({ name }) => name)];
+      return [`attached ${workload} properties`, pluginFor(attached, scenario).properties.map(({ name }) => name)];
     }),
     // `grade` accepts a lesson or a challenge by its number too.
     ['course', COURSE.map(({ number, id }) => `${number}=${id}`)],
@@ -49,12 +49,12 @@ export async function currentNames(): Promise<ReadonlyMap<string, readonly strin
   ]);
 }
 
-function protocolNames(one: Exhibit): readonly NameList[] {
+function protocolNames(one: ProtocolPlugin): readonly NameList[] {
   const { name, settings } = one.protocol;
   return [
     [`${name} settings`, settingNames(settings)],
     [`${name} rules`, one.rules.map(({ id }) => id)],
-    [`${name} properties`, one.laws.map((each) => each.name)],
+    [`${name} properties`, one.properties.map((each) => each.name)],
     [`${name} scenarios`, namesOf(one)],
     [`${name} notes`, Object.keys(one.notes)],
     [`${name} timers`, one.timers],

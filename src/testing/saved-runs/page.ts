@@ -10,10 +10,10 @@ import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { writeFile } from '#app/share/file.ts';
 import { signature } from '#app/share/signature.ts';
-import { attachedSource, exhibits } from '#protocols/index.ts';
+import { attachedSource, plugins } from '#protocols/index.ts';
 import { idleLab, settled } from '#testing/idle-lab.ts';
 
-export const SOURCES = [...exhibits, attachedSource];
+export const SOURCES = [...plugins, attachedSource];
 
 // Loading code takes seconds on a busy machine. Here it does not count toward the time limit of the first test that needs it.
 await Promise.all(SOURCES.map(({ load }) => load()));
@@ -29,8 +29,8 @@ export async function labInFakePage(hash = '', storage = new Map<string, string>
   vi.stubGlobal('location', { hash });
   // No frame is ever drawn, so a run that plays stays at its event.
   vi.stubGlobal('requestAnimationFrame', () => 0);
-  const first = await exhibits[0]!.load();
-  const lab = await idleLab(first, first.lessons[0]!.scenario);
+  const first = await plugins[0]!.load();
+  const lab = await idleLab(first, first.scenarios[0]!.scenario);
   onTestFinished(async () => {
     lab.pause();
     await settled(lab);
@@ -57,20 +57,20 @@ export function describeScreen(lab: Lab): object {
 /** The file that the page would save now. */
 export function savedFile(lab: Lab): string {
   const comparison = comparisonOf(lab).getState();
-  return comparison === null ? writeFile(lab.store.getState().exhibit, sharedRun(lab)) : fileOfPair(comparison);
+  return comparison === null ? writeFile(lab.store.getState().plugin, sharedRun(lab)) : fileOfPair(comparison);
 }
 
 function describeRun(lab: Lab): object {
-  const { branch, cursor, length, time, about, lesson } = lab.store.getState();
+  const { branch, cursor, length, time, about, scenarioId } = lab.store.getState();
   return {
     protocol: branch.scenario.protocol,
-    scenario: lesson,
+    scenario: scenarioId,
     about,
     event: cursor,
     events: length - 1,
     time,
     checksum: signature(branch.moments.at(-1)!.world),
-    violated: branch.judgements[cursor]!.broken.map(({ law }) => law),
+    violated: branch.checkStates[cursor]!.violated.map(({ property }) => property),
   };
 }
 

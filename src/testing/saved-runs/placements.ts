@@ -1,22 +1,22 @@
 /** What a plan of the placement lab computes, piece by piece: where every key is after each change, in each pane. */
 import { keysOf } from '#placement/lab/keys.ts';
 import { rosterOf, type Plan } from '#placement/lab/plan.ts';
-import { Surveyor } from '#placement/lab/stats.ts';
+import { PlacementWorker } from '#placement/lab/stats.ts';
 
 /** A text for each pane after each change, the first pane first. */
 export function* placementTexts(plan: Plan, follow: string | null): Generator<string> {
-  const surveyor = new Surveyor(() => 0);
+  const placementWorker = new PlacementWorker(() => 0);
   const { names } = keysOf(plan.keys);
   const roster = rosterOf(plan);
   for (let at = 0; at <= plan.changes.length; at += 1) {
-    for (const [pane, survey] of surveyor.survey({ plan, at, follow }).entries()) {
+    for (const [pane, stats] of placementWorker.computeStats({ plan, at, follow }).entries()) {
       const heading = `after ${at} changes, ${plan.panes[pane]!.scheme}`;
-      if ('id' in survey) {
-        yield `${heading}: ${survey.id}`;
+      if ('id' in stats) {
+        yield `${heading}: ${stats.id}`;
         continue;
       }
-      const owners = names.map((name, key) => `${name} ${roster[survey.owners[key]!] ?? 'nobody'}`);
-      const copies = survey.followed?.replicas.map((member) => roster[member]).join() ?? '';
+      const owners = names.map((name, key) => `${name} ${roster[stats.owners[key]!] ?? 'nobody'}`);
+      const copies = stats.followed?.replicas.map((member) => roster[member]).join() ?? '';
       yield `${heading}: ${copies}\n${owners.join('\n')}`;
     }
   }

@@ -16,21 +16,21 @@ export function problemOf(
   saved: Saved,
   fold: RunningHash,
   pieces: readonly string[],
-  flaw: string | null,
+  error: string | null,
 ): Problem | null {
   const { name, digest, source } = saved;
   if (digest === null) {
     return { title: `${name} has no digest yet`, detail: `The line to paste:\n${name} ${digestOf(fold)} ${source}` };
   }
   const difference = firstDifference(digest, fold);
-  if (difference === null) return flaw === null ? null : { title: `${name}: ${flaw}`, detail: source };
+  if (difference === null) return error === null ? null : { title: `${name}: ${error}`, detail: source };
   const { same, other } = difference;
   const lines = pieces.slice(same, other).join('\n').split('\n');
   const left = lines.length - MOST_LINES;
   const shown = left > 0 ? [...lines.slice(0, MOST_LINES), `… ${left} more lines`] : lines;
   return {
     title: `${name}: the same up to ${same}, different by ${other}`,
-    detail: `Today, from ${same + 1} to ${other}:\n${shown.join('\n')}\n${flaw === null ? '' : `The lab says: ${flaw}\n`}The saved run: ${source}`,
+    detail: `Today, from ${same + 1} to ${other}:\n${shown.join('\n')}\n${error === null ? '' : `The lab says: ${error}\n`}The saved run: ${source}`,
   };
 }
 

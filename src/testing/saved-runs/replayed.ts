@@ -3,11 +3,11 @@ import { decodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import { replaying } from '#app/share/replaying.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { eventText, RunningHash } from './digest.ts';
 import { problemOf, type Problem } from './problem.ts';
 import { textOf, type Saved } from './saved.ts';
@@ -16,7 +16,7 @@ import { textOf, type Saved } from './saved.ts';
 const SCENARIO_EVENTS = 200;
 
 export interface Opened {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly trace: Trace;
   readonly checksum: string | null;
 }
@@ -32,27 +32,33 @@ export function openSaved(saved: Saved): Promise<Opened> {
 
 async function open({ name, source }: Saved): Promise<Opened> {
   const found = source.startsWith('s=')
-    ? await decodeLink(exhibits, source)
-    : await readFile(exhibits, textOf(`files/${source}`));
-  if (found.flaw !== null) throw new Error(`${name} cannot be opened: ${explain(found.flaw, FIXED_LANGUAGE)}`);
-  return { exhibit: found.exhibit!, ...found.shared! };
+    ? await decodeLink(plugins, source)
+    : await readFile(plugins, textOf(`files/${source}`));
+  if (found.loadError !== null)
+    throw new Error(`${name} cannot be opened: ${explain(found.loadError, FIXED_LANGUAGE)}`);
+  return { plugin: found.plugin!, ...found.shared! };
 }
 
 /** null: it went as it was saved. `before` is given each world before its event happens. */
 export function replaySaved(
   saved: Saved,
-  { exhibit, trace, checksum }: Opened,
+  { plugin, trace, checksum }: Opened,
   before: (world: World) => void = () => {},
 ): Problem | null {
   const length = trace.length === 0 ? SCENARIO_EVENTS : trace.length;
-  const run = replaying(exhibit, { trace: { ...trace, length }, position: 0, checksum });
+  const run = replaying(plugin, { trace: { ...trace, length }, position: 0, checksum });
   const fold = new RunningHash();
   const events: string[] = [];
   for (;;) {
     const next = run.next();
     if (next.done === true) {
-      const { flaw } = next.value;
-      return problemOf(saved, fold, events, flaw === null || trace.length === 0 ? null : explain(flaw, FIXED_LANGUAGE));
+      const { loadError } = next.value;
+      return problemOf(
+        saved,
+        fold,
+        events,
+        loadError === null || trace.length === 0 ? null : explain(loadError, FIXED_LANGUAGE),
+      );
     }
     const { choice, world } = next.value;
     if (choice !== null) {

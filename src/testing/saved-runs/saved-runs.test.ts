@@ -2,13 +2,13 @@
 import { decodePlan, type LinkedPlan } from '#app/placement/plan-link.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { print } from '#model/text.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
 import { namesOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import { RunningHash } from './digest.ts';
-import { withSavedLessons, generatedRun } from './generators.ts';
+import { withSavedScenarios, generatedRun } from './generators.ts';
 import { placementTexts } from './placements.ts';
 import { expectNone, problemOf, type Problem } from './problem.ts';
 import { openSaved, replaySaved } from './replayed.ts';
@@ -33,8 +33,8 @@ async function replayAll(runs: readonly Saved[]): Promise<void> {
 
 test.each(PROTOCOLS)('scenarios of %s, whose names still open', async (protocol) => {
   const runs = of(protocol, SCENARIOS);
-  const { exhibit } = await openSaved(runs[0]!);
-  const names = namesOf(exhibit).map((name) => `${protocol}/${name}`);
+  const { plugin } = await openSaved(runs[0]!);
+  const names = namesOf(plugin).map((name) => `${protocol}/${name}`);
   expect(names).toEqual(expect.arrayContaining(runs.map((saved) => saved.name)));
   await replayAll(runs);
 });
@@ -48,7 +48,10 @@ test('files, and a link made by hand', async () => {
 });
 
 /** What a generator decides of a scenario, as text: all but the rules that are off, which it is given. */
-function made({ servers, clients, seed, network, plan, disks, config }: Scenario, { protocol }: Exhibit): unknown {
+function made(
+  { servers, clients, seed, network, plan, disks, config }: Scenario,
+  { protocol }: ProtocolPlugin,
+): unknown {
   const lines = plan.map(([at, choice]) => `${at}ms ${print(choice)}`);
   return { servers, clients, seed, network, lines, disks, settings: completeSettings(protocol, config) };
 }
@@ -66,9 +69,9 @@ test.each(protocolsOf(savedIn('random.txt')))(
     const problems: Problem[] = [];
     for (const saved of runs) {
       const run = await openSaved(saved);
-      const exhibit = withSavedLessons(run.exhibit, scenarios);
-      const randomTest = await generatedRun(exhibit, saved.name);
-      expect(made(randomTest.scenario, exhibit), saved.name).toEqual(made(run.trace.scenario, exhibit));
+      const plugin = withSavedScenarios(run.plugin, scenarios);
+      const randomTest = await generatedRun(plugin, saved.name);
+      expect(made(randomTest.scenario, plugin), saved.name).toEqual(made(run.trace.scenario, plugin));
       const tears: Scripted[] = [];
       const problem = replaySaved(saved, run, withTornSteps(randomTest, tears));
       if (problem !== null) problems.push(problem);

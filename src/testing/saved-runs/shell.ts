@@ -2,17 +2,14 @@
 import { Readable } from 'node:stream';
 import { vi } from 'vitest';
 import * as launchers from '#cli/commands/attach/process/system-launcher.ts';
-import { attachedSource, exhibits } from '#protocols/index.ts';
+import { attachedSource, plugins } from '#protocols/index.ts';
 import { inPlaceLauncher, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
 import { numberedBroadcast } from '#testing/attach/numbered-broadcast.ts';
 import * as programs from '#testing/attach/workloads/programs.ts';
 import { commandLine } from '#testing/command-line.ts';
 
 // Loading code takes seconds on a busy machine. Here it does not count toward the time limit of the first test that needs it.
-await Promise.all([
-  ...[...exhibits, attachedSource].map(({ load }) => load()),
-  import('#cli/commands/attach/modes.ts'),
-]);
+await Promise.all([...[...plugins, attachedSource].map(({ load }) => load()), import('#cli/commands/attach/modes.ts')]);
 
 export type Output = Awaited<ReturnType<typeof commandLine>>;
 
@@ -43,9 +40,9 @@ export async function runInShell(line: string, files: { [path: string]: string }
     vi.spyOn(process, 'stdin', 'get').mockReturnValue(stdin as typeof process.stdin),
     vi
       .spyOn(launchers, 'systemLauncher')
-      .mockImplementation(({ words: [program] }) => inPlaceLauncher(PROGRAMS[program!]!)),
+      .mockImplementation(({ args: [program] }) => inPlaceLauncher(PROGRAMS[program!]!)),
   ];
-  const run = () => commandLine(typed, { exhibits, files, full: output !== undefined });
+  const run = () => commandLine(typed, { plugins, files, full: output !== undefined });
   try {
     if (!/^(?:attach|node) /.test(typed)) return await run();
     vi.useFakeTimers();

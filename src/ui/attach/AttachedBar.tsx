@@ -3,10 +3,10 @@ import { useLayoutEffect } from 'react';
 import { showInRealTime } from '#app/attach/live/real-time.ts';
 import { isRecording } from '#app/state.ts';
 import { lazyPart } from '#ui/lazy.tsx';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './attached.module.css';
 import { State } from './State.tsx';
-import { attachedWords } from './strings/strings.ts';
+import { attachedStrings } from './strings/strings.ts';
 
 export { Subject } from './Subject.tsx';
 
@@ -18,7 +18,7 @@ export function AttachedBar() {
 
 function RecordingBar() {
   const lab = useLab();
-  const words = useWords(attachedWords);
+  const strings = useStrings(attachedStrings);
   const scenario = useLabState(({ branch }) => branch.scenario);
   const program = scenario.config['program'] as string;
   useLayoutEffect(() => {
@@ -27,9 +27,9 @@ function RecordingBar() {
     return () => lab.setSpeed(speed);
   }, [lab, scenario]);
   return (
-    <section className={`${styles.bar} ${styles.recording}`} aria-label={words.bar}>
-      <State tone="past" text={words.states.recording}>
-        <code>{words.rerunCommand(/^\S+$/.test(program) ? `./${program}` : program)}</code>
+    <section className={`${styles.bar} ${styles.recording}`} aria-label={strings.bar}>
+      <State tone="past" text={strings.states.recording}>
+        <code>{strings.rerunCommand(/^\S+$/.test(program) ? `./${program}` : program)}</code>
       </State>
     </section>
   );

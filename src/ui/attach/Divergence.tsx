@@ -2,16 +2,16 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import type { LiveStatus } from '#app/attach/live/wire.ts';
-import { shellWords } from '#ui/shell/strings/strings.ts';
+import { shellStrings } from '#ui/shell/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './attached.module.css';
 import { useLive } from './use-live.ts';
-import { attachedWords } from './strings/strings.ts';
+import { attachedStrings } from './strings/strings.ts';
 
 export function Divergence({ divergence }: { readonly divergence: NonNullable<LiveStatus['divergence']> }) {
-  const { divergence: words } = useWords(attachedWords);
-  const { dismiss } = useWords(shellWords);
+  const { divergence: strings } = useStrings(attachedStrings);
+  const { dismiss } = useStrings(shellStrings);
   const { follower, live } = useLive();
   const [isRead, setRead] = useState(false);
   if (!isRead && !live.isStopped) setRead(true);
@@ -24,18 +24,18 @@ export function Divergence({ divergence }: { readonly divergence: NonNullable<Li
   return (
     <div className={styles.divergence} role="alert">
       <div>
-        <strong>{words.title(seq)}</strong> {words.text(node)}
+        <strong>{strings.title(seq)}</strong> {strings.text(node)}
         <dl>
-          <dt>{words.recorded}</dt>
+          <dt>{strings.recorded}</dt>
           <dd>
             <code tabIndex={0}>{recorded}</code>
           </dd>
-          <dt>{words.instead}</dt>
-          <dd>{instead === null ? words.nothing : <code tabIndex={0}>{instead}</code>}</dd>
+          <dt>{strings.instead}</dt>
+          <dd>{instead === null ? strings.nothing : <code tabIndex={0}>{instead}</code>}</dd>
         </dl>
       </div>
       <button type="button" className={controls.button} onClick={goOn}>
-        {words.goOn}
+        {strings.goOn}
       </button>
       <button type="button" className={controls.icon} aria-label={dismiss} onClick={() => setRead(true)}>
         <X size={16} aria-hidden />

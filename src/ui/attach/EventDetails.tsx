@@ -4,9 +4,9 @@ import { valueTrail } from '#app/attach/value-trail.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './attached.module.css';
-import { attachedWords } from './strings/strings.ts';
+import { attachedStrings } from './strings/strings.ts';
 
 type Verdict = Parameters<typeof valueTrail>[1];
 
@@ -43,16 +43,16 @@ export function LostValue({ verdict }: { readonly verdict: Verdict }) {
 /** A program does not say why it writes a line; what it was last sent is the best guess that a reader can be given. */
 export function LatestInput() {
   const lab = useLab();
-  const words = useWords(attachedWords);
+  const strings = useStrings(attachedStrings);
   const { branch, cursor, moment } = useNow();
   const language = useLabState((state) => state.language);
   const seq = useMemo(() => latestInput(branch, cursor), [branch, cursor]);
   if (seq === null) return null;
-  const { title } = choiceText(branch.exhibit, language, branch.moments[seq]!, branch.moments[seq - 1]!.world);
+  const { title } = choiceText(branch.plugin, language, branch.moments[seq]!, branch.moments[seq - 1]!.world);
   return (
     <p className={styles.input}>
       <button type="button" onClick={() => lab.seek(seq)}>
-        {words.latestInput(moment.node!, seq)}
+        {strings.latestInput(moment.node!, seq)}
       </button>
       : {title}
     </p>

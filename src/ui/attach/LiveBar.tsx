@@ -4,24 +4,24 @@ import { violatedAt } from '#app/run/branch.ts';
 import { isSteerable } from '#app/attach/live/live-state.ts';
 import { saveFile } from '#ui/shell/files.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './attached.module.css';
 import { Divergence } from './Divergence.tsx';
 import { RerunDialog } from './RerunDialog.tsx';
 import { State, type StateProps } from './State.tsx';
 import { useLive } from './use-live.ts';
-import { attachedWords } from './strings/strings.ts';
+import { attachedStrings } from './strings/strings.ts';
 
 export function LiveBar() {
-  const words = useWords(attachedWords);
+  const strings = useStrings(attachedStrings);
   const { live } = useLive();
   const canAct = isSteerable(live) && live.end === null;
   return (
     <>
-      <section className={styles.bar} aria-label={words.bar}>
+      <section className={styles.bar} aria-label={strings.bar}>
         <State {...useStateText()} />
         {live.rerun !== null && (
-          <progress value={live.rerun.reached} max={live.rerun.until} aria-label={words.rerunHere} />
+          <progress value={live.rerun.reached} max={live.rerun.until} aria-label={strings.rerunHere} />
         )}
         <Ways />
         {canAct && <Standing />}
@@ -34,7 +34,7 @@ export function LiveBar() {
 }
 
 function useStateText(): StateProps {
-  const { states } = useWords(attachedWords);
+  const { states } = useStrings(attachedStrings);
   const { follower, live } = useLive();
   const { run } = follower;
   const { branchId, isViolation, behind } = useLabState(({ branch, branchId, cursor, time }) => ({
@@ -54,7 +54,7 @@ function useStateText(): StateProps {
 
 /** From the past to the present, or the programs to the past. */
 function Ways() {
-  const words = useWords(attachedWords);
+  const strings = useStrings(attachedStrings);
   const { follower, live } = useLive();
   const { lab, run } = follower;
   const isCurrent = useLabState(({ branchId }) => branchId === live.branchId);
@@ -65,30 +65,30 @@ function Ways() {
   return (
     <div className={styles.group}>
       {isAway && isSteerable(live) && isCurrent && (
-        <Button title={words.rerunHint} onClick={() => void follower.rerun(lab.store.getState().cursor)}>
-          {words.rerunHere}
+        <Button title={strings.rerunHint} onClick={() => void follower.rerun(lab.store.getState().cursor)}>
+          {strings.rerunHere}
         </Button>
       )}
-      {isAway && run.isGoing && <Button onClick={() => void follower.command('stop')}>{words.stop}</Button>}
-      {isAway && <Button onClick={() => follower.toPresent()}>{words.toPresent}</Button>}
-      {isOver && <Button onClick={() => void saveFile(lab)}>{words.save}</Button>}
+      {isAway && run.isGoing && <Button onClick={() => void follower.command('stop')}>{strings.stop}</Button>}
+      {isAway && <Button onClick={() => follower.toPresent()}>{strings.toPresent}</Button>}
+      {isOver && <Button onClick={() => void saveFile(lab)}>{strings.save}</Button>}
     </div>
   );
 }
 
 function Standing() {
-  const { standing: words } = useWords(attachedWords);
+  const { standing: strings } = useStrings(attachedStrings);
   const { follower, live } = useLive();
   if (live.standing.length === 0) return null;
   return (
-    <div className={styles.group} role="group" aria-label={words.label}>
+    <div className={styles.group} role="group" aria-label={strings.label}>
       {[...new Set(live.standing)].map((fault) => (
         <button
           key={fault}
           type="button"
           className={`${controls.button} ${styles.fault}`}
-          aria-label={words.end(fault)}
-          title={words.end(fault)}
+          aria-label={strings.end(fault)}
+          title={strings.end(fault)}
           onClick={() => void follower.command(`release ${/\w+>\w+ \S+/.exec(fault)![0]}`)}
         >
           <code>{fault}</code>
@@ -100,7 +100,7 @@ function Standing() {
 }
 
 function Clients() {
-  const { clients: words } = useWords(attachedWords);
+  const { clients: strings } = useStrings(attachedStrings);
   const { follower, live } = useLive();
   const isBusy = live.clients === 'running' || live.clients === 'finishing';
   const finish = async () => {
@@ -110,15 +110,15 @@ function Clients() {
     follower.lab.play();
   };
   return (
-    <div className={styles.group} role="group" aria-label={words.label}>
+    <div className={styles.group} role="group" aria-label={strings.label}>
       <span className={controls.soft} role="status">
-        {words[live.clients]}
+        {strings[live.clients]}
       </span>
       <Button onClick={() => void follower.command(isBusy ? 'clients off' : 'clients on')}>
-        {isBusy ? words.off : words.on}
+        {isBusy ? strings.off : strings.on}
       </Button>
-      <Button title={words.finishHint} aria-disabled={live.clients === 'finishing'} onClick={() => void finish()}>
-        {words.finish}
+      <Button title={strings.finishHint} aria-disabled={live.clients === 'finishing'} onClick={() => void finish()}>
+        {strings.finish}
       </Button>
     </div>
   );

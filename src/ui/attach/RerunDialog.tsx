@@ -2,32 +2,32 @@
 import type { LiveState } from '#app/attach/live/live-state.ts';
 import { DialogFrame } from '#ui/dialogs/DialogFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './attached.module.css';
 import { useLive } from './use-live.ts';
-import { attachedWords } from './strings/strings.ts';
+import { attachedStrings } from './strings/strings.ts';
 
 export function RerunDialog({ offer: { seq, commands } }: { readonly offer: NonNullable<LiveState['offer']> }) {
-  const { offer: words } = useWords(attachedWords);
+  const { offer: strings } = useStrings(attachedStrings);
   const { follower, live } = useLive();
   const seconds = Math.max(1, Math.round(follower.run.current.moments[seq]!.world.now / 1_000));
   return (
     <DialogFrame
-      title={words.title}
-      text={words.text(seq, seconds)}
+      title={strings.title}
+      text={strings.text(seq, seconds)}
       submit={() => void follower.rerun(seq, commands)}
-      submitLabel={words.rerun}
+      submitLabel={strings.rerun}
       close={() => follower.run.change({ offer: null })}
       alternative={
         live.end === null && (
           <button type="button" className={controls.button} onClick={() => void follower.doNow(commands)}>
-            {words.now}
+            {strings.now}
           </button>
         )
       }
     >
       <p className={styles.commands}>
-        {words.what} <code>{commands.join('; ')}</code>
+        {strings.what} <code>{commands.join('; ')}</code>
       </p>
     </DialogFrame>
   );

@@ -5,19 +5,19 @@ import type { Follower } from '#app/attach/live/follower.ts';
 import { openLive } from '#app/attach/live/open-live.ts';
 import { placeOf, returnTo, type Place } from '#app/attach/live/place.ts';
 import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
-import { provideExhibits } from '#ui/shell/plugins.ts';
+import type { PluginSource } from '#model/plugin.ts';
+import { providePlugins } from '#ui/shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import styles from './attached.module.css';
-import { attachedWords } from './strings/strings.ts';
+import { attachedStrings } from './strings/strings.ts';
 
 /** The first pictures go first, ms. */
 const CACHE_AFTER = 1_000;
 
-export async function showLive(source: ExhibitSource, element: HTMLElement): Promise<void> {
+export async function showLive(source: PluginSource, element: HTMLElement): Promise<void> {
   const preferences = storedPreferences();
   const language = languageFor(preferences, navigator.languages);
-  const words = attachedWords[language];
+  const strings = attachedStrings[language];
   const root = createRoot(element);
   const say = (text: string) =>
     root.render(
@@ -25,8 +25,8 @@ export async function showLive(source: ExhibitSource, element: HTMLElement): Pro
         <p role="status">{text}</p>
       </main>,
     );
-  say(words.connecting);
-  provideExhibits([source]);
+  say(strings.connecting);
+  providePlugins([source]);
   // Clients begin when a page connects, so all that draws them is fetched first; and what saves a run.
   const [{ App }] = await Promise.all([
     import('#ui/shell/App.tsx'),
@@ -36,7 +36,7 @@ export async function showLive(source: ExhibitSource, element: HTMLElement): Pro
   ]);
   const connection = new Connection((path, options) => fetch(path, options));
   const follower = await openLive(connection, source, { preferences, language });
-  if (follower === null) return say(words.noRun);
+  if (follower === null) return say(strings.noRun);
   const { lab } = follower;
   Object.assign(globalThis, { lab });
   keepPreferences(lab);

@@ -3,7 +3,7 @@ import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
 import { IconButton } from '#ui/theme/IconButton.tsx';
 
 interface Props {
-  readonly words: { readonly zoomOut: string; readonly zoomIn: string; readonly fit: string };
+  readonly strings: { readonly zoomOut: string; readonly zoomIn: string; readonly fit: string };
   /** By how much one click enlarges. */
   readonly factor: number;
   readonly zoom: (factor: number) => void;
@@ -12,16 +12,16 @@ interface Props {
   readonly size: number;
 }
 
-export function ZoomButtons({ words, factor, zoom, fit, size }: Props) {
+export function ZoomButtons({ strings, factor, zoom, fit, size }: Props) {
   return (
     <>
-      <IconButton label={words.zoomOut} onClick={() => zoom(1 / factor)}>
+      <IconButton label={strings.zoomOut} onClick={() => zoom(1 / factor)}>
         <ZoomOut size={size} aria-hidden />
       </IconButton>
-      <IconButton label={words.zoomIn} onClick={() => zoom(factor)}>
+      <IconButton label={strings.zoomIn} onClick={() => zoom(factor)}>
         <ZoomIn size={size} aria-hidden />
       </IconButton>
-      <IconButton label={words.fit} onClick={fit}>
+      <IconButton label={strings.fit} onClick={fit}>
         <Maximize2 size={size} aria-hidden />
       </IconButton>
     </>

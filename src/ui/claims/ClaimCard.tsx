@@ -2,22 +2,22 @@
 import { Link } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { CLAIMS, type ClaimId } from '#app/claims/claims.ts';
-import { claimWords } from '#app/claims/strings/strings.ts';
-import { exhibitNamed } from '#app/plugins/plugins.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import { claimStrings } from '#app/claims/strings/strings.ts';
+import { pluginNamed } from '#app/plugins/plugins.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { claimAddress, writeClaimAddress } from './address.ts';
 import styles from './claims.module.css';
 import { reveal } from './reveal.ts';
 import { RunButton } from './RunButton.tsx';
-import { claimCardWords } from './strings/strings.ts';
+import { claimCardStrings } from './strings/strings.ts';
 
 export function ClaimCard({ id, addressed }: { readonly id: ClaimId; readonly addressed: boolean }) {
-  const words = useWords(claimCardWords);
-  const { claim } = useWords(claimWords)[id];
+  const strings = useStrings(claimCardStrings);
+  const { claim } = useStrings(claimStrings)[id];
   const [open, setOpen] = useState(addressed);
   return (
     <details
@@ -27,7 +27,7 @@ export function ClaimCard({ id, addressed }: { readonly id: ClaimId; readonly ad
       onClickCapture={() => writeClaimAddress(id)}
     >
       <summary ref={addressed ? reveal : undefined}>
-        <span className={styles.label}>{words.claim}</span> <q>{claim}</q>
+        <span className={styles.label}>{strings.claim}</span> <q>{claim}</q>
       </summary>
       {open && <Body id={id} />}
     </details>
@@ -35,20 +35,20 @@ export function ClaimCard({ id, addressed }: { readonly id: ClaimId; readonly ad
 }
 
 function Body({ id }: { readonly id: ClaimId }) {
-  const words = useWords(claimCardWords);
-  const { runs, holds } = useWords(claimWords)[id];
-  const exhibit = useExhibit(CLAIMS[id].glossary);
-  const explained = (text: string) => (exhibit === null ? text : <GlossaryText text={text} exhibit={exhibit} />);
+  const strings = useStrings(claimCardStrings);
+  const { runs, holds } = useStrings(claimStrings)[id];
+  const plugin = usePlugin(CLAIMS[id].glossary);
+  const explained = (text: string) => (plugin === null ? text : <GlossaryText text={text} plugin={plugin} />);
   return (
     <div className={styles.body}>
-      <h4 className={styles.label}>{words.shows}</h4>
+      <h4 className={styles.label}>{strings.shows}</h4>
       {Object.entries(runs).map(([run, { shows }]) => (
         <div key={run}>
           <p>{explained(shows)}</p>
           <RunButton id={id} run={run} />
         </div>
       ))}
-      <h4 className={styles.label}>{words.holds}</h4>
+      <h4 className={styles.label}>{strings.holds}</h4>
       <p>{explained(holds)}</p>
       <CopyLink id={id} />
     </div>
@@ -56,16 +56,16 @@ function Body({ id }: { readonly id: ClaimId }) {
 }
 
 /** null until its code is there. A card can be read without it. */
-function useExhibit(name: string): Exhibit | null {
-  const [exhibit, setExhibit] = useState<Exhibit | null>(null);
+function usePlugin(name: string): ProtocolPlugin | null {
+  const [plugin, setPlugin] = useState<ProtocolPlugin | null>(null);
   useEffect(() => {
-    void exhibitNamed(exhibits(), name).then((found) => setExhibit('kind' in found ? null : found));
+    void pluginNamed(plugins(), name).then((found) => setPlugin('kind' in found ? null : found));
   }, [name]);
-  return exhibit;
+  return plugin;
 }
 
 function CopyLink({ id }: { readonly id: ClaimId }) {
-  const words = useWords(claimCardWords);
+  const strings = useStrings(claimCardStrings);
   const [result, setResult] = useState<'copied' | 'notCopied' | null>(null);
   const copy = async (): Promise<void> => {
     try {
@@ -79,9 +79,9 @@ function CopyLink({ id }: { readonly id: ClaimId }) {
     <div className={styles.buttons}>
       <button type="button" className={controls.button} onClick={() => void copy()}>
         <Link size={13} aria-hidden />
-        {words.copy}
+        {strings.copy}
       </button>
-      <span aria-live="polite">{result !== null && words[result]}</span>
+      <span aria-live="polite">{result !== null && strings[result]}</span>
     </div>
   );
 }

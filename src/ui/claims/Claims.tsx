@@ -4,30 +4,30 @@ import { TOPICS } from '#app/claims/claim.ts';
 import { CLAIM_IDS, CLAIMS } from '#app/claims/claims.ts';
 import learn from '#ui/course/learn.module.css';
 import { LearnSection } from '#ui/course/LearnSection.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { claimInAddress } from './address.ts';
 import { ClaimCard } from './ClaimCard.tsx';
 import styles from './claims.module.css';
 import { reveal } from './reveal.ts';
-import { claimCardWords } from './strings/strings.ts';
+import { claimCardStrings } from './strings/strings.ts';
 
 /** Of a name that an address holds. */
 const LONGEST_NAME = 60;
 
 export function Claims() {
-  const words = useWords(claimCardWords);
+  const strings = useStrings(claimCardStrings);
   const { name, visit } = useAddressedClaim();
   return (
-    <LearnSection title={words.title} text={words.text}>
+    <LearnSection title={strings.title} text={strings.text}>
       {name !== null && CLAIM_IDS.every((id) => id !== name) && (
         <p key={name} ref={reveal} tabIndex={-1} className={styles.failed} role="alert">
-          {words.unknown(name.slice(0, LONGEST_NAME))}
+          {strings.unknown(name.slice(0, LONGEST_NAME))}
         </p>
       )}
       <div key={visit} className={styles.topics}>
         {TOPICS.map((topic) => (
           <div key={topic} className={learn.card}>
-            <h3>{words.topics[topic]}</h3>
+            <h3>{strings.topics[topic]}</h3>
             {CLAIM_IDS.filter((id) => CLAIMS[id].topic === topic).map((id) => (
               <ClaimCard key={id} id={id} addressed={id === name} />
             ))}

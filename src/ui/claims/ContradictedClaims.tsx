@@ -1,24 +1,24 @@
 /** On the Why card: the common claims that the event on screen contradicts. */
 import { useMemo } from 'react';
 import { claimsContradictedAt } from '#app/claims/contradictions.ts';
-import { claimWords } from '#app/claims/strings/strings.ts';
+import { claimStrings } from '#app/claims/strings/strings.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { useNow } from '#ui/panels/now.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { claimAddress, showClaimCard } from './address.ts';
 import styles from './claims.module.css';
-import { claimCardWords } from './strings/strings.ts';
+import { claimCardStrings } from './strings/strings.ts';
 
 export function ContradictedClaims() {
   const lab = useLab();
-  const words = useWords(claimCardWords);
-  const texts = useWords(claimWords);
+  const strings = useStrings(claimCardStrings);
+  const texts = useStrings(claimStrings);
   const { branch, cursor } = useNow();
   const ids = useMemo(() => claimsContradictedAt(branch, cursor), [branch, cursor]);
   return ids.map((id) => (
     <div key={id} className={styles.contradicted}>
       <p>
-        {words.contradicts}{' '}
+        {strings.contradicts}{' '}
         <a
           href={claimAddress(id)}
           onClick={(event) => {

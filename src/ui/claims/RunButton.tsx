@@ -1,12 +1,12 @@
 import { Play } from 'lucide-react';
 import { useState } from 'react';
 import type { ClaimId } from '#app/claims/claims.ts';
-import { claimWords } from '#app/claims/strings/strings.ts';
+import { claimStrings } from '#app/claims/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './claims.module.css';
 import { openClaimRun } from './open-run.ts';
-import { claimCardWords } from './strings/strings.ts';
+import { claimCardStrings } from './strings/strings.ts';
 
 /** Opens a run of a claim. It reports a failure itself, because a view covers the lab's notices. `current`: that run is on screen. */
 export function RunButton({
@@ -19,8 +19,8 @@ export function RunButton({
   readonly current?: boolean;
 }) {
   const lab = useLab();
-  const words = useWords(claimCardWords);
-  const { title } = useWords(claimWords)[id].runs[run]!;
+  const strings = useStrings(claimCardStrings);
+  const { title } = useStrings(claimStrings)[id].runs[run]!;
   const [failed, setFailed] = useState(false);
   const open = (): void => {
     setFailed(false);
@@ -31,7 +31,7 @@ export function RunButton({
       <button
         type="button"
         className={`${controls.button} ${styles.run}`}
-        aria-label={words.open(title)}
+        aria-label={strings.open(title)}
         aria-current={current}
         onClick={open}
       >
@@ -40,7 +40,7 @@ export function RunButton({
       </button>
       {failed && (
         <p className={styles.failed} role="alert">
-          {words.notLoaded}
+          {strings.notLoaded}
         </p>
       )}
     </>

@@ -2,14 +2,14 @@
 import type { RunEvidence } from '#app/claims/claim.ts';
 import { runsOf, type ClaimId } from '#app/claims/claims.ts';
 import { planOf, playEvidence } from '#app/claims/evidence.ts';
-import { claimWords } from '#app/claims/strings/strings.ts';
+import { claimStrings } from '#app/claims/strings/strings.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { resultInSlices } from '#app/guide/in-slices.ts';
 import type { Lab } from '#app/lab.ts';
 import { traceUntil } from '#model/trace.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import { shownClaims } from './shown-claims.ts';
-import { claimCardWords } from './strings/strings.ts';
+import { claimCardStrings } from './strings/strings.ts';
 
 /** Rejects if its code cannot be fetched; then what is on screen stays. */
 export async function openClaimRun(lab: Lab, id: ClaimId, run: string): Promise<void> {
@@ -21,20 +21,20 @@ export async function openClaimRun(lab: Lab, id: ClaimId, run: string): Promise<
 }
 
 async function openRun(lab: Lab, id: ClaimId, run: string, evidence: RunEvidence): Promise<void> {
-  const source = exhibits().find(({ name }) => name === evidence.protocol)!;
-  const coming = source.load().then((exhibit) => resultInSlices(playEvidence(exhibit, evidence)));
+  const source = plugins().find(({ name }) => name === evidence.protocol)!;
+  const coming = source.load().then((plugin) => resultInSlices(playEvidence(plugin, evidence)));
   // Settled, so that the notice of loading goes after a failure too.
   if ((await lab.fetched(source.name, Promise.allSettled([coming]))) === null) return;
   const branch = await coming;
   const { language } = lab.store.getState();
-  const { claim, runs } = claimWords[language][id];
+  const { claim, runs } = claimStrings[language][id];
   // A copy: the same scenario may be opened from the picker, without the claim.
   const scenario = { ...branch.scenario };
   const seq = branch.moments.length - 1;
   shownClaims.set(scenario, { id, run, seq });
-  const about = claimCardWords[language].about(claim, runs[run]!.shows);
+  const about = claimCardStrings[language].about(claim, runs[run]!.shows);
   await lab.openShared(
-    branch.exhibit,
+    branch.plugin,
     { trace: traceUntil(scenario, [], seq), position: seq, checksum: null, about },
     null,
   );

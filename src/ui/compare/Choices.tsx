@@ -4,21 +4,21 @@ import type { Branch } from '#app/run/branch.ts';
 import type { Setup } from '#app/compare/counterpart.ts';
 import { forProtocol, startProblem } from '#app/compare/other-protocol.ts';
 import { LETTERS } from '#app/compare/pair.ts';
-import { comparisonWords } from '#app/compare/strings/strings.ts';
+import { comparisonStrings } from '#app/compare/strings/strings.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import { Field } from '#ui/dialogs/DialogFrame.tsx';
 import dialogs from '#ui/dialogs/dialogs.module.css';
 import { SettingField } from '#ui/dialogs/ScenarioFields.tsx';
 import { withRuleToggled, withSetting } from '#ui/panels/rules/rerun.ts';
-import { useExhibits } from '#ui/shell/plugins.ts';
-import { shellWords } from '#ui/shell/strings/strings.ts';
+import { usePlugins } from '#ui/shell/plugins.ts';
+import { shellStrings } from '#ui/shell/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLabState, useStrings } from '#ui/use-lab.ts';
 import { valueText } from '#ui/value-text.ts';
-import { compareWords } from './strings/strings.ts';
+import { compareStrings } from './strings/strings.ts';
 
 /** null: the fields name no run that could be compared. */
 export type Candidate = Setup | Branch | null;
@@ -30,39 +30,39 @@ interface ChoiceProps {
 }
 
 export function RuleChoice({ rule, propose }: ChoiceProps) {
-  const words = useWords(compareWords).dialog;
-  const { rules } = useCatalogue();
-  const { exhibit, scenario } = useLabState(({ branch }) => branch);
-  const [id, setId] = useState(rule ?? scenario.off[0] ?? exhibit.rules[0]?.id);
+  const strings = useStrings(compareStrings).dialog;
+  const { rules } = useProtocolStrings();
+  const { plugin, scenario } = useLabState(({ branch }) => branch);
+  const [id, setId] = useState(rule ?? scenario.off[0] ?? plugin.rules[0]?.id);
   useLayoutEffect(
-    () => propose(id === undefined ? null : { exhibit, scenario: { ...scenario, ...withRuleToggled(scenario, id) } }),
-    [propose, exhibit, scenario, id],
+    () => propose(id === undefined ? null : { plugin, scenario: { ...scenario, ...withRuleToggled(scenario, id) } }),
+    [propose, plugin, scenario, id],
   );
-  if (id === undefined) return <Hint text={words.noRules} />;
-  const options = exhibit.rules.map((one) => [one.id, rules[one.id]?.title ?? one.id] as const);
+  if (id === undefined) return <Hint text={strings.noRules} />;
+  const options = plugin.rules.map((one) => [one.id, rules[one.id]?.title ?? one.id] as const);
   return (
     <>
-      <Select label={words.kinds.rule} value={id} options={options} change={setId} />
-      <p>{words.switched(!scenario.off.includes(id))}</p>
+      <Select label={strings.kinds.rule} value={id} options={options} change={setId} />
+      <p>{strings.switched(!scenario.off.includes(id))}</p>
       <Hint text={rules[id]?.text} />
     </>
   );
 }
 
 export function SettingChoice({ propose }: ChoiceProps) {
-  const words = useWords(compareWords).dialog;
-  const said = useCatalogue().settings;
-  const settings = useLabState(({ exhibit }) => exhibit.protocol.settings);
+  const strings = useStrings(compareStrings).dialog;
+  const said = useProtocolStrings().settings;
+  const settings = useLabState(({ plugin }) => plugin.protocol.settings);
   const [chosen, choose] = useState('');
   const setting = settings.find(({ key }) => key === chosen) ?? settings[0];
   useLayoutEffect(() => {
     if (setting === undefined) propose(null);
   }, [propose, setting]);
-  if (setting === undefined) return <Hint text={words.noSettings} />;
+  if (setting === undefined) return <Hint text={strings.noSettings} />;
   const options = settings.map(({ key }) => [key, said[key]?.title ?? key] as const);
   return (
     <>
-      <Select label={words.kinds.setting} value={setting.key} options={options} change={choose} />
+      <Select label={strings.kinds.setting} value={setting.key} options={options} change={choose} />
       <Hint text={said[setting.key]?.text} />
       <SettingValue key={setting.key} setting={setting} propose={propose} />
     </>
@@ -70,31 +70,33 @@ export function SettingChoice({ propose }: ChoiceProps) {
 }
 
 function SettingValue({ setting, propose }: Pick<ChoiceProps, 'propose'> & { readonly setting: Setting }) {
-  const words = useWords(compareWords).dialog;
-  const { problems, title } = useWords(comparisonWords);
-  const catalogue = useCatalogue();
+  const strings = useStrings(compareStrings).dialog;
+  const { problems, title } = useStrings(comparisonStrings);
+  const protocolStrings = useProtocolStrings();
   const language = useLabState((state) => state.language);
-  const { exhibit, scenario } = useLabState(({ branch }) => branch);
+  const { plugin, scenario } = useLabState(({ branch }) => branch);
   const current = scenario.config[setting.key] ?? setting.value;
   const [value, setValue] = useState(() => anotherValue(setting, current));
   const outcome = useMemo((): Setup | string => {
-    if (value === current || Number.isNaN(value)) return words.sameValue;
-    const flaws: Flaw[] = [];
-    chosenSettings(flaws, [setting], { [setting.key]: value });
-    if (flaws[0] !== undefined) return explain(flaws[0], language);
-    const setup = { exhibit, scenario: { ...scenario, config: withSetting(scenario.config, setting, value) } };
+    if (value === current || Number.isNaN(value)) return strings.sameValue;
+    const loadErrors: LoadError[] = [];
+    chosenSettings(loadErrors, [setting], { [setting.key]: value });
+    if (loadErrors[0] !== undefined) return explain(loadErrors[0], language);
+    const setup = { plugin, scenario: { ...scenario, config: withSetting(scenario.config, setting, value) } };
     const why = startProblem(setup);
     return why === null ? setup : problems.cannotStart(why);
-  }, [exhibit, scenario, setting, value, current, language, words, problems]);
+  }, [plugin, scenario, setting, value, current, language, strings, problems]);
   useLayoutEffect(() => propose(typeof outcome === 'string' ? null : outcome), [propose, outcome]);
-  const inWords = (text: string) => valueText(catalogue, text);
+  const inWords = (text: string) => valueText(protocolStrings, text);
   const unit = setting.kind === 'number' ? inWords(setting.unit) : '';
   return (
     <>
-      <p>{title.setting(words.valueIn(LETTERS[0]), typeof current === 'string' ? inWords(current) : current, unit)}</p>
+      <p>
+        {title.setting(strings.valueIn(LETTERS[0]), typeof current === 'string' ? inWords(current) : current, unit)}
+      </p>
       <SettingField
         setting={setting}
-        title={setting.kind === 'switch' ? words.onIn(LETTERS[1]) : words.valueIn(LETTERS[1])}
+        title={setting.kind === 'switch' ? strings.onIn(LETTERS[1]) : strings.valueIn(LETTERS[1])}
         text={undefined}
         inWords={inWords}
         value={value}
@@ -120,48 +122,48 @@ function anotherValue(setting: Setting, value: Plain): Plain {
 }
 
 export function ProtocolChoice({ propose }: ChoiceProps) {
-  const words = useWords(compareWords).dialog;
-  const { problems } = useWords(comparisonWords);
-  const { fetching } = useWords(shellWords);
+  const strings = useStrings(compareStrings).dialog;
+  const { problems } = useStrings(comparisonStrings);
+  const { fetching } = useStrings(shellStrings);
   const { branch, language } = useLabState(({ branch, language }) => ({ branch, language }));
-  const others = useExhibits().known.filter(({ name }) => name !== branch.scenario.protocol);
+  const others = usePlugins().known.filter(({ name }) => name !== branch.scenario.protocol);
   const [chosen, choose] = useState('');
   // At first one whose clients use the same commands.
-  const alike = others.find(({ exhibit }) => exhibit?.commands.examples[0] === branch.exhibit.commands.examples[0]);
-  const loading = others.some(({ exhibit, failed }) => exhibit === null && !failed);
+  const alike = others.find(({ plugin }) => plugin?.commands.examples[0] === branch.plugin.commands.examples[0]);
+  const loading = others.some(({ plugin, failed }) => plugin === null && !failed);
   const other = others.find(({ name }) => name === chosen) ?? alike ?? others[0];
-  const exhibit = loading ? null : (other?.exhibit ?? null);
-  const setup = useTranslated(branch, exhibit);
+  const plugin = loading ? null : (other?.plugin ?? null);
+  const setup = useTranslated(branch, plugin);
   const why = setup === null ? null : startProblem(setup);
   useLayoutEffect(() => propose(why === null ? setup : null), [propose, setup, why]);
   if (loading) return <Hint text={fetching('')} />;
-  const options = others.map((one) => [one.name, one.exhibit?.words[language].name ?? one.name] as const);
+  const options = others.map((one) => [one.name, one.plugin?.strings[language].name ?? one.name] as const);
   return (
     <>
-      <Select label={words.kinds.protocol} value={other?.name ?? ''} options={options} change={choose} />
-      <Hint text={words.sameScript} />
+      <Select label={strings.kinds.protocol} value={other?.name ?? ''} options={options} change={choose} />
+      <Hint text={strings.sameScript} />
       {Object.keys(branch.scenario.disks).length > 0 && <p>{problems.noDisks}</p>}
       {setup !== null && setup.leftOut.length > 0 && <p>{problems.leftOut(LETTERS[1], setup.leftOut)}</p>}
-      {setup === null && <Wrong text={words.notLoaded} />}
+      {setup === null && <Wrong text={strings.notLoaded} />}
       {why !== null && <Wrong text={problems.cannotStart(why)} />}
     </>
   );
 }
 
-function useTranslated(branch: Branch, exhibit: Setup['exhibit'] | null) {
-  return useMemo(() => (exhibit === null ? null : forProtocol(branch, exhibit)), [branch, exhibit]);
+function useTranslated(branch: Branch, plugin: Setup['plugin'] | null) {
+  return useMemo(() => (plugin === null ? null : forProtocol(branch, plugin)), [branch, plugin]);
 }
 
 export function BranchChoice({ propose }: ChoiceProps) {
-  const words = useWords(compareWords).dialog;
-  const { branch: named, firstBranch } = useWords(shellWords);
+  const strings = useStrings(compareStrings).dialog;
+  const { branch: named, firstBranch } = useStrings(shellStrings);
   const others = useLabState(({ branches, branchId }) => branches.filter(({ id }) => id !== branchId));
   const [chosen, choose] = useState('');
   const other = others.find(({ id }) => String(id) === chosen) ?? others.at(-1) ?? null;
   useLayoutEffect(() => propose(other), [propose, other]);
-  if (other === null) return <Hint text={words.noBranches} />;
+  if (other === null) return <Hint text={strings.noBranches} />;
   const options = others.map(({ id, name }) => [String(id), named(id, name === '' ? firstBranch : name)] as const);
-  return <Select label={words.kinds.branch} value={String(other.id)} options={options} change={choose} />;
+  return <Select label={strings.kinds.branch} value={String(other.id)} options={options} change={choose} />;
 }
 
 interface SelectProps {

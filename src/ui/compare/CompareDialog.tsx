@@ -7,17 +7,17 @@ import { DialogFrame } from '#ui/dialogs/DialogFrame.tsx';
 import dialogs from '#ui/dialogs/dialogs.module.css';
 import { rerun } from '#ui/panels/rules/rerun.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import { BranchChoice, ProtocolChoice, RuleChoice, SettingChoice, type Candidate } from './Choices.tsx';
-import { compareWords } from './strings/strings.ts';
+import { compareStrings } from './strings/strings.ts';
 
 const CHOICES = { rule: RuleChoice, setting: SettingChoice, protocol: ProtocolChoice, branch: BranchChoice };
 const KINDS = ['rule', 'setting', 'protocol', 'branch'] as const;
 
 export function CompareDialog({ rule }: { readonly rule: RuleId | undefined }) {
   const lab = useLab();
-  const words = useWords(compareWords).dialog;
+  const strings = useStrings(compareStrings).dialog;
   const branched = useLabState(({ branches }) => branches.length > 1);
   const [kind, setKind] = useState<keyof typeof CHOICES>(rule === undefined && branched ? 'branch' : 'rule');
   const [candidate, setCandidate] = useState<Candidate>(null);
@@ -31,10 +31,10 @@ export function CompareDialog({ rule }: { readonly rule: RuleId | undefined }) {
   const canReplace = (kind === 'rule' || kind === 'setting') && comparisonOf(lab).getState() === null;
   return (
     <DialogFrame
-      title={words.title}
-      text={words.text}
+      title={strings.title}
+      text={strings.text}
       submit={() => void compare()}
-      submitLabel={words.submit}
+      submitLabel={strings.submit}
       invalid={candidate === null || started}
       alternative={
         canReplace && (
@@ -44,16 +44,16 @@ export function CompareDialog({ rule }: { readonly rule: RuleId | undefined }) {
             disabled={candidate === null || started}
             onClick={() => void rerun(lab, candidate!.scenario)}
           >
-            {words.replace}
+            {strings.replace}
           </button>
         )
       }
     >
-      <div className={styles.kinds} role="radiogroup" aria-label={words.kind}>
+      <div className={styles.kinds} role="radiogroup" aria-label={strings.kind}>
         {KINDS.map((one) => (
           <label key={one} className={dialogs.check}>
             <input type="radio" name="kind" checked={one === kind} onChange={() => setKind(one)} />
-            {words.kinds[one]}
+            {strings.kinds[one]}
           </label>
         ))}
       </div>

@@ -5,14 +5,14 @@ import { LETTERS, SIDES } from '#app/compare/pair.ts';
 import { InspectorSheet } from '#ui/panels/InspectorSheet.tsx';
 import panels from '#ui/panels/Panels.module.css';
 import { Panels } from '#ui/panels/Panels.tsx';
-import { LabContext, useWords } from '#ui/use-lab.ts';
+import { LabContext, useStrings } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import { ComparisonTable } from './ComparisonTable.tsx';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './strings/strings.ts';
+import { compareStrings } from './strings/strings.ts';
 
 export function ComparisonPanels({ comparison }: ComparisonProps) {
-  const words = useWords(compareWords);
+  const strings = useStrings(compareStrings);
   const { active, details } = useStore(comparison.store);
   return (
     <Tabs.Root
@@ -20,13 +20,13 @@ export function ComparisonPanels({ comparison }: ComparisonProps) {
       value={details ? active : 'both'}
       onValueChange={(value) => comparison.showDetails(SIDES.find((side) => side === value) ?? null)}
     >
-      <Tabs.List className={panels.tabs} aria-label={words.comparison}>
+      <Tabs.List className={panels.tabs} aria-label={strings.comparison}>
         <Tabs.Tab value="both" className={panels.tab}>
-          {words.both}
+          {strings.both}
         </Tabs.Tab>
         {SIDES.map((side) => (
           <Tabs.Tab key={side} value={side} className={panels.tab}>
-            {words.details(LETTERS[side])}
+            {strings.details(LETTERS[side])}
           </Tabs.Tab>
         ))}
       </Tabs.List>

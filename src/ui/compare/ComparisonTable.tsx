@@ -4,28 +4,28 @@ import { LETTERS, mapPair, SIDES } from '#app/compare/pair.ts';
 import { summaryAt } from '#app/compare/summary.ts';
 import { tableOf, type Row, type Section } from '#app/compare/table.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
-import { useLabState, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import styles from './compare.module.css';
 import { useBoth } from './use-both.ts';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './strings/strings.ts';
+import { compareStrings } from './strings/strings.ts';
 
 export function ComparisonTable({ comparison }: ComparisonProps) {
-  const words = useWords(compareWords);
-  const { clock } = useWords(measureWords);
+  const strings = useStrings(compareStrings);
+  const { clock } = useStrings(measureStrings);
   const language = useLabState((state) => state.language);
   const { positions, time } = useBoth(comparison);
   const summaries = mapPair(positions, (position) => summaryAt(position, time));
   const nodes = nodeDifferences(...positions, language).map(({ node, field, here, there }): Row => ({
-    title: words.field(node, field),
+    title: strings.field(node, field),
     cells: [here, there],
   }));
   return (
-    <table className={styles.table} aria-label={words.both}>
+    <table className={styles.table} aria-label={strings.both}>
       <thead>
         <tr>
-          <th scope="col">{words.at(clock(time))}</th>
+          <th scope="col">{strings.at(clock(time))}</th>
           {LETTERS.map((letter) => (
             <th key={letter} scope="col">
               {letter}
@@ -36,7 +36,7 @@ export function ComparisonTable({ comparison }: ComparisonProps) {
       {tableOf(summaries, language).map((section, index) => (
         <Rows key={index} {...section} />
       ))}
-      {nodes.length > 0 && <Rows title={words.nodes} rows={nodes} />}
+      {nodes.length > 0 && <Rows title={strings.nodes} rows={nodes} />}
     </table>
   );
 }

@@ -2,11 +2,11 @@
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { SIDES } from '#app/compare/pair.ts';
 import shell from '#ui/shell/App.module.css';
-import { shellWords } from '#ui/shell/strings/strings.ts';
+import { shellStrings } from '#ui/shell/strings/strings.ts';
 import { interaction } from '#ui/stage/interaction.ts';
 import { Stage } from '#ui/stage/Stage.tsx';
 import { Timeline } from '#ui/timeline/Timeline.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import { ComparisonBar } from './ComparisonBar.tsx';
 import { ComparisonPanels } from './ComparisonPanels.tsx';
@@ -14,7 +14,7 @@ import { RunFrame } from './RunFrame.tsx';
 import type { ComparisonProps } from './use-comparison.ts';
 
 export function DesktopPair({ comparison }: ComparisonProps) {
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   return (
     <>
       <ComparisonBar comparison={comparison} />
@@ -33,9 +33,9 @@ export function DesktopPair({ comparison }: ComparisonProps) {
             ))}
           </div>
         </Panel>
-        <Separator className={shell.across} aria-label={words.resizeAcross} />
+        <Separator className={shell.across} aria-label={strings.resizeAcross} />
         <Panel defaultSize="28%" minSize="250px">
-          <section className={shell.area} aria-label={words.panels}>
+          <section className={shell.area} aria-label={strings.panels}>
             <ComparisonPanels comparison={comparison} />
           </section>
         </Panel>

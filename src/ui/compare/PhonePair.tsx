@@ -7,13 +7,13 @@ import { InspectorSheet } from '#ui/panels/InspectorSheet.tsx';
 import { interaction } from '#ui/stage/interaction.ts';
 import { Stage } from '#ui/stage/Stage.tsx';
 import { Timeline } from '#ui/timeline/Timeline.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import { ComparisonBar } from './ComparisonBar.tsx';
 import { ComparisonPanels } from './ComparisonPanels.tsx';
 import { RunFrame } from './RunFrame.tsx';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './strings/strings.ts';
+import { compareStrings } from './strings/strings.ts';
 
 export function PhonePair({ comparison, part }: ComparisonProps & Pick<OpenPart, 'part'>) {
   return (
@@ -33,7 +33,7 @@ export function PhonePair({ comparison, part }: ComparisonProps & Pick<OpenPart,
 
 /** `children` are shown once for each run. The page in view is the active run. */
 function Pages({ comparison, children }: ComparisonProps & { readonly children: ReactNode }) {
-  const words = useWords(compareWords);
+  const strings = useStrings(compareStrings);
   const active = useStore(comparison.store, (state) => state.active);
   const pages = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -57,7 +57,7 @@ function Pages({ comparison, children }: ComparisonProps & { readonly children: 
       <div className={styles.pager}>
         {SIDES.map((side) => (
           <button key={side} type="button" aria-pressed={side === active} onClick={() => comparison.activate(side)}>
-            {words.run(LETTERS[side])}
+            {strings.run(LETTERS[side])}
           </button>
         ))}
       </div>

@@ -7,18 +7,18 @@ import { LETTERS, type Side } from '#app/compare/pair.ts';
 import { runTitles } from '#app/compare/titles.ts';
 import { followSelection } from '#ui/shell/focus-selection.ts';
 import controls from '#ui/theme/controls.module.css';
-import { LabContext, useLabState, useWords } from '#ui/use-lab.ts';
+import { LabContext, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './compare.module.css';
 import { useBoth } from './use-both.ts';
 import type { ComparisonProps } from './use-comparison.ts';
-import { compareWords } from './strings/strings.ts';
+import { compareStrings } from './strings/strings.ts';
 
 interface RunProps extends ComparisonProps {
   readonly side: Side;
 }
 
 export function RunFrame({ comparison, side, children }: RunProps & { readonly children: ReactNode }) {
-  const words = useWords(compareWords);
+  const strings = useStrings(compareStrings);
   const active = useStore(comparison.store, (state) => state.active === side);
   const lab = comparison.labs[side];
   const frame = useRef<HTMLElement>(null);
@@ -27,7 +27,7 @@ export function RunFrame({ comparison, side, children }: RunProps & { readonly c
     <section
       ref={frame}
       className={styles.run}
-      aria-label={words.run(LETTERS[side])}
+      aria-label={strings.run(LETTERS[side])}
       data-run={LETTERS[side]}
       data-active={active || undefined}
       onPointerDownCapture={() => comparison.activate(side)}
@@ -40,7 +40,7 @@ export function RunFrame({ comparison, side, children }: RunProps & { readonly c
 }
 
 function Heading({ comparison, side }: RunProps) {
-  const words = useWords(compareWords);
+  const strings = useStrings(compareStrings);
   const language = useLabState((state) => state.language);
   const { positions } = useBoth(comparison);
   const title = runTitles([positions[0].branch, positions[1].branch], language)[side];
@@ -52,17 +52,17 @@ function Heading({ comparison, side }: RunProps) {
       {violatedAt(positions[side].branch, positions[side].cursor) && (
         <span className={styles.violated} data-result role="alert">
           <CircleX size={14} aria-hidden />
-          {words.violated}
+          {strings.violated}
         </span>
       )}
       <button
         type="button"
         className={controls.plain}
-        title={words.keepHint(LETTERS[side])}
+        title={strings.keepHint(LETTERS[side])}
         onClick={() => void comparison.keep(side)}
       >
         <Maximize size={14} aria-hidden />
-        {words.keep(LETTERS[side])}
+        {strings.keep(LETTERS[side])}
       </button>
     </div>
   );

@@ -1,12 +1,12 @@
 /** Leads to the sections that stand beside it, most of which begin far below the first screen. */
 import { useCallback, useState } from 'react';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './learn.module.css';
-import { learnWords } from './strings/strings.ts';
+import { learnStrings } from './strings/strings.ts';
 
 export function Contents() {
-  const words = useWords(learnWords);
+  const strings = useStrings(learnStrings);
   const [headings, setHeadings] = useState<readonly HTMLElement[]>([]);
   // Sections come and go: some are fetched later, and some depend on the reader's progress.
   const watch = useCallback((nav: HTMLElement) => {
@@ -18,7 +18,7 @@ export function Contents() {
     return () => observer.disconnect();
   }, []);
   return (
-    <nav ref={watch} className={styles.contents} aria-label={words.contents}>
+    <nav ref={watch} className={styles.contents} aria-label={strings.contents}>
       {headings.map((heading) => (
         <button key={heading.id} type="button" className={controls.button} onClick={() => goTo(heading)}>
           {heading.textContent}

@@ -3,17 +3,17 @@ import { Challenges } from '#ui/exercises/Challenges.tsx';
 import { Claims } from '#ui/claims/Claims.tsx';
 import { Review } from '#ui/review/Review.tsx';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { Contents } from './Contents.tsx';
 import styles from './learn.module.css';
 import { Lessons } from './Lessons.tsx';
 import { ProgressSection } from './ProgressSection.tsx';
-import { learnWords } from './strings/strings.ts';
+import { learnStrings } from './strings/strings.ts';
 
 export function Learn() {
-  const words = useWords(learnWords);
+  const strings = useStrings(learnStrings);
   return (
-    <ViewFrame title={words.title} text={words.text} close={words.close}>
+    <ViewFrame title={strings.title} text={strings.text} close={strings.close}>
       <div className={styles.body}>
         <Contents />
         <Lessons />

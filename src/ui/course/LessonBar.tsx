@@ -2,23 +2,23 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '#app/course/lesson-player.ts';
-import { openAlternative, openCourseLesson } from '#app/course/open.ts';
+import { openAlternative, openLesson } from '#app/course/open.ts';
 import type { GuideState } from '#app/guide/guide-state.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { NextButton, useHiddenAnswers } from '#ui/guide/GuideBar.tsx';
 import { Steps } from '#ui/guide/Steps.tsx';
-import { guideWords } from '#ui/guide/strings/strings.ts';
+import { guideStrings } from '#ui/guide/strings/strings.ts';
 import { openPartOf } from '#ui/open-part.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import { useReducedMotion } from '#ui/stage/motion.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './lesson.module.css';
 import { LessonFrame, type LessonStep } from './LessonFrame.tsx';
 import { LessonResult } from './LessonResult.tsx';
 import { QuestionForm } from './QuestionForm.tsx';
 import { useNamedNodes } from './use-named-nodes.ts';
-import { learnWords } from './strings/strings.ts';
+import { learnStrings } from './strings/strings.ts';
 
 interface Props {
   readonly player: LessonPlayer;
@@ -26,7 +26,7 @@ interface Props {
 type StepProps = Props & { readonly step: LessonStep };
 
 export function LessonBar({ player }: Props) {
-  const words = useWords(learnWords).lesson;
+  const strings = useStrings(learnStrings).lesson;
   const state = useStore(player.store);
   const reduced = useReducedMotion();
   const begun = useLabState(({ status }) => status === 'playing');
@@ -39,7 +39,7 @@ export function LessonBar({ player }: Props) {
     <>
       {!player.isAlternative && <Steps player={player} step={state.step} />}
       {state.answer !== null && step !== 'result' && (
-        <span className={styles.chip}>{words.yourAnswer(lesson.key.options[state.answer]!)}</span>
+        <span className={styles.chip}>{strings.yourAnswer(lesson.key.options[state.answer]!)}</span>
       )}
     </>
   );
@@ -74,19 +74,19 @@ function stepOf(player: LessonPlayer, state: GuideState, begun: boolean): Lesson
 }
 
 function Sentence({ player, step }: StepProps) {
-  const words = useWords(learnWords).lesson;
-  const { elsewhere } = useWords(guideWords);
+  const strings = useStrings(learnStrings).lesson;
+  const { elsewhere } = useStrings(guideStrings);
   const { say, hint, right, answer } = useStore(player.store);
   const { aim, key, logs } = player.lesson;
-  const text = step === 'elsewhere' ? elsewhere : say || (player.isAlternative ? words.alternativeBegins : aim);
-  const verdict = right === null ? hint : (answer === right ? words.right : words.outcome)(key.options[right]!);
+  const text = step === 'elsewhere' ? elsewhere : say || (player.isAlternative ? strings.alternativeBegins : aim);
+  const verdict = right === null ? hint : (answer === right ? strings.right : strings.outcome)(key.options[right]!);
   const asks = step === 'question';
   return (
     <div className={styles.text} aria-live="polite" {...useNamedNodes(asks ? `${text} ${key.ask}` : text)}>
       {/* The meaning of a word may be the answer. */}
       <p className={styles.say}>{asks ? text : <GlossaryText text={text} />}</p>
       {asks && <p className={styles.ask}>{key.ask}</p>}
-      {asks && logs && <p className={`${styles.hint} ${styles.narrow}`}>{words.logsOpened}</p>}
+      {asks && logs && <p className={`${styles.hint} ${styles.narrow}`}>{strings.logsOpened}</p>}
       {step === 'run' && verdict !== '' && <p className={styles.hint}>{verdict}</p>}
     </div>
   );
@@ -121,15 +121,15 @@ function Question({ player }: Props) {
 
 function StepButton({ player, step }: StepProps) {
   const lab = useLab();
-  const words = useWords(learnWords).lesson;
+  const strings = useStrings(learnStrings).lesson;
   const state = useStore(player.store);
   if (step === 'run') return <NextButton player={player} state={state} />;
   const [text, press] =
     step === 'task'
       ? [state.offers[0]?.text, () => void player.showHow()]
       : step === 'before'
-        ? [words.begin, () => lab.play()]
-        : [words.back, () => player.back()];
+        ? [strings.begin, () => lab.play()]
+        : [strings.back, () => player.back()];
   return (
     <button type="button" className={controls.primary} data-first onClick={press}>
       {text}
@@ -149,7 +149,7 @@ function Result({ player }: Props) {
       alternatives={guide.question.options.map(
         ({ rightWith }, i) => rightWith && (() => void openAlternative(lab, player, i)),
       )}
-      again={() => void openCourseLesson(lab, exhibits(), lesson, { hideWhy, atQuestion: true })}
+      again={() => void openLesson(lab, plugins(), lesson, { hideWhy, atQuestion: true })}
       close={() => player.end()}
     />
   );

@@ -2,18 +2,18 @@
 import { X } from 'lucide-react';
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import { COURSE, type CourseLesson } from '#app/course/course.ts';
-import { openCourseLesson } from '#app/course/open.ts';
-import { courseWords } from '#app/course/strings/strings.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { COURSE, type Lesson } from '#app/course/course.ts';
+import { openLesson } from '#app/course/open.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import { focusOn, reachedByPointer } from '#ui/shell/reached.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './lesson.module.css';
 import { shortCourse } from './short-course.ts';
-import { learnWords } from './strings/strings.ts';
+import { learnStrings } from './strings/strings.ts';
 
-export type ShownLesson = CourseLesson & { readonly hideWhy: boolean };
+export type ShownLesson = Lesson & { readonly hideWhy: boolean };
 export type LessonStep = 'before' | 'run' | 'question' | 'task' | 'elsewhere' | 'result';
 
 interface Props {
@@ -27,26 +27,32 @@ interface Props {
 
 export function LessonFrame({ lesson, step, status, close, children }: Props) {
   const lab = useLab();
-  const words = useWords(learnWords).lesson;
-  const { title } = useWords(courseWords).lessons[lesson.id];
+  const strings = useStrings(learnStrings).lesson;
+  const { title } = useStrings(courseStrings).lessons[lesson.id];
   const embedded = useLabState((state) => state.embedded);
   const next = useNextLesson(lesson);
   return (
-    <section ref={useStepFocus(step)} className={styles.bar} aria-label={words.name} data-step={step}>
+    <section ref={useStepFocus(step)} className={styles.bar} aria-label={strings.name} data-step={step}>
       <div className={styles.head}>
-        <h2>{words.heading(lesson.number, title)}</h2>
+        <h2>{strings.heading(lesson.number, title)}</h2>
         <div className={styles.status}>{status}</div>
         {next !== null && step !== 'result' && (
-          <button type="button" className={controls.plain} title={words.skipHint} onClick={next}>
-            {words.skip}
+          <button type="button" className={controls.plain} title={strings.skipHint} onClick={next}>
+            {strings.skip}
           </button>
         )}
         {!embedded && (
           <button type="button" className={controls.plain} onClick={() => lab.openDialog({ type: 'learn' })}>
-            {words.all}
+            {strings.all}
           </button>
         )}
-        <button type="button" className={controls.icon} aria-label={words.close} title={words.close} onClick={close}>
+        <button
+          type="button"
+          className={controls.icon}
+          aria-label={strings.close}
+          title={strings.close}
+          onClick={close}
+        >
           <X size={16} aria-hidden />
         </button>
       </div>
@@ -61,7 +67,7 @@ export function useNextLesson({ number, hideWhy }: ShownLesson): (() => void) | 
   const short = useStore(shortCourse);
   const next = COURSE.slice(number).find(({ core }) => core === true || !short);
   if (next === undefined || lab.store.getState().embedded) return null;
-  return () => void openCourseLesson(lab, exhibits(), next, { hideWhy });
+  return () => void openLesson(lab, plugins(), next, { hideWhy });
 }
 
 /** Each step has other controls. The one marked `data-first` gets the focus, unless the reader is busy elsewhere. */

@@ -2,13 +2,13 @@
 import { Check, X } from 'lucide-react';
 import { useId, type MouseEvent } from 'react';
 import type { AnsweredQuestion } from '#app/course/prepare.ts';
-import { courseWords } from '#app/course/strings/strings.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './lesson.module.css';
 import { useNextLesson, type ShownLesson } from './LessonFrame.tsx';
-import { learnWords } from './strings/strings.ts';
+import { learnStrings } from './strings/strings.ts';
 
 interface Props {
   readonly lesson: ShownLesson;
@@ -22,33 +22,33 @@ interface Props {
 
 export function LessonResult(props: Props) {
   const { lesson, question, answer, again, close } = props;
-  const words = useWords(learnWords).lesson;
-  const { why } = useWords(courseWords).lessons[lesson.id];
+  const strings = useStrings(learnStrings).lesson;
+  const { why } = useStrings(courseStrings).lessons[lesson.id];
   const next = useNextLesson(lesson);
   const id = useId();
   return (
     <div className={styles.result} onClickCapture={ignoreRepeated}>
       <div>
         <h3 className={styles.say} tabIndex={-1} aria-describedby={id} data-first>
-          {(answer === question.right ? words.right : words.outcome)(question.options[question.right]!)}
+          {(answer === question.right ? strings.right : strings.outcome)(question.options[question.right]!)}
         </h3>
         <p className={styles.hint}>{question.ask}</p>
         <Outcomes {...props} />
       </div>
       <p id={id} className={styles.why}>
-        {lesson.hideWhy ? words.explainYourself : lesson.opens === null ? why : <GlossaryText text={why} />}
+        {lesson.hideWhy ? strings.explainYourself : lesson.opens === null ? why : <GlossaryText text={why} />}
       </p>
       <div className={styles.buttons}>
         {next !== null && (
           <button type="button" className={controls.primary} onClick={next}>
-            {words.next}
+            {strings.next}
           </button>
         )}
         <button type="button" className={controls.button} onClick={again}>
-          {words.again}
+          {strings.again}
         </button>
         <button type="button" className={controls.button} onClick={close}>
-          {words.explore}
+          {strings.explore}
         </button>
       </div>
     </div>
@@ -61,26 +61,26 @@ function ignoreRepeated(event: MouseEvent): void {
 }
 
 function Outcomes({ question: { options, right }, answer, alternatives }: Props) {
-  const words = useWords(learnWords).lesson;
+  const strings = useStrings(learnStrings).lesson;
   return (
     <ul className={styles.outcomes}>
       {options.map((option, i) => (
         <li key={option} data-right={i === right}>
           {i === right ? (
-            <Check size={16} role="img" aria-label={words.cameTrue} />
+            <Check size={16} role="img" aria-label={strings.cameTrue} />
           ) : (
-            <X size={16} role="img" aria-label={words.cameNot} />
+            <X size={16} role="img" aria-label={strings.cameNot} />
           )}
           {option}
-          {i === answer && <span className={styles.chip}>{words.yours}</span>}
+          {i === answer && <span className={styles.chip}>{strings.yours}</span>}
           {i !== right && alternatives[i] !== undefined && (
             <button
               type="button"
               className={styles.link}
-              aria-label={words.alternativeOf(option)}
+              aria-label={strings.alternativeOf(option)}
               onClick={alternatives[i]}
             >
-              {words.alternative}
+              {strings.alternative}
             </button>
           )}
         </li>

@@ -1,40 +1,36 @@
 /** All lessons by part, with what the reader has finished. Nothing is locked. */
 import { CircleCheck, Star } from 'lucide-react';
 import { useStore } from 'zustand';
-import { COURSE, PARTS, type CourseLesson, type PartId } from '#app/course/course.ts';
-import { openCourseLesson } from '#app/course/open.ts';
+import { COURSE, PARTS, type Lesson, type PartId } from '#app/course/course.ts';
+import { openLesson } from '#app/course/open.ts';
 import { progressOf } from '#app/course/progress.ts';
-import { courseWords } from '#app/course/strings/strings.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { WorksheetButton } from '#ui/worksheet/WorksheetButton.tsx';
 import styles from './learn.module.css';
 import { LearnSection } from './LearnSection.tsx';
 import { shortCourse } from './short-course.ts';
-import { learnWords } from './strings/strings.ts';
+import { learnStrings } from './strings/strings.ts';
 
 const CORE = COURSE.filter(({ core }) => core);
 
 export function Lessons() {
   const lab = useLab();
-  const words = useWords(learnWords).list;
-  const texts = useWords(courseWords).lessons;
+  const strings = useStrings(learnStrings).list;
+  const texts = useStrings(courseStrings).lessons;
   const isFinished = useFinished();
   const short = useStore(shortCourse);
   const lessons = short ? CORE : COURSE;
   const next = lessons.find((lesson) => !isFinished(lesson));
   const finished = lessons.filter(isFinished).length;
   return (
-    <LearnSection title={words.title} text={words.text}>
+    <LearnSection title={strings.title} text={strings.text}>
       <div className={styles.tools}>
         {next !== undefined && (
-          <button
-            type="button"
-            className={controls.primary}
-            onClick={() => void openCourseLesson(lab, exhibits(), next)}
-          >
-            {(finished === 0 ? words.start : words.continue)(texts[next.id].title)}
+          <button type="button" className={controls.primary} onClick={() => void openLesson(lab, plugins(), next)}>
+            {(finished === 0 ? strings.start : strings.continue)(texts[next.id].title)}
           </button>
         )}
         <label>
@@ -44,9 +40,9 @@ export function Lessons() {
             onChange={({ target }) => shortCourse.setState(target.checked, true)}
           />
           <Star size={14} aria-hidden />
-          {words.coreOnly(CORE.length)}
+          {strings.coreOnly(CORE.length)}
         </label>
-        <span className={styles.soft}>{words.count(finished, lessons.length)}</span>
+        <span className={styles.soft}>{strings.count(finished, lessons.length)}</span>
         <WorksheetButton />
       </div>
       <div className={styles.parts}>
@@ -60,15 +56,20 @@ export function Lessons() {
 
 function Part({ part, short }: { readonly part: PartId; readonly short: boolean }) {
   const lab = useLab();
-  const words = useWords(learnWords).list;
-  const title = useWords(courseWords).parts[part];
+  const strings = useStrings(learnStrings).list;
+  const title = useStrings(courseStrings).parts[part];
   const lessons = (short ? CORE : COURSE).filter((lesson) => lesson.part === part);
   const finished = lessons.filter(useFinished()).length;
   if (lessons.length === 0) return null;
   return (
     <div className={styles.card}>
       <div className={styles.partHead}>
-        <svg viewBox="0 0 20 20" className={styles.ring} role="img" aria-label={words.count(finished, lessons.length)}>
+        <svg
+          viewBox="0 0 20 20"
+          className={styles.ring}
+          role="img"
+          aria-label={strings.count(finished, lessons.length)}
+        >
           <circle cx={10} cy={10} r={8} />
           <circle cx={10} cy={10} r={8} pathLength={lessons.length} strokeDasharray={`${finished} ${lessons.length}`} />
         </svg>
@@ -76,11 +77,11 @@ function Part({ part, short }: { readonly part: PartId; readonly short: boolean 
         <button
           type="button"
           className={controls.plain}
-          aria-label={words.knownPart(title)}
-          title={words.knownPart(title)}
-          onClick={() => void openCourseLesson(lab, exhibits(), lessons.at(-1)!, { atQuestion: true })}
+          aria-label={strings.knownPart(title)}
+          title={strings.knownPart(title)}
+          onClick={() => void openLesson(lab, plugins(), lessons.at(-1)!, { atQuestion: true })}
         >
-          {words.known}
+          {strings.known}
         </button>
       </div>
       <ol>
@@ -95,10 +96,10 @@ function Part({ part, short }: { readonly part: PartId; readonly short: boolean 
 }
 
 /** A link, so that a teacher can copy it. */
-function LessonLink({ lesson }: { readonly lesson: CourseLesson }) {
+function LessonLink({ lesson }: { readonly lesson: Lesson }) {
   const lab = useLab();
-  const words = useWords(learnWords).list;
-  const { title, aim } = useWords(courseWords).lessons[lesson.id];
+  const strings = useStrings(learnStrings).list;
+  const { title, aim } = useStrings(courseStrings).lessons[lesson.id];
   const finished = useFinished()(lesson);
   return (
     <a
@@ -107,20 +108,20 @@ function LessonLink({ lesson }: { readonly lesson: CourseLesson }) {
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return;
         event.preventDefault();
-        void openCourseLesson(lab, exhibits(), lesson);
+        void openLesson(lab, plugins(), lesson);
       }}
     >
       <span className={styles.number}>{lesson.number}</span>
       <span>
-        <strong>{title}</strong> {lesson.core && <Star size={12} role="img" aria-label={words.core} />}
+        <strong>{title}</strong> {lesson.core && <Star size={12} role="img" aria-label={strings.core} />}
         <span className={styles.soft}>{aim}</span>
       </span>
-      {finished && <CircleCheck size={18} className={styles.finished} role="img" aria-label={words.finished} />}
+      {finished && <CircleCheck size={18} className={styles.finished} role="img" aria-label={strings.finished} />}
     </a>
   );
 }
 
-function useFinished(): (lesson: CourseLesson) => boolean {
+function useFinished(): (lesson: Lesson) => boolean {
   const { lessons } = useStore(progressOf(useLab()).store);
   return ({ id }) => {
     const [, , ended = null] = lessons[id] ?? [];

@@ -6,14 +6,14 @@ import { LESSON_PLAN, movedOnScreen, PLACEMENT_OPTIONS, placementKey } from '#ap
 import { placementLesson, type PlacementLessonState } from '#app/course/placement-status.ts';
 import type { AnsweredQuestion } from '#app/course/prepare.ts';
 import { recordProgress } from '#app/course/progress.ts';
-import { courseWords } from '#app/course/strings/strings.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
 import { INITIAL_STATE } from '#app/guide/guide-state.ts';
 import { openPlan, placement } from '#app/placement/placement-store.ts';
 import { useHiddenAnswers } from '#ui/guide/GuideBar.tsx';
 import { NEXT_STEP_KEYS } from '#ui/presentation/presenter-keys.ts';
 import { TYPING } from '#ui/shell/keys.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './lesson.module.css';
 import { LessonFrame } from './LessonFrame.tsx';
 import { LessonResult } from './LessonResult.tsx';
@@ -25,7 +25,7 @@ const close = (): void => placementLesson.setState(null, true);
 
 export function PlacementLesson({ lesson, step, answer }: PlacementLessonState) {
   const lab = useLab();
-  const words = useWords(courseWords).placement;
+  const strings = useStrings(courseStrings).placement;
   const language = useLabState((state) => state.language);
   const question = useMemo(() => placementKey(language), [language]);
   const measured = movedOnScreen(useStore(placement, (state) => state.answer));
@@ -51,7 +51,7 @@ export function PlacementLesson({ lesson, step, answer }: PlacementLessonState) 
       {step === 'question' && <Question question={question} answered={answered} />}
       {step === 'task' && <Task />}
       <p className={styles.ask} aria-live="polite">
-        {step === 'result' && measured !== null && words.moved(measured.nodes, ...measured.moved)}
+        {step === 'result' && measured !== null && strings.moved(measured.nodes, ...measured.moved)}
       </p>
       {step === 'result' && (
         <LessonResult
@@ -104,12 +104,12 @@ function Question({
 
 function Task() {
   usePresenterKeys(() => openPlan(LESSON_PLAN));
-  const words = useWords(courseWords).placement;
+  const strings = useStrings(courseStrings).placement;
   return (
     <div className={styles.row}>
-      <p className={`${styles.text} ${styles.say}`}>{words.task}</p>
+      <p className={`${styles.text} ${styles.say}`}>{strings.task}</p>
       <button type="button" className={controls.primary} data-first onClick={() => openPlan(LESSON_PLAN)}>
-        {words.action}
+        {strings.action}
       </button>
     </div>
   );

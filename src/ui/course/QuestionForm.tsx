@@ -1,9 +1,9 @@
 /** The options of a question: arrow keys choose, Enter answers. */
 import { useId } from 'react';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './lesson.module.css';
-import { learnWords } from './strings/strings.ts';
+import { learnStrings } from './strings/strings.ts';
 
 interface Props {
   readonly ask: string;
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function QuestionForm({ ask, options, chosen, choose, answer }: Props) {
-  const words = useWords(learnWords).lesson;
+  const strings = useStrings(learnStrings).lesson;
   const name = useId();
   return (
     <form
@@ -41,10 +41,10 @@ export function QuestionForm({ ask, options, chosen, choose, answer }: Props) {
       </div>
       <div className={styles.buttons}>
         <button type="button" className={controls.button} onClick={() => answer(null)}>
-          {words.unsure}
+          {strings.unsure}
         </button>
         <button type="submit" className={controls.primary} disabled={chosen === null}>
-          {words.answer}
+          {strings.answer}
         </button>
       </div>
     </form>

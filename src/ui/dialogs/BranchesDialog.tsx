@@ -1,20 +1,20 @@
 /** The names of the futures that were kept. */
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import { TextInput } from './TextInput.tsx';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 export function BranchesDialog() {
   const lab = useLab();
-  const words = useWords(dialogWords).branches;
+  const strings = useStrings(dialogStrings).branches;
   const branches = useLabState((state) => state.branches);
   return (
-    <DialogFrame title={words.title} text={words.text}>
+    <DialogFrame title={strings.title} text={strings.text}>
       {branches.map(({ id, name }) => (
-        <Field key={id} label={words.name(id)}>
+        <Field key={id} label={strings.name(id)}>
           <TextInput
             initial={name}
-            placeholder={words.first}
+            placeholder={strings.first}
             maxLength={60}
             commit={(typed) => lab.renameBranch(id, typed.trim())}
             entered={() => lab.openDialog(null)}

@@ -2,10 +2,10 @@
 import { Dialog } from '@base-ui/react/dialog';
 import { X } from 'lucide-react';
 import { useRef, type ReactNode, type SubmitEvent } from 'react';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './dialogs.module.css';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 interface FrameProps {
   readonly title: string;
@@ -33,7 +33,7 @@ export function DialogFrame({
   invalid = false,
 }: FrameProps) {
   const lab = useLab();
-  const words = useWords(dialogWords);
+  const strings = useStrings(dialogStrings);
   const popup = useRef<HTMLDivElement>(null);
   const onSubmit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -61,7 +61,7 @@ export function DialogFrame({
         >
           <div className={styles.head}>
             <Dialog.Title className={styles.title}>{title}</Dialog.Title>
-            <Dialog.Close className={controls.icon} aria-label={words.close}>
+            <Dialog.Close className={controls.icon} aria-label={strings.close}>
               <X size={16} aria-hidden />
             </Dialog.Close>
           </div>
@@ -70,10 +70,10 @@ export function DialogFrame({
             {children}
             {submit !== undefined && (
               <div className={styles.actions}>
-                <Dialog.Close className={controls.button}>{words.cancel}</Dialog.Close>
+                <Dialog.Close className={controls.button}>{strings.cancel}</Dialog.Close>
                 {alternative}
                 <button type="submit" className={controls.primary} disabled={invalid}>
-                  {submitLabel ?? words.apply}
+                  {submitLabel ?? strings.apply}
                 </button>
               </div>
             )}

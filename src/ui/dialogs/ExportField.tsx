@@ -4,26 +4,26 @@ import { LETTERS, type Side } from '#app/compare/pair.ts';
 import { runTitles } from '#app/compare/titles.ts';
 import type { Lab } from '#app/lab.ts';
 import { useComparison } from '#ui/compare/use-comparison.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import { download } from '#ui/shell/files.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 const exporting = () => import('#app/exports/export-run.ts');
 
 /** No format holds two runs: of a comparison, one is chosen. */
 export function ExportField() {
   const lab = useLab();
-  const words = useWords(dialogWords).share.exports;
+  const strings = useStrings(dialogStrings).share.exports;
   const comparison = useComparison();
   const [side, setSide] = useState<Side>(0);
   if (comparison === null) return <Formats lab={lab} prefix="" />;
   return (
     <>
-      <Field label={words.run} hint={words.oneRun}>
+      <Field label={strings.run} hint={strings.oneRun}>
         <select
           className={controls.field}
           value={side}
@@ -31,7 +31,7 @@ export function ExportField() {
         >
           {runTitles(comparison.branches, lab.store.getState().language).map((title, index) => (
             <option key={index} value={index}>
-              {words.runNamed(LETTERS[index]!, title)}
+              {strings.runNamed(LETTERS[index]!, title)}
             </option>
           ))}
         </select>
@@ -43,7 +43,7 @@ export function ExportField() {
 
 /** `prefix`: of the file's name. */
 function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }) {
-  const words = useWords(dialogWords).share.exports;
+  const strings = useStrings(dialogStrings).share.exports;
   const [names, setNames] = useState<readonly string[]>([]);
   const [chosen, setFormat] = useState('ndjson');
   const format = names.includes(chosen) ? chosen : 'ndjson'; // The other run's protocol may lack it.
@@ -56,7 +56,7 @@ function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }
     exporting().then(
       ({ exportNames, SHIVIZ_EXPRESSION }) => {
         if (!current) return;
-        setNames(exportNames(exhibits(), branch.scenario.protocol));
+        setNames(exportNames(plugins(), branch.scenario.protocol));
         setExpression(SHIVIZ_EXPRESSION);
         setLacks([]);
       },
@@ -71,7 +71,7 @@ function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }
   const save = async (): Promise<void> => {
     try {
       const { branch, language } = lab.store.getState();
-      const file = await (await exporting()).exportRun(exhibits(), branch, format, language);
+      const file = await (await exporting()).exportRun(plugins(), branch, format, language);
       if (file !== null) download(file.text, prefix + file.name, 'text/plain');
       setFailed(file === null);
       setLacks(file?.lacks ?? []);
@@ -82,8 +82,8 @@ function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }
   return (
     <div className={styles.export}>
       <Field
-        label={words.label}
-        hint={failed ? words.failed : lacks.length > 0 ? lacks.join(' ') : undefined}
+        label={strings.label}
+        hint={failed ? strings.failed : lacks.length > 0 ? lacks.join(' ') : undefined}
         wrong={failed}
       >
         <select
@@ -96,13 +96,13 @@ function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }
         >
           {names.map((name) => (
             <option key={name} value={name}>
-              {words.formats[name] ?? name}
+              {strings.formats[name] ?? name}
             </option>
           ))}
         </select>
       </Field>
       <button type="button" className={controls.button} disabled={names.length === 0} onClick={() => void save()}>
-        {words.save}
+        {strings.save}
       </button>
       {format === 'shiviz' && <Expression text={expression} />}
     </div>
@@ -111,11 +111,11 @@ function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }
 
 /** Who pastes the log into ShiViz pastes this, too. */
 function Expression({ text }: { readonly text: string }) {
-  const { exports: words, copy, copied } = useWords(dialogWords).share;
+  const { exports: strings, copy, copied } = useStrings(dialogStrings).share;
   const [done, setDone] = useState(false);
   return (
     <>
-      <Field label={words.expression}>
+      <Field label={strings.expression}>
         <input
           type="text"
           className={`${controls.field} ${styles.chip}`}
@@ -127,7 +127,7 @@ function Expression({ text }: { readonly text: string }) {
       <button
         type="button"
         className={controls.button}
-        aria-label={done ? undefined : words.copyExpression}
+        aria-label={done ? undefined : strings.copyExpression}
         onClick={() => void navigator.clipboard.writeText(text).then(() => setDone(true))}
       >
         {done ? copied : copy}

@@ -1,27 +1,27 @@
 /** Every key, and what mouse and touch do. Made from the same lists that the keys are bound from. */
 import { isAttached } from '#app/run/branch.ts';
-import { attachedWords } from '#ui/attach/strings/strings.ts';
-import { faultWords } from '#ui/faults/strings/strings.ts';
+import { attachedStrings } from '#ui/attach/strings/strings.ts';
+import { faultStrings } from '#ui/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/presentation/presenter-keys.ts';
 import { commands, isOffered } from '#ui/shell/commands.ts';
 import { shownKey } from '#ui/shell/time-commands.ts';
-import { shellWords } from '#ui/shell/strings/strings.ts';
+import { shellStrings } from '#ui/shell/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { DialogFrame } from './DialogFrame.tsx';
 import { FAULT_KEYS, sampleNodes } from './fault-keys.ts';
 import styles from './dialogs.module.css';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 export function HelpDialog() {
   const lab = useLab();
-  const words = useWords(dialogWords).help;
-  const shell = useWords(shellWords);
-  const faults = useWords(faultWords);
-  const own = useWords(attachedWords).help;
+  const strings = useStrings(dialogStrings).help;
+  const shell = useStrings(shellStrings);
+  const faults = useStrings(faultStrings);
+  const own = useStrings(attachedStrings).help;
   const attached = isAttached(lab.store.getState());
   return (
-    <DialogFrame title={words.title} text={attached ? own.text : words.text} wide>
+    <DialogFrame title={strings.title} text={attached ? own.text : strings.text} wide>
       <button
         type="button"
         className={`${controls.button} ${styles.first}`}
@@ -29,13 +29,13 @@ export function HelpDialog() {
       >
         {shell.commands.terms}
       </button>
-      <h3 className={styles.sub}>{words.mouse}</h3>
+      <h3 className={styles.sub}>{strings.mouse}</h3>
       <ul className={styles.lines}>
-        {[...words.mouseLines, ...(attached ? [own.travel] : words.timelineLines)].map((line) => (
+        {[...strings.mouseLines, ...(attached ? [own.travel] : strings.timelineLines)].map((line) => (
           <li key={line}>{line}</li>
         ))}
       </ul>
-      <h3 className={styles.sub}>{words.keys}</h3>
+      <h3 className={styles.sub}>{strings.keys}</h3>
       <ul className={styles.keys}>
         {commands
           .filter(({ id, keys }) => keys.length > 0 && isOffered(id, lab.store.getState()))
@@ -52,11 +52,11 @@ export function HelpDialog() {
             </li>
           ))}
         <li>
-          <span>{words.selectKeys}</span>
+          <span>{strings.selectKeys}</span>
           <kbd className={styles.kbd}>1–9</kbd>
         </li>
       </ul>
-      <h3 className={styles.sub}>{words.things}</h3>
+      <h3 className={styles.sub}>{strings.things}</h3>
       <ul className={styles.keys}>
         {FAULT_KEYS.map(([id, key]) => (
           <li key={id}>
@@ -65,11 +65,11 @@ export function HelpDialog() {
           </li>
         ))}
       </ul>
-      <h3 className={styles.sub}>{words.presenting}</h3>
+      <h3 className={styles.sub}>{strings.presenting}</h3>
       <ul className={styles.keys}>
         {Object.entries(PRESENTER_KEYS).map(([id, key]) => (
           <li key={id}>
-            <span>{words.presenterKeys[id as keyof typeof PRESENTER_KEYS]}</span>
+            <span>{strings.presenterKeys[id as keyof typeof PRESENTER_KEYS]}</span>
             <kbd className={styles.kbd}>{shownKey(shell, key)}</kbd>
           </li>
         ))}

@@ -3,15 +3,15 @@ import { useState } from 'react';
 import { momentOf } from '#app/state.ts';
 import type { LinkId } from '#model/ids.ts';
 import { endsOf, linkId } from '#model/world.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 import { NumberInput } from './NumberInput.tsx';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 export function LinkDialog({ link }: { readonly link: LinkId }) {
   const lab = useLab();
-  const words = useWords(dialogWords).link;
+  const strings = useStrings(dialogStrings).link;
   const [a, b] = endsOf(link);
   const { current, network } = useLabState((state) => ({
     current: momentOf(state).world.links[link],
@@ -36,30 +36,30 @@ export function LinkDialog({ link }: { readonly link: LinkId }) {
   const wrong = !asNetwork && !(min >= 0 && max >= min && max <= 60_000);
   return (
     <DialogFrame
-      title={words.title(a, b)}
-      text={words.text}
+      title={strings.title(a, b)}
+      text={strings.text}
       submit={() => void apply()}
       invalid={wrong || !(loss >= 0 && loss <= 100)}
     >
       <label className={styles.check}>
         <input type="checkbox" checked={oneWay} onChange={(event) => setOneWay(event.target.checked)} />
-        {words.there(a, b)}
+        {strings.there(a, b)}
       </label>
       <label className={styles.check}>
         <input type="checkbox" checked={asNetwork} onChange={(event) => setAsNetwork(event.target.checked)} />
-        {words.latency}: {words.asNetwork}
+        {strings.latency}: {strings.asNetwork}
       </label>
       {!asNetwork && (
         <div className={styles.row}>
-          <Field label={`${words.latency} ${words.min}`}>
+          <Field label={`${strings.latency} ${strings.min}`}>
             <NumberInput value={min} onChange={setMin} min={0} max={60_000} />
           </Field>
-          <Field label={words.max}>
+          <Field label={strings.max}>
             <NumberInput value={max} onChange={setMax} min={0} max={60_000} />
           </Field>
         </div>
       )}
-      <Field label={words.loss}>
+      <Field label={strings.loss}>
         <NumberInput value={loss} onChange={setLoss} min={0} max={100} />
       </Field>
     </DialogFrame>

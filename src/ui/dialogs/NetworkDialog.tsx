@@ -2,15 +2,15 @@
 import { useState } from 'react';
 import { momentOf } from '#app/state.ts';
 import type { Choice } from '#model/choice.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 import { NumberInput } from './NumberInput.tsx';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 export function NetworkDialog() {
   const lab = useLab();
-  const words = useWords(dialogWords).network;
+  const strings = useStrings(dialogStrings).network;
   const network = useLabState((state) => momentOf(state).world.network);
   const [min, setMin] = useState(network.latency[0]);
   const [max, setMax] = useState(network.latency[1]);
@@ -33,31 +33,31 @@ export function NetworkDialog() {
     for (const [changed, choice] of wanted) if (changed) await lab.choose(choice);
   };
   return (
-    <DialogFrame title={words.title} text={words.text} submit={() => void apply()} invalid={!ordered || !shares}>
+    <DialogFrame title={strings.title} text={strings.text} submit={() => void apply()} invalid={!ordered || !shares}>
       <div className={styles.row}>
-        <Field label={`${words.latency} ${words.min}`}>
+        <Field label={`${strings.latency} ${strings.min}`}>
           <NumberInput value={min} onChange={setMin} min={0} max={60_000} />
         </Field>
-        <Field label={words.max}>
+        <Field label={strings.max}>
           <NumberInput value={max} onChange={setMax} min={0} max={60_000} />
         </Field>
       </div>
       {!ordered && (
         <span className={styles.wrong} role="alert">
-          {words.latencyWrong}
+          {strings.latencyWrong}
         </span>
       )}
       <div className={styles.row}>
-        <Field label={words.loss}>
+        <Field label={strings.loss}>
           <NumberInput value={loss} onChange={setLoss} min={0} max={100} />
         </Field>
-        <Field label={words.duplication}>
+        <Field label={strings.duplication}>
           <NumberInput value={duplication} onChange={setDuplication} min={0} max={100} />
         </Field>
       </div>
       <label className={styles.check}>
         <input type="checkbox" checked={reorder} onChange={(event) => setReorder(event.target.checked)} />
-        {words.reorder}
+        {strings.reorder}
       </label>
     </DialogFrame>
   );

@@ -3,17 +3,17 @@ import { useState } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { shapesOf } from '#app/faults/shapes.ts';
 import type { Choice } from '#model/choice.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { DialogFrame } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
 
 export function PartitionDialog() {
   const lab = useLab();
-  const words = useWords(dialogWords).partition;
+  const strings = useStrings(dialogStrings).partition;
   const servers = useLabState((state) => clusterOf(state.branch).servers);
   const shapes = shapesOf(lab.store.getState());
   const middle = Math.floor(servers.length / 2);
@@ -27,17 +27,17 @@ export function PartitionDialog() {
   };
   return (
     <DialogFrame
-      title={words.title}
-      text={`${words.text} ${words.clientsNote}`}
+      title={strings.title}
+      text={`${strings.text} ${strings.clientsNote}`}
       submit={() => make({ type: 'partition', groups })}
-      submitLabel={words.cut}
+      submitLabel={strings.cut}
       invalid={groups.length < 2}
     >
       <div className={styles.groups}>
         {servers.map((id) => (
           <div key={id} style={{ display: 'contents' }}>
             <span>{id}</span>
-            <div className={styles.segments} role="radiogroup" aria-label={words.assign(id)}>
+            <div className={styles.segments} role="radiogroup" aria-label={strings.assign(id)}>
               {LETTERS.map((letter, i) => (
                 <label key={letter}>
                   <input
@@ -45,7 +45,7 @@ export function PartitionDialog() {
                     name={`group-${id}`}
                     checked={group[id] === i}
                     onChange={() => setGroup({ ...group, [id]: i })}
-                    aria-label={words.group(letter)}
+                    aria-label={strings.group(letter)}
                   />
                   {letter}
                 </label>
@@ -56,11 +56,11 @@ export function PartitionDialog() {
       </div>
       {groups.length < 2 && (
         <span className={styles.wrong} role="alert">
-          {words.oneGroup}
+          {strings.oneGroup}
         </span>
       )}
-      <div className={styles.chips} role="group" aria-label={words.shapes}>
-        <span className={styles.label}>{words.shapes}</span>
+      <div className={styles.chips} role="group" aria-label={strings.shapes}>
+        <span className={styles.label}>{strings.shapes}</span>
         {shapes.map(([shape, choice]) => (
           <button
             key={shape}
@@ -71,7 +71,7 @@ export function PartitionDialog() {
               if (choice !== null) make(choice);
             }}
           >
-            {words.shape[shape]}
+            {strings.shape[shape]}
           </button>
         ))}
       </div>

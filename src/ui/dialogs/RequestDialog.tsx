@@ -5,23 +5,23 @@ import { momentOf } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
-import { attachedWords } from '#ui/attach/strings/strings.ts';
+import { attachedStrings } from '#ui/attach/strings/strings.ts';
 import { lookOfNode } from '#ui/stage/looks.ts';
 import { useGroups, useServers } from '#ui/stage/use-servers.ts';
-import { useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 export function RequestDialog({ client: first, to: preset }: { readonly client: NodeId; readonly to: NodeId | null }) {
   const lab = useLab();
-  const words = useRequestWords();
+  const strings = useRequestStrings();
   const view = useView();
   const { nodes } = useLabState(momentOf).world;
-  const { clients, commands, language, begun } = useLabState(({ branch, exhibit, language, cursor }) => ({
+  const { clients, commands, language, begun } = useLabState(({ branch, plugin, language, cursor }) => ({
     clients: branch.scenario.clients,
-    commands: exhibit.commands,
+    commands: plugin.commands,
     language,
     begun: branch.histories[cursor]!.operations.length,
   }));
@@ -29,20 +29,20 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
   const [client, setClient] = useState(first);
   const [to, setTo] = useState(preset ?? '');
   const [command, setCommand] = useState(() => commands.usual ?? suggestion(commands.examples, begun + queued.length));
-  const wrong = command.trim() === '' ? null : complaint(() => commands.parse(command.trim()), language);
+  const wrong = command.trim() === '' ? null : inputError(() => commands.parse(command.trim()), language);
   const send = (): void => {
     void lab.choose({ type: 'request', node: client, command: command.trim(), ...(to === '' ? {} : { to }) });
     lab.openDialog(null);
   };
   return (
     <DialogFrame
-      title={words.title}
-      text={words.text}
+      title={strings.title}
+      text={strings.text}
       submit={send}
-      submitLabel={words.send}
+      submitLabel={strings.send}
       invalid={command.trim() === '' || wrong !== null}
     >
-      <Field label={words.command} hint={wrong ?? undefined} wrong={wrong !== null}>
+      <Field label={strings.command} hint={wrong ?? undefined} wrong={wrong !== null}>
         <input
           className={controls.field}
           value={command}
@@ -54,7 +54,7 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
           aria-invalid={wrong !== null}
         />
       </Field>
-      <div className={styles.chips} role="group" aria-label={words.examples}>
+      <div className={styles.chips} role="group" aria-label={strings.examples}>
         {commands.examples.map((example) => (
           <button
             key={example}
@@ -67,16 +67,16 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
         ))}
       </div>
       <div className={styles.row}>
-        <Field label={words.client}>
+        <Field label={strings.client}>
           <select className={controls.field} value={client} onChange={(event) => setClient(event.target.value)}>
             {clients.map((id) => (
               <option key={id}>{id}</option>
             ))}
           </select>
         </Field>
-        <Field label={words.server}>
+        <Field label={strings.server}>
           <select className={controls.field} value={to} onChange={(event) => setTo(event.target.value)}>
-            <option value="">{words.anyServer}</option>
+            <option value="">{strings.anyServer}</option>
             <Servers />
           </select>
         </Field>
@@ -85,14 +85,14 @@ export function RequestDialog({ client: first, to: preset }: { readonly client: 
   );
 }
 
-function useRequestWords() {
-  const [usual, attached] = [useWords(dialogWords).request, useWords(attachedWords).request];
+function useRequestStrings() {
+  const [usual, attached] = [useStrings(dialogStrings).request, useStrings(attachedStrings).request];
   return useLabState(isAttached) ? { ...usual, ...attached } : usual;
 }
 
 /** What each server is; of a cluster that is parted, side by side. */
 function Servers() {
-  const words = useWords(dialogWords).request;
+  const strings = useStrings(dialogStrings).request;
   const servers = useServers().filter(({ store }) => !store);
   const groups = useGroups();
   const options = (ids: readonly NodeId[]) =>
@@ -107,7 +107,7 @@ function Servers() {
   return groups
     .filter((group) => options(group).length > 0)
     .map((group) => (
-      <optgroup key={group.join()} label={words.side(options(group).length, servers.length)}>
+      <optgroup key={group.join()} label={strings.side(options(group).length, servers.length)}>
         {options(group)}
       </optgroup>
     ));
@@ -120,7 +120,7 @@ function suggestion(examples: readonly string[], asked: number): string {
 }
 
 /** What a parser objects to; null: nothing. */
-function complaint(parse: () => unknown, language: Language): string | null {
+function inputError(parse: () => unknown, language: Language): string | null {
   try {
     parse();
     return null;

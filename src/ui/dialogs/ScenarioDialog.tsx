@@ -4,37 +4,37 @@
  */
 import { explain } from '#app/share/strings/strings.ts';
 import { LIMITS } from '#model/world.ts';
-import type { LoadedExhibit } from '#ui/shell/plugins.ts';
+import type { LoadedPlugin } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 import { NumberInput } from './NumberInput.tsx';
 import { PlanField } from './PlanField.tsx';
 import { RuleFields, SettingFields } from './ScenarioFields.tsx';
 import { useTypedScenario, type Shared } from './use-typed-scenario.ts';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 /** `given`: a plan from a file; the run on screen stays until the new one starts. */
 export function ScenarioDialog({ plan: given }: { readonly plan: string | undefined }) {
   const lab = useLab();
-  const words = useWords(dialogWords).scenario;
+  const strings = useStrings(dialogStrings).scenario;
   const language = useLabState((state) => state.language);
   const { known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given);
-  const flaw = typed?.flaws[0];
-  const wrong = flaw === undefined ? undefined : `${words.invalid}: ${explain(flaw, language)}`;
+  const loadError = typed?.loadErrors[0];
+  const wrong = loadError === undefined ? undefined : `${strings.invalid}: ${explain(loadError, language)}`;
   const start = (): void => {
-    if (typed === null || flaw !== undefined) return;
+    if (typed === null || loadError !== undefined) return;
     lab.openDialog(null);
-    void lab.open(typed.exhibit, typed.scenario, null).then(() => lab.play());
+    void lab.open(typed.plugin, typed.scenario, null).then(() => lab.play());
   };
   return (
     <DialogFrame
-      title={words.title}
-      text={words.text}
+      title={strings.title}
+      text={strings.text}
       submit={start}
-      submitLabel={words.start}
-      invalid={typed === null || flaw !== undefined}
+      submitLabel={strings.start}
+      invalid={typed === null || loadError !== undefined}
     >
       <div className={styles.row}>
         <ProtocolField protocol={protocol} known={known} choose={choose} />
@@ -45,17 +45,17 @@ export function ScenarioDialog({ plan: given }: { readonly plan: string | undefi
       ) : (
         <>
           <PlanField
-            exhibit={typed.exhibit}
+            plugin={typed.plugin}
             scenario={typed.scenario}
             plan={typed.draft.plan}
             edit={edit}
-            wrong={flaw?.kind === 'bad-plan' ? wrong : undefined}
+            wrong={loadError?.kind === 'bad-plan' ? wrong : undefined}
           />
-          <SettingFields exhibit={typed.exhibit} config={typed.draft.config} change={(config) => editOwn({ config })} />
-          <RuleFields exhibit={typed.exhibit} off={typed.draft.off} change={(off) => editOwn({ off })} />
+          <SettingFields plugin={typed.plugin} config={typed.draft.config} change={(config) => editOwn({ config })} />
+          <RuleFields plugin={typed.plugin} off={typed.draft.off} change={(off) => editOwn({ off })} />
         </>
       )}
-      {flaw !== undefined && flaw.kind !== 'bad-plan' && (
+      {loadError !== undefined && loadError.kind !== 'bad-plan' && (
         <p className={styles.wrong} role="alert">
           {wrong}
         </p>
@@ -70,17 +70,17 @@ function ProtocolField({
   choose,
 }: {
   readonly protocol: string;
-  readonly known: readonly LoadedExhibit[];
+  readonly known: readonly LoadedPlugin[];
   readonly choose: (protocol: string) => void;
 }) {
-  const words = useWords(dialogWords).scenario;
+  const strings = useStrings(dialogStrings).scenario;
   const language = useLabState((state) => state.language);
   return (
-    <Field label={words.protocol}>
+    <Field label={strings.protocol}>
       <select className={controls.field} value={protocol} onChange={(event) => choose(event.target.value)}>
-        {known.map(({ name, exhibit }) => (
+        {known.map(({ name, plugin }) => (
           <option key={name} value={name}>
-            {exhibit?.words[language].name ?? name}
+            {plugin?.strings[language].name ?? name}
           </option>
         ))}
       </select>
@@ -89,27 +89,27 @@ function ProtocolField({
 }
 
 function SizeFields({ draft, edit }: { readonly draft: Shared; readonly edit: (change: Partial<Shared>) => void }) {
-  const words = useWords(dialogWords).scenario;
+  const strings = useStrings(dialogStrings).scenario;
   const sizes = [
     { key: 'servers', min: 1, max: LIMITS.servers },
     { key: 'clients', min: 0, max: LIMITS.clients },
     { key: 'seed', min: -0x8000_0000, max: 0xffff_ffff },
   ] as const;
   return sizes.map(({ key, min, max }) => (
-    <Field key={key} label={words[key]}>
+    <Field key={key} label={strings[key]}>
       <NumberInput value={draft[key]} onChange={(value) => edit({ [key]: value })} min={min} max={max} />
     </Field>
   ));
 }
 
 function Coming({ failed, retry }: { readonly failed: boolean; readonly retry: () => void }) {
-  const words = useWords(dialogWords).scenario;
-  if (!failed) return <p role="status">{words.coming}</p>;
+  const strings = useStrings(dialogStrings).scenario;
+  if (!failed) return <p role="status">{strings.coming}</p>;
   return (
     <p role="alert">
-      {words.failed}{' '}
+      {strings.failed}{' '}
       <button type="button" className={controls.button} onClick={retry}>
-        {words.again}
+        {strings.again}
       </button>
     </p>
   );

@@ -1,34 +1,34 @@
 /** The settings and rules that an exhibit has, as fields of the scenario dialog; folded, for most runs leave them alone. */
 import type { ReactNode } from 'react';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import { valueText } from '#ui/value-text.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { Field } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 import { NumberInput } from './NumberInput.tsx';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 type Config = { readonly [key: string]: Plain };
 
 export function SettingFields({
-  exhibit,
+  plugin,
   config,
   change,
 }: {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly config: Config;
   readonly change: (config: Config) => void;
 }) {
-  const words = useWords(dialogWords).scenario;
-  const catalogue = useLabState(({ language }) => exhibit.words[language]);
-  const said = catalogue.settings;
-  const { settings } = exhibit.protocol;
+  const strings = useStrings(dialogStrings).scenario;
+  const protocolStrings = useLabState(({ language }) => plugin.strings[language]);
+  const said = protocolStrings.settings;
+  const { settings } = plugin.protocol;
   if (settings.length === 0) return null;
   const changed = settings.filter(({ key, value }) => (config[key] ?? value) !== value).length;
   return (
-    <Fold title={words.settings} state={words.changed(changed)}>
+    <Fold title={strings.settings} state={strings.changed(changed)}>
       <div className={styles.pairs}>
         {settings.map((setting) => (
           <SettingField
@@ -36,7 +36,7 @@ export function SettingFields({
             setting={setting}
             title={said[setting.key]?.title ?? setting.key}
             text={said[setting.key]?.text}
-            inWords={(value) => valueText(catalogue, value)}
+            inWords={(value) => valueText(protocolStrings, value)}
             value={config[setting.key] ?? setting.value}
             change={(value) => change({ ...config, [setting.key]: value })}
           />
@@ -98,20 +98,20 @@ export function SettingField({
 }
 
 export function RuleFields({
-  exhibit,
+  plugin,
   off,
   change,
 }: {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly off: readonly RuleId[];
   readonly change: (off: readonly RuleId[]) => void;
 }) {
-  const words = useWords(dialogWords).scenario;
-  const said = useLabState(({ language }) => exhibit.words[language].rules);
-  if (exhibit.rules.length === 0) return null;
+  const strings = useStrings(dialogStrings).scenario;
+  const said = useLabState(({ language }) => plugin.strings[language].rules);
+  if (plugin.rules.length === 0) return null;
   return (
-    <Fold title={words.rules} state={words.off(off.length)}>
-      {exhibit.rules.map(({ id }) => (
+    <Fold title={strings.rules} state={strings.off(off.length)}>
+      {plugin.rules.map(({ id }) => (
         <Check
           key={id}
           title={said[id]?.title ?? id}

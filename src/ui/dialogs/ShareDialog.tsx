@@ -4,22 +4,22 @@ import { linkTo } from '#app/address/address.ts';
 import { isAttached } from '#app/run/branch.ts';
 import { exerciseOn } from '#app/exercises/exercise-status.ts';
 import type { Link } from '#app/share/codec.ts';
-import { attachedWords } from '#ui/attach/strings/strings.ts';
+import { attachedStrings } from '#ui/attach/strings/strings.ts';
 import { pageAddress } from '#ui/page-address.ts';
 import { saveFile } from '#ui/shell/files.ts';
-import { shellWords } from '#ui/shell/strings/strings.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { shellStrings } from '#ui/shell/strings/strings.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { DialogFrame, Field } from './DialogFrame.tsx';
 import { ExportField } from './ExportField.tsx';
 import styles from './dialogs.module.css';
-import { dialogWords } from './strings/strings.ts';
+import { dialogStrings } from './strings/strings.ts';
 
 export function ShareDialog() {
   const lab = useLab();
-  const words = useWords(dialogWords).share;
+  const strings = useStrings(dialogStrings).share;
   const [link, setLink] = useState<Link | null>(null);
-  const { brand } = useWords(shellWords);
+  const { brand } = useStrings(shellStrings);
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     let current = true;
@@ -32,7 +32,7 @@ export function ShareDialog() {
   }, [lab]);
   const page = useLabState(pageAddress);
   const isLive = useLabState(({ live }) => live !== undefined);
-  const { linkHint } = useWords(attachedWords);
+  const { linkHint } = useStrings(attachedStrings);
   const url = link === null ? '' : `${page}#${link.fragment}`;
   const embed =
     link === null
@@ -44,21 +44,21 @@ export function ShareDialog() {
   };
   return (
     <DialogFrame
-      title={words.title}
-      text={isLive ? linkHint : exerciseOn(lab)?.challenge === null ? words.handIn : words.text}
+      title={strings.title}
+      text={isLive ? linkHint : exerciseOn(lab)?.challenge === null ? strings.handIn : strings.text}
     >
       {link?.size === 'too-long' ? (
         <p className={styles.wrong} role="alert">
-          {words.tooLong}
+          {strings.tooLong}
         </p>
       ) : (
         <>
           <Field
-            label={words.link}
+            label={strings.link}
             hint={
               link === null
-                ? words.working
-                : `${words.length(url.length)}${link.size === 'long' ? `. ${words.long}` : ''}`
+                ? strings.working
+                : `${strings.length(url.length)}${link.size === 'long' ? `. ${strings.long}` : ''}`
             }
           >
             <textarea
@@ -70,10 +70,10 @@ export function ShareDialog() {
           </Field>
           <div className={styles.actions}>
             <button type="button" className={controls.button} disabled={link === null} onClick={() => void copy(embed)}>
-              {words.embed}
+              {strings.embed}
             </button>
             <button type="button" className={controls.primary} disabled={link === null} onClick={() => void copy(url)}>
-              {copied ? words.copied : words.copy}
+              {copied ? strings.copied : strings.copy}
             </button>
           </div>
         </>
@@ -85,20 +85,20 @@ export function ShareDialog() {
 
 function OtherWays() {
   const lab = useLab();
-  const words = useWords(dialogWords).share;
-  const { commands } = useWords(shellWords);
+  const strings = useStrings(dialogStrings).share;
+  const { commands } = useStrings(shellStrings);
   const attached = useLabState(isAttached);
   return (
     <>
       <button type="button" className={controls.button} onClick={() => void saveFile(lab)}>
-        {words.save}
+        {strings.save}
       </button>
       <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'picture' })}>
         {commands.picture}
       </button>
       {!attached && (
         <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'exercise' })}>
-          {words.asExercise}
+          {strings.asExercise}
         </button>
       )}
       <ExportField />

@@ -2,16 +2,16 @@
 import { use } from 'react';
 import type { GlossaryEntry } from '#model/plugin.ts';
 import { glossaryOf } from '#ui/glossary/glossary.ts';
-import { glossaryWords } from '#ui/glossary/strings/strings.ts';
+import { glossaryStrings } from '#ui/glossary/strings/strings.ts';
 import { LazyPart } from '#ui/lazy.tsx';
-import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLabState, useStrings } from '#ui/use-lab.ts';
 import { DialogFrame } from './DialogFrame.tsx';
 import styles from './dialogs.module.css';
 
 export function TermsDialog() {
-  const words = useWords(glossaryWords);
+  const strings = useStrings(glossaryStrings);
   return (
-    <DialogFrame title={words.title} text={words.text} wide>
+    <DialogFrame title={strings.title} text={strings.text} wide>
       <LazyPart>
         <Entries />
       </LazyPart>
@@ -20,14 +20,14 @@ export function TermsDialog() {
 }
 
 function Entries() {
-  const words = useWords(glossaryWords);
-  const { name } = useCatalogue();
-  const { exhibit, language } = useLabState(({ exhibit, language }) => ({ exhibit, language }));
-  const { protocol, lab } = use(glossaryOf(exhibit, language));
+  const strings = useStrings(glossaryStrings);
+  const { name } = useProtocolStrings();
+  const { plugin, language } = useLabState(({ plugin, language }) => ({ plugin, language }));
+  const { protocol, lab } = use(glossaryOf(plugin, language));
   return (
     <>
-      {protocol.length > 0 && <List title={words.of(name)} entries={protocol} />}
-      <List title={words.ofLab} entries={lab} />
+      {protocol.length > 0 && <List title={strings.of(name)} entries={protocol} />}
+      <List title={strings.ofLab} entries={lab} />
     </>
   );
 }

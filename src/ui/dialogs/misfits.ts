@@ -1,7 +1,7 @@
 /** The lines of a plan that one protocol has no use for, though they may stand in a plan for another. */
 import { checkedPlan } from '#app/share/scenario.ts';
-import type { Flaw } from '#app/share/strings/load-error.ts';
-import { timerText, type Exhibit } from '#model/plugin.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
+import { timerText, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { parsePlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -16,23 +16,23 @@ export interface Misfit {
 
 /** `noTimer`: says that there is no timer of that name, but these. */
 export function misfitsOf(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   scenario: Scenario,
   plan: string,
   language: Language,
   noTimer: (name: string, known: readonly string[]) => string,
 ): readonly Misfit[] {
-  const catalogue = exhibit.words[language];
+  const protocolStrings = plugin.strings[language];
   return plan.split('\n').flatMap((text, index): readonly Misfit[] => {
-    const flaws: Flaw[] = [];
-    checkedPlan(flaws, exhibit, scenario, [text]);
-    const [flaw] = flaws;
-    if (flaw?.kind === 'bad-plan') return [{ line: index + 1, why: flaw.detail[language], blocks: true }];
+    const loadErrors: LoadError[] = [];
+    checkedPlan(loadErrors, plugin, scenario, [text]);
+    const [loadError] = loadErrors;
+    if (loadError?.kind === 'bad-plan') return [{ line: index + 1, why: loadError.detail[language], blocks: true }];
     const [, choice] = parsePlanned(text) ?? [];
     // One without a name in words does not exist.
-    const strange = choice?.type === 'fire' && timerText(catalogue, choice.timer) === choice.timer;
-    return strange && !(choice.timer in catalogue.timers)
-      ? [{ line: index + 1, why: noTimer(choice.timer, Object.keys(catalogue.timers)), blocks: false }]
+    const strange = choice?.type === 'fire' && timerText(protocolStrings, choice.timer) === choice.timer;
+    return strange && !(choice.timer in protocolStrings.timers)
+      ? [{ line: index + 1, why: noTimer(choice.timer, Object.keys(protocolStrings.timers)), blocks: false }]
       : [];
   });
 }

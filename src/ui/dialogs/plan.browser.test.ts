@@ -4,7 +4,7 @@ import { page } from 'vitest/browser';
 import type { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parsePlan, printPlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { labOnPage } from '#ui/lab-on-page.ts';
 
 /** Code is fetched on the way, and the machine may be busy. */
@@ -15,7 +15,7 @@ let lab: Lab;
 
 beforeAll(async () => {
   await page.viewport(1_440, 900);
-  lab = await labOnPage(exhibits, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
+  lab = await labOnPage(plugins, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
 }, LONG);
 afterAll(() => lab.dispose());
 
@@ -51,12 +51,12 @@ test(
     lab.openDialog({ type: 'scenario' });
     await plan.fill('300ms crash n2');
     await start.click();
-    await vi.waitFor(() => expect(lab.store.getState()).toMatchObject({ dialog: null, lesson: null }), PATIENT);
+    await vi.waitFor(() => expect(lab.store.getState()).toMatchObject({ dialog: null, scenarioId: null }), PATIENT);
     lab.openDialog({ type: 'scenario' });
     await protocol.selectOptions('zab');
     await expect.element(plan, PATIENT).toHaveValue('300ms crash n2');
     await start.click();
-    await vi.waitFor(() => expect(lab.store.getState().exhibit.protocol.name).toBe('zab'), PATIENT);
+    await vi.waitFor(() => expect(lab.store.getState().plugin.protocol.name).toBe('zab'), PATIENT);
     expect(lab.store.getState().branch.scenario.plan).toEqual(parsePlan('300ms crash n2'));
     expect(printPlan(lab.store.getState().branch.scenario.plan)).toBe('300ms crash n2');
   },

@@ -7,7 +7,7 @@ import { assemble } from '#app/share/scenario.ts';
 import type { Plain, RuleId } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { useExhibits } from '#ui/shell/plugins.ts';
+import { usePlugins } from '#ui/shell/plugins.ts';
 import { useLabState } from '#ui/use-lab.ts';
 
 /** A scenario as it is typed. */
@@ -54,31 +54,31 @@ function editsFor(plan: string, scenario: Scenario): Partial<Draft> {
 
 /** What is typed, what it comes to, and how it is changed. `given`: a plan from a file. */
 export function useTypedScenario(given: string | undefined) {
-  const { current, scenario, own } = useLabState(({ exhibit, branch, lesson }) => ({
-    current: exhibit,
+  const { current, scenario, own } = useLabState(({ plugin, branch, scenarioId }) => ({
+    current: plugin,
     scenario: branch.scenario,
-    own: lesson === null,
+    own: scenarioId === null,
   }));
-  const { known, retry } = useExhibits();
+  const { known, retry } = usePlugins();
   const [protocol, setProtocol] = useState(scenario.protocol);
   const [edits, setEdits] = useState<Partial<Shared>>(given === undefined ? {} : editsFor(given, scenario));
   const [ownEdits, setOwnEdits] = useState<{ readonly [protocol: string]: Partial<Own> }>({});
   const isCurrent = protocol === scenario.protocol;
-  const exhibit = isCurrent ? current : (known.find(({ name }) => name === protocol)?.exhibit ?? null);
-  const base = isCurrent ? scenario : exhibit?.lessons[0]?.scenario;
+  const plugin = isCurrent ? current : (known.find(({ name }) => name === protocol)?.plugin ?? null);
+  const base = isCurrent ? scenario : plugin?.scenarios[0]?.scenario;
   const begun = isCurrent && own ? draftOf : ownDraftOf;
   const draft: Draft | null = base === undefined ? null : { ...begun(base), ...edits, ...ownEdits[protocol] };
   const { config: settings, plan, ...others } = draft ?? draftOf(scenario);
   const assembled =
-    exhibit === null || base === undefined
+    plugin === null || base === undefined
       ? null
-      : assemble(exhibit, { ...others, settings, plan: plan.split('\n'), network: base.network, disks: base.disks });
+      : assemble(plugin, { ...others, settings, plan: plan.split('\n'), network: base.network, disks: base.disks });
   return {
     known,
     retry,
     protocol,
     /** null: its code has not come. */
-    typed: exhibit === null || draft === null || assembled === null ? null : { exhibit, draft, ...assembled },
+    typed: plugin === null || draft === null || assembled === null ? null : { plugin, draft, ...assembled },
     edit: (change: Partial<Shared>): void => setEdits((before) => ({ ...before, ...change })),
     editOwn: (change: Partial<Own>): void =>
       setOwnEdits((before) => ({ ...before, [protocol]: { ...before[protocol], ...change } })),

@@ -4,18 +4,18 @@ import { useStore } from 'zustand';
 import { progressOf } from '#app/course/progress.ts';
 import { CHALLENGES, type Challenge } from '#app/exercises/challenges.ts';
 import { openExercise } from '#app/exercises/open.ts';
-import { exerciseWords } from '#app/exercises/strings/strings.ts';
+import { exerciseStrings } from '#app/exercises/strings/strings.ts';
 import learn from '#ui/course/learn.module.css';
 import { LearnSection } from '#ui/course/LearnSection.tsx';
-import { exhibits } from '#ui/shell/plugins.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { plugins } from '#ui/shell/plugins.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './exercises.module.css';
-import { exercisePageWords } from './strings/strings.ts';
+import { exercisePageStrings } from './strings/strings.ts';
 
 export function Challenges() {
-  const words = useWords(exercisePageWords).list;
+  const strings = useStrings(exercisePageStrings).list;
   return (
-    <LearnSection title={words.title} text={words.text}>
+    <LearnSection title={strings.title} text={strings.text}>
       <ol className={`${learn.card} ${styles.challenges}`}>
         {CHALLENGES.map((challenge) => (
           <li key={challenge.id}>
@@ -29,8 +29,8 @@ export function Challenges() {
 
 function ChallengeLink({ challenge: { id, number, solution } }: { readonly challenge: Challenge }) {
   const lab = useLab();
-  const words = useWords(exercisePageWords).list;
-  const { title, task } = useWords(exerciseWords).challenges[id];
+  const strings = useStrings(exercisePageStrings).list;
+  const { title, task } = useStrings(exerciseStrings).challenges[id];
   const yours = useStore(progressOf(lab).store, ({ challenges }) => challenges[id]?.[1]);
   const link = `#challenge=${id}`;
   return (
@@ -40,7 +40,7 @@ function ChallengeLink({ challenge: { id, number, solution } }: { readonly chall
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return;
         event.preventDefault();
-        void openExercise(lab, exhibits(), link);
+        void openExercise(lab, plugins(), link);
       }}
     >
       <span className={learn.number}>{number}</span>
@@ -48,12 +48,12 @@ function ChallengeLink({ challenge: { id, number, solution } }: { readonly chall
         <strong>{title}</strong> <span className={learn.soft}>{task}</span>
         {solution !== null && (
           <span className={styles.figures}>
-            <span>{words.best(solution.length)}</span> {yours !== undefined && <span>{words.yours(yours)}</span>}
+            <span>{strings.best(solution.length)}</span> {yours !== undefined && <span>{strings.yours(yours)}</span>}
           </span>
         )}
       </span>
       {yours !== undefined && (
-        <CircleCheck size={18} className={learn.finished} role="img" aria-label={words.finished} />
+        <CircleCheck size={18} className={learn.finished} role="img" aria-label={strings.finished} />
       )}
     </a>
   );

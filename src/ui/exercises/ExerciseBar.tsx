@@ -8,14 +8,14 @@ import bar from '#ui/guide/GuideBar.module.css';
 import { useHiddenAnswers } from '#ui/guide/GuideBar.tsx';
 import { useReducedMotion } from '#ui/stage/motion.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { barTexts } from './bar-texts.ts';
 import { ExerciseButtons } from './ExerciseButtons.tsx';
 import styles from './exercises.module.css';
-import { exercisePageWords } from './strings/strings.ts';
+import { exercisePageStrings } from './strings/strings.ts';
 
 export function ExerciseBar({ player }: { readonly player: ExercisePlayer }) {
-  const words = useWords(exercisePageWords).bar;
+  const strings = useStrings(exercisePageStrings).bar;
   const language = useLabState((lab) => lab.language);
   const hasSelection = useLabState(({ selection }) => selection !== null);
   const presenting = useLabState((lab) => lab.presenting);
@@ -25,13 +25,13 @@ export function ExerciseBar({ player }: { readonly player: ExercisePlayer }) {
   useHiddenAnswers({ ...asked, answer: null, question: state.part === 'question' ? asked.question : null });
   const keepsFocus = useKeptFocus();
   const { title, challenge, best } = player.exercise;
-  const name = challenge === null ? words.exercise : words.challenge(challenge.number);
-  const leave = challenge === null ? words.leave : words.leaveChallenge;
+  const name = challenge === null ? strings.exercise : strings.challenge(challenge.number);
+  const leave = challenge === null ? strings.leave : strings.leaveChallenge;
   const isTask = state.part === 'task';
   const isSolved = isTask && state.reached !== null;
   const isOffCourse = isTask && (state.changed ?? state.obstacle) !== null;
   const [say, more] = barTexts(player.exercise, state, asked.answer, language);
-  const advice = presenting && more === words.how ? words.howPresented : more;
+  const advice = presenting && more === strings.how ? strings.howPresented : more;
   return (
     <section
       className={`${bar.bar} ${styles.bar}`}
@@ -43,15 +43,15 @@ export function ExerciseBar({ player }: { readonly player: ExercisePlayer }) {
       <div className={bar.text}>
         <p className={styles.figures}>
           <strong>{title === '' ? name : `${name} · ${title}`}</strong>{' '}
-          {isTask && <span aria-live="polite">{words.actions(state.actions)}</span>}{' '}
-          {isTask && best !== null && <span>{words.best(best)}</span>}
+          {isTask && <span aria-live="polite">{strings.actions(state.actions)}</span>}{' '}
+          {isTask && best !== null && <span>{strings.best(best)}</span>}
         </p>
         <div aria-live="polite">
           <p className={bar.say}>
             {isSolved && <CircleCheck size="1em" className={styles.solved} aria-hidden />}
             {isTask && challenge !== null ? <GlossaryText text={say} /> : say}
           </p>
-          <p className={bar.hint} data-warning={isOffCourse} data-general={more === words.how}>
+          <p className={bar.hint} data-warning={isOffCourse} data-general={more === strings.how}>
             {isSolved && challenge !== null ? <GlossaryText text={more} /> : advice}
           </p>
         </div>

@@ -3,20 +3,20 @@ import { CHALLENGES } from '#app/exercises/challenges.ts';
 import type { ExercisePlayer, ExerciseState } from '#app/exercises/exercise-player.ts';
 import { openExercise } from '#app/exercises/open.ts';
 import type { Lab } from '#app/lab.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import type { ExercisePageWords } from './strings/types.ts';
-import { exercisePageWords } from './strings/strings.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
+import type { ExercisePageStrings } from './strings/types.ts';
+import { exercisePageStrings } from './strings/strings.ts';
 
-type Words = ExercisePageWords['bar'];
+type Strings = ExercisePageStrings['bar'];
 
 /** Buttons with the same key are one element, which keeps the focus. */
 type Button = readonly [key: string, text: string, press: () => unknown];
 
 export function ExerciseButtons({ player, state }: { readonly player: ExercisePlayer; readonly state: ExerciseState }) {
   const lab = useLab();
-  const words = useWords(exercisePageWords).bar;
+  const strings = useStrings(exercisePageStrings).bar;
   const isPlaying = useLabState(({ status }) => status === 'playing');
   const presenting = useLabState((screen) => screen.presenting);
   const { options, goal } = player.exercise;
@@ -24,14 +24,14 @@ export function ExerciseButtons({ player, state }: { readonly player: ExercisePl
   const buttons = {
     question: [
       ...options.map(({ say }, index): Button => [String(index), say, () => player.answer(index)]),
-      ...(presenting ? [goOn(words.showResult)] : []),
+      ...(presenting ? [goOn(strings.showResult)] : []),
     ],
-    watching: [goOn(words.showResult)],
-    result: [goal === '' ? share(lab, words.handIn) : goOn(words.toTask)],
+    watching: [goOn(strings.showResult)],
+    result: [goal === '' ? share(lab, strings.handIn) : goOn(strings.toTask)],
     task:
       state.reached === null
-        ? whileTrying(lab, player, words, goOn(isPlaying ? words.stop : words.run))
-        : whenSolved(lab, player, words),
+        ? whileTrying(lab, player, strings, goOn(isPlaying ? strings.stop : strings.run))
+        : whenSolved(lab, player, strings),
   }[state.part];
   const primary = state.part === 'question' ? options.length : buttons.length - 1;
   return buttons.map(([key, text, press], index) => (
@@ -46,29 +46,29 @@ export function ExerciseButtons({ player, state }: { readonly player: ExercisePl
   ));
 }
 
-function whileTrying(lab: Lab, player: ExercisePlayer, words: Words, run: Button): readonly Button[] {
+function whileTrying(lab: Lab, player: ExercisePlayer, strings: Strings, run: Button): readonly Button[] {
   const { hint, challenge } = player.exercise;
   const { help, changed, obstacle } = player.state.getState();
-  const startOver: Button = ['again', words.startOver, () => player.back()];
+  const startOver: Button = ['again', strings.startOver, () => player.back()];
   if ((changed ?? obstacle) !== null) return [startOver];
   const buttons: Button[] = [];
-  if (help === 'none' && hint !== '') buttons.push(['help', words.hint, () => player.showHow()]);
-  if (help === 'hint' && challenge !== null) buttons.push(['help', words.solution, () => player.showHow()]);
+  if (help === 'none' && hint !== '') buttons.push(['help', strings.hint, () => player.showHow()]);
+  if (help === 'hint' && challenge !== null) buttons.push(['help', strings.solution, () => player.showHow()]);
   if (help === 'solution' && challenge?.solution === null)
-    buttons.push(['help', words.explore, () => player.explore()]);
-  if (challenge === null) buttons.push(share(lab, words.handIn));
+    buttons.push(['help', strings.explore, () => player.explore()]);
+  if (challenge === null) buttons.push(share(lab, strings.handIn));
   return [...buttons, startOver, run];
 }
 
-function whenSolved(lab: Lab, player: ExercisePlayer, words: Words): readonly Button[] {
+function whenSolved(lab: Lab, player: ExercisePlayer, strings: Strings): readonly Button[] {
   const { challenge } = player.exercise;
   const next = challenge === null || lab.store.getState().embedded ? undefined : CHALLENGES[challenge.number];
   const buttons: Button[] = [
-    ['again', words.startOver, () => player.back()],
-    share(lab, challenge === null ? words.handIn : words.link),
+    ['again', strings.startOver, () => player.back()],
+    share(lab, challenge === null ? strings.handIn : strings.link),
   ];
   if (next !== undefined)
-    buttons.push(['next', words.next, () => openExercise(lab, exhibits(), `#challenge=${next.id}`)]);
+    buttons.push(['next', strings.next, () => openExercise(lab, plugins(), `#challenge=${next.id}`)]);
   return buttons;
 }
 

@@ -8,17 +8,17 @@ import { FORM_LIMITS } from '#app/exercises/exercise.ts';
 import { DialogFrame, Field } from '#ui/dialogs/DialogFrame.tsx';
 import dialog from '#ui/dialogs/dialogs.module.css';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { ExerciseLink } from './ExerciseLink.tsx';
 import { CheckedField, OptionFields } from './fields.tsx';
 import { GoalReference } from './GoalReference.tsx';
-import { exercisePageWords } from './strings/strings.ts';
+import { exercisePageStrings } from './strings/strings.ts';
 
 const GOAL_EXAMPLE = 'leads n3 and hand <= 2';
 
 export function ExerciseDialog() {
   const lab = useLab();
-  const words = useWords(exercisePageWords).form;
+  const strings = useStrings(exercisePageStrings).form;
   const branch = useLabState((state) => state.branch);
   const store = draftOf(lab);
   const draft = useStore(store);
@@ -29,15 +29,15 @@ export function ExerciseDialog() {
   const form = useMemo(() => trimmed(draft), [draft]);
   const checked = useMemo(() => checkForm(form, start, branch), [form, start, branch]);
   const field = (name: 'title' | 'question' | 'task' | 'goal' | 'hint') => ({
-    label: words[name],
+    label: strings[name],
     value: draft[name],
     change: (value: string) => store.setState({ [name]: value }),
   });
   return (
-    <DialogFrame title={words.heading} text={words.text} wide>
+    <DialogFrame title={strings.heading} text={strings.text} wide>
       <div className={dialog.row}>
         <CheckedField {...field('title')} most={FORM_LIMITS.title} />
-        <Field label={words.start}>
+        <Field label={strings.start}>
           <select
             className={controls.field}
             value={startsAt}
@@ -45,17 +45,17 @@ export function ExerciseDialog() {
           >
             {[...starts].map(([kind, seq]) => (
               <option key={kind} value={kind}>
-                {words.starts[kind](branch.moments[seq]!.world.now)}
+                {strings.starts[kind](branch.moments[seq]!.world.now)}
               </option>
             ))}
           </select>
         </Field>
       </div>
-      <h3 className={dialog.sub}>{words.predict}</h3>
+      <h3 className={dialog.sub}>{strings.predict}</h3>
       <CheckedField
         {...field('question')}
         most={FORM_LIMITS.text}
-        example={words.questionExample}
+        example={strings.questionExample}
         remark={checked.question}
       />
       <OptionFields
@@ -63,8 +63,8 @@ export function ExerciseDialog() {
         remarks={checked.options}
         change={(options) => store.setState({ options })}
       />
-      <h3 className={dialog.sub}>{words.solve}</h3>
-      <CheckedField {...field('task')} most={FORM_LIMITS.text} example={words.taskExample} />
+      <h3 className={dialog.sub}>{strings.solve}</h3>
+      <CheckedField {...field('task')} most={FORM_LIMITS.text} example={strings.taskExample} />
       <CheckedField {...field('goal')} isGoal example={GOAL_EXAMPLE} remark={checked.goal} />
       <CheckedField {...field('hint')} most={FORM_LIMITS.text} />
       <GoalReference start={start} whole={branch} />

@@ -5,15 +5,15 @@ import type { CheckedForm } from '#app/exercises/check-form.ts';
 import type { ExerciseForm } from '#app/exercises/exercise.ts';
 import { encodeExercise } from '#app/exercises/link.ts';
 import { LINK_LIMITS } from '#app/share/codec.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 import { Field } from '#ui/dialogs/DialogFrame.tsx';
 import dialog from '#ui/dialogs/dialogs.module.css';
-import { dialogWords } from '#ui/dialogs/strings/strings.ts';
+import { dialogStrings } from '#ui/dialogs/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './exercises.module.css';
 import { WorksheetButton } from '#ui/worksheet/WorksheetButton.tsx';
-import { exercisePageWords } from './strings/strings.ts';
+import { exercisePageStrings } from './strings/strings.ts';
 
 interface Props {
   readonly form: ExerciseForm;
@@ -25,15 +25,15 @@ interface Props {
 const LONGEST = LINK_LIMITS.long / 2;
 
 export function ExerciseLink(props: Props) {
-  const words = useWords(exercisePageWords).form;
-  const { share } = useWords(dialogWords);
+  const strings = useStrings(exercisePageStrings).form;
+  const { share } = useStrings(dialogStrings);
   const language = useLabState((state) => state.language);
   const fragment = useFragment(props);
   const [copy, setCopy] = useState<{ readonly url: string; readonly done: boolean } | null>(null);
   const isTooLong = fragment.length > LONGEST;
   const url = fragment === '' || isTooLong ? '' : `${location.origin}${location.pathname}#${fragment}`;
   const copied = copy?.url === url ? copy.done : null;
-  const failure = isTooLong ? words.tooLong : copied === false ? words.notCopied : null;
+  const failure = isTooLong ? strings.tooLong : copied === false ? strings.notCopied : null;
   const { problem } = props.checked;
   const copyLink = async (): Promise<void> => {
     try {
@@ -46,9 +46,9 @@ export function ExerciseLink(props: Props) {
   return (
     <div className={styles.footer}>
       <Field
-        label={words.link}
+        label={strings.link}
         wrong={failure !== null}
-        hint={failure ?? (problem === null ? words.grading : appWords[language].sentence(problem[language]))}
+        hint={failure ?? (problem === null ? strings.grading : appStrings[language].sentence(problem[language]))}
       >
         <input className={controls.field} readOnly value={url} onFocus={({ target }) => target.select()} />
       </Field>
@@ -60,7 +60,7 @@ export function ExerciseLink(props: Props) {
           disabled={url === ''}
           onClick={() => window.open(url, '_blank', 'noopener')}
         >
-          {words.tryIt}
+          {strings.tryIt}
         </button>
         <button type="button" className={controls.primary} disabled={url === ''} onClick={() => void copyLink()}>
           {copied === true ? share.copied : share.copy}

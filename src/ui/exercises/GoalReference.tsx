@@ -4,15 +4,15 @@ import type { Branch } from '#app/run/branch.ts';
 import { OTHERWISE, untouchedRun } from '#app/exercises/exercise.ts';
 import { items } from '#base/sequence.ts';
 import dialog from '#ui/dialogs/dialogs.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './exercises.module.css';
-import { exercisePageWords } from './strings/strings.ts';
+import { exercisePageStrings } from './strings/strings.ts';
 
 const EXAMPLES = [
   ['leads', 'leads n3; leaders 2'],
   ['operation', 'c1.1 = ok 7; c1.1 = unknown'],
   ['down', 'down n1; down 2'],
-  ['law', 'broken LAW; seen LAW; calm'],
+  ['property', 'broken LAW; seen LAW; calm'],
   ['note', 'note NAME n1'],
   ['hand', 'hand <= 2; hand only crash'],
   ['logic', 'A and B; A or B; not A'],
@@ -23,15 +23,15 @@ const EXAMPLES = [
 const LISTED_OPERATIONS = 12;
 
 export function GoalReference({ start, whole }: { readonly start: Branch; readonly whole: Branch }) {
-  const words = useWords(exercisePageWords).reference;
+  const strings = useStrings(exercisePageStrings).reference;
   const names = useMemo(() => namesIn(start, whole), [start, whole]);
   const rows = [
-    ...EXAMPLES.map(([key, example]) => [words.meanings[key], example] as const),
-    ...names.filter(([, list]) => list.length > 0).map(([key, list]) => [words[key], list.join(', ')] as const),
+    ...EXAMPLES.map(([key, example]) => [strings.meanings[key], example] as const),
+    ...names.filter(([, list]) => list.length > 0).map(([key, list]) => [strings[key], list.join(', ')] as const),
   ];
   return (
     <details className={dialog.fold}>
-      <summary>{words.title}</summary>
+      <summary>{strings.title}</summary>
       <table className={`${dialog.table} ${styles.reference}`}>
         <tbody>
           {rows.map(([meaning, code]) => (
@@ -49,10 +49,10 @@ export function GoalReference({ start, whole }: { readonly start: Branch; readon
 }
 
 function namesIn(start: Branch, whole: Branch) {
-  const { laws, commands } = start.exhibit;
+  const { properties, commands } = start.plugin;
   const runs = [whole, untouchedRun(start)];
-  const lawsOf = (kind: 'always' | 'sometimes') =>
-    [kind, laws.filter((law) => law.kind === kind).map(({ name }) => name)] as const;
+  const propertiesOf = (kind: 'always' | 'sometimes') =>
+    [kind, properties.filter((property) => property.kind === kind).map(({ name }) => name)] as const;
   const notes = runs.flatMap(({ moments }) =>
     moments.flatMap(({ effects }) => effects.flatMap((effect) => (effect.type === 'note' ? effect.note : []))),
   );
@@ -61,8 +61,8 @@ function namesIn(start: Branch, whole: Branch) {
     .map(({ op, command }) => `${op} (${commands.print(command)})`);
   return [
     ['operations', [...new Set(operations)]],
-    lawsOf('always'),
-    lawsOf('sometimes'),
+    propertiesOf('always'),
+    propertiesOf('sometimes'),
     ['notes', [...new Set(notes)].sort()],
   ] as const;
 }

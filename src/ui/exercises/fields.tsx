@@ -3,12 +3,12 @@ import { useId } from 'react';
 import type { Remark } from '#app/exercises/check-form.ts';
 import { BLANK_OPTION } from '#app/exercises/draft.ts';
 import { FORM_LIMITS, type Option } from '#app/exercises/exercise.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 import dialog from '#ui/dialogs/dialogs.module.css';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './exercises.module.css';
-import { exercisePageWords } from './strings/strings.ts';
+import { exercisePageStrings } from './strings/strings.ts';
 
 interface CheckedFieldProps {
   readonly label: string;
@@ -45,7 +45,7 @@ export function CheckedField({ label, value, change, most, isGoal = false, examp
       </label>
       {remark !== undefined && (
         <span id={id} className={`${isWrong ? dialog.wrong : dialog.hint} ${styles.remark}`} aria-live="polite">
-          {remark !== null && appWords[language].sentence(remark.text[language])}
+          {remark !== null && appStrings[language].sentence(remark.text[language])}
         </span>
       )}
     </div>
@@ -62,20 +62,20 @@ export function OptionFields({
   readonly remarks: readonly (Remark | null)[];
   readonly change: (options: readonly Option[]) => void;
 }) {
-  const words = useWords(exercisePageWords).form;
+  const strings = useStrings(exercisePageStrings).form;
   return (
     <>
       {[...options.entries()].map(([place, option]) => (
         <div key={place} className={styles.option}>
           <CheckedField
-            label={words.option(place + 1)}
+            label={strings.option(place + 1)}
             value={option.say}
             most={FORM_LIMITS.option}
             example={`n${place + 1}`}
             change={(say) => change(options.with(place, { ...option, say }))}
           />
           <CheckedField
-            label={words.condition(place + 1)}
+            label={strings.condition(place + 1)}
             value={option.comes}
             isGoal
             example={`leads n${place + 1}`}
@@ -90,7 +90,7 @@ export function OptionFields({
         disabled={options.length >= FORM_LIMITS.options}
         onClick={() => change([...options, BLANK_OPTION])}
       >
-        {words.addOption}
+        {strings.addOption}
       </button>
     </>
   );

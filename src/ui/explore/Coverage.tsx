@@ -1,23 +1,23 @@
 /** Which notes nodes wrote while they were searched, and which never came; at the end the most frequent first. */
 import { memo, useDeferredValue } from 'react';
 import type { Job } from '#app/explore/job.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import { useWords } from '#ui/use-lab.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './explore.module.css';
-import type { SearchWords } from './strings/types.ts';
-import { searchWords } from './strings/strings.ts';
+import type { ExplorePageStrings } from './strings/types.ts';
+import { exploreStrings } from './strings/strings.ts';
 
 export function Coverage({
   job: { request, status, coverage },
-  exhibit,
+  plugin,
 }: {
   readonly job: Job;
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
 }) {
-  const words = useWords(searchWords);
+  const strings = useStrings(exploreStrings);
   // Rows that change places several times a second cannot be read, and are costly to lay out.
   const sorted = useDeferredValue(status !== 'running' && status !== 'paused');
-  const notes = Object.entries(exhibit.notes).map(([note, { source }]) => ({
+  const notes = Object.entries(plugin.notes).map(([note, { source }]) => ({
     note,
     source,
     times: coverage[note] ?? 0,
@@ -27,13 +27,13 @@ export function Coverage({
   return (
     <section className={styles.coverage}>
       <h3 className={styles.heading}>
-        {words.coverage}
-        <span className={styles.soft}>{words.fired(fired.length, notes.length)}</span>
+        {strings.coverage}
+        <span className={styles.soft}>{strings.fired(fired.length, notes.length)}</span>
       </h3>
-      <p className={styles.soft}>{words.coverageText}</p>
+      <p className={styles.soft}>{strings.coverageText}</p>
       <ul className={styles.notes} style={{ '--rows': Math.ceil(notes.length / 2) } as React.CSSProperties}>
         {notes.map((note) => (
-          <Note key={note.note} {...note} counted={request.kind === 'explore'} words={words} />
+          <Note key={note.note} {...note} counted={request.kind === 'explore'} strings={strings} />
         ))}
       </ul>
     </section>
@@ -46,14 +46,14 @@ interface NoteProps {
   readonly times: number;
   /** Otherwise it is only known whether it was written. */
   readonly counted: boolean;
-  readonly words: SearchWords;
+  readonly strings: ExplorePageStrings;
 }
 
-const Note = memo(function Note({ note, source, times, counted, words }: NoteProps) {
+const Note = memo(function Note({ note, source, times, counted, strings }: NoteProps) {
   return (
     <li title={source} data-silent={times === 0 || undefined}>
       <code>{spaced(note)}</code>
-      <span>{times === 0 ? words.never : counted ? words.times(times) : words.seen}</span>
+      <span>{times === 0 ? strings.never : counted ? strings.times(times) : strings.seen}</span>
     </li>
   );
 });

@@ -1,30 +1,30 @@
 /** Searches over the whole page: what to search on one side, how far it is and what it found on the other. */
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { searching } from '#app/explore/explore.ts';
-import { useExhibits, type LoadedExhibit } from '#ui/shell/plugins.ts';
+import { exploration } from '#app/explore/explore.ts';
+import { usePlugins, type LoadedPlugin } from '#ui/shell/plugins.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { Progress } from './Progress.tsx';
-import { SearchForm } from './ExploreForm.tsx';
+import { ExploreForm } from './ExploreForm.tsx';
 import styles from './explore.module.css';
-import { searchWords } from './strings/strings.ts';
+import { exploreStrings } from './strings/strings.ts';
 
-export function Search() {
+export function Explore() {
   const lab = useLab();
-  const words = useWords(searchWords);
-  const { known } = useExhibits();
-  const draft = useStore(searching.store, (state) => state.draft);
+  const strings = useStrings(exploreStrings);
+  const { known } = usePlugins();
+  const draft = useStore(exploration.store, (state) => state.draft);
   useEffect(() => {
-    if (searching.store.getState().draft.protocol !== '') return;
-    const { exhibit, branch } = lab.store.getState();
-    searching.turnTo(exhibit.protocol.name, branch.scenario.off);
+    if (exploration.store.getState().draft.protocol !== '') return;
+    const { plugin, branch } = lab.store.getState();
+    exploration.turnTo(plugin.protocol.name, branch.scenario.off);
   }, [lab]);
-  const chosen = known.find(({ name }) => name === draft.protocol)?.exhibit ?? null;
+  const chosen = known.find(({ name }) => name === draft.protocol)?.plugin ?? null;
   return (
-    <ViewFrame title={words.title} text={words.text} close={words.close} fill>
+    <ViewFrame title={strings.title} text={strings.text} close={strings.close} fill>
       <div className={styles.search}>
-        <SearchForm draft={draft} exhibit={chosen} known={known} />
+        <ExploreForm draft={draft} plugin={chosen} known={known} />
         <Results known={known} />
       </div>
     </ViewFrame>
@@ -32,9 +32,9 @@ export function Search() {
 }
 
 /** The only part that is drawn again as the search goes on. */
-function Results({ known }: { readonly known: readonly LoadedExhibit[] }) {
-  const words = useWords(searchWords);
-  const job = useStore(searching.store, (state) => state.job);
+function Results({ known }: { readonly known: readonly LoadedPlugin[] }) {
+  const strings = useStrings(exploreStrings);
+  const job = useStore(exploration.store, (state) => state.job);
   const side = useRef<HTMLDivElement>(null);
   // Where the form stands above it, what was begun would be out of sight.
   const request = job?.request ?? null;
@@ -44,13 +44,13 @@ function Results({ known }: { readonly known: readonly LoadedExhibit[] }) {
     const frame = requestAnimationFrame(() => side.current?.scrollIntoView({ block: 'start' }));
     return () => cancelAnimationFrame(frame);
   }, [request]);
-  const searched = known.find(({ name }) => name === request?.protocol)?.exhibit ?? null;
+  const searched = known.find(({ name }) => name === request?.protocol)?.plugin ?? null;
   return (
     <div ref={side} className={styles.side}>
       {job === null || searched === null ? (
-        <p className={styles.idle}>{words.idle}</p>
+        <p className={styles.idle}>{strings.idle}</p>
       ) : (
-        <Progress job={job} exhibit={searched} />
+        <Progress job={job} plugin={searched} />
       )}
     </div>
   );

@@ -2,15 +2,15 @@
 import { useId } from 'react';
 import { symmetricNodes } from '#app/explore/fits.ts';
 import { ORDERS } from '#app/explore/job.ts';
-import { searching, setupOf, type SearchDraft } from '#app/explore/explore.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import { exploration, setupOf, type ExploreDraft } from '#app/explore/explore.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Bounds, Setup } from '#model/search-config.ts';
 import { LIMITS } from '#model/world.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { CountField } from './CountField.tsx';
 import styles from './explore.module.css';
-import { searchWords } from './strings/strings.ts';
+import { exploreStrings } from './strings/strings.ts';
 import { WorkersField } from './WorkersField.tsx';
 
 const BOUNDS = [
@@ -27,69 +27,69 @@ const BOUNDS = [
 const MOST = 99;
 
 interface Props {
-  readonly draft: SearchDraft;
-  readonly exhibit: Exhibit;
+  readonly draft: ExploreDraft;
+  readonly plugin: ProtocolPlugin;
   /** What is wrong with a command. */
-  readonly flaw: string | null;
+  readonly error: string | null;
 }
 
-export function ExploreFields({ draft, exhibit, flaw }: Props) {
-  const words = useWords(searchWords);
-  const setup = setupOf(exhibit, draft);
-  if (setup === null) return <p className={styles.soft}>{words.notSearchable}</p>;
+export function ExploreFields({ draft, plugin, error }: Props) {
+  const strings = useStrings(exploreStrings);
+  const setup = setupOf(plugin, draft);
+  if (setup === null) return <p className={styles.soft}>{strings.notSearchable}</p>;
   return (
     <>
-      <VariantField draft={draft} exhibit={exhibit} />
+      <VariantField draft={draft} plugin={plugin} />
       <div className={styles.pairs}>
         <CountField
-          label={words.servers}
+          label={strings.servers}
           value={setup.scenario.servers.length}
           min={1}
           max={LIMITS.servers}
-          change={(servers) => searching.change({ servers })}
+          change={(servers) => exploration.change({ servers })}
         />
         <CountField
-          label={words.clients}
+          label={strings.clients}
           value={setup.scenario.clients.length}
           min={0}
           max={LIMITS.clients}
-          change={(clients) => searching.change({ clients })}
+          change={(clients) => exploration.change({ clients })}
         />
       </div>
       <CommandsField
         key={`${draft.protocol} ${draft.off.join()} ${draft.variant}`}
         commands={setup.commands}
-        flaw={flaw}
+        error={error}
       />
-      <BoundFields draft={draft} exhibit={exhibit} bounds={setup.bounds} />
+      <BoundFields draft={draft} plugin={plugin} bounds={setup.bounds} />
       <div className={styles.pairs}>
         <OrderField order={draft.order} />
         <WorkersField workers={draft.workers} />
       </div>
-      <SymmetryField draft={draft} exhibit={exhibit} setup={setup} />
+      <SymmetryField draft={draft} plugin={plugin} setup={setup} />
     </>
   );
 }
 
 /** Settings that deserve a search of their own, by what they set. */
-function VariantField({ draft, exhibit }: Omit<Props, 'flaw'>) {
-  const words = useWords(searchWords);
-  const settings = useLabState(({ language }) => exhibit.words[language].settings);
-  const { variants = [] } = exhibit.search ?? {};
+function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
+  const strings = useStrings(exploreStrings);
+  const settings = useLabState(({ language }) => plugin.strings[language].settings);
+  const { variants = [] } = plugin.search ?? {};
   if (variants.length === 0) return null;
   return (
     <label className={styles.field}>
-      {words.variant}
+      {strings.variant}
       <select
         className={controls.field}
         value={draft.variant ?? ''}
         onChange={({ target: { value } }) => {
           // Their cluster, bounds and commands are their own.
           const variant = value === '' ? null : Number(value);
-          searching.change({ variant, servers: null, clients: null, bounds: {}, commands: null });
+          exploration.change({ variant, servers: null, clients: null, bounds: {}, commands: null });
         }}
       >
-        <option value="">{words.usualVariant}</option>
+        <option value="">{strings.usualVariant}</option>
         {variants.map((config, place) => {
           const name = Object.entries(config)
             .map(([key, value]) => `${settings[key]!.title}: ${String(value)}`)
@@ -105,66 +105,66 @@ function VariantField({ draft, exhibit }: Omit<Props, 'flaw'>) {
   );
 }
 
-function CommandsField({ commands, flaw }: { readonly commands: readonly string[]; readonly flaw: string | null }) {
-  const words = useWords(searchWords);
+function CommandsField({ commands, error }: { readonly commands: readonly string[]; readonly error: string | null }) {
+  const strings = useStrings(exploreStrings);
   const hint = useId();
   return (
     <label className={styles.field}>
-      {words.commands}
+      {strings.commands}
       <textarea
         className={controls.field}
         rows={Math.max(2, commands.length)}
         defaultValue={commands.join('\n')}
-        aria-invalid={flaw !== null}
+        aria-invalid={error !== null}
         aria-describedby={hint}
         onChange={(event) => {
           const lines = event.target.value.split('\n').map((line) => line.trim());
-          searching.change({ commands: lines.filter((line) => line !== '') });
+          exploration.change({ commands: lines.filter((line) => line !== '') });
         }}
       />
-      <small id={hint} className={flaw === null ? undefined : styles.flaw}>
-        {flaw ?? words.commandsText}
+      <small id={hint} className={error === null ? undefined : styles.error}>
+        {error ?? strings.commandsText}
       </small>
     </label>
   );
 }
 
-function BoundFields({ draft, exhibit, bounds }: Omit<Props, 'flaw'> & { readonly bounds: Bounds }) {
-  const words = useWords(searchWords);
-  const epoch = useLabState(({ language }) => exhibit.words[language].epoch);
+function BoundFields({ draft, plugin, bounds }: Omit<Props, 'error'> & { readonly bounds: Bounds }) {
+  const strings = useStrings(exploreStrings);
+  const epoch = useLabState(({ language }) => plugin.strings[language].epoch);
   return (
     <fieldset className={styles.bounds}>
-      <legend>{words.bounds}</legend>
+      <legend>{strings.bounds}</legend>
       <div className={styles.pairs}>
         {BOUNDS.map((bound) => (
           <CountField
             key={bound}
-            label={words.bound[bound](epoch)}
+            label={strings.bound[bound](epoch)}
             value={bounds[bound]}
             min={bound === 'epochs' || bound === 'inflight' ? 1 : 0}
             max={bound === 'inflight' ? 1_000 : MOST}
-            change={(value) => searching.change({ bounds: { ...draft.bounds, [bound]: value } })}
+            change={(value) => exploration.change({ bounds: { ...draft.bounds, [bound]: value } })}
           />
         ))}
       </div>
-      <small>{words.boundsText}</small>
+      <small>{strings.boundsText}</small>
     </fieldset>
   );
 }
 
-function OrderField({ order }: Pick<SearchDraft, 'order'>) {
-  const words = useWords(searchWords);
+function OrderField({ order }: Pick<ExploreDraft, 'order'>) {
+  const strings = useStrings(exploreStrings);
   return (
     <label className={styles.field}>
-      {words.order}
+      {strings.order}
       <select
         className={controls.field}
         value={order}
-        onChange={(event) => searching.change({ order: event.target.value as SearchDraft['order'] })}
+        onChange={(event) => exploration.change({ order: event.target.value as ExploreDraft['order'] })}
       >
         {ORDERS.map((one) => (
           <option key={one} value={one}>
-            {words.orders[one]}
+            {strings.orders[one]}
           </option>
         ))}
       </select>
@@ -173,25 +173,25 @@ function OrderField({ order }: Pick<SearchDraft, 'order'>) {
 }
 
 /** Whether servers that differ in names alone count as one. */
-function SymmetryField({ draft, exhibit, setup }: Omit<Props, 'flaw'> & { readonly setup: Setup }) {
-  const words = useWords(searchWords);
+function SymmetryField({ draft, plugin, setup }: Omit<Props, 'error'> & { readonly setup: Setup }) {
+  const strings = useStrings(exploreStrings);
   const hint = useId();
-  const { tooMany } = symmetricNodes(exhibit, setup);
+  const { tooMany } = symmetricNodes(plugin, setup);
   return (
     <>
-      <label className={styles.check} title={words.symmetryText}>
+      <label className={styles.check} title={strings.symmetryText}>
         <input
           type="checkbox"
           checked={draft.symmetry && tooMany === 0}
           disabled={tooMany > 0}
           aria-describedby={tooMany > 0 ? hint : undefined}
-          onChange={(event) => searching.change({ symmetry: event.target.checked })}
+          onChange={(event) => exploration.change({ symmetry: event.target.checked })}
         />
-        {words.symmetry}
+        {strings.symmetry}
       </label>
       {tooMany > 0 && (
         <small id={hint} className={styles.soft}>
-          {words.toldApart(tooMany)}
+          {strings.toldApart(tooMany)}
         </small>
       )}
     </>

@@ -3,68 +3,69 @@ import { Radar } from 'lucide-react';
 import { useStore } from 'zustand';
 import { budgetsFit } from '#app/explore/fits.ts';
 import type { SearchRequest } from '#app/explore/job.ts';
-import { searching, setupOf, shapeOf, type SearchDraft } from '#app/explore/explore.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import { exploration, setupOf, shapeOf, type ExploreDraft } from '#app/explore/explore.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { TextError } from '#model/sentence.ts';
-import type { LoadedExhibit } from '#ui/shell/plugins.ts';
+import type { LoadedPlugin } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { CountField } from './CountField.tsx';
 import { ExploreFields } from './ExploreFields.tsx';
 import { RuleChoices } from './RuleChoices.tsx';
 import styles from './explore.module.css';
 import { ShapeFields } from './ShapeFields.tsx';
-import { useShapeFlaw } from './use-shape-error.ts';
-import { searchWords } from './strings/strings.ts';
+import { useShapeError } from './use-shape-error.ts';
+import { exploreStrings } from './strings/strings.ts';
 import { WorkersField } from './WorkersField.tsx';
 
 const KINDS = ['explore', 'fuzz'] as const satisfies readonly SearchRequest['kind'][];
 
 interface Props {
-  readonly draft: SearchDraft;
+  readonly draft: ExploreDraft;
   /** null: its code has not been loaded yet. */
-  readonly exhibit: Exhibit | null;
-  readonly known: readonly LoadedExhibit[];
+  readonly plugin: ProtocolPlugin | null;
+  readonly known: readonly LoadedPlugin[];
 }
 
-export function SearchForm({ draft, exhibit, known }: Props) {
-  const words = useWords(searchWords);
+export function ExploreForm({ draft, plugin, known }: Props) {
+  const strings = useStrings(exploreStrings);
   const language = useLabState((state) => state.language);
   const explores = draft.kind === 'explore';
-  const setup = exhibit === null ? null : setupOf(exhibit, draft);
-  const flaw = exhibit !== null && explores ? flawOf(exhibit, draft.commands ?? [], language, words.noCommand) : null;
-  const misshapen = useShapeFlaw(exhibit, draft);
+  const setup = plugin === null ? null : setupOf(plugin, draft);
+  const error =
+    plugin !== null && explores ? formErrorOf(plugin, draft.commands ?? [], language, strings.noCommand) : null;
+  const misshapen = useShapeError(plugin, draft);
   const tooLarge = explores && setup !== null && !budgetsFit(setup);
   const possible =
-    exhibit !== null && flaw === null && misshapen === null && !tooLarge && (!explores || setup !== null);
+    plugin !== null && error === null && misshapen === null && !tooLarge && (!explores || setup !== null);
   return (
     <form
       className={styles.form}
-      aria-label={words.form}
+      aria-label={strings.form}
       onSubmit={(event) => {
         event.preventDefault();
         if (!possible) return;
-        if (explores) void searching.start(exhibit);
-        else void shapeOf(exhibit, draft.shape).then(({ shape }) => searching.start(exhibit, shape));
+        if (explores) void exploration.start(plugin);
+        else void shapeOf(plugin, draft.shape).then(({ shape }) => exploration.start(plugin, shape));
       }}
     >
       <ProtocolField protocol={draft.protocol} known={known} />
       <KindField kind={draft.kind} />
-      {exhibit === null ? (
-        <p className={styles.soft}>{words.coming}</p>
+      {plugin === null ? (
+        <p className={styles.soft}>{strings.coming}</p>
       ) : (
-        <RuleChoices exhibit={exhibit} off={draft.off} />
+        <RuleChoices plugin={plugin} off={draft.off} />
       )}
       {!explores && <FuzzFields draft={draft} />}
-      {!explores && exhibit !== null && <ShapeFields draft={draft} exhibit={exhibit} flaw={misshapen} />}
-      {explores && exhibit !== null && (
-        <ExploreFields key={draft.protocol} draft={draft} exhibit={exhibit} flaw={flaw} />
+      {!explores && plugin !== null && <ShapeFields draft={draft} plugin={plugin} error={misshapen} />}
+      {explores && plugin !== null && (
+        <ExploreFields key={draft.protocol} draft={draft} plugin={plugin} error={error} />
       )}
       <div className={styles.go}>
         {tooLarge && (
-          <small className={styles.flaw} role="alert">
-            {words.tooLarge}
+          <small className={styles.error} role="alert">
+            {strings.tooLarge}
           </small>
         )}
         <StartButton possible={possible} />
@@ -74,26 +75,26 @@ export function SearchForm({ draft, exhibit, known }: Props) {
 }
 
 function StartButton({ possible }: { readonly possible: boolean }) {
-  const words = useWords(searchWords);
-  const running = useStore(searching.store, ({ job }) => job?.status === 'running' || job?.status === 'paused');
+  const strings = useStrings(exploreStrings);
+  const running = useStore(exploration.store, ({ job }) => job?.status === 'running' || job?.status === 'paused');
   return (
     <button type="submit" className={controls.primary} disabled={!possible}>
       <Radar size={15} aria-hidden />
-      {running ? words.again : words.start}
+      {running ? strings.again : strings.start}
     </button>
   );
 }
 
 function ProtocolField({ protocol, known }: Pick<Props, 'known'> & { readonly protocol: string }) {
-  const words = useWords(searchWords);
+  const strings = useStrings(exploreStrings);
   const language = useLabState((state) => state.language);
   return (
     <label className={styles.field}>
-      {words.protocol}
-      <select className={controls.field} value={protocol} onChange={(event) => searching.turnTo(event.target.value)}>
-        {known.map(({ name, exhibit }) => (
+      {strings.protocol}
+      <select className={controls.field} value={protocol} onChange={(event) => exploration.turnTo(event.target.value)}>
+        {known.map(({ name, plugin }) => (
           <option key={name} value={name}>
-            {exhibit?.words[language].name ?? name}
+            {plugin?.strings[language].name ?? name}
           </option>
         ))}
       </select>
@@ -101,17 +102,17 @@ function ProtocolField({ protocol, known }: Pick<Props, 'known'> & { readonly pr
   );
 }
 
-function KindField({ kind }: Pick<SearchDraft, 'kind'>) {
-  const words = useWords(searchWords);
+function KindField({ kind }: Pick<ExploreDraft, 'kind'>) {
+  const strings = useStrings(exploreStrings);
   return (
     <fieldset className={styles.kinds}>
-      <legend>{words.kind}</legend>
+      <legend>{strings.kind}</legend>
       {KINDS.map((one) => (
         <label key={one} className={styles.kind} data-on={kind === one || undefined}>
-          <input type="radio" name="kind" checked={kind === one} onChange={() => searching.change({ kind: one })} />
+          <input type="radio" name="kind" checked={kind === one} onChange={() => exploration.change({ kind: one })} />
           <span>
-            <strong>{words.kinds[one].name}</strong>
-            <small>{words.kinds[one].text}</small>
+            <strong>{strings.kinds[one].name}</strong>
+            <small>{strings.kinds[one].text}</small>
           </span>
         </label>
       ))}
@@ -120,15 +121,15 @@ function KindField({ kind }: Pick<SearchDraft, 'kind'>) {
 }
 
 function FuzzFields({ draft: { seed, workers } }: Pick<Props, 'draft'>) {
-  const words = useWords(searchWords);
+  const strings = useStrings(exploreStrings);
   return (
     <div className={styles.pairs}>
       <CountField
-        label={words.seed}
+        label={strings.seed}
         value={seed}
         min={0}
         max={1_000_000_000}
-        change={(value) => searching.change({ seed: value })}
+        change={(value) => exploration.change({ seed: value })}
       />
       <WorkersField workers={workers} />
     </div>
@@ -136,15 +137,15 @@ function FuzzFields({ draft: { seed, workers } }: Pick<Props, 'draft'>) {
 }
 
 /** What is wrong with a command, if one is. */
-function flawOf(
-  exhibit: Exhibit,
+function formErrorOf(
+  plugin: ProtocolPlugin,
   commands: readonly string[],
   language: Language,
   said: (command: string, why: string) => string,
 ): string | null {
   for (const command of commands) {
     try {
-      exhibit.commands.parse(command);
+      plugin.commands.parse(command);
     } catch (error) {
       if (error instanceof TextError) return said(command, error.said[language]);
       throw error;

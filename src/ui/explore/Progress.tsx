@@ -5,60 +5,60 @@ import { DRAWABLE } from '#app/explore/graph.ts';
 import type { Job } from '#app/explore/job.ts';
 import { symmetricNodes } from '#app/explore/fits.ts';
 import { isTried } from '#app/explore/property-strings.ts';
-import { searching } from '#app/explore/explore.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import { exploration } from '#app/explore/explore.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { StateGraph } from './StateGraph.tsx';
 import { Coverage } from './Coverage.tsx';
 import { FindingCard } from './FindingCard.tsx';
 import { Liveness } from './Liveness.tsx';
-import { LawList } from './PropertyList.tsx';
+import { PropertyList } from './PropertyList.tsx';
 import styles from './explore.module.css';
-import type { SearchWords } from './strings/types.ts';
-import { searchWords } from './strings/strings.ts';
+import type { ExplorePageStrings } from './strings/types.ts';
+import { exploreStrings } from './strings/strings.ts';
 
 interface Props {
   readonly job: Job;
   /** What is searched. */
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
 }
 
-export function Progress({ job, exhibit }: Props) {
-  const words = useWords(searchWords);
+export function Progress({ job, plugin }: Props) {
+  const strings = useStrings(exploreStrings);
   // The long lists are first drawn in tasks of their own, after that of the click.
   const listed = useDeferredValue(true, false);
   return (
     <>
       <div className={styles.bar}>
         <span className={styles.status} data-status={job.status} role="status">
-          {words.status[job.status]}
+          {strings.status[job.status]}
         </span>
-        <strong>{useLabState(({ language }) => exhibit.words[language].name)}</strong>
-        <Off job={job} exhibit={exhibit} />
+        <strong>{useLabState(({ language }) => plugin.strings[language].name)}</strong>
+        <Off job={job} plugin={plugin} />
         <span className={styles.controls}>
           {job.status === 'running' && (
-            <button type="button" className={controls.button} onClick={() => searching.pause()}>
+            <button type="button" className={controls.button} onClick={() => exploration.pause()}>
               <Pause size={14} aria-hidden />
-              {words.pause}
+              {strings.pause}
             </button>
           )}
           {job.status === 'paused' && (
-            <button type="button" className={controls.button} onClick={() => searching.resume()}>
+            <button type="button" className={controls.button} onClick={() => exploration.resume()}>
               <Play size={14} aria-hidden />
-              {words.resume}
+              {strings.resume}
             </button>
           )}
           {(job.status === 'running' || job.status === 'paused') && (
-            <button type="button" className={controls.button} onClick={() => searching.stop()}>
+            <button type="button" className={controls.button} onClick={() => exploration.stop()}>
               <Square size={14} aria-hidden />
-              {words.stop}
+              {strings.stop}
             </button>
           )}
         </span>
       </div>
       <dl className={styles.tiles}>
-        {tilesOf(job, words).map(([name, value, more]) => (
+        {tilesOf(job, strings).map(([name, value, more]) => (
           <div key={name} className={styles.tile}>
             <dt>{name}</dt>
             <dd>{value}</dd>
@@ -67,22 +67,22 @@ export function Progress({ job, exhibit }: Props) {
         ))}
       </dl>
       {job.why !== null && (
-        <p className={styles.flaw} role="alert">
-          {words.failed(job.why)}
+        <p className={styles.error} role="alert">
+          {strings.failed(job.why)}
         </p>
       )}
-      {job.full && <p className={styles.answer}>{words.full}</p>}
+      {job.full && <p className={styles.answer}>{strings.full}</p>}
       {job.finding === null ? (
-        <Answer job={job} exhibit={exhibit} />
+        <Answer job={job} plugin={plugin} />
       ) : (
-        <FindingCard finding={job.finding} job={job} exhibit={exhibit} />
+        <FindingCard finding={job.finding} job={job} plugin={plugin} />
       )}
-      <Picture job={job} exhibit={exhibit} />
-      <Liveness job={job} exhibit={exhibit} />
+      <Picture job={job} plugin={plugin} />
+      <Liveness job={job} plugin={plugin} />
       {listed && (
         <div className={styles.columns}>
-          <LawList job={job} exhibit={exhibit} />
-          <Coverage job={job} exhibit={exhibit} />
+          <PropertyList job={job} plugin={plugin} />
+          <Coverage job={job} plugin={plugin} />
         </div>
       )}
     </>
@@ -90,30 +90,30 @@ export function Progress({ job, exhibit }: Props) {
 }
 
 /** The picture of all states, or the way to it where there are few. */
-function Picture({ job: { status, figures, graph }, exhibit }: Props) {
-  const { graph: words } = useWords(searchWords);
+function Picture({ job: { status, figures, graph }, plugin }: Props) {
+  const { graph: strings } = useStrings(exploreStrings);
   if (figures.kind === 'fuzz' || status !== 'done' || !figures.complete || figures.distinct > DRAWABLE) return null;
   if (graph === null)
     return (
       <div>
-        <button type="button" className={controls.button} onClick={() => void searching.draw()}>
+        <button type="button" className={controls.button} onClick={() => void exploration.draw()}>
           <Share2 size={14} aria-hidden />
-          {words.draw}
+          {strings.draw}
         </button>
       </div>
     );
-  if (graph === 'drawing') return <p role="status">{words.drawing}</p>;
+  if (graph === 'drawing') return <p role="status">{strings.drawing}</p>;
   return 'why' in graph ? (
-    <p className={styles.flaw} role="alert">
-      {words.failed(graph.why)}
+    <p className={styles.error} role="alert">
+      {strings.failed(graph.why)}
     </p>
   ) : (
-    <StateGraph graph={graph} exhibit={exhibit} />
+    <StateGraph graph={graph} plugin={plugin} />
   );
 }
 
-function Off({ job: { request }, exhibit }: Props) {
-  const said = useLabState(({ language }) => exhibit.words[language].rules);
+function Off({ job: { request }, plugin }: Props) {
+  const said = useLabState(({ language }) => plugin.strings[language].rules);
   const off = request.kind === 'fuzz' ? request.off : request.setup.scenario.off;
   return (
     <>
@@ -131,39 +131,39 @@ const ENOUGH = 10_000;
 
 function tilesOf(
   { figures, perSecond, seconds }: Job,
-  words: SearchWords,
+  strings: ExplorePageStrings,
 ): readonly (readonly [name: string, value: string, more?: string])[] {
-  const { figures: names, count } = words;
+  const { figures: names, count } = strings;
   if (figures.kind === 'fuzz') {
     return [
       [names.runs, count(figures.runs)],
       [names.events, count(figures.events)],
-      [names.simulated, words.hours(figures.simulated)],
+      [names.simulated, strings.hours(figures.simulated)],
       [names.eventsPerSecond, count(Math.round(perSecond))],
-      [names.time, words.seconds(seconds)],
+      [names.time, strings.seconds(seconds)],
     ];
   }
   return [
-    [names.distinct, count(figures.distinct), words.generated(figures.generated)],
+    [names.distinct, count(figures.distinct), strings.generated(figures.generated)],
     [names.perSecond, count(Math.round(perSecond))],
     [names.depth, count(figures.depth)],
     [names.frontier, count(figures.frontier)],
     figures.distinct < ENOUGH
-      ? [names.memory, words.bytes(figures.bytes)]
-      : [names.memory, words.bytes(figures.bytes), words.perState(figures.bytes / figures.distinct)],
-    [names.time, words.seconds(seconds)],
+      ? [names.memory, strings.bytes(figures.bytes)]
+      : [names.memory, strings.bytes(figures.bytes), strings.perState(figures.bytes / figures.distinct)],
+    [names.time, strings.seconds(seconds)],
   ];
 }
 
 /** Folded: what “every schedule” leaves out. */
 function Uncovered({
-  wish: { setup, symmetry },
-  exhibit,
+  request: { setup, symmetry },
+  plugin,
 }: {
-  readonly wish: Extract<Job['request'], { readonly kind: 'explore' }>;
-  readonly exhibit: Exhibit;
+  readonly request: Extract<Job['request'], { readonly kind: 'explore' }>;
+  readonly plugin: ProtocolPlugin;
 }) {
-  const { uncovered: words } = useWords(searchWords);
+  const { uncovered: strings } = useStrings(exploreStrings);
   const { timers, freeTimers, bounds } = setup;
   const absent = (['crashes', 'tears', 'drops', 'duplicates', 'partitions'] as const).filter(
     (bound) => bounds[bound] === 0,
@@ -172,28 +172,31 @@ function Uncovered({
     <details className={styles.fold}>
       <summary>
         <ChevronDown size={14} aria-hidden />
-        {words.title}
+        {strings.title}
       </summary>
       <ul className={styles.uncovered}>
-        <li>{words.time}</li>
-        <li>{words.timers([...timers, ...freeTimers])}</li>
-        <li>{words.bounds(absent)}</li>
-        {symmetry && symmetricNodes(exhibit, setup).sets.length > 0 && <li>{words.symmetry}</li>}
+        <li>{strings.time}</li>
+        <li>{strings.timers([...timers, ...freeTimers])}</li>
+        <li>{strings.bounds(absent)}</li>
+        {symmetry && symmetricNodes(plugin, setup).sets.length > 0 && <li>{strings.symmetry}</li>}
       </ul>
     </details>
   );
 }
 
 /** What the search says while nothing is broken. */
-function Answer({ job: { request, figures, cases }, exhibit }: Props) {
-  const words = useWords(searchWords);
-  const epoch = useLabState(({ language }) => exhibit.words[language].epoch);
-  const laws = exhibit.laws.filter((law) => law.kind === 'always' && isTried(law, request.kind));
-  const tried = laws.filter(({ name }) => cases[name] !== undefined);
+function Answer({ job: { request, figures, cases }, plugin }: Props) {
+  const strings = useStrings(exploreStrings);
+  const epoch = useLabState(({ language }) => plugin.strings[language].epoch);
+  const properties = plugin.properties.filter(
+    (property) => property.kind === 'always' && isTried(property, request.kind),
+  );
+  const tried = properties.filter(({ name }) => cases[name] !== undefined);
   if (figures.kind === 'fuzz' || request.kind === 'fuzz') {
     return figures.kind === 'fuzz' && figures.runs > 0 ? (
       <p className={styles.answer}>
-        {words.randomTests(figures.runs, figures.events)} {words.allHold(tried.length, laws.length - tried.length)}
+        {strings.randomTests(figures.runs, figures.events)}{' '}
+        {strings.allHold(tried.length, properties.length - tried.length)}
       </p>
     ) : null;
   }
@@ -202,14 +205,14 @@ function Answer({ job: { request, figures, cases }, exhibit }: Props) {
     scenario: { servers },
     bounds,
   } = request.setup;
-  const within = words.within(servers.length, bounds, epoch);
+  const within = strings.within(servers.length, bounds, epoch);
   return (
     <div className={styles.answer} data-complete={figures.complete || undefined}>
       <p>
-        {figures.complete ? words.covered(within, figures.distinct) : words.sofar(within, figures.distinct)}{' '}
-        {words.allHold(tried.length, laws.length - tried.length)}
+        {figures.complete ? strings.covered(within, figures.distinct) : strings.sofar(within, figures.distinct)}{' '}
+        {strings.allHold(tried.length, properties.length - tried.length)}
       </p>
-      {figures.complete && <Uncovered wish={request} exhibit={exhibit} />}
+      {figures.complete && <Uncovered request={request} plugin={plugin} />}
     </div>
   );
 }

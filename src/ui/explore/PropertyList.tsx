@@ -3,39 +3,41 @@ import { CircleDashed, TimerOff } from 'lucide-react';
 import { memo } from 'react';
 import type { Job } from '#app/explore/job.ts';
 import { isTried } from '#app/explore/property-strings.ts';
-import type { Exhibit, Law } from '#model/plugin.ts';
-import type { LawStatus } from '#ui/panels/properties/property-status.ts';
-import { LawIcon } from '#ui/panels/properties/PropertyIcon.tsx';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import type { ProtocolPlugin, Property } from '#model/plugin.ts';
+import type { PropertyStatus } from '#ui/panels/properties/property-status.ts';
+import { PropertyIcon } from '#ui/panels/properties/PropertyIcon.tsx';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './explore.module.css';
-import { searchWords } from './strings/strings.ts';
+import { exploreStrings } from './strings/strings.ts';
 
-export function LawList({
+export function PropertyList({
   job: { request, finding, sighted, figures, cases },
-  exhibit,
+  plugin,
 }: {
   readonly job: Job;
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
 }) {
-  const words = useWords(searchWords);
-  const said = useLabState(({ language }) => exhibit.words[language].laws);
-  const holds = figures.kind === 'explore' && figures.complete ? words.proven : words.holds;
+  const strings = useStrings(exploreStrings);
+  const said = useLabState(({ language }) => plugin.strings[language].properties);
+  const holds = figures.kind === 'explore' && figures.complete ? strings.proven : strings.holds;
   /** null: it is not known whether it holds. */
-  const standingOf = (law: Law): readonly [state: LawStatus['state'] | null, text: string] => {
-    const { name, kind } = law;
-    if (!isTried(law, request.kind)) return [null, words.notTried];
-    if (kind === 'sometimes') return sighted.includes(name) ? ['sighted', words.seen] : ['unseen', words.unseen];
-    if (finding?.law === name) return ['broken', words.broken];
+  const standingOf = (property: Property): readonly [state: PropertyStatus['state'] | null, text: string] => {
+    const { name, kind } = property;
+    if (!isTried(property, request.kind)) return [null, strings.notTried];
+    if (kind === 'sometimes') return sighted.includes(name) ? ['sighted', strings.seen] : ['unseen', strings.unseen];
+    if (finding?.property === name) return ['broken', strings.broken];
     const tried = cases[name];
-    return tried === undefined ? [null, words.nothingToJudge] : ['holds', holds(tried)];
+    return tried === undefined ? [null, strings.nothingToJudge] : ['holds', holds(tried)];
   };
   return (
     <section>
-      <h3 className={styles.heading}>{words.laws}</h3>
-      <ul className={styles.laws}>
-        {exhibit.laws.map((law) => {
-          const [state, text] = standingOf(law);
-          return <LawRow key={law.name} law={law} said={said[law.name]} state={state} text={text} />;
+      <h3 className={styles.heading}>{strings.properties}</h3>
+      <ul className={styles.properties}>
+        {plugin.properties.map((property) => {
+          const [state, text] = standingOf(property);
+          return (
+            <PropertyRow key={property.name} property={property} said={said[property.name]} state={state} text={text} />
+          );
         })}
       </ul>
     </section>
@@ -43,18 +45,18 @@ export function LawList({
 }
 
 interface RowProps {
-  readonly law: Law;
+  readonly property: Property;
   readonly said: { readonly title: string; readonly text: string } | undefined;
-  readonly state: LawStatus['state'] | null;
+  readonly state: PropertyStatus['state'] | null;
   readonly text: string;
 }
 
-const LawRow = memo(function LawRow({ law, said, state, text }: RowProps) {
-  const Untried = law.timed === true ? TimerOff : CircleDashed;
+const PropertyRow = memo(function PropertyRow({ property, said, state, text }: RowProps) {
+  const Untried = property.timed === true ? TimerOff : CircleDashed;
   return (
     <li data-state={state} title={said?.text}>
-      {state === null ? <Untried size={15} className={styles.untried} aria-hidden /> : <LawIcon state={state} />}
-      <span>{said?.title ?? law.name}</span>
+      {state === null ? <Untried size={15} className={styles.untried} aria-hidden /> : <PropertyIcon state={state} />}
+      <span>{said?.title ?? property.name}</span>
       <span className={styles.soft}>{text}</span>
     </li>
   );

@@ -1,24 +1,24 @@
 /** How random tests are shaped: which faults, how often, which settings, and what every run begins with. */
 import { ChevronDown, X } from 'lucide-react';
 import { useId } from 'react';
-import { searching, type SearchDraft, type FaultKind, type ShapeDraft } from '#app/explore/explore.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import { exploration, type ExploreDraft, type FaultKind, type ShapeDraft } from '#app/explore/explore.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { SettingField } from '#ui/dialogs/ScenarioFields.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { valueText } from '#ui/value-text.ts';
 import styles from './explore.module.css';
-import { searchWords } from './strings/strings.ts';
+import { exploreStrings } from './strings/strings.ts';
 
 interface Props {
-  readonly draft: SearchDraft;
-  readonly exhibit: Exhibit;
-  readonly flaw: string | null;
+  readonly draft: ExploreDraft;
+  readonly plugin: ProtocolPlugin;
+  readonly error: string | null;
 }
 
-export function ShapeFields({ draft: { shape }, exhibit, flaw }: Props) {
-  const words = useWords(searchWords).shape;
-  const change = (part: Partial<ShapeDraft>): void => searching.change({ shape: { ...shape, ...part } });
+export function ShapeFields({ draft: { shape }, plugin, error }: Props) {
+  const strings = useStrings(exploreStrings).shape;
+  const change = (part: Partial<ShapeDraft>): void => exploration.change({ shape: { ...shape, ...part } });
   const chosen =
     shape.faults.length +
     Object.keys(shape.settings).length +
@@ -28,26 +28,26 @@ export function ShapeFields({ draft: { shape }, exhibit, flaw }: Props) {
     <details className={styles.fold}>
       <summary>
         <ChevronDown size={14} aria-hidden />
-        {words.title}
-        <span className={styles.state}>{words.state(chosen)}</span>
+        {strings.title}
+        <span className={styles.state}>{strings.state(chosen)}</span>
       </summary>
       <div className={styles.shape}>
         <FaultChoices faults={shape.faults} change={(faults) => change({ faults })} />
         <label className={styles.field}>
-          {words.every}
+          {strings.every}
           <input
             type="number"
             className={controls.field}
             min={1}
             value={shape.every ?? ''}
-            placeholder={words.bySeed}
+            placeholder={strings.bySeed}
             onChange={({ target: { valueAsNumber: every } }) =>
               change({ every: Number.isInteger(every) && every > 0 ? every : null })
             }
           />
         </label>
-        <FixedSettings exhibit={exhibit} settings={shape.settings} change={(settings) => change({ settings })} />
-        <PlanField plan={shape.plan} flaw={flaw} change={(plan) => change({ plan })} />
+        <FixedSettings plugin={plugin} settings={shape.settings} change={(settings) => change({ settings })} />
+        <PlanField plan={shape.plan} error={error} change={(plan) => change({ plan })} />
       </div>
     </details>
   );
@@ -60,7 +60,7 @@ function FaultChoices({
   readonly faults: readonly FaultKind[];
   readonly change: (faults: readonly FaultKind[]) => void;
 }) {
-  const { faults: title, kinds } = useWords(searchWords).shape;
+  const { faults: title, kinds } = useStrings(exploreStrings).shape;
   return (
     <fieldset className={styles.bounds}>
       <legend>{title}</legend>
@@ -84,21 +84,21 @@ function FaultChoices({
 
 /** Settings that the seeds would vary, each with the value that all runs have. */
 function FixedSettings({
-  exhibit,
+  plugin,
   settings,
   change,
 }: {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly settings: ShapeDraft['settings'];
   readonly change: (settings: ShapeDraft['settings']) => void;
 }) {
-  const words = useWords(searchWords).shape;
-  const catalogue = useLabState(({ language }) => exhibit.words[language]);
-  const all = exhibit.protocol.settings;
-  const titleOf = (key: string): string => catalogue.settings[key]?.title ?? key;
+  const strings = useStrings(exploreStrings).shape;
+  const protocolStrings = useLabState(({ language }) => plugin.strings[language]);
+  const all = plugin.protocol.settings;
+  const titleOf = (key: string): string => protocolStrings.settings[key]?.title ?? key;
   return (
     <fieldset className={styles.bounds}>
-      <legend>{words.settings}</legend>
+      <legend>{strings.settings}</legend>
       {all
         .filter(({ key }) => key in settings)
         .map((setting) => (
@@ -106,15 +106,15 @@ function FixedSettings({
             <SettingField
               setting={setting}
               title={titleOf(setting.key)}
-              text={catalogue.settings[setting.key]?.text}
-              inWords={(value) => valueText(catalogue, value)}
+              text={protocolStrings.settings[setting.key]?.text}
+              inWords={(value) => valueText(protocolStrings, value)}
               value={settings[setting.key]!}
               change={(value) => change({ ...settings, [setting.key]: value })}
             />
             <button
               type="button"
               className={controls.icon}
-              aria-label={words.release(titleOf(setting.key))}
+              aria-label={strings.release(titleOf(setting.key))}
               onClick={() => {
                 const { [setting.key]: _, ...others } = settings;
                 change(others);
@@ -126,13 +126,13 @@ function FixedSettings({
         ))}
       <select
         className={controls.field}
-        aria-label={words.fix}
+        aria-label={strings.fix}
         value=""
         onChange={({ target: { value: key } }) =>
           change({ ...settings, [key]: all.find((setting) => setting.key === key)!.value })
         }
       >
-        <option value="">{words.fix}</option>
+        <option value="">{strings.fix}</option>
         {all
           .filter(({ key }) => !(key in settings))
           .map(({ key }) => (
@@ -147,30 +147,30 @@ function FixedSettings({
 
 function PlanField({
   plan,
-  flaw,
+  error,
   change,
 }: {
   readonly plan: string;
-  readonly flaw: string | null;
+  readonly error: string | null;
   readonly change: (plan: string) => void;
 }) {
-  const words = useWords(searchWords).shape;
+  const strings = useStrings(exploreStrings).shape;
   const hint = useId();
   return (
     <label className={styles.field}>
-      {words.plan}
+      {strings.plan}
       <textarea
         className={controls.field}
         rows={3}
         value={plan}
-        placeholder={words.planHint}
+        placeholder={strings.planHint}
         spellCheck={false}
-        aria-invalid={flaw !== null}
+        aria-invalid={error !== null}
         aria-describedby={hint}
         onChange={(event) => change(event.target.value)}
       />
-      <small id={hint} className={styles.flaw} role="status">
-        {flaw}
+      <small id={hint} className={styles.error} role="status">
+        {error}
       </small>
     </label>
   );

@@ -1,21 +1,21 @@
 /** A small space as a picture: states from left to right by their depth, steps as lines; one of them may be read. */
 import { useMemo, useState, type KeyboardEvent } from 'react';
 import type { StateGraph as Graph } from '#app/explore/graph.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { ZoomButtons } from '#ui/canvas/ZoomButtons.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { layoutGraph, type GraphLayout } from './graph-layout.ts';
 import { useGraphZoom } from './graph-zoom.ts';
 import styles from './explore.module.css';
 import { StateDetails } from './StateDetails.tsx';
-import { searchWords } from './strings/strings.ts';
+import { exploreStrings } from './strings/strings.ts';
 
 const RADIUS = 6;
 /** Of a key or button. */
 const ZOOM = 1.5;
 
-export function StateGraph({ graph, exhibit }: { readonly graph: Graph; readonly exhibit: Exhibit }) {
-  const { graph: words } = useWords(searchWords);
+export function StateGraph({ graph, plugin }: { readonly graph: Graph; readonly plugin: ProtocolPlugin }) {
+  const { graph: strings } = useStrings(exploreStrings);
   const [chosen, setChosen] = useState<number | null>(null);
   const { places, width, height } = useMemo(() => layoutGraph(graph), [graph]);
   const { svg, transform, by, fit, reveal } = useGraphZoom(width, height);
@@ -39,13 +39,13 @@ export function StateGraph({ graph, exhibit }: { readonly graph: Graph; readonly
     else choose(next);
   };
   return (
-    <section className={styles.graph} aria-label={words.title}>
+    <section className={styles.graph} aria-label={strings.title}>
       <div className={styles.graphHead}>
         <h3 className={styles.heading}>
-          {words.title}
-          <span className={styles.soft}>{words.size(graph.states.length, graph.edges.length)}</span>
+          {strings.title}
+          <span className={styles.soft}>{strings.size(graph.states.length, graph.edges.length)}</span>
         </h3>
-        <ZoomButtons words={words} factor={ZOOM} zoom={by} fit={fit} size={15} />
+        <ZoomButtons strings={strings} factor={ZOOM} zoom={by} fit={fit} size={15} />
       </div>
       <div className={styles.graphBody}>
         <svg
@@ -53,8 +53,8 @@ export function StateGraph({ graph, exhibit }: { readonly graph: Graph; readonly
           className={styles.canvas}
           tabIndex={0}
           role="application"
-          aria-label={words.title}
-          aria-description={words.keys}
+          aria-label={strings.title}
+          aria-description={strings.keys}
           onKeyDown={press}
         >
           <g transform={transform.toString()}>
@@ -63,9 +63,9 @@ export function StateGraph({ graph, exhibit }: { readonly graph: Graph; readonly
         </svg>
         <div className={styles.graphText} aria-live="polite">
           {chosen === null ? (
-            <p className={styles.soft}>{words.choose}</p>
+            <p className={styles.soft}>{strings.choose}</p>
           ) : (
-            <StateDetails graph={graph} at={chosen} exhibit={exhibit} choose={choose} />
+            <StateDetails graph={graph} at={chosen} plugin={plugin} choose={choose} />
           )}
         </div>
       </div>
@@ -94,7 +94,7 @@ function Dots({
           x2={places[to]!.x}
           y2={places[to]!.y}
           className={styles.edge}
-          data-bad={states[to]!.broken || undefined}
+          data-bad={states[to]!.violated || undefined}
           data-on={from === chosen || undefined}
         />
       ))}
@@ -106,7 +106,7 @@ function Dots({
           r={RADIUS}
           className={styles.dot}
           data-first={state.depth === 1 || undefined}
-          data-bad={state.broken || undefined}
+          data-bad={state.violated || undefined}
           data-on={index === chosen || undefined}
           onClick={() => choose(index)}
         />

@@ -1,19 +1,19 @@
-import { searching, type SearchDraft } from '#app/explore/explore.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { exploration, type ExploreDraft } from '#app/explore/explore.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { CountField } from './CountField.tsx';
-import { searchWords } from './strings/strings.ts';
+import { exploreStrings } from './strings/strings.ts';
 
 const MOST = 16;
 
-export function WorkersField({ workers }: Pick<SearchDraft, 'workers'>) {
-  const words = useWords(searchWords);
+export function WorkersField({ workers }: Pick<ExploreDraft, 'workers'>) {
+  const strings = useStrings(exploreStrings);
   return (
     <CountField
-      label={words.workers}
+      label={strings.workers}
       value={workers}
       min={1}
       max={MOST}
-      change={(count) => searching.change({ workers: count })}
+      change={(count) => exploration.change({ workers: count })}
     />
   );
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { StateGraph } from '#app/explore/graph.ts';
 import { COLUMN, layoutGraph, ROW } from './graph-layout.ts';
 
-const state = (depth: number) => ({ depth, state: null, broken: false });
+const state = (depth: number) => ({ depth, state: null, violated: false });
 const edge = (from: number, to: number) => ({ from, to, action: '' });
 
 test('a column for each depth, and columns are centred on each other', () => {

@@ -1,10 +1,10 @@
 /** A step of a search as the table of events would say it, and the fields of its message. */
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { stepOf } from '#app/explore/graph.ts';
-import { timerText, type Exhibit } from '#model/plugin.ts';
+import { timerText, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
-import type { SearchWords } from './strings/types.ts';
+import type { ExplorePageStrings } from './strings/types.ts';
 
 export interface StepText {
   readonly text: string;
@@ -12,16 +12,21 @@ export interface StepText {
   readonly fields: string;
 }
 
-export function stepText(action: string, exhibit: Exhibit, language: Language, words: SearchWords['graph']): StepText {
+export function stepText(
+  action: string,
+  plugin: ProtocolPlugin,
+  language: Language,
+  strings: ExplorePageStrings['graph'],
+): StepText {
   const { choice, packet } = stepOf(action);
-  const torn = 'cut' in choice && choice.cut !== undefined ? ` · ${words.torn}` : '';
+  const torn = 'cut' in choice && choice.cut !== undefined ? ` · ${strings.torn}` : '';
   if (choice.type === 'fire')
-    return { text: words.fire(timerText(exhibit.words[language], choice.timer), choice.node) + torn, fields: '' };
+    return { text: strings.fire(timerText(plugin.strings[language], choice.timer), choice.node) + torn, fields: '' };
   if (packet === null || (choice.type !== 'deliver' && choice.type !== 'drop' && choice.type !== 'duplicate'))
     return { text: print(choice), fields: '' };
-  const { type, fields } = viewOf(exhibit, language).message(packet.message);
+  const { type, fields } = viewOf(plugin, language).message(packet.message);
   return {
-    text: words[choice.type](type, packet.from, packet.to) + torn,
+    text: strings[choice.type](type, packet.from, packet.to) + torn,
     fields: fields.map(({ name, value }) => `${name} ${value}`).join(' · '),
   };
 }

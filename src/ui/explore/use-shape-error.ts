@@ -1,22 +1,22 @@
 /** What is wrong with the shape of random tests, as a clause; checked as it is typed. */
 import { useEffect, useState } from 'react';
-import { shapeOf, type SearchDraft } from '#app/explore/explore.ts';
+import { shapeOf, type ExploreDraft } from '#app/explore/explore.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { useLabState } from '#ui/use-lab.ts';
 
-export function useShapeFlaw(exhibit: Exhibit | null, { kind, shape }: SearchDraft): string | null {
+export function useShapeError(plugin: ProtocolPlugin | null, { kind, shape }: ExploreDraft): string | null {
   const language = useLabState((state) => state.language);
-  const [flaw, setFlaw] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   useEffect(() => {
     let stays = true;
-    if (exhibit !== null && kind === 'fuzz')
-      void shapeOf(exhibit, shape).then(({ flaws: [first] }) => {
-        if (stays) setFlaw(first === undefined ? null : explain(first, language));
+    if (plugin !== null && kind === 'fuzz')
+      void shapeOf(plugin, shape).then(({ loadErrors: [first] }) => {
+        if (stays) setError(first === undefined ? null : explain(first, language));
       });
     return () => {
       stays = false;
     };
-  }, [exhibit, kind, shape, language]);
-  return kind === 'fuzz' ? flaw : null;
+  }, [plugin, kind, shape, language]);
+  return kind === 'fuzz' ? error : null;
 }

@@ -7,12 +7,12 @@ import { useEffect, useRef, type ReactElement, type ReactNode } from 'react';
 import type { NodeId } from '#model/protocol.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { useServers } from '#ui/stage/use-servers.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './faults.module.css';
 import { perform } from './perform.ts';
 import { faultLabel, keyLabel, targetLabel, type FaultTarget } from './target.ts';
 import { useFaults } from './use-faults.ts';
-import { faultWords } from './strings/strings.ts';
+import { faultStrings } from './strings/strings.ts';
 
 interface Props {
   readonly target: FaultTarget;
@@ -64,12 +64,12 @@ export function FaultMenu({ target, render, className, onOpenChange, children }:
 /** Of a client: whom it is to ask. */
 function Asks({ client }: { readonly client: NodeId }) {
   const lab = useLab();
-  const words = useWords(faultWords);
+  const strings = useStrings(faultStrings);
   const servers = useServers();
   if (servers.some(({ id }) => id === client)) return null;
   return (
     <ContextMenu.Group>
-      <ContextMenu.GroupLabel className={styles.title!}>{words.asks}</ContextMenu.GroupLabel>
+      <ContextMenu.GroupLabel className={styles.title!}>{strings.asks}</ContextMenu.GroupLabel>
       {servers.map(({ id, name }) => (
         <ContextMenu.Item
           key={id}
@@ -85,27 +85,27 @@ function Asks({ client }: { readonly client: NodeId }) {
 
 function Items({ target }: { readonly target: FaultTarget }) {
   const lab = useLab();
-  const words = useWords(faultWords);
+  const strings = useStrings(faultStrings);
   const language = useLabState((state) => state.language);
   const faults = useFaults(target);
   return (
     <ContextMenu.Group>
-      <ContextMenu.GroupLabel className={styles.title!}>{targetLabel(words, target)}</ContextMenu.GroupLabel>
-      {faults.length === 0 && <div className={styles.gone}>{words.gone}</div>}
+      <ContextMenu.GroupLabel className={styles.title!}>{targetLabel(strings, target)}</ContextMenu.GroupLabel>
+      {faults.length === 0 && <div className={styles.gone}>{strings.gone}</div>}
       {faults.map((fault) => (
         <ContextMenu.Item
-          key={faultLabel(words, fault)}
+          key={faultLabel(strings, fault)}
           className={styles.item!}
           disabled={fault.refused !== null}
           onClick={() => perform(lab, fault)}
         >
           <span className={styles.label}>
-            {faultLabel(words, fault)}
+            {faultLabel(strings, fault)}
             {fault.refused !== null && (
               <span className={styles.refused}>{explainRefusal(fault.refused, language)}</span>
             )}
           </span>
-          {fault.key !== null && <kbd className={styles.key}>{keyLabel(words, fault.key)}</kbd>}
+          {fault.key !== null && <kbd className={styles.key}>{keyLabel(strings, fault.key)}</kbd>}
         </ContextMenu.Item>
       ))}
     </ContextMenu.Group>

@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { Lab } from '#app/lab.ts';
 import { momentOf } from '#app/state.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import exhibit from '#protocols/raft/index.ts';
+import plugin from '#protocols/raft/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { perform } from './perform.ts';
 import { faultLabel, faultsOf, keyLabel, packetInFlight, targetLabel, targetOf, type FaultTarget } from './target.ts';
 import { en } from './strings/en.ts';
 
-const host = { host: new InPlaceHost(exhibit.protocol), fallback: null };
+const host = { host: new InPlaceHost(plugin.protocol), fallback: null };
 
 /** A cluster that has begun to talk. */
 async function talking(): Promise<Lab> {
-  const lab = new Lab(() => Promise.resolve(host), exhibit, exhibit.lessons[0]!.scenario, {});
+  const lab = new Lab(() => Promise.resolve(host), plugin, plugin.scenarios[0]!.scenario, {});
   for (let i = 0; i < 200 && momentOf(lab.store.getState()).world.packets.length === 0; i++) {
     const { seq } = momentOf(lab.store.getState()).world;
     lab.step(1);
@@ -54,7 +54,7 @@ describe('faults', () => {
   });
 
   it('are what an operator may do at a server: there at once, and in the link', async () => {
-    const { scenario } = twoPhase.lessons.find(({ id }) => id === 'coordinator-crash')!;
+    const { scenario } = twoPhase.scenarios.find(({ id }) => id === 'coordinator-crash')!;
     const own = { host: new InPlaceHost(twoPhase.protocol), fallback: null };
     const lab = new Lab(() => Promise.resolve(own), twoPhase, scenario, {});
     const target: FaultTarget = { type: 'node', node: 'n2' };
@@ -104,8 +104,8 @@ describe('faults', () => {
   });
 
   it('do not isolate a node that is alone', () => {
-    const scenario = { ...exhibit.lessons[0]!.scenario, servers: ['n1'], clients: [], plan: [] };
-    const lab = new Lab(() => Promise.resolve(host), exhibit, scenario, {});
+    const scenario = { ...plugin.scenarios[0]!.scenario, servers: ['n1'], clients: [], plan: [] };
+    const lab = new Lab(() => Promise.resolve(host), plugin, scenario, {});
     expect(labels(lab, { type: 'node', node: 'n1' })).not.toContain('Isolate from everyone');
     lab.dispose();
   });

@@ -5,7 +5,7 @@ import { nodesOf } from '#model/choice-nodes.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LinkId, PacketId } from '#model/ids.ts';
 import { endsOf, type Packet } from '#model/world.ts';
-import type { FaultWords } from './strings/types.ts';
+import type { FaultStrings } from './strings/types.ts';
 
 export type FaultTarget =
   | { readonly type: 'node'; readonly node: NodeId }
@@ -34,26 +34,26 @@ export function packetInFlight(state: LabState, id: PacketId, seq: number): Pack
   return momentOf(state).world.packets.find((packet) => packet.id === id && packet.seq === seq);
 }
 
-export function faultLabel(words: FaultWords, fault: Fault): string {
-  return words.labels[fault.id](namesOf(fault));
+export function faultLabel(strings: FaultStrings, fault: Fault): string {
+  return strings.labels[fault.id](namesOf(fault));
 }
 
 /** `c` reads C, `Delete` reads Del. */
-export function keyLabel(words: FaultWords, key: string): string {
-  return words.keys[key] ?? key.toUpperCase();
+export function keyLabel(strings: FaultStrings, key: string): string {
+  return strings.keys[key] ?? key.toUpperCase();
 }
 
-export function targetLabel(words: FaultWords, target: FaultTarget): string {
+export function targetLabel(strings: FaultStrings, target: FaultTarget): string {
   switch (target.type) {
     case 'node':
-      return words.menus.node(target.node);
+      return strings.menus.node(target.node);
     case 'packet':
-      return words.menus.packet(target.packet);
+      return strings.menus.packet(target.packet);
     case 'cluster':
-      return words.menus.cluster;
+      return strings.menus.cluster;
     case 'link': {
       const [from, to] = endsOf(target.link);
-      return words.menus.link(from, to);
+      return strings.menus.link(from, to);
     }
   }
 }

@@ -21,7 +21,7 @@ export function GlossaryLabel(props: Props) {
 }
 
 function Word({ label, word = label }: Props) {
-  const { exhibit, language } = useLabState(({ exhibit, language }) => ({ exhibit, language }));
-  const meaning = explained(use(glossaryOf(exhibit, language)), word);
+  const { plugin, language } = useLabState(({ plugin, language }) => ({ plugin, language }));
+  const meaning = explained(use(glossaryOf(plugin, language)), word);
   return meaning === null ? <GlossaryText text={label} /> : <Explained word={label} meaning={meaning} />;
 }

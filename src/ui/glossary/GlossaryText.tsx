@@ -3,7 +3,7 @@
  * word to word: a list of rules would otherwise have a hundred stops.
  */
 import { memo, use, type KeyboardEvent } from 'react';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { LazyPart } from '#ui/lazy.tsx';
 import { useLabState } from '#ui/use-lab.ts';
 import { Explained } from './Explained.tsx';
@@ -15,7 +15,7 @@ interface Props {
   /** A text next to this one, whose words need not be explained twice. */
   readonly beside?: string;
   /** Whose glossary applies; absent: that of the run on screen. */
-  readonly exhibit?: Exhibit;
+  readonly plugin?: ProtocolPlugin;
 }
 
 export const GlossaryText = memo(function GlossaryText(props: Props) {
@@ -26,9 +26,9 @@ export const GlossaryText = memo(function GlossaryText(props: Props) {
   );
 });
 
-function Pieces({ text, beside, exhibit }: Props) {
-  const { shown, language } = useLabState((state) => ({ shown: state.exhibit, language: state.language }));
-  const glossary = use(glossaryOf(exhibit ?? shown, language));
+function Pieces({ text, beside, plugin }: Props) {
+  const { shown, language } = useLabState((state) => ({ shown: state.plugin, language: state.language }));
+  const glossary = use(glossaryOf(plugin ?? shown, language));
   const pieces = piecesOf(glossary, text, beside);
   const [first, second] = pieces.filter(({ meaning }) => meaning !== null);
   if (first === undefined) return text;
@@ -58,6 +58,6 @@ function toNeighbour(event: KeyboardEvent<HTMLButtonElement>): void {
   // Elsewhere these keys step through the run, which would replace the text.
   event.preventDefault();
   event.stopPropagation();
-  const words = [...word.parentElement!.querySelectorAll('button')];
-  words[words.indexOf(word) + (key === 'ArrowRight' ? 1 : -1)]?.focus();
+  const strings = [...word.parentElement!.querySelectorAll('button')];
+  strings[strings.indexOf(word) + (key === 'ArrowRight' ? 1 : -1)]?.focus();
 }

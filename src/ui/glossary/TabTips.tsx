@@ -5,8 +5,8 @@ import { useLabState } from '#ui/use-lab.ts';
 import { explained, glossaryOf, REST } from './glossary.ts';
 
 export function TabTips({ list }: { readonly list: RefObject<HTMLElement | null> }) {
-  const { exhibit, language } = useLabState(({ exhibit, language }) => ({ exhibit, language }));
-  const glossary = use(glossaryOf(exhibit, language));
+  const { plugin, language } = useLabState(({ plugin, language }) => ({ plugin, language }));
+  const glossary = use(glossaryOf(plugin, language));
   const [mark, setMark] = useState<Element | null>(null);
   useEffect(() => {
     const tabs = list.current!;

@@ -29,8 +29,8 @@ export function WordTips(props: WordTipsProps) {
 }
 
 function Tips({ area, focusable, drawn, onShown }: WordTipsProps) {
-  const { exhibit, language } = useLabState(({ exhibit, language }) => ({ exhibit, language }));
-  const glossary = use(glossaryOf(exhibit, language));
+  const { plugin, language } = useLabState(({ plugin, language }) => ({ plugin, language }));
+  const glossary = use(glossaryOf(plugin, language));
   const [shown, show] = useState<Explanation | null>(null);
   useEffect(() => {
     const root = area.current!;

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { LANGUAGES } from '#model/language.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { explained, glossaryOf } from './glossary.ts';
 
-test.each(exhibits)('$name explains each word once, and the one that colours stand for', async ({ load }) => {
-  const exhibit = await load();
+test.each(plugins)('$name explains each word once, and the one that colours stand for', async ({ load }) => {
+  const plugin = await load();
   for (const language of LANGUAGES) {
-    const glossary = await glossaryOf(exhibit, language);
+    const glossary = await glossaryOf(plugin, language);
     const forms = glossary.protocol.flatMap((entry) => entry.forms.map((form) => form.toLowerCase()));
     expect(forms.filter((form, index) => forms.indexOf(form) !== index)).toEqual([]);
-    expect(explained(glossary, exhibit.words[language].epoch)).toMatch(/.{20}/);
+    expect(explained(glossary, plugin.strings[language].epoch)).toMatch(/.{20}/);
   }
 });
 
@@ -29,6 +29,9 @@ test('a label is looked up whatever its capitals, and without the group whose it
 });
 
 test('where it cannot be fetched labels explain nothing', async () => {
-  const exhibit = { ...(await exhibits[0]!.load()), glossary: () => Promise.reject(new Error('offline')) } as Exhibit;
-  expect(await glossaryOf(exhibit, 'en')).toEqual({ protocol: [], lab: [] });
+  const plugin = {
+    ...(await plugins[0]!.load()),
+    glossary: () => Promise.reject(new Error('offline')),
+  } as ProtocolPlugin;
+  expect(await glossaryOf(plugin, 'en')).toEqual({ protocol: [], lab: [] });
 });

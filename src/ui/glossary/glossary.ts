@@ -1,5 +1,5 @@
 /** What the words on the screen mean: those of the protocol that runs and the lab's own, fetched once there is a label to explain. */
-import type { Exhibit, GlossaryEntry } from '#model/plugin.ts';
+import type { ProtocolPlugin, GlossaryEntry } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { awaited } from '#ui/lazy.tsx';
 
@@ -14,22 +14,22 @@ export interface Glossary {
 /** Real ms for which pointer or focus rest before a control explains its word: a quick click does not need it. */
 export const REST = 500;
 
-const known = new WeakMap<Exhibit, Map<Language, Promise<Glossary>>>();
+const known = new WeakMap<ProtocolPlugin, Map<Language, Promise<Glossary>>>();
 
 /** Always the same promise for the same exhibit and language, so that React need not wait for it twice. */
-export function glossaryOf(exhibit: Exhibit, language: Language): Promise<Glossary> {
-  const languages = known.get(exhibit) ?? new Map<Language, Promise<Glossary>>();
-  known.set(exhibit, languages);
-  const glossary = languages.get(language) ?? awaited(fetched(exhibit, language));
+export function glossaryOf(plugin: ProtocolPlugin, language: Language): Promise<Glossary> {
+  const languages = known.get(plugin) ?? new Map<Language, Promise<Glossary>>();
+  known.set(plugin, languages);
+  const glossary = languages.get(language) ?? awaited(fetched(plugin, language));
   languages.set(language, glossary);
   return glossary;
 }
 
 /** Labels can be read without it: where it cannot be fetched they explain nothing. */
-async function fetched(exhibit: Exhibit, language: Language): Promise<Glossary> {
+async function fetched(plugin: ProtocolPlugin, language: Language): Promise<Glossary> {
   try {
-    const [own, { glossaryWords }] = await Promise.all([exhibit.glossary?.(), import('./strings/strings.ts')]);
-    const { lab, otherWords, line } = glossaryWords[language];
+    const [own, { glossaryStrings }] = await Promise.all([plugin.glossary?.(), import('./strings/strings.ts')]);
+    const { lab, otherWords, line } = glossaryStrings[language];
     return { protocol: own?.[language] ?? [], lab, otherWords, line };
   } catch {
     return { protocol: [], lab: [] };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exhibits } from '#protocols/index.ts';
-import { lessonBranch } from '#testing/scenario-branch.ts';
+import { plugins } from '#protocols/index.ts';
+import { scenarioBranch } from '#testing/scenario-branch.ts';
 import { sweep } from '#testing/sweep.ts';
 import { explained, glossaryOf, type Glossary } from './glossary.ts';
 import { meaningsIn, piecesOf } from './sentence.ts';
@@ -10,7 +10,7 @@ const marked = (glossary: Glossary, text: string, beside?: string): string =>
     .map((piece) => (piece.meaning === null ? piece.text : `<${piece.text}>`))
     .join('');
 
-const raft = await glossaryOf(await exhibits[0]!.load(), 'en');
+const raft = await glossaryOf(await plugins[0]!.load(), 'en');
 
 test.each([
   ['Term 2 follows term 1, as terms do.', '<Term> 2 follows term 1, as terms do.'],
@@ -32,9 +32,9 @@ test('a word that the text beside has is left to it', () => {
 });
 
 test('a tip names each word once, and three at most', () => {
-  const words = (text: string) => meaningsIn(raft, text).map((line) => line.split(': ')[0]);
-  expect(words('n1, leader, term 3 after term 2')).toEqual(['leader', 'term']);
-  expect(words('leader, term, quorum, log')).toHaveLength(3);
+  const strings = (text: string) => meaningsIn(raft, text).map((line) => line.split(': ')[0]);
+  expect(strings('n1, leader, term 3 after term 2')).toEqual(['leader', 'term']);
+  expect(strings('leader, term, quorum, log')).toHaveLength(3);
 });
 
 test('without a glossary a text stays whole', () => {
@@ -44,17 +44,19 @@ test('without a glossary a text stays whole', () => {
 const FIELD_WORDS =
   /(?<![\w-])(?:term|quorum|majority|committed|ballot|zxid|epoch|slot|acceptor|proposer|learner|leader|follower|candidate|coordinator|participant|heartbeat|snapshot|lease|fencing token|shard|sibling|tombstone|pre-vote|pre-commit|no-op|in doubt)s?(?![\w-])/gi;
 
-sweep(exhibits)('$name explains the field’s words in its laws, rules and notes', async ({ load }) => {
-  const exhibit = await load();
-  const glossary = await glossaryOf(exhibit, 'en');
-  const { laws, rules, notes } = exhibit.words.en;
-  const said = exhibit.lessons
+sweep(plugins)('$name explains the field’s words in its laws, rules and notes', async ({ load }) => {
+  const plugin = await load();
+  const glossary = await glossaryOf(plugin, 'en');
+  const { properties, rules, notes } = plugin.strings.en;
+  const said = plugin.scenarios
     .slice(0, 3)
-    .flatMap(({ id }) => lessonBranch(exhibit, id, 150).moments)
+    .flatMap(({ id }) => scenarioBranch(plugin, id, 150).moments)
     .flatMap(({ effects, node }) =>
       effects.flatMap((effect) => (effect.type === 'note' ? [notes[effect.note]!(effect.with, node!)] : [])),
     );
-  const texts = [...Object.values(laws), ...Object.values(rules), ...said].map(({ title, text }) => `${title} ${text}`);
+  const texts = [...Object.values(properties), ...Object.values(rules), ...said].map(
+    ({ title, text }) => `${title} ${text}`,
+  );
   const used = [...new Set(texts.join(' ').match(FIELD_WORDS))];
   expect(used.length).toBeGreaterThan(1);
   expect(used.filter((word) => marked(glossary, word) === word)).toEqual([]);

@@ -11,28 +11,28 @@ import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { useMedia } from '#ui/shell/use-media.ts';
 import { useReducedMotion } from '#ui/stage/motion.ts';
-import { useCatalogue, useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './GuideBar.module.css';
 import { openNext } from './open-next.ts';
 import { Steps } from './Steps.tsx';
 import { verdictOf } from './verdict.ts';
-import { guideWords } from './strings/strings.ts';
+import { guideStrings } from './strings/strings.ts';
 
 export function GuideBar({ player }: { readonly player: GuideControls }) {
   const lab = useLab();
-  const words = useWords(guideWords);
+  const strings = useStrings(guideStrings);
   const state = useStore(player.store);
   const reduced = useReducedMotion();
   // What is selected hides a guide on a phone, but a tour speaks of it.
   const folded = useLabState(({ selection }) => selection !== null) && player.skip === undefined;
   // Questions that are made from a run were not written to fit the bar.
-  const grows = useLabState(({ lesson }) => lesson === null) && player.guide.question !== undefined;
+  const grows = useLabState(({ scenarioId }) => scenarioId === null) && player.guide.question !== undefined;
   useEffect(() => player.setReduced(reduced), [player, reduced]);
   useHiddenAnswers(state);
   return (
     <section
       className={styles.bar}
-      aria-label={words.guide}
+      aria-label={strings.guide}
       data-phase={state.phase}
       data-folded={folded}
       data-grows={grows}
@@ -48,8 +48,8 @@ export function GuideBar({ player }: { readonly player: GuideControls }) {
         <button
           type="button"
           className={`${controls.icon} ${styles.unfold}`}
-          aria-label={words.unfold}
-          title={words.unfold}
+          aria-label={strings.unfold}
+          title={strings.unfold}
           onClick={() => lab.select(null)}
         >
           <ChevronDown size={16} aria-hidden />
@@ -61,7 +61,7 @@ export function GuideBar({ player }: { readonly player: GuideControls }) {
 }
 
 function Leave({ player, ended }: { readonly player: GuideControls; readonly ended: boolean }) {
-  const words = useWords(guideWords);
+  const strings = useStrings(guideStrings);
   if (player.skip !== undefined && !ended)
     return (
       <button type="button" className={controls.button} onClick={() => player.end()}>
@@ -72,8 +72,8 @@ function Leave({ player, ended }: { readonly player: GuideControls; readonly end
     <button
       type="button"
       className={`${controls.icon} ${styles.close}`}
-      aria-label={words.leave}
-      title={words.leave}
+      aria-label={strings.leave}
+      title={strings.leave}
       onClick={() => player.end()}
     >
       <X size={16} aria-hidden />
@@ -83,7 +83,7 @@ function Leave({ player, ended }: { readonly player: GuideControls; readonly end
 
 /** While a question is open, the lab shows what happened and nothing that follows from it (see the end of GuideBar.module.css). */
 export function useHiddenAnswers({ phase, question, answer }: GuideState): void {
-  const { hidden } = useWords(guideWords);
+  const { hidden } = useStrings(guideStrings);
   const cameBack = useLabState(({ cursor, length }) => cursor < length - 1);
   const asks = question !== null && answer === null && (phase === 'standing' || cameBack);
   useEffect(() => {
@@ -95,15 +95,15 @@ export function useHiddenAnswers({ phase, question, answer }: GuideState): void 
 }
 
 function Sentence({ player, state }: { readonly player: GuideControls; readonly state: GuideState }) {
-  const words = useWords(guideWords);
+  const strings = useStrings(guideStrings);
   const title = useTitle();
-  const forTouch = useMedia('(pointer: coarse)') ? words.forTouch : (text: string) => text;
+  const forTouch = useMedia('(pointer: coarse)') ? strings.forTouch : (text: string) => text;
   const { phase, say, hint, question, answer } = state;
-  if (phase === 'elsewhere') return <p className={styles.say}>{words.elsewhere}</p>;
+  if (phase === 'elsewhere') return <p className={styles.say}>{strings.elsewhere}</p>;
   if (phase === 'ended') return <Saw lines={player.guide.end.saw} />;
   const asks = question !== null && answer === null;
-  const chosen = question !== null && answer !== null ? words.youSaid(question.options[answer]!) : '';
-  const more = [verdictOf(words, player.guide, state), asks ? question.ask : chosen, hint].filter(Boolean).join(' ');
+  const chosen = question !== null && answer !== null ? strings.youSaid(question.options[answer]!) : '';
+  const more = [verdictOf(strings, player.guide, state), asks ? question.ask : chosen, hint].filter(Boolean).join(' ');
   const said = say === '' ? title : forTouch(say);
   // The meaning of a word may be the answer.
   const explained = (text: string, beside = '') => (asks ? text : <GlossaryText text={text} beside={beside} />);
@@ -117,17 +117,17 @@ function Sentence({ player, state }: { readonly player: GuideControls; readonly 
 
 /** Until the first sentence the scenario's title stands there. */
 function useTitle(): string {
-  const { lessons } = useCatalogue();
-  const lesson = useLabState((state) => state.lesson);
-  return lessons[lesson ?? '']?.title ?? '';
+  const { scenarios } = useProtocolStrings();
+  const scenarioId = useLabState((state) => state.scenarioId);
+  return scenarios[scenarioId ?? '']?.title ?? '';
 }
 
 /** What was seen. */
 function Saw({ lines }: { readonly lines: readonly string[] }) {
-  const words = useWords(guideWords);
+  const strings = useStrings(guideStrings);
   return (
     <>
-      <h2 className={styles.heading}>{words.saw}</h2>
+      <h2 className={styles.heading}>{strings.saw}</h2>
       <ul className={styles.saw}>
         {lines.map((line, index) => (
           <li key={line}>
@@ -141,12 +141,12 @@ function Saw({ lines }: { readonly lines: readonly string[] }) {
 
 function Buttons({ player, state }: { readonly player: GuideControls; readonly state: GuideState }) {
   const lab = useLab();
-  const words = useWords(guideWords);
+  const strings = useStrings(guideStrings);
   const { phase, question, answer, offers } = state;
   if (phase === 'elsewhere')
     return (
       <button type="button" className={controls.button} onClick={() => player.back()}>
-        {words.back}
+        {strings.back}
       </button>
     );
   if (phase === 'ended')
@@ -165,16 +165,16 @@ function Buttons({ player, state }: { readonly player: GuideControls; readonly s
             className={controls.primary}
             onClick={() => void player.act(offer)}
           >
-            {offer.node === null ? offer.text : words.on(offer.text, offer.node)}
+            {offer.node === null ? offer.text : strings.on(offer.text, offer.node)}
           </button>
         ))}
         {/* Not the same button as Next, which may have the focus. */}
         <button key="show" type="button" className={controls.button} onClick={() => void player.showHow()}>
-          {words.showMe}
+          {strings.showMe}
         </button>
         {/* Whoever presses Next quickly must not press what comes after it. */}
         <span className={`${controls.primary} ${styles.gap}`} aria-hidden>
-          {words.next}
+          {strings.next}
         </span>
       </>
     );
@@ -199,10 +199,10 @@ export function NextButton({
   readonly player: GuideControls;
   readonly state: GuideState;
 }) {
-  const words = useWords(guideWords);
+  const strings = useStrings(guideStrings);
   return (
     <button type="button" className={`${controls.primary} ${styles.next}`} data-first onClick={() => player.goOn()}>
-      {words.next}
+      {strings.next}
       {stands !== null && <i key={say} style={{ animationDuration: `${stands}ms` }} />}
     </button>
   );

@@ -10,13 +10,13 @@ import { parsePlace } from '#app/guide/place.ts';
 import { startGuide } from '#app/guide/start.ts';
 import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Guide, Question } from '#model/guide.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { nowOf } from '#ui/panels/now.ts';
 import { describeMoment } from '#ui/panels/why/describe-moment.ts';
 import { App } from '#ui/shell/App.tsx';
-import { provideExhibits } from '#ui/shell/plugins.ts';
+import { providePlugins } from '#ui/shell/plugins.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';
@@ -25,12 +25,12 @@ let lab: Lab;
 
 beforeAll(async () => {
   await page.viewport(1_440, 900);
-  provideExhibits(exhibits);
-  const exhibit = await exhibits[0]!.load();
+  providePlugins(plugins);
+  const plugin = await plugins[0]!.load();
   lab = new Lab(
     async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }),
-    exhibit,
-    exhibit.lessons[0]!.scenario,
+    plugin,
+    plugin.scenarios[0]!.scenario,
     {},
   );
   const element = document.createElement('div');
@@ -60,7 +60,7 @@ function shown(): string {
  * the laws that break, and the right option, unless another can be read, too.
  */
 function givenAway(text: string, { options }: Question, { option, seq }: NonNullable<Forecast['answer']>, run: Branch) {
-  const { laws, lessons, name } = run.exhibit.words.en;
+  const { properties, scenarios, name } = run.plugin.strings.en;
   const plain = (words: string) =>
     ` ${words
       .toLowerCase()
@@ -69,12 +69,12 @@ function givenAway(text: string, { options }: Question, { option, seq }: NonNull
   const all = plain(text).replaceAll(plain(name), ' ');
   const stands = (words: string) => all.includes(plain(words));
   const { notes, said } = describeMoment(nowOf(run, seq), 'en');
-  const { broken } = run.judgements[seq]!;
+  const { violated } = run.checkStates[seq]!;
   const events = [
-    lessons[lab.store.getState().lesson!]!.title,
+    scenarios[lab.store.getState().scenarioId!]!.title,
     said.title,
     ...notes.map(({ title }) => title),
-    ...broken.map(({ law }) => laws[law]!.title),
+    ...violated.map(({ property }) => properties[property]!.title),
   ];
   const answers = options.map((one) =>
     'say' in one && !/^(yes|no)$/i.test(one.say) && stands(one.say) ? one.say : '',
@@ -84,8 +84,8 @@ function givenAway(text: string, { options }: Question, { option, seq }: NonNull
 }
 
 /** The run until it has answered, and where it is asked. */
-function answered(exhibit: Exhibit, { scenario, until }: Lesson, { stops, question }: Guide) {
-  const start = firstBranch(exhibit, scenario);
+function answered(plugin: ProtocolPlugin, { scenario, until }: ScenarioPreset, { stops, question }: Guide) {
+  const start = firstBranch(plugin, scenario);
   const looking = lookAhead(start, 0, { stops, next: 0, question: question! }, until + 6_000);
   let step = looking.next();
   while (step.done !== true) step = looking.next();
@@ -93,20 +93,20 @@ function answered(exhibit: Exhibit, { scenario, until }: Lesson, { stops, questi
   return { asked: arrivals.find(({ index }) => index === question!.before - 1)?.seq ?? 0, answer: answer! };
 }
 
-test.each(exhibits.map((source) => [source.name, source] as const))(
+test.each(plugins.map((source) => [source.name, source] as const))(
   'questions about %s',
   { timeout: 120_000 },
   async (_, { load }) => {
-    const exhibit = await load();
+    const plugin = await load();
     const found: Record<string, readonly string[]> = {};
     let otherwise = 0;
-    for (const [id, guide] of Object.entries((await exhibit.guides!()).en)) {
+    for (const [id, guide] of Object.entries((await plugin.guides!()).en)) {
       if (guide.question === undefined) continue;
-      const lesson = exhibit.lessons.find((other) => other.id === id)!;
-      const { asked, answer } = answered(exhibit, lesson, guide);
-      const trace = { version: 1, scenario: lesson.scenario, script: [], length: answer.seq } as const;
+      const preset = plugin.scenarios.find((other) => other.id === id)!;
+      const { asked, answer } = answered(plugin, preset, guide);
+      const trace = { version: 1, scenario: preset.scenario, script: [], length: answer.seq } as const;
       // The reader has been further, and has come back.
-      await lab.openShared(exhibit, { trace, position: asked, checksum: null }, id);
+      await lab.openShared(plugin, { trace, position: asked, checksum: null }, id);
       const { branch } = lab.store.getState();
       const player = await startGuide(lab, {}, parsePlace(id));
       await vi.waitFor(

@@ -1,17 +1,17 @@
 /** Which scenarios ask the reader something or give something to do: lists mark them. */
 import { useEffect, useState } from 'react';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { useLabState } from '#ui/use-lab.ts';
 
 const NONE: ReadonlySet<string> = new Set();
 
 /** Their names; none until the guides have come. null: the list is not open. */
-export function useInteractiveLessons(exhibit: Exhibit | null): ReadonlySet<string> {
+export function useInteractiveScenarios(plugin: ProtocolPlugin | null): ReadonlySet<string> {
   const language = useLabState((state) => state.language);
   const [names, setNames] = useState(NONE);
   useEffect(() => {
     let stays = true;
-    void exhibit?.guides?.().then(({ [language]: guides }) => {
+    void plugin?.guides?.().then(({ [language]: guides }) => {
       const asking = Object.entries(guides).filter(
         ([, { question, tasks }]) => question !== undefined || tasks.length > 0,
       );
@@ -20,6 +20,6 @@ export function useInteractiveLessons(exhibit: Exhibit | null): ReadonlySet<stri
     return () => {
       stays = false;
     };
-  }, [exhibit, language]);
+  }, [plugin, language]);
   return names;
 }

@@ -1,10 +1,10 @@
 import type { GuideState } from '#app/guide/guide-state.ts';
 import type { Guide } from '#model/guide.ts';
-import type { GuideWords } from './strings/types.ts';
+import type { GuideStrings } from './strings/types.ts';
 
 /** What the reader said, and what the run answered to that; '': neither. */
 export function verdictOf(
-  words: GuideWords,
+  strings: GuideStrings,
   { question }: Pick<Guide, 'question'>,
   { answer, right }: GuideState,
 ): string {
@@ -14,5 +14,5 @@ export function verdictOf(
     return 'say' in chosen ? chosen.say : chosen.on;
   };
   if (right === null) return '';
-  return right === answer ? words.right : words.wrong(name(answer), name(right));
+  return right === answer ? strings.right : strings.wrong(name(answer), name(right));
 }

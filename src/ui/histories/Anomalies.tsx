@@ -2,10 +2,10 @@
 import { useMemo } from 'react';
 import { anomaliesOf, type ExplainedAnomaly } from '#app/histories/anomalies.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { CyclePicture } from './CyclePicture.tsx';
 import styles from './histories.module.css';
-import { historyWords } from './strings/strings.ts';
+import { historyStrings } from './strings/strings.ts';
 
 interface AnomaliesProps {
   readonly opened: OpenedHistory;
@@ -14,12 +14,12 @@ interface AnomaliesProps {
 }
 
 export function Anomalies({ opened, selected, choose }: AnomaliesProps) {
-  const words = useWords(historyWords).transactions;
+  const strings = useStrings(historyStrings).transactions;
   const language = useLabState((state) => state.language);
   const anomalies = useMemo(() => anomaliesOf(opened, language), [opened, language]);
   if (anomalies.length === 0) return null;
   return (
-    <section className={styles.anomalies} aria-label={words.anomalies}>
+    <section className={styles.anomalies} aria-label={strings.anomalies}>
       {anomalies.map((anomaly, at) => (
         <Anomaly key={at} anomaly={anomaly} selected={selected} choose={choose} />
       ))}
@@ -32,7 +32,7 @@ function Anomaly({
   selected,
   choose,
 }: Omit<AnomaliesProps, 'opened'> & { readonly anomaly: ExplainedAnomaly }) {
-  const words = useWords(historyWords).transactions;
+  const strings = useStrings(historyStrings).transactions;
   return (
     <article>
       <h3>
@@ -42,7 +42,7 @@ function Anomaly({
       <ol>
         {reasons.map(({ from, to, text }, at) => (
           <li key={at}>
-            {from !== null && to !== null && <b>{words.before(transactions[from]!.name, transactions[to]!.name)}</b>}{' '}
+            {from !== null && to !== null && <b>{strings.before(transactions[from]!.name, transactions[to]!.name)}</b>}{' '}
             {text}
           </li>
         ))}
@@ -55,7 +55,7 @@ function Anomaly({
               aria-pressed={transaction.transaction === selected}
               onClick={() => choose(transaction.transaction)}
             >
-              <b>{transaction.name}</b> {words.place(transaction.call, transaction.line)}{' '}
+              <b>{transaction.name}</b> {strings.place(transaction.call, transaction.line)}{' '}
               <code>{transaction.text}</code>
             </button>
           </li>

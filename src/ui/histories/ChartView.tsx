@@ -1,9 +1,9 @@
 /** The frame of the picture. What it shows, the list beside it says in words. */
 import { useEffect, useImperativeHandle, useRef, type Ref } from 'react';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { Chart, type ShownChart } from './chart.ts';
 import styles from './histories.module.css';
-import { historyWords } from './strings/strings.ts';
+import { historyStrings } from './strings/strings.ts';
 
 /** What can be asked of the picture from outside. */
 export type ChartHandle = Pick<Chart, 'fit' | 'zoom' | 'pan' | 'reveal'>;
@@ -17,7 +17,7 @@ export function ChartView({
   readonly choose: (id: number | null) => void;
   readonly handle: Ref<ChartHandle>;
 }) {
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const chart = useRef<Chart | null>(null);
@@ -32,8 +32,8 @@ export function ChartView({
   }, []);
   const { model, selected, found, showsOrder } = shown;
   useEffect(() => {
-    chart.current?.show({ model, selected, found, showsOrder, tick: (at, step) => words.tick(model.axis, at, step) });
-  }, [model, selected, found, showsOrder, words]);
+    chart.current?.show({ model, selected, found, showsOrder, tick: (at, step) => strings.tick(model.axis, at, step) });
+  }, [model, selected, found, showsOrder, strings]);
   useImperativeHandle(
     handle,
     () => ({
@@ -50,7 +50,7 @@ export function ChartView({
         ref={canvas}
         className={styles.canvas}
         role="img"
-        aria-label={words.picture(model.rows.length, model.bars.length)}
+        aria-label={strings.picture(model.rows.length, model.bars.length)}
       />
     </div>
   );

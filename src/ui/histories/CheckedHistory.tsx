@@ -17,19 +17,22 @@ import { Verdict } from './Verdict.tsx';
 
 const FIRST_LOOK: ChartOptions = { axis: 'order', key: null, showsOrder: false, query: '' };
 
-export function JudgedHistory({ opened }: { readonly opened: OpenedHistory }) {
+export function CheckedHistory({ opened }: { readonly opened: OpenedHistory }) {
   const { progress, bands } = useStore(historyOf(useLab()));
   const [look, setLook] = useState(FIRST_LOOK);
   const { axis, key, showsOrder, query } = look;
   const change = (part: Partial<ChartOptions>): void => setLook((was) => ({ ...was, ...part }));
   const chart = useRef<ChartHandle>(null);
   const search = useRef<HTMLInputElement>(null);
-  const { judgement, events } = opened;
-  const { firstBad } = judgement;
+  const { checkResult, events } = opened;
+  const { firstBad } = checkResult;
   // Until something is chosen, what is wrong is.
   const [chosen, setSelected] = useState<number | null>();
   const selected = chosen === undefined ? (firstBad?.operation ?? null) : chosen;
-  const model = useMemo(() => chartOf({ events, judgement }, bands, axis, key), [events, judgement, bands, axis, key]);
+  const model = useMemo(
+    () => chartOf({ events, checkResult }, bands, axis, key),
+    [events, checkResult, bands, axis, key],
+  );
   const sought = useDeferredValue(query);
   const found = useMemo(() => foundIn(model, sought), [model, sought]);
   const go = (id: number | null): void => {
@@ -52,7 +55,7 @@ export function JudgedHistory({ opened }: { readonly opened: OpenedHistory }) {
   useChartKeys(chart);
   useKeys({
     v: toWrong,
-    o: () => judgement.order !== null && change({ showsOrder: !showsOrder }),
+    o: () => checkResult.order !== null && change({ showsOrder: !showsOrder }),
     '/': () => search.current?.focus(),
   });
   return (
@@ -62,7 +65,7 @@ export function JudgedHistory({ opened }: { readonly opened: OpenedHistory }) {
         opened={opened}
         look={look}
         change={change}
-        keys={useMemo(() => keysOf(judgement), [judgement])}
+        keys={useMemo(() => keysOf(checkResult), [checkResult])}
         timed={useMemo(() => hasTimes(events), [events])}
         found={found?.size ?? null}
         toWrong={firstBad === null ? null : toWrong}
@@ -75,7 +78,7 @@ export function JudgedHistory({ opened }: { readonly opened: OpenedHistory }) {
         <ChartView handle={chart} shown={{ model, selected, found, showsOrder }} choose={setSelected} />
         <div className={styles.side}>
           {opened.transactions !== null && <Anomalies opened={opened} selected={selected} choose={go} />}
-          <Details model={model} judgement={judgement} selected={selected} />
+          <Details model={model} checkResult={checkResult} selected={selected} />
           <OperationList model={model} found={found} selected={selected} choose={go} />
         </div>
       </div>

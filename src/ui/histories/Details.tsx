@@ -1,44 +1,44 @@
 /** The chosen operation in words, or what the marks of the picture mean. */
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
 import { operationText, valueText } from './operation-text.ts';
 import { textOf, type ChartModel } from './chart-model.ts';
 import styles from './histories.module.css';
-import { historyWords } from './strings/strings.ts';
+import { historyStrings } from './strings/strings.ts';
 
 export function Details({
   model,
-  judgement,
+  checkResult,
   selected,
 }: {
   readonly model: ChartModel;
-  readonly judgement: OpenedHistory['judgement'];
+  readonly checkResult: OpenedHistory['checkResult'];
   readonly selected: number | null;
 }) {
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   const operation = selected === null ? undefined : model.operations[selected];
   if (operation === undefined) return <Legend model={model} />;
   const bar = model.bars.find(({ id }) => id === selected);
   const failed = bar?.failed === true;
   const text = bar === undefined ? operationText(operation, true) : textOf(model, bar);
-  const wrong = judgement.firstBad?.operation === selected ? judgement.firstBad : null;
-  const place = judgement.order?.indexOf(selected!) ?? -1;
+  const wrong = checkResult.firstBad?.operation === selected ? checkResult.firstBad : null;
+  const place = checkResult.order?.indexOf(selected!) ?? -1;
   return (
     <section className={styles.details} data-wrong={wrong !== null || undefined}>
       <h3>
-        <code>{failed ? words.failedOperation(text) : text}</code>
+        <code>{failed ? strings.failedOperation(text) : text}</code>
       </h3>
       <p>
         {[
-          words.process(String(operation.process)),
-          words.called(operation.call),
-          operation.return === null ? words.neverReturned : words.returned(operation.return),
+          strings.process(String(operation.process)),
+          strings.called(operation.call),
+          operation.return === null ? strings.neverReturned : strings.returned(operation.return),
         ].join(' · ')}
       </p>
-      {wrong !== null && <p className={styles.wrong}>{words.firstWrong}</p>}
+      {wrong !== null && <p className={styles.wrong}>{strings.firstWrong}</p>}
       {wrong !== null && wrong.states.length > 0 && (
         <>
-          <h4>{words.statesBefore}</h4>
+          <h4>{strings.statesBefore}</h4>
           <ul>
             {wrong.states.map((state, index) => (
               <li key={index}>
@@ -48,13 +48,13 @@ export function Details({
           </ul>
         </>
       )}
-      {place >= 0 && <p>{words.place(place + 1)}</p>}
+      {place >= 0 && <p>{strings.place(place + 1)}</p>}
     </section>
   );
 }
 
 function Legend({ model }: { readonly model: ChartModel }) {
-  const { legend, keys } = useWords(historyWords);
+  const { legend, keys } = useStrings(historyStrings);
   const absent = {
     failed: !model.bars.some(({ failed }) => failed),
     wrong: model.wrong === null,

@@ -6,49 +6,49 @@ import { historyOf } from '#app/histories/history-store.ts';
 import { openFile } from '#ui/shell/files.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './histories.module.css';
-import { JudgedHistory } from './CheckedHistory.tsx';
-import { JudgingProgress } from './Verdict.tsx';
-import { historyWords } from './strings/strings.ts';
+import { CheckedHistory } from './CheckedHistory.tsx';
+import { CheckingProgress } from './Verdict.tsx';
+import { historyStrings } from './strings/strings.ts';
 
 export function HistoryView() {
   const lab = useLab();
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   const { name, opened, progress, problem } = useStore(historyOf(lab));
-  const processes = useMemo(() => new Set(opened?.judgement.operations.map(({ process }) => process)).size, [opened]);
+  const processes = useMemo(() => new Set(opened?.checkResult.operations.map(({ process }) => process)).size, [opened]);
   const text =
     opened === null
-      ? words.text
-      : words.about(name, words.formats[opened.format], opened.judgement.operations.length, processes);
+      ? strings.text
+      : strings.about(name, strings.formats[opened.format], opened.checkResult.operations.length, processes);
   return (
     <ViewFrame
-      title={words.title}
+      title={strings.title}
       text={text}
-      close={words.close}
+      close={strings.close}
       fill
       actions={
         <button type="button" className={controls.button} onClick={() => openFile(lab)}>
           <FileUp size={15} aria-hidden />
-          {words.open}
+          {strings.open}
         </button>
       }
     >
       {problem !== null && (
         <p className={styles.problem} role="alert">
-          <strong>{words.failed(name)}</strong> {problem}
+          <strong>{strings.failed(name)}</strong> {problem}
         </p>
       )}
       {opened !== null ? (
-        <JudgedHistory key={name} opened={opened} />
+        <CheckedHistory key={name} opened={opened} />
       ) : progress !== null ? (
         <div className={styles.empty}>
-          <JudgingProgress progress={progress} />
+          <CheckingProgress progress={progress} />
         </div>
       ) : (
         <div className={styles.empty}>
-          <h3>{words.none}</h3>
-          <p>{words.formatsKnown}</p>
+          <h3>{strings.none}</h3>
+          <p>{strings.formatsKnown}</p>
         </div>
       )}
     </ViewFrame>

@@ -1,10 +1,10 @@
 /** Every operation a row, in the order of their calls: the picture's twin in words. */
 import { useEffect, useId, useRef, type KeyboardEvent } from 'react';
 import { VList, type VListHandle } from 'virtua';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { textOf, type ChartBar, type ChartModel } from './chart-model.ts';
 import styles from './histories.module.css';
-import { historyWords } from './strings/strings.ts';
+import { historyStrings } from './strings/strings.ts';
 
 const ROW_HEIGHT = 28;
 
@@ -17,7 +17,7 @@ interface ListProps {
 }
 
 export function OperationList({ model, found, selected, choose }: ListProps) {
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   const list = useRef<VListHandle>(null);
   const id = useId();
   const bars = found === null ? model.bars : model.bars.filter(({ id }) => found.has(id));
@@ -45,7 +45,7 @@ export function OperationList({ model, found, selected, choose }: ListProps) {
       data={bars}
       role="listbox"
       tabIndex={0}
-      aria-label={words.operations}
+      aria-label={strings.operations}
       aria-activedescendant={place < 0 ? undefined : `${id}${selected}`}
       onKeyDown={move}
     >
@@ -85,14 +85,14 @@ function Row({
   readonly selected: boolean;
   readonly choose: (id: number) => void;
 }) {
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   return (
     // The keyboard is the list's: it has the focus and names this row.
     <div
       id={id}
       role="option"
       aria-selected={selected}
-      aria-label={words.row(row, bar.failed ? words.failedOperation(text) : text, call, wrong)}
+      aria-label={strings.row(row, bar.failed ? strings.failedOperation(text) : text, call, wrong)}
       className={styles.row}
       data-wrong={wrong || undefined}
       data-open={bar.to === null || undefined}

@@ -1,15 +1,15 @@
 /** What is asked of the history, and how it is looked at. */
 import { LocateFixed, Route, Search } from 'lucide-react';
 import { useId, type RefObject } from 'react';
-import { judgeAgain } from '#app/histories/history-store.ts';
+import { checkAgain } from '#app/histories/history-store.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
 import { ZoomButtons } from '#ui/canvas/ZoomButtons.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import type { Axis } from './chart-model.ts';
 import styles from './histories.module.css';
-import { verdictWordsOf } from './verdict-strings.ts';
-import { historyWords } from './strings/strings.ts';
+import { verdictStringsOf } from './verdict-strings.ts';
+import { historyStrings } from './strings/strings.ts';
 
 /** Of a key or button. */
 export const ZOOM = 1.6;
@@ -37,26 +37,26 @@ interface ToolsProps {
 }
 
 export function Tools({ opened, look, change, keys, timed, found, toWrong, toNext, search, zoom, fit }: ToolsProps) {
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   const { axis, key, showsOrder, query } = look;
   return (
     <div className={styles.tools}>
       <QuestionPickers opened={opened} />
       {keys.length > 1 && (
         <Picker
-          label={words.key}
+          label={strings.key}
           value={key === null ? '' : `=${key}`}
-          options={[['', words.allKeys], ...keys.map((one) => [`=${one}`, one] as const)]}
+          options={[['', strings.allKeys], ...keys.map((one) => [`=${one}`, one] as const)]}
           choose={(one) => change({ key: one === '' ? null : one.slice(1) })}
         />
       )}
       {timed && (
         <Picker
-          label={words.axis}
+          label={strings.axis}
           value={axis}
           options={[
-            ['order', words.axes.order],
-            ['time', words.axes.time],
+            ['order', strings.axes.order],
+            ['time', strings.axes.time],
           ]}
           choose={(one) => change({ axis: one === 'time' ? 'time' : 'order' })}
         />
@@ -66,10 +66,10 @@ export function Tools({ opened, look, change, keys, timed, found, toWrong, toNex
       {toWrong !== null && (
         <button type="button" className={`${controls.button} ${styles.toWrong}`} onClick={toWrong}>
           <LocateFixed size={15} aria-hidden />
-          {words.toWrong}
+          {strings.toWrong}
         </button>
       )}
-      {opened.judgement.order !== null && (
+      {opened.checkResult.order !== null && (
         <button
           type="button"
           className={`${controls.button} ${styles.toggle}`}
@@ -77,10 +77,10 @@ export function Tools({ opened, look, change, keys, timed, found, toWrong, toNex
           onClick={() => change({ showsOrder: !showsOrder })}
         >
           <Route size={15} aria-hidden />
-          {words.order}
+          {strings.order}
         </button>
       )}
-      <ZoomButtons words={words} factor={ZOOM} zoom={zoom} fit={fit} size={15} />
+      <ZoomButtons strings={strings} factor={ZOOM} zoom={zoom} fit={fit} size={15} />
     </div>
   );
 }
@@ -88,20 +88,20 @@ export function Tools({ opened, look, change, keys, timed, found, toWrong, toNex
 /** What the history is judged by: the object that it is about, and the promise. */
 function QuestionPickers({ opened }: Pick<ToolsProps, 'opened'>) {
   const lab = useLab();
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   return (
     <>
       <Picker
-        label={words.model}
+        label={strings.model}
         value={opened.model}
-        options={opened.models.map((name) => [name, words.models[name] ?? name])}
-        choose={(model) => void judgeAgain(lab, { model })}
+        options={opened.models.map((name) => [name, strings.models[name] ?? name])}
+        choose={(model) => void checkAgain(lab, { model })}
       />
       <Picker
-        label={words.promise}
+        label={strings.promise}
         value={opened.consistency}
-        options={opened.promises.map((name) => [name, verdictWordsOf(words, name).name])}
-        choose={(name) => void judgeAgain(lab, { consistency: opened.promises.find((one) => one === name)! })}
+        options={opened.promises.map((name) => [name, verdictStringsOf(strings, name).name])}
+        choose={(name) => void checkAgain(lab, { consistency: opened.promises.find((one) => one === name)! })}
       />
       {opened.transactions === null && <InitialField key={opened.initial} given={opened.initial} />}
     </>
@@ -111,24 +111,24 @@ function QuestionPickers({ opened }: Pick<ToolsProps, 'opened'>) {
 /** What the object holds before the first operation: it is judged anew with Enter, or when the field is left. */
 function InitialField({ given }: { readonly given: string }) {
   const lab = useLab();
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   const id = useId();
-  const judge = (text: string): void => {
-    if (text.trim() !== given.trim()) void judgeAgain(lab, { initial: text });
+  const check = (text: string): void => {
+    if (text.trim() !== given.trim()) void checkAgain(lab, { initial: text });
   };
   return (
     <span className={styles.picker}>
-      <label htmlFor={id}>{words.initial}</label>
+      <label htmlFor={id}>{strings.initial}</label>
       <input
         id={id}
         type="text"
         className={`${controls.field} ${styles.initial}`}
         defaultValue={given}
-        placeholder={words.initialHint}
+        placeholder={strings.initialHint}
         spellCheck={false}
-        onBlur={(event) => judge(event.target.value)}
+        onBlur={(event) => check(event.target.value)}
         onKeyDown={(event) => {
-          if (event.key === 'Enter') judge(event.currentTarget.value);
+          if (event.key === 'Enter') check(event.currentTarget.value);
         }}
       />
     </span>
@@ -142,7 +142,7 @@ function SearchField({
   toNext,
   search,
 }: Pick<ToolsProps, 'change' | 'found' | 'toNext' | 'search'> & { readonly query: string }) {
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   return (
     <label className={styles.search}>
       <Search size={14} aria-hidden />
@@ -150,9 +150,9 @@ function SearchField({
         ref={search}
         type="search"
         value={query}
-        placeholder={words.findHint}
-        aria-label={words.find}
-        title={words.find}
+        placeholder={strings.findHint}
+        aria-label={strings.find}
+        title={strings.find}
         spellCheck={false}
         onChange={(event) => change({ query: event.target.value })}
         onKeyDown={(event) => {
@@ -167,7 +167,7 @@ function SearchField({
       />
       {found !== null && (
         <span className={styles.found} role="status">
-          {words.found(found)}
+          {strings.found(found)}
         </span>
       )}
     </label>

@@ -1,16 +1,16 @@
 /** The verdict in a sentence, what it means, and what can be asked instead. */
 import { CircleHelp, CircleX, ShieldCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { judgeAgain, stopJudging, weakerVerdicts, type HistoryState } from '#app/histories/history-store.ts';
+import { checkAgain, stopChecking, weakerVerdicts, type HistoryState } from '#app/histories/history-store.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
 import { Citation } from '#ui/references/Citation.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './histories.module.css';
-import { verdictWordsOf } from './verdict-strings.ts';
+import { verdictStringsOf } from './verdict-strings.ts';
 import { operationText, valueText } from './operation-text.ts';
-import type { HistoryWords } from './strings/types.ts';
-import { historyWords } from './strings/strings.ts';
+import type { HistoryStrings } from './strings/types.ts';
+import { historyStrings } from './strings/strings.ts';
 
 /** How much more patience is offered where it ended. */
 const TIMES = 10;
@@ -25,32 +25,32 @@ export function Verdict({
   readonly progress: HistoryState['progress'];
 }) {
   const lab = useLab();
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   const {
-    judgement: { verdict, steps },
+    checkResult: { verdict, steps },
     consistency,
   } = opened;
-  const said = verdictWordsOf(words, consistency);
+  const said = verdictStringsOf(strings, consistency);
   const Icon = verdict === true ? ShieldCheck : verdict === false ? CircleX : CircleHelp;
   return (
     <section className={styles.verdict} data-verdict={String(verdict)} aria-live="polite">
       <Icon size={22} aria-hidden />
       <div className={styles.sentence}>
         <h3>{verdict === true ? said.holds : verdict === false ? said.broken : said.unknown}</h3>
-        <p>{textOf(opened, words)}</p>
+        <p>{textOf(opened, strings)}</p>
         <p className={styles.means}>
           <Citation text={said.means} />
         </p>
         <Weaker key={opened.model} opened={opened} />
       </div>
-      {progress !== null && <JudgingProgress progress={progress} />}
+      {progress !== null && <CheckingProgress progress={progress} />}
       {progress === null && verdict === 'unknown' && consistency === 'linearizable' && (
         <button
           type="button"
           className={controls.button}
-          onClick={() => void judgeAgain(lab, { configurations: Math.max(1, steps) * TIMES })}
+          onClick={() => void checkAgain(lab, { configurations: Math.max(1, steps) * TIMES })}
         >
-          {words.continue(TIMES)}
+          {strings.continue(TIMES)}
         </button>
       )}
     </section>
@@ -60,7 +60,7 @@ export function Verdict({
 /** What does hold where linearizability does not; each the way to its own verdict. */
 function Weaker({ opened }: { readonly opened: OpenedHistory }) {
   const lab = useLab();
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   const [known, setKnown] = useState<Awaited<ReturnType<typeof weakerVerdicts>>>([]);
   useEffect(() => {
     const wanted = new AbortController();
@@ -69,11 +69,11 @@ function Weaker({ opened }: { readonly opened: OpenedHistory }) {
   }, [opened]);
   if (known.length === 0) return null;
   return (
-    <ul className={styles.weaker} aria-label={words.weaker}>
+    <ul className={styles.weaker} aria-label={strings.weaker}>
       {known.map(([promise, verdict]) => (
         <li key={promise} data-verdict={String(verdict)}>
-          <button type="button" onClick={() => void judgeAgain(lab, { consistency: promise })}>
-            {words.verdicts[promise].name}: {verdict ? words.holds : words.violated}
+          <button type="button" onClick={() => void checkAgain(lab, { consistency: promise })}>
+            {strings.verdicts[promise].name}: {verdict ? strings.holds : strings.violated}
           </button>
         </li>
       ))}
@@ -81,39 +81,39 @@ function Weaker({ opened }: { readonly opened: OpenedHistory }) {
   );
 }
 
-export function JudgingProgress({ progress }: { readonly progress: NonNullable<HistoryState['progress']> }) {
+export function CheckingProgress({ progress }: { readonly progress: NonNullable<HistoryState['progress']> }) {
   const lab = useLab();
-  const words = useWords(historyWords);
+  const strings = useStrings(historyStrings);
   return (
     <div className={styles.working} role="status">
       <progress
         className={styles.progress}
-        aria-label={words.progress(progress)}
+        aria-label={strings.progress(progress)}
         {...(progress.part === 'reading' ? { value: progress.share } : {})}
       />
-      <span>{words.progress(progress)}</span>
-      <button type="button" className={controls.button} onClick={() => stopJudging(lab)}>
-        {words.stop}
+      <span>{strings.progress(progress)}</span>
+      <button type="button" className={controls.button} onClick={() => stopChecking(lab)}>
+        {strings.stop}
       </button>
     </div>
   );
 }
 
-function textOf(opened: OpenedHistory, words: HistoryWords): string {
-  const { judgement, consistency, milliseconds, transactions } = opened;
-  const { verdict, firstBad, operations, steps } = judgement;
+function textOf(opened: OpenedHistory, strings: HistoryStrings): string {
+  const { checkResult, consistency, milliseconds, transactions } = opened;
+  const { verdict, firstBad, operations, steps } = checkResult;
   if (transactions !== null) {
     const { not, unknown } = transactions;
-    if (not.length > 0) return words.transactions.ruledOut(not);
+    if (not.length > 0) return strings.transactions.ruledOut(not);
     return unknown === null
-      ? words.transactions.clean(operations.length, milliseconds)
-      : words.transactions.unknown[unknown];
+      ? strings.transactions.clean(operations.length, milliseconds)
+      : strings.transactions.unknown[unknown];
   }
-  if (verdict === true) return words.holdsText(operations.length, steps, milliseconds);
-  if (verdict === 'unknown') return consistency === 'linearizable' ? words.unknownText(steps) : words.weakUnknown;
-  if (firstBad === null) return words.weakBroken;
+  if (verdict === true) return strings.holdsText(operations.length, steps, milliseconds);
+  if (verdict === 'unknown') return consistency === 'linearizable' ? strings.unknownText(steps) : strings.weakUnknown;
+  if (firstBad === null) return strings.weakViolated;
   const operation = operations[firstBad.operation]!;
-  return words.brokenText(
+  return strings.violatedText(
     String(operation.process),
     operationText(operation, true),
     operation.return ?? operation.call,

@@ -7,7 +7,7 @@ import { chartOf, hasTimes, keysOf, textOf } from './chart-model.ts';
 import { operationText, valueText } from './operation-text.ts';
 import { foundIn } from './search.ts';
 
-const judged = (text: string): Promise<OpenedHistory> =>
+const check = (text: string): Promise<OpenedHistory> =>
   openHistory(text, {}, new AbortController().signal, () => undefined);
 
 const STALE = `
@@ -23,7 +23,7 @@ const STALE = `
 
 describe('a history as a picture', () => {
   test('a row for each process, a bar for each operation, an open end where the outcome is unknown', async () => {
-    const model = chartOf(await judged(STALE), [], 'order', null);
+    const model = chartOf(await check(STALE), [], 'order', null);
     const { rows, bars, wrong, end } = model;
     expect(rows).toEqual(['0', '1', '2']);
     expect(bars.map((bar) => [bar.row, bar.from, bar.to, textOf(model, bar)])).toEqual([
@@ -42,10 +42,10 @@ describe('a history as a picture', () => {
   });
 
   test('what failed is drawn as it was asked, though it plays no part in the verdict', async () => {
-    const opened = await judged(
+    const opened = await check(
       `${STALE}\n{:process 0, :type :invoke, :f :cas, :value [7 8]}\n{:process 0, :type :fail, :f :cas, :value [7 8]}`,
     );
-    expect(opened.judgement.operations).toHaveLength(4);
+    expect(opened.checkResult.operations).toHaveLength(4);
     const model = chartOf(opened, [], 'order', null);
     const { bars, operations } = model;
     const failed = bars.filter((bar) => bar.failed);
@@ -56,7 +56,7 @@ describe('a history as a picture', () => {
   });
 
   test('across time bars stand where the clock was, ms from the first event', async () => {
-    const opened = await judged(STALE);
+    const opened = await check(STALE);
     expect(hasTimes(opened.events)).toBe(true);
     const { bars, end } = chartOf(opened, [], 'time', null);
     expect(bars.map(({ from, to }) => [from, to])).toEqual([
@@ -69,7 +69,7 @@ describe('a history as a picture', () => {
   });
 
   test('faults lie over it from what broke to what mended it, or to the end', async () => {
-    const opened = await judged(STALE);
+    const opened = await check(STALE);
     expect(
       chartOf(
         opened,
@@ -87,7 +87,7 @@ describe('a history as a picture', () => {
   });
 
   test('the order is a line from bar to bar that never runs back', async () => {
-    const opened = await judged(STALE.replace(':read, :value 1', ':read, :value 2'));
+    const opened = await check(STALE.replace(':read, :value 1', ':read, :value 2'));
     const model = chartOf(opened, [], 'order', null);
     const { stops, bars, wrong } = model;
     expect(wrong).toBeNull();
@@ -105,12 +105,12 @@ describe('a history as a picture', () => {
   });
 
   test('one key at a time: only its operations, and its part of the order', async () => {
-    const opened = await judged(`
+    const opened = await check(`
 {:process 0, :type :invoke, :f :put, :key "x", :value "1"}
 {:process 0, :type :ok, :f :put, :key "x", :value "1"}
 {:process 1, :type :invoke, :f :get, :key "y", :value nil}
 {:process 1, :type :ok, :f :get, :key "y", :value ""}`);
-    expect(keysOf(opened.judgement)).toEqual(['x', 'y']);
+    expect(keysOf(opened.checkResult)).toEqual(['x', 'y']);
     const model = chartOf(opened, [], 'order', 'y');
     const { rows, bars, stops } = model;
     expect([rows, bars.map((bar) => textOf(model, bar)), stops.length]).toEqual([['1'], ['get → “”'], 1]);
@@ -139,7 +139,7 @@ test('operations and values are said in few words, whatever they hold', () => {
 });
 
 test('a search knows processes and the beginnings of words', async () => {
-  const model = chartOf(await judged(STALE), [], 'order', null);
+  const model = chartOf(await check(STALE), [], 'order', null);
   const texts = (query: string) =>
     model.bars.filter(({ id }) => foundIn(model, query)?.has(id)).map((bar) => textOf(model, bar));
   expect(texts('p0')).toEqual(['write 1', 'write 2']);
@@ -165,16 +165,16 @@ const etcd = '../shared/histories/porcupine/etcd-jepsen/etcd_000.log';
 test.skipIf(!existsSync(etcd))(
   'a published history is drawn whole, and its first wrong operation is the published one (skipped without ../shared)',
   async () => {
-    const opened = await judged(readFileSync(etcd, 'utf8'));
+    const opened = await check(readFileSync(etcd, 'utf8'));
     const model = chartOf(opened, [], 'order', null);
     const { bars, rows, wrong } = model;
     expect([bars.length, bars.filter(({ failed }) => !failed).length, rows.length]).toEqual([
       85,
-      opened.judgement.operations.length,
+      opened.checkResult.operations.length,
       19,
     ]);
     const bar = bars.find(({ id }) => id === wrong)!;
-    expect([rows[bar.row], textOf(model, bar), opened.judgement.operations[bar.id]!.return]).toEqual([
+    expect([rows[bar.row], textOf(model, bar), opened.checkResult.operations[bar.id]!.return]).toEqual([
       '11',
       'read → 2',
       85,

@@ -2,7 +2,7 @@
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { HistoryState } from '#app/histories/history-store.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
-import { operationText, type JudgedOperation } from './operation-text.ts';
+import { operationText, type CheckedOperation } from './operation-text.ts';
 import { pointsOf } from './order-line.ts';
 
 type Fault = HistoryState['bands'][number];
@@ -40,7 +40,7 @@ export interface ChartModel {
   readonly keyed: boolean;
   readonly rows: readonly string[];
   /** Those that were judged, then those that failed and so were not. */
-  readonly operations: readonly JudgedOperation[];
+  readonly operations: readonly CheckedOperation[];
   /** In the order of their calls. */
   readonly bars: readonly ChartBar[];
   readonly bands: readonly ChartBand[];
@@ -54,14 +54,14 @@ const READS = new Set(['read', 'get', 'r']);
 
 /** `key`: only operations on that object; null: all. Of tens of thousands this is one task of the page, so each is touched a few times only. */
 export function chartOf(
-  { events, judgement }: Pick<OpenedHistory, 'events' | 'judgement'>,
+  { events, checkResult }: Pick<OpenedHistory, 'events' | 'checkResult'>,
   bands: readonly Fault[],
   axis: Axis,
   key: string | null,
 ): ChartModel {
   const places = placesOf(events, axis);
-  const { order, firstBad } = judgement;
-  const { operations, failed } = withFailures(judgement.operations, failuresIn(events));
+  const { order, firstBad } = checkResult;
+  const { operations, failed } = withFailures(checkResult.operations, failuresIn(events));
   const shown = [...operations.keys()].filter((id) => key === null || keyText(operations[id]!.key) === key);
   const processes = new Map<string, number | string>();
   for (const id of shown) processes.set(String(operations[id]!.process), operations[id]!.process);
@@ -112,19 +112,19 @@ export function textOf(
 
 /** Those that failed, by their calls, may have been judged, too. */
 function withFailures(
-  judged: readonly JudgedOperation[],
-  failures: readonly JudgedOperation[],
-): { readonly operations: readonly JudgedOperation[]; readonly failed: ReadonlySet<number> } {
+  checked: readonly CheckedOperation[],
+  failures: readonly CheckedOperation[],
+): { readonly operations: readonly CheckedOperation[]; readonly failed: ReadonlySet<number> } {
   const failed = new Set(failures.map(({ call }) => call));
-  if (failures.length === 0) return { operations: judged, failed };
-  const known = new Set(judged.map(({ call }) => call));
-  return { operations: [...judged, ...failures.filter(({ call }) => !known.has(call))], failed };
+  if (failures.length === 0) return { operations: checked, failed };
+  const known = new Set(checked.map(({ call }) => call));
+  return { operations: [...checked, ...failures.filter(({ call }) => !known.has(call))], failed };
 }
 
 /** What failed, as it was asked. */
-function failuresIn(events: OpenedHistory['events']): readonly JudgedOperation[] {
+function failuresIn(events: OpenedHistory['events']): readonly CheckedOperation[] {
   const open = new Map<number | string, OpenedHistory['events'][number]>();
-  return events.flatMap(({ process, type, index }, place): JudgedOperation[] => {
+  return events.flatMap(({ process, type, index }, place): CheckedOperation[] => {
     const asked = open.get(process);
     if (type === 'invoke') open.set(process, events[place]!);
     return type !== 'fail' || asked === undefined
@@ -165,7 +165,7 @@ export function hasTimes(events: OpenedHistory['events']): boolean {
 }
 
 /** The objects that a history is about, as text, in the order in which they come; empty: there is only one. */
-export function keysOf({ operations }: OpenedHistory['judgement']): readonly string[] {
+export function keysOf({ operations }: OpenedHistory['checkResult']): readonly string[] {
   return [...new Set(operations.flatMap(({ key }) => (key === undefined ? [] : [keyText(key)])))];
 }
 

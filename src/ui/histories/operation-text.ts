@@ -6,7 +6,7 @@ const LONGEST = 60;
 
 /** `keyed`: with the object that it is about. */
 export function operationText(
-  { f, value, key, return: returned }: Pick<JudgedOperation, 'f' | 'value' | 'key' | 'return'>,
+  { f, value, key, return: returned }: Pick<CheckedOperation, 'f' | 'value' | 'key' | 'return'>,
   keyed: boolean,
 ): string {
   if (f === 'txn' && Array.isArray(value)) return cut((value as readonly Plain[]).map(partText).join(', '));
@@ -44,4 +44,4 @@ function whole(value: Plain): string {
 }
 
 /** One operation from its call to its return, in the judge's terms. */
-export type JudgedOperation = OpenedHistory['judgement']['operations'][number];
+export type CheckedOperation = OpenedHistory['checkResult']['operations'][number];

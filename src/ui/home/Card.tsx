@@ -1,95 +1,99 @@
 /** One protocol of the list: its running picture, its promise, what it survives and what it does not, its scenarios. */
 import { Check, ChevronDown, X } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
-import type { Exhibit } from '#model/plugin.ts';
-import { useInteractiveLessons } from '#ui/guide/use-interactive-scenarios.ts';
-import { guideWords } from '#ui/guide/strings/strings.ts';
-import { useLabState, useWords } from '#ui/use-lab.ts';
-import { breaksWithoutRule } from '#ui/without-rule.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { useInteractiveScenarios } from '#ui/guide/use-interactive-scenarios.ts';
+import { guideStrings } from '#ui/guide/strings/strings.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
+import { violatesWithoutRule } from '#ui/without-rule.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './home.module.css';
 import { Picture } from './Picture.tsx';
-import { homeWords } from './strings/strings.ts';
+import { homeStrings } from './strings/strings.ts';
 
 export function Card({
-  exhibit,
+  plugin,
   paused,
   current,
   open,
 }: {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly paused: boolean;
   readonly current: boolean;
-  readonly open: (lesson?: string) => void;
+  readonly open: (scenarioId?: string) => void;
 }) {
-  const words = useWords(homeWords);
-  const catalogue = useLabState(({ language }) => exhibit.words[language]);
+  const strings = useStrings(homeStrings);
+  const protocolStrings = useLabState(({ language }) => plugin.strings[language]);
   const title = useId();
-  const { lessons } = exhibit;
-  const first = lessons[0]!;
-  const titleOf = (id: string) => catalogue.lessons[id]?.title ?? id;
+  const { scenarios } = plugin;
+  const first = scenarios[0]!;
+  const titleOf = (id: string) => protocolStrings.scenarios[id]?.title ?? id;
   const { servers, clients } = first.scenario;
   return (
     <article className={styles.card} aria-labelledby={title} data-current={current}>
       <Picture
-        exhibit={exhibit}
-        lesson={first}
+        plugin={plugin}
+        preset={first}
         paused={paused}
-        label={words.picture(catalogue.name, servers.length, clients.length, titleOf(first.id))}
+        label={strings.picture(protocolStrings.name, servers.length, clients.length, titleOf(first.id))}
       />
       <div className={styles.body}>
         <div className={styles.row}>
           <h3 id={title} className={styles.name}>
-            {catalogue.name}
+            {protocolStrings.name}
           </h3>
-          {current && <span className={styles.chip}>{words.onScreen}</span>}
+          {current && <span className={styles.chip}>{strings.onScreen}</span>}
           <button
             type="button"
             className={controls.primary}
-            aria-label={words.openNamed(catalogue.name)}
+            aria-label={strings.openNamed(protocolStrings.name)}
             onClick={() => open()}
           >
-            {words.open}
+            {strings.open}
           </button>
         </div>
-        <p className={styles.promise}>{catalogue.promise}</p>
+        <p className={styles.promise}>{protocolStrings.promise}</p>
         <Lines
-          title={words.survives}
-          lines={catalogue.survives}
+          title={strings.survives}
+          lines={protocolStrings.survives}
           icon={<Check className={styles.good} size={14} aria-hidden />}
         />
-        <Lines title={words.fails} lines={catalogue.fails} icon={<X className={styles.bad} size={14} aria-hidden />} />
-        <Scenarios exhibit={exhibit} open={open} />
+        <Lines
+          title={strings.fails}
+          lines={protocolStrings.fails}
+          icon={<X className={styles.bad} size={14} aria-hidden />}
+        />
+        <Scenarios plugin={plugin} open={open} />
       </div>
     </article>
   );
 }
 
-function Scenarios({ exhibit, open }: { readonly exhibit: Exhibit; readonly open: (lesson: string) => void }) {
-  const words = useWords(homeWords);
-  const { handsOn } = useWords(guideWords);
-  const { lessons } = exhibit;
-  const catalogue = useWords(exhibit.words);
+function Scenarios({ plugin, open }: { readonly plugin: ProtocolPlugin; readonly open: (scenarioId: string) => void }) {
+  const strings = useStrings(homeStrings);
+  const { handsOn } = useStrings(guideStrings);
+  const { scenarios } = plugin;
+  const protocolStrings = useStrings(plugin.strings);
   const [opened, setOpened] = useState(false);
-  const asking = useInteractiveLessons(opened ? exhibit : null);
+  const asking = useInteractiveScenarios(opened ? plugin : null);
   return (
     <details className={styles.scenarios} onToggle={() => setOpened(true)}>
       <summary>
         <ChevronDown size={14} aria-hidden />
-        {words.scenarios(lessons.length)}
+        {strings.scenarios(scenarios.length)}
       </summary>
       <ul>
-        {lessons.map(({ id, scenario, breaks }) => (
+        {scenarios.map(({ id, scenario, violates }) => (
           <li key={id}>
             <button
               type="button"
-              className={styles.lesson}
-              title={catalogue.lessons[id]?.watch}
+              className={styles.scenario}
+              title={protocolStrings.scenarios[id]?.watch}
               onClick={() => open(id)}
             >
-              {catalogue.lessons[id]?.title ?? id}
+              {protocolStrings.scenarios[id]?.title ?? id}
               {asking.has(id) && <span className={styles.handsOn}>{handsOn}</span>}
-              {breaksWithoutRule({ scenario, breaks }) && <span className={styles.off}>{words.breaks}</span>}
+              {violatesWithoutRule({ scenario, violates }) && <span className={styles.off}>{strings.breaks}</span>}
             </button>
           </li>
         ))}
@@ -132,7 +136,7 @@ export function EmptyCard({
   readonly failed: boolean;
   readonly retry: () => void;
 }) {
-  const words = useWords(homeWords);
+  const strings = useStrings(homeStrings);
   const title = useId();
   return (
     <article className={styles.card} aria-labelledby={title} aria-busy={!failed}>
@@ -142,11 +146,11 @@ export function EmptyCard({
           {name}
         </h3>
         <p className={styles.promise} role={failed ? 'alert' : undefined}>
-          {failed ? words.failed : words.coming}
+          {failed ? strings.failed : strings.coming}
         </p>
         {failed && (
           <button type="button" className={controls.button} onClick={retry}>
-            {words.again}
+            {strings.again}
           </button>
         )}
       </div>

@@ -1,48 +1,48 @@
 /** The list of protocols over the whole page: each as a cluster that runs, with what it promises. */
 import { GraduationCap, Pause, Play } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
-import { openLesson } from '#app/scenarios/open-scenario.ts';
+import { openScenario } from '#app/scenarios/open-scenario.ts';
 import { REAL_PER_VIRTUAL } from '#app/scenarios/thumbnail.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
-import { exhibits, useExhibits } from '#ui/shell/plugins.ts';
+import type { PluginSource } from '#model/plugin.ts';
+import { plugins, usePlugins } from '#ui/shell/plugins.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import { useReducedMotion } from '#ui/stage/motion.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { Card, EmptyCard } from './Card.tsx';
 import styles from './home.module.css';
 import { PlacementCard } from './PlacementCard.tsx';
-import { homeWords } from './strings/strings.ts';
+import { homeStrings } from './strings/strings.ts';
 
 export function Home() {
   const lab = useLab();
-  const words = useWords(homeWords);
-  const { known, retry } = useExhibits();
-  const current = useLabState(({ exhibit }) => exhibit.protocol.name);
+  const strings = useStrings(homeStrings);
+  const { known, retry } = usePlugins();
+  const current = useLabState(({ plugin }) => plugin.protocol.name);
   const problem = useLabState((state) => state.problem);
   const [paused, setPaused] = useState(false);
   const still = useReducedMotion();
-  const cardsOf = (group: ExhibitSource['group']) =>
+  const cardsOf = (group: PluginSource['group']) =>
     known
       .filter((one) => one.group === group)
-      .map(({ name, exhibit, failed }) =>
-        exhibit === null ? (
+      .map(({ name, plugin, failed }) =>
+        plugin === null ? (
           <EmptyCard key={name} name={name} failed={failed} retry={retry} />
         ) : (
           <Card
             key={name}
-            exhibit={exhibit}
+            plugin={plugin}
             paused={paused}
             current={name === current}
-            open={(lesson) => void openLesson(lab, exhibits(), name, lesson)}
+            open={(scenarioId) => void openScenario(lab, plugins(), name, scenarioId)}
           />
         ),
       );
   return (
     <ViewFrame
-      title={words.title}
-      text={still ? words.stillText : words.text(REAL_PER_VIRTUAL)}
-      close={words.close}
+      title={strings.title}
+      text={still ? strings.stillText : strings.text(REAL_PER_VIRTUAL)}
+      close={strings.close}
       actions={
         <>
           <button
@@ -51,15 +51,15 @@ export function Home() {
             onClick={() => lab.openDialog({ type: 'learn' })}
           >
             <GraduationCap size={16} aria-hidden />
-            {words.learn}
+            {strings.learn}
           </button>
           {!still && (
             <button
               type="button"
               className={controls.button}
               onClick={() => setPaused(!paused)}
-              aria-label={paused ? words.resume : words.pause}
-              title={paused ? words.resume : words.pause}
+              aria-label={paused ? strings.resume : strings.pause}
+              title={paused ? strings.resume : strings.pause}
             >
               {paused ? <Play size={16} aria-hidden /> : <Pause size={16} aria-hidden />}
             </button>
@@ -83,7 +83,7 @@ export function Home() {
 
 function LockServices({ children }: { readonly children: ReactNode }) {
   const lab = useLab();
-  const { title, text, compare } = useWords(homeWords).locks;
+  const { title, text, compare } = useStrings(homeStrings).locks;
   const heading = useId();
   return (
     <section aria-labelledby={heading}>

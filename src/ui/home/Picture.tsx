@@ -4,7 +4,7 @@
  */
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { Thumbnail } from '#app/scenarios/thumbnail.ts';
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Packet, World } from '#model/world.ts';
 import { along } from '#ui/stage/lane.ts';
@@ -20,22 +20,22 @@ import { shareFrames } from './turns.ts';
 const SEEN = 40;
 
 export const Picture = memo(function Picture({
-  exhibit,
-  lesson,
+  plugin,
+  preset,
   paused,
   label,
 }: {
-  readonly exhibit: Exhibit;
-  readonly lesson: Lesson;
+  readonly plugin: ProtocolPlugin;
+  readonly preset: ScenarioPreset;
   readonly paused: boolean;
   readonly label: string;
 }) {
-  const view = useLabState(({ language }) => exhibit.views[language]);
-  const { servers, clients } = lesson.scenario;
+  const view = useLabState(({ language }) => plugin.views[language]);
+  const { servers, clients } = preset.scenario;
   const places = useMemo(() => placesFor(servers, clients), [servers, clients]);
   const frame = useRef<SVGSVGElement>(null);
   const [marks] = useState(() => new Map<string, SVGGElement>());
-  const { world, packets, runs } = useCluster(exhibit, lesson, { paused, frame, places, marks });
+  const { world, packets, runs } = useCluster(plugin, preset, { paused, frame, places, marks });
   return (
     <svg
       ref={frame}
@@ -78,8 +78,8 @@ interface Drawn {
 }
 
 /** The cluster as it is now. It runs while it is seen; where nothing should move, it stands at a moment that says something. */
-function useCluster(exhibit: Exhibit, lesson: Lesson, { paused, frame, places, marks }: Drawn) {
-  const [thumbnail] = useState(() => new Thumbnail(exhibit, lesson));
+function useCluster(plugin: ProtocolPlugin, preset: ScenarioPreset, { paused, frame, places, marks }: Drawn) {
+  const [thumbnail] = useState(() => new Thumbnail(plugin, preset));
   const [world, setWorld] = useState<World>(thumbnail.world);
   const seen = useSeen(frame);
   const still = useReducedMotion();

@@ -7,9 +7,9 @@ import type { Placement } from '#placement/placement.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
 import { memberColour } from '#ui/placement/colours.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './home.module.css';
-import { homeWords } from './strings/strings.ts';
+import { homeStrings } from './strings/strings.ts';
 
 const NODES = 5;
 const KEYS = 240;
@@ -55,7 +55,7 @@ function picture() {
 
 export function PlacementCard({ still }: { readonly still: boolean }) {
   const lab = useLab();
-  const words = useWords(homeWords).placement;
+  const strings = useStrings(homeStrings).placement;
   const [{ arcs, joined, dots }] = useState(picture);
   const [six, setSix] = useState(true);
   useEffect(() => {
@@ -64,8 +64,8 @@ export function PlacementCard({ still }: { readonly still: boolean }) {
     return () => clearInterval(timer);
   }, [still]);
   return (
-    <article className={styles.card} aria-label={words.name}>
-      <svg className={styles.picture} viewBox="-160 -88 320 176" role="img" aria-label={words.picture}>
+    <article className={styles.card} aria-label={strings.name}>
+      <svg className={styles.picture} viewBox="-160 -88 320 176" role="img" aria-label={strings.picture}>
         {arcs.map(({ d, place }) => (
           <path key={d} d={d} fill={memberColour(place)} stroke="var(--surface)" strokeWidth={0.7} />
         ))}
@@ -87,19 +87,19 @@ export function PlacementCard({ still }: { readonly still: boolean }) {
       </svg>
       <div className={styles.body}>
         <div className={styles.row}>
-          <h3 className={styles.name}>{words.name}</h3>
+          <h3 className={styles.name}>{strings.name}</h3>
           <button
             type="button"
             className={controls.primary}
-            aria-label={words.openNamed}
+            aria-label={strings.openNamed}
             onClick={() => lab.openDialog({ type: 'placement' })}
           >
-            {words.open}
+            {strings.open}
           </button>
         </div>
-        <p className={styles.promise}>{words.text}</p>
+        <p className={styles.promise}>{strings.text}</p>
         <ul className={styles.points}>
-          {words.points.map((point) => (
+          {strings.points.map((point) => (
             <li key={point}>{point}</li>
           ))}
         </ul>

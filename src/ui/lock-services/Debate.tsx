@@ -2,24 +2,24 @@
 import { Play } from 'lucide-react';
 import { useId } from 'react';
 import { DEBATE, QUESTIONS } from '#app/lock-services/debate.ts';
-import { lockServiceWords } from '#app/lock-services/strings/strings.ts';
-import { beginLesson } from '#app/scenarios/open-scenario.ts';
-import { lessonNamed } from '#model/plugin.ts';
+import { lockServiceStrings } from '#app/lock-services/strings/strings.ts';
+import { beginScenario } from '#app/scenarios/open-scenario.ts';
+import { presetNamed } from '#model/plugin.ts';
 import { Citation } from '#ui/references/Citation.tsx';
-import type { LoadedExhibit } from '#ui/shell/plugins.ts';
+import type { LoadedPlugin } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './lock-services.module.css';
-import { lockServicesViewWords } from './strings/strings.ts';
+import { lockServicesViewStrings } from './strings/strings.ts';
 
-export function Debate({ services }: { readonly services: readonly LoadedExhibit[] }) {
-  const words = useWords(lockServicesViewWords).debate;
-  const { debate } = useWords(lockServiceWords);
+export function Debate({ services }: { readonly services: readonly LoadedPlugin[] }) {
+  const strings = useStrings(lockServicesViewStrings).debate;
+  const { debate } = useStrings(lockServiceStrings);
   const heading = useId();
   return (
     <section className={styles.section} aria-labelledby={heading}>
-      <h3 id={heading}>{words.title}</h3>
-      <p className={styles.soft}>{words.text}</p>
+      <h3 id={heading}>{strings.title}</h3>
+      <p className={styles.soft}>{strings.text}</p>
       <div className={styles.questions}>
         {QUESTIONS.map((id) => (
           <article key={id}>
@@ -28,22 +28,22 @@ export function Debate({ services }: { readonly services: readonly LoadedExhibit
               {(['kleppmann', 'sanfilippo'] as const).map((side) => (
                 <div key={side}>
                   <dt>
-                    <Citation text={words[side]} />
+                    <Citation text={strings[side]} />
                   </dt>
                   <dd>{debate[id][side]}</dd>
                 </div>
               ))}
               <div>
-                <dt>{words.shows}</dt>
+                <dt>{strings.shows}</dt>
                 <dd>{debate[id].shows}</dd>
               </div>
             </dl>
             <div className={styles.runs}>
-              {DEBATE[id].map(([service, lesson]) => (
+              {DEBATE[id].map(([service, scenarioId]) => (
                 <RunButton
-                  key={`${service}/${lesson}`}
+                  key={`${service}/${scenarioId}`}
                   service={services.find(({ name }) => name === service)}
-                  lesson={lesson}
+                  scenarioId={scenarioId}
                 />
               ))}
             </div>
@@ -54,21 +54,27 @@ export function Debate({ services }: { readonly services: readonly LoadedExhibit
   );
 }
 
-function RunButton({ service, lesson }: { readonly service: LoadedExhibit | undefined; readonly lesson: string }) {
+function RunButton({
+  service,
+  scenarioId,
+}: {
+  readonly service: LoadedPlugin | undefined;
+  readonly scenarioId: string;
+}) {
   const lab = useLab();
   const language = useLabState((state) => state.language);
-  const words = useWords(lockServicesViewWords).debate;
-  const exhibit = service?.exhibit;
-  if (exhibit == null) return null;
-  const { name, lessons } = exhibit.words[language];
+  const strings = useStrings(lockServicesViewStrings).debate;
+  const plugin = service?.plugin;
+  if (plugin == null) return null;
+  const { name, scenarios } = plugin.strings[language];
   return (
     <button
       type="button"
       className={controls.button}
-      onClick={() => void beginLesson(lab, exhibit, lessonNamed(exhibit, lesson)!)}
+      onClick={() => void beginScenario(lab, plugin, presetNamed(plugin, scenarioId)!)}
     >
       <Play size={13} aria-hidden />
-      {words.run(name, lessons[lesson]!.title)}
+      {strings.run(name, scenarios[scenarioId]!.title)}
     </button>
   );
 }

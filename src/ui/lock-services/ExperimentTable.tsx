@@ -4,13 +4,13 @@ import { useId, useState } from 'react';
 import { EXPERIMENT_IDS, type ExperimentId, type LockService } from '#app/lock-services/experiments.ts';
 import { isHarmful } from '#app/lock-services/harm.ts';
 import { openCell, openCells, type Cell } from '#app/lock-services/open.ts';
-import { lockServiceWords } from '#app/lock-services/strings/strings.ts';
-import type { LoadedExhibit } from '#ui/shell/plugins.ts';
+import { lockServiceStrings } from '#app/lock-services/strings/strings.ts';
+import type { LoadedPlugin } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './lock-services.module.css';
 import { useColumns, type Column } from './use-columns.ts';
-import { lockServicesViewWords } from './strings/strings.ts';
+import { lockServicesViewStrings } from './strings/strings.ts';
 
 interface Service {
   readonly name: LockService;
@@ -20,32 +20,32 @@ interface Service {
   readonly failed: boolean;
 }
 
-export function ExperimentTable({ services: loaded }: { readonly services: readonly LoadedExhibit[] }) {
-  const words = useWords(lockServicesViewWords).table;
+export function ExperimentTable({ services: loaded }: { readonly services: readonly LoadedPlugin[] }) {
+  const strings = useStrings(lockServicesViewStrings).table;
   const language = useLabState((state) => state.language);
   const columns = useColumns(loaded);
   const heading = useId();
   const [chosen, setChosen] = useState<readonly [LockService, LockService]>(['zookeeper-lock', 'redlock']);
-  const services = loaded.map(({ name, exhibit, failed }): Service => ({
+  const services = loaded.map(({ name, plugin, failed }): Service => ({
     name: name as LockService,
-    title: exhibit?.words[language].name ?? name,
+    title: plugin?.strings[language].name ?? name,
     column: columns.get(name),
     failed,
   }));
   const pair = chosen.flatMap((name) => services.filter((service) => service.name === name));
   return (
     <section className={styles.section} aria-labelledby={heading}>
-      <h3 id={heading}>{words.title}</h3>
-      <p className={styles.soft}>{words.text}</p>
+      <h3 id={heading}>{strings.title}</h3>
+      <p className={styles.soft}>{strings.text}</p>
       <div className={styles.pair}>
         <Choice
-          label={words.first}
+          label={strings.first}
           services={services}
           value={chosen[0]}
           choose={(name) => setChosen([name, chosen[1]])}
         />
         <Choice
-          label={words.second}
+          label={strings.second}
           services={services}
           value={chosen[1]}
           choose={(name) => setChosen([chosen[0], name])}
@@ -58,7 +58,7 @@ export function ExperimentTable({ services: loaded }: { readonly services: reado
         >
           <thead>
             <tr>
-              <th scope="col">{words.experiment}</th>
+              <th scope="col">{strings.experiment}</th>
               {services.map(({ name, title }) => (
                 <th key={name} scope="col">
                   {title}
@@ -73,7 +73,7 @@ export function ExperimentTable({ services: loaded }: { readonly services: reado
                 {services.map((service) => (
                   <td key={service.name}>
                     {service.column === undefined ? (
-                      <span className={styles.coming}>{service.failed ? words.notLoaded : words.coming}</span>
+                      <span className={styles.coming}>{service.failed ? strings.notLoaded : strings.coming}</span>
                     ) : (
                       <Result id={id} service={service} cell={service.column[id]} />
                     )}
@@ -115,10 +115,10 @@ function Choice({
 
 function RowHead({ id, pair: [first, second] }: { readonly id: ExperimentId; readonly pair: readonly Service[] }) {
   const lab = useLab();
-  const words = useWords(lockServicesViewWords).table;
-  const { title, text } = useWords(lockServiceWords).experiments[id];
+  const strings = useStrings(lockServicesViewStrings).table;
+  const { title, text } = useStrings(lockServiceStrings).experiments[id];
   const [a, b] = [first?.column?.[id], second?.column?.[id]];
-  const name = words.bothNamed(title, first?.title ?? '', second?.title ?? '');
+  const name = strings.bothNamed(title, first?.title ?? '', second?.title ?? '');
   return (
     <th scope="row">
       <div className={styles.rowHead}>
@@ -143,8 +143,8 @@ function RowHead({ id, pair: [first, second] }: { readonly id: ExperimentId; rea
 
 function Result({ id, service, cell }: { readonly id: ExperimentId; readonly service: Service; readonly cell: Cell }) {
   const lab = useLab();
-  const words = useWords(lockServicesViewWords).table;
-  const { experiments, finding } = useWords(lockServiceWords);
+  const strings = useStrings(lockServicesViewStrings).table;
+  const { experiments, finding } = useStrings(lockServiceStrings);
   const { title, text, expected } = experiments[id];
   const found = finding(cell.finding);
   const harmful = isHarmful(cell.finding);
@@ -153,8 +153,8 @@ function Result({ id, service, cell }: { readonly id: ExperimentId; readonly ser
       type="button"
       className={styles.cell}
       data-harmful={harmful || undefined}
-      aria-label={words.cell(found, service.title, title, expected[service.name])}
-      onClick={() => void openCell(lab, cell, words.about(title, text, found))}
+      aria-label={strings.cell(found, service.title, title, expected[service.name])}
+      onClick={() => void openCell(lab, cell, strings.about(title, text, found))}
     >
       <strong>
         {harmful && <TriangleAlert size={13} aria-hidden />}

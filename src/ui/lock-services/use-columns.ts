@@ -4,24 +4,24 @@ import { workInSlices } from '#app/guide/in-slices.ts';
 import { EXPERIMENT_IDS, EXPERIMENTS, type ExperimentId } from '#app/lock-services/experiments.ts';
 import { measure } from '#app/lock-services/measure.ts';
 import type { Cell } from '#app/lock-services/open.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import type { LoadedExhibit } from '#ui/shell/plugins.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { LoadedPlugin } from '#ui/shell/plugins.ts';
 
 export type Column = { readonly [id in ExperimentId]: Cell };
 
 /** The runs are the same each time. */
 const played = new Map<string, Column>();
 
-function* columnOf(exhibit: Exhibit): Generator<undefined, Column> {
+function* columnOf(plugin: ProtocolPlugin): Generator<undefined, Column> {
   const cells: (readonly [ExperimentId, Cell])[] = [];
-  for (const id of EXPERIMENT_IDS) cells.push([id, { exhibit, ...(yield* measure(exhibit, EXPERIMENTS[id])) }]);
+  for (const id of EXPERIMENT_IDS) cells.push([id, { plugin, ...(yield* measure(plugin, EXPERIMENTS[id])) }]);
   return Object.fromEntries(cells) as Column;
 }
 
 /** By the names of the services; one that is missing is not played yet. */
-export function useColumns(services: readonly LoadedExhibit[]): ReadonlyMap<string, Column> {
+export function useColumns(services: readonly LoadedPlugin[]): ReadonlyMap<string, Column> {
   const [columns, setColumns] = useState(() => new Map(played));
-  const next = services.find(({ name, exhibit }) => exhibit !== null && !columns.has(name))?.exhibit ?? null;
+  const next = services.find(({ name, plugin }) => plugin !== null && !columns.has(name))?.plugin ?? null;
   useEffect(() => {
     let wanted = true;
     if (next !== null)

@@ -7,20 +7,20 @@ import { useStore } from 'zustand';
 import type { GuidePlayer } from '#app/guide/guide-player.ts';
 import { Steps } from '#ui/guide/Steps.tsx';
 import { verdictOf } from '#ui/guide/verdict.ts';
-import { guideWords } from '#ui/guide/strings/strings.ts';
+import { guideStrings } from '#ui/guide/strings/strings.ts';
 import { useMedia } from '#ui/shell/use-media.ts';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './Opening.module.css';
-import { openingWords } from './strings/strings.ts';
+import { openingStrings } from './strings/strings.ts';
 
 /** "Pause" takes the place of "Show me": the second half of a double click is not meant for it. Real ms. */
 const DOUBLE_CLICK = 600;
 
 export function Caption({ player }: { readonly player: GuidePlayer }) {
-  const words = useWords(guideWords);
+  const strings = useStrings(guideStrings);
   const state = useStore(player.store);
   const paused = useLabState(({ status }) => status !== 'playing');
-  const { phase, stands, byHand, step, question, answer } = state;
+  const { phase, stands, manual, step, question, answer } = state;
   const { say, hint } = useCaption(player);
   const asks = question !== null && answer === null;
   const shown = useRef(-Infinity);
@@ -46,7 +46,7 @@ export function Caption({ player }: { readonly player: GuidePlayer }) {
           className={styles.quiet}
           onClick={(event) => press(event.timeStamp)}
         >
-          {phase === 'task' ? words.showMe : byHand && paused ? words.goOn : words.pause}
+          {phase === 'task' ? strings.showMe : manual && paused ? strings.goOn : strings.pause}
         </button>
         <button
           type="button"
@@ -57,7 +57,7 @@ export function Caption({ player }: { readonly player: GuidePlayer }) {
           disabled={phase === 'task'}
           onClick={() => player.goOn()}
         >
-          {words.next}
+          {strings.next}
           {stands !== null && <i key={say} style={{ animationDuration: `${stands}ms` }} />}
         </button>
       </div>
@@ -67,8 +67,8 @@ export function Caption({ player }: { readonly player: GuidePlayer }) {
 
 /** The sentence, and under it what helps: how to answer, what the answer was, where to click. */
 function useCaption(player: GuidePlayer): { readonly say: string; readonly hint: string } {
-  const words = useWords(guideWords);
-  const { howToAnswer } = useWords(openingWords);
+  const strings = useStrings(guideStrings);
+  const { howToAnswer } = useStrings(openingStrings);
   const touch = useMedia('(pointer: coarse)');
   const state = useStore(player.store);
   const { say, hint, question, answer } = state;
@@ -76,11 +76,11 @@ function useCaption(player: GuidePlayer): { readonly say: string; readonly hint:
     const how = touch ? howToAnswer.tap : howToAnswer.click;
     return {
       say: say === '' ? question.ask : `${say} ${question.ask}`,
-      hint: answer === null ? how : words.youSaid(question.options[answer]!),
+      hint: answer === null ? how : strings.youSaid(question.options[answer]!),
     };
   }
-  const under = hint === '' ? verdictOf(words, player.guide, state) : hint;
-  return touch ? { say: words.forTouch(say), hint: words.forTouch(under) } : { say, hint: under };
+  const under = hint === '' ? verdictOf(strings, player.guide, state) : hint;
+  return touch ? { say: strings.forTouch(say), hint: strings.forTouch(under) } : { say, hint: under };
 }
 
 /** "x = 1" stays on one line. */
@@ -92,12 +92,12 @@ function kept(text: string): string {
 export type LeaveOpening = (to: string | null) => void;
 
 export function OpeningEnd({ player, leave }: { readonly player: GuidePlayer; readonly leave: LeaveOpening }) {
-  const words = useWords(guideWords);
-  const { openRun } = useWords(openingWords);
+  const strings = useStrings(guideStrings);
+  const { openRun } = useStrings(openingStrings);
   const { saw, next } = player.guide.end;
   return (
     <section className={styles.caption} data-end>
-      <h2 className={styles.say}>{words.saw}</h2>
+      <h2 className={styles.say}>{strings.saw}</h2>
       <ul className={styles.saw}>
         {saw.map((line) => (
           <li key={line} data-sentences tabIndex={0}>

@@ -12,23 +12,23 @@ interface Props {
   readonly flight: Flight;
   readonly look: MessageView;
   /** null: a dot. */
-  readonly words: string | null;
+  readonly strings: string | null;
   readonly layout: Layout;
 }
 
-export const Message = memo(function Message({ flight, look, words, layout }: Props) {
+export const Message = memo(function Message({ flight, look, strings, layout }: Props) {
   const mark = useRef<SVGGElement>(null);
   const reduced = useReducedMotion();
   const { places, text, radius } = layout;
-  const width = (words?.length ?? 0) * text * 0.56 + text;
+  const width = (strings?.length ?? 0) * text * 0.56 + text;
   const lane = useMemo(() => {
     const clear = (place: Place): Place => ({
       ...place,
       shape: 'circle',
-      halfWidth: place.halfWidth + (words === null ? 0 : text * 1.3),
+      halfWidth: place.halfWidth + (strings === null ? 0 : text * 1.3),
     });
     return laneBetween(clear(places[flight.packet.from]!), clear(places[flight.packet.to]!));
-  }, [places, flight, words, text]);
+  }, [places, flight, strings, text]);
   useMoving((time) => {
     const { x, y } = along(lane, (reduced ? fractionWithoutMotion : fractionAt)(flight, time));
     mark.current?.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
@@ -41,12 +41,12 @@ export const Message = memo(function Message({ flight, look, words, layout }: Pr
       data-answer={look.answer}
       style={{ color: look.epoch === null ? 'var(--ink-soft)' : epochColour(look.epoch) }}
     >
-      {words === null ? (
+      {strings === null ? (
         <circle r={Math.max(3, radius * 0.06)} opacity={0.45} />
       ) : (
         <>
           <rect x={-width / 2} y={-text * 0.85} width={width} height={text * 1.7} rx={text * 0.85} />
-          <text fontSize={text}>{words}</text>
+          <text fontSize={text}>{strings}</text>
         </>
       )}
     </g>

@@ -8,17 +8,17 @@ import { keepFocus } from '#ui/shell/focus.ts';
 import { followFocus, reachedByPointer } from '#ui/shell/reached.ts';
 import { useMedia } from '#ui/shell/use-media.ts';
 import { useRootAttributes } from '#ui/shell/use-root-attributes.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { Caption, OpeningEnd, type LeaveOpening } from './Caption.tsx';
 import styles from './Opening.module.css';
 import { OpeningStage } from './OpeningStage.tsx';
 import { pressServer } from './press.ts';
-import { openingWords } from './strings/strings.ts';
+import { openingStrings } from './strings/strings.ts';
 
 const SENTENCES = '[data-sentences]';
 
 export function Opening({ player, leave }: { readonly player: GuidePlayer; readonly leave: LeaveOpening }) {
-  const words = useWords(openingWords);
+  const strings = useStrings(openingStrings);
   useRootAttributes(useLab());
   const ended = useStore(player.store, ({ phase }) => phase === 'ended');
   const reduced = useReducedMotion();
@@ -33,10 +33,10 @@ export function Opening({ player, leave }: { readonly player: GuidePlayer; reado
   return (
     <div className={styles.opening} onPointerMove={noteUse} onPointerDown={noteUse} onFocus={noteUse}>
       <header className={styles.top}>
-        <h1>{words.brand}</h1>
-        <p>{words.real}</p>
+        <h1>{strings.brand}</h1>
+        <p>{strings.real}</p>
         <button type="button" className={styles.quiet} onClick={() => leave(null)}>
-          {words.skip}
+          {strings.skip}
         </button>
       </header>
       <main ref={main} className={styles.main} tabIndex={-1}>

@@ -11,14 +11,14 @@ import type { Size } from '#ui/stage/layout.ts';
 import { longestTimeout } from '#ui/stage/longest.ts';
 import { MotionContext, useMotion } from '#ui/stage/motion.ts';
 import { useSize } from '#ui/stage/use-size.ts';
-import { useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import { layoutOpening, type Layout } from './layout.ts';
 import { Message } from './Message.tsx';
 import styles from './OpeningStage.module.css';
 import { pressServer } from './press.ts';
 import { clientPlacesAfter, type ClientPlaces } from './client-places.ts';
 import { Server } from './Server.tsx';
-import { openingWords } from './strings/strings.ts';
+import { openingStrings } from './strings/strings.ts';
 
 /** The newest values that a server shows. */
 const SHOWN = 3;
@@ -39,7 +39,7 @@ export function OpeningStage({ player }: { readonly player: GuidePlayer }) {
 }
 
 function Picture({ size, player }: { readonly size: Size; readonly player: GuidePlayer }) {
-  const words = useWords(openingWords);
+  const strings = useStrings(openingStrings);
   const { branch, cursor } = useLabState((state) => ({ branch: state.branch, cursor: state.cursor }));
   const { world } = useLabState(momentOf);
   const view = useView();
@@ -52,7 +52,7 @@ function Picture({ size, player }: { readonly size: Size; readonly player: Guide
   const known = flights.filter(({ packet: { from, to } }) => places[from] !== undefined && places[to] !== undefined);
   return (
     <>
-      <svg className={styles.svg} width={size.width} height={size.height} role="group" aria-label={words.stage}>
+      <svg className={styles.svg} width={size.width} height={size.height} role="group" aria-label={strings.stage}>
         <Wires
           layout={layout}
           servers={servers}
@@ -62,7 +62,7 @@ function Picture({ size, player }: { readonly size: Size; readonly player: Guide
         {known.map((flight) => {
           const look = view.message(flight.packet.message);
           const text = player.guide.plainly?.(look) ?? null;
-          return <Message key={flight.packet.id} flight={flight} look={look} words={text} layout={layout} />;
+          return <Message key={flight.packet.id} flight={flight} look={look} strings={text} layout={layout} />;
         })}
         {servers.map((id) => {
           const record = world.nodes[id]!;
@@ -136,7 +136,7 @@ function Wires({
   readonly seats: ClientPlaces;
   readonly cut: (a: NodeId, b: NodeId) => boolean;
 }) {
-  const words = useWords(openingWords);
+  const strings = useStrings(openingStrings);
   const line = (a: NodeId, b: NodeId) => ({
     x1: places[a]!.x,
     y1: places[a]!.y,
@@ -157,7 +157,7 @@ function Wires({
             <line {...line(client, server)} />
             <rect x={x - halfWidth} y={y - halfHeight} width={2 * halfWidth} height={2 * halfHeight} rx={8} />
             <text x={x} y={y} fontSize={Math.max(13, radius * 0.25)}>
-              {words.client}
+              {strings.client}
             </text>
           </g>
         );
@@ -181,7 +181,7 @@ function storedIn(
   cursor: number,
 ): (id: NodeId) => readonly LogCell[] {
   const panel = view
-    .panels(branch.moments[cursor]!, branch.judgements[cursor]!.observed)
+    .panels(branch.moments[cursor]!, branch.checkStates[cursor]!.observed)
     .find(({ type }) => type === 'logs');
   const rows: readonly LogRow[] = panel?.type === 'logs' ? panel.rows : [];
   return (id) =>

@@ -7,10 +7,10 @@ import type { NodeRecord } from '#model/world.ts';
 import { Crown } from '#ui/stage/glyphs.tsx';
 import { useMoving, useReducedMotion } from '#ui/stage/motion.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import type { Layout } from './layout.ts';
 import styles from './OpeningStage.module.css';
-import { openingWords } from './strings/strings.ts';
+import { openingStrings } from './strings/strings.ts';
 
 interface Props {
   readonly id: string;
@@ -32,18 +32,18 @@ interface Props {
 const RING = 12;
 
 export function Server({ id, record, look, longest, layout, stored, chosen, press, covered }: Props) {
-  const words = useWords(openingWords);
+  const strings = useStrings(openingStrings);
   const { radius: r, places } = layout;
   const { x, y } = places[id]!;
   const down = record.status === 'down' && record.boots > 0;
   const leads = look.tone === 'leading' && !down;
   const have = look.votes.filter(({ vote }) => vote === 'have').length;
   const role = down
-    ? words.crashed
+    ? strings.crashed
     : leads
-      ? words.leader
+      ? strings.leader
       : look.tone === 'seeking'
-        ? words.votes(have, look.votes.length)
+        ? strings.votes(have, look.votes.length)
         : '';
   // Who asks for votes waits as well, with a new timeout: its ring has run out all the same.
   const waits = look.timer !== null && !down && !leads && look.tone !== 'seeking';

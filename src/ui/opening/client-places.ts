@@ -6,10 +6,10 @@ import type { World } from '#model/world.ts';
 export type ClientPlaces = { readonly [client: NodeId]: NodeId };
 
 /** The first client is with the first leader; a second one with another leader beside that. */
-export function clientPlacesAfter(seats: ClientPlaces, { exhibit, scenario }: Branch, { nodes }: World): ClientPlaces {
+export function clientPlacesAfter(seats: ClientPlaces, { plugin, scenario }: Branch, { nodes }: World): ClientPlaces {
   const epochs = scenario.servers.map((id) => {
     const { state, status } = nodes[id]!;
-    return [id, state === null || status !== 'up' ? null : exhibit.protocol.leads(state)] as const;
+    return [id, state === null || status !== 'up' ? null : plugin.protocol.leads(state)] as const;
   });
   const leaders = epochs.filter(([, epoch]) => epoch !== null).toSorted(([, a], [, b]) => a! - b!);
   const [first, second] = scenario.clients;

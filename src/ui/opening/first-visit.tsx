@@ -5,14 +5,14 @@ import { startGuide } from '#app/guide/start.ts';
 import type { Lab } from '#app/lab.ts';
 import { rememberVisit } from '#app/address/opening.ts';
 import { keepPreferences } from '#app/screen/preferences.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import { openNext } from '#ui/guide/open-next.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import { Opening } from './Opening.tsx';
 
-export async function firstVisit(lab: Lab, exhibits: readonly ExhibitSource[], root: Root): Promise<void> {
-  const { exhibit, branch, lesson } = lab.store.getState();
-  await lab.open(exhibit, branch.scenario, lesson);
+export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], root: Root): Promise<void> {
+  const { plugin, branch, scenarioId } = lab.store.getState();
+  await lab.open(plugin, branch.scenario, scenarioId);
   const player = await startGuide(lab, { goesOn: true });
   const leave = async (to: string | null): Promise<void> => {
     rememberVisit();
@@ -31,7 +31,7 @@ export async function firstVisit(lab: Lab, exhibits: readonly ExhibitSource[], r
       </LabContext>,
     );
     keepPreferences(lab);
-    syncAddress(lab, exhibits);
+    syncAddress(lab, plugins);
     if (to !== null && tour === null) openNext(lab, to);
   };
   if (player === null) return leave(null);

@@ -6,7 +6,7 @@ import type { LogCell, Panel } from '#model/panels.ts';
 import type { OpenPart } from '#ui/open-part.ts';
 import { decidedAt } from '#ui/panels/decided.ts';
 import { rerun, withRuleToggled } from '#ui/panels/rules/rerun.ts';
-import type { TaskText, TourWords } from './strings/types.ts';
+import type { TaskText, TourStrings } from './strings/types.ts';
 
 export interface Step extends TaskText {
   /** The parts that are not there yet, as `data-part` names them. */
@@ -22,35 +22,35 @@ export interface Step extends TaskText {
 }
 
 /** For a run in which a server crashed after something was decided, and a rule mattered in the end. */
-export function stepsOf({ branch, exhibit, language }: LabState, words: TourWords): readonly Step[] {
-  const { moments, judgements, scenario } = branch;
+export function stepsOf({ branch, plugin, language }: LabState, strings: TourStrings): readonly Step[] {
+  const { moments, checkStates, scenario } = branch;
   const crash = moments.findIndex(({ choice }) => choice?.type === 'crash');
   const { choice } = moments[crash]!;
   const crashed = choice?.type === 'crash' ? choice.node : '';
-  const view = viewOf(exhibit, language);
-  const entry = newestDecided(view.panels(moments[crash]!, judgements[crash]!.observed));
+  const view = viewOf(plugin, language);
+  const entry = newestDecided(view.panels(moments[crash]!, checkStates[crash]!.observed));
   const decision = decidedAt({ branch, cursor: crash }, view, { decision: entry.decision! })!;
   const ruleAt = ({ effects }: (typeof moments)[number]) =>
-    effects.flatMap((effect) => (effect.type === 'note' ? (exhibit.notes[effect.note]?.rule ?? []) : []))[0];
+    effects.flatMap((effect) => (effect.type === 'note' ? (plugin.notes[effect.note]?.rule ?? []) : []))[0];
   const last = moments.findLastIndex((moment) => ruleAt(moment) !== undefined);
   const rule = ruleAt(moments[last]!)!;
   return [
     {
-      ...words.timeline(crashed),
+      ...strings.timeline(crashed),
       later: 'menus hints panels laws',
       opens: { part: 'timeline' },
       done: (state) => momentOf(state).world.nodes[crashed]!.status === 'down',
       show: (lab) => lab.seek(crash),
     },
     {
-      ...words.server(crashed),
+      ...strings.server(crashed),
       later: 'menus hints tabs acts why laws',
       opens: { part: 'stage', tab: 'selected' },
       done: ({ selection }) => selection?.type === 'node' && selection.node === crashed,
       show: (lab) => lab.select({ type: 'node', node: crashed }),
     },
     {
-      ...words.logs(entry.label),
+      ...strings.logs(entry.label),
       later: 'menus hints tabs laws',
       opens: { part: 'panels', tab: null },
       from: crash,
@@ -58,13 +58,13 @@ export function stepsOf({ branch, exhibit, language }: LabState, words: TourWord
       show: (lab) => lab.seek(decision),
     },
     {
-      ...words.laws(moments[last]!.node ?? ''),
+      ...strings.properties(moments[last]!.node ?? ''),
       later: 'menus hints tabs',
       opens: { part: 'panels', tab: null },
       from: last,
       done: (state) => state.branch.scenario.off.includes(rule) && state.status === 'violated',
       show: (lab) => void rerun(lab, withRuleToggled(scenario, rule)),
-      button: words.switchOff,
+      button: strings.switchOff,
     },
   ];
 }

@@ -12,12 +12,12 @@ import type { LabState } from '#app/state.ts';
 import { FIRST_SCALE } from '#app/screen/timeline.ts';
 import type { Trace } from '#model/trace.ts';
 import { openPartOf } from '#ui/open-part.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import { timelineCommands } from '#ui/timeline/commands.ts';
 import { following } from '#ui/timeline/viewport.ts';
 import { stepsOf, type Step } from './tour-steps.ts';
 import './tour.css';
-import { openingWords } from './strings/strings.ts';
+import { openingStrings } from './strings/strings.ts';
 
 /** Around the run on screen, which is that of an opening. */
 export function beginTour(lab: Lab): void {
@@ -26,11 +26,11 @@ export function beginTour(lab: Lab): void {
 
 /** Around a similar run that is made automatically: for a tour without the opening. */
 export async function openTour(lab: Lab): Promise<void> {
-  const exhibit = await exhibits()[0]!.load();
-  const lesson = exhibit.lessons[0]!;
-  const guide = await guideFor(exhibit, lesson, lab.store.getState().language);
-  const trace = solvedRun(exhibit, lesson, guide);
-  await lab.openShared(exhibit, { trace, position: trace.length, checksum: null }, lesson.id);
+  const plugin = await plugins()[0]!.load();
+  const preset = plugin.scenarios[0]!;
+  const guide = await guideFor(plugin, preset, lab.store.getState().language);
+  const trace = solvedRun(plugin, preset, guide);
+  await lab.openShared(plugin, { trace, position: trace.length, checksum: null }, preset.id);
   beginTour(lab);
 }
 
@@ -40,21 +40,21 @@ class Tour implements GuideControls {
     stands: null,
     answer: null,
     offers: [],
-    byHand: true,
+    manual: true,
   }));
   readonly guide: GuideControls['guide'];
   readonly skip: string;
   private readonly lab: Lab;
   private readonly steps: readonly Step[];
-  private readonly before: { readonly trace: Trace; readonly lesson: string | null };
+  private readonly before: { readonly trace: Trace; readonly scenarioId: string | null };
   private at = 0;
   private stopListening: () => void = () => undefined;
 
   constructor(lab: Lab) {
     this.lab = lab;
     const state = lab.store.getState();
-    this.before = { trace: lab.trace(), lesson: state.lesson };
-    const { tour } = openingWords[state.language];
+    this.before = { trace: lab.trace(), scenarioId: state.scenarioId };
+    const { tour } = openingStrings[state.language];
     this.steps = stepsOf(state, tour);
     this.guide = { stops: [], tasks: this.steps, end: tour.end };
     this.skip = tour.skip;
@@ -154,10 +154,10 @@ class Tour implements GuideControls {
 
   /** The run as it was, with all rules on. */
   private restore(): void {
-    const { exhibit, branch } = this.lab.store.getState();
-    const { trace, lesson } = this.before;
+    const { plugin, branch } = this.lab.store.getState();
+    const { trace, scenarioId } = this.before;
     if (branch.scenario.off.length === trace.scenario.off.length) return;
-    void this.lab.openShared(exhibit, { trace, position: trace.length, checksum: null }, lesson);
+    void this.lab.openShared(plugin, { trace, position: trace.length, checksum: null }, scenarioId);
   }
 
   // A tour asks no questions, and cannot be led elsewhere.

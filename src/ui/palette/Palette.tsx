@@ -10,25 +10,25 @@ import { activeLab } from '#app/compare/comparison-status.ts';
 import { typedLine, type TypedLine } from '#app/faults/typed-line.ts';
 import type { LabState } from '#app/state.ts';
 import { print } from '#model/text.ts';
-import { useExhibits, type LoadedExhibit } from '#ui/shell/plugins.ts';
+import { usePlugins, type LoadedPlugin } from '#ui/shell/plugins.ts';
 import dialogs from '#ui/dialogs/dialogs.module.css';
 import controls from '#ui/theme/controls.module.css';
 import { takeTyped } from '#ui/shell/typed-ahead.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { actsOf, entriesOf, type Entry } from './entries.ts';
 import { learnEntries } from './learn-entries.ts';
 import styles from './palette.module.css';
 import { Finder } from './ranking.ts';
-import type { PaletteWords } from './strings/types.ts';
-import { paletteWords } from './strings/strings.ts';
+import type { PaletteStrings } from './strings/types.ts';
+import { paletteStrings } from './strings/strings.ts';
 
 /** This many are shown: for others one more word has to be typed. */
 const MOST = 50;
 
 export function Palette() {
   const lab = useLab();
-  const words = useWords(paletteWords);
-  const { known, retry } = useExhibits();
+  const strings = useStrings(paletteStrings);
+  const { known, retry } = usePlugins();
   const shows = useRef(false);
   const choose = (entry: Entry): void => {
     shows.current = entry.kind === 'rule' || entry.kind === 'law' || entry.kind === 'setting';
@@ -46,12 +46,12 @@ export function Palette() {
         <Dialog.Backdrop className={dialogs.backdrop} />
         <Dialog.Popup
           className={dialogs.popup}
-          aria-label={words.title}
+          aria-label={strings.title}
           // What is shown in the details takes the focus itself.
           finalFocus={() => !shows.current}
         >
-          <Finding known={known} choose={choose} words={words} />
-          <Missing known={known} retry={retry} words={words} />
+          <Finding known={known} choose={choose} strings={strings} />
+          <Missing known={known} retry={retry} strings={strings} />
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>
@@ -61,17 +61,17 @@ export function Palette() {
 function Finding({
   known,
   choose,
-  words,
+  strings,
 }: {
-  readonly known: readonly LoadedExhibit[];
+  readonly known: readonly LoadedPlugin[];
   readonly choose: (entry: Entry) => void;
-  readonly words: PaletteWords;
+  readonly strings: PaletteStrings;
 }) {
   const lab = useLab();
   const [typed, setTyped] = useState(takeTyped);
   // What is done is done to the moment on which the palette opened: time stands still meanwhile.
   const [state] = useState(() => lab.store.getState());
-  const { line, entries, firstOf } = useMatches(state, known, typed, words);
+  const { line, entries, firstOf } = useMatches(state, known, typed, strings);
   /** Arrow keys or the pointer have marked one since something was typed. */
   const marked = useRef(false);
   /** Whoever presses Enter after typing means the first of what is in the field, also if the list has not caught up yet. */
@@ -102,8 +102,8 @@ function Finding({
     >
       <Autocomplete.Input
         className={`${controls.field} ${dialogs.search}`}
-        placeholder={words.placeholder}
-        aria-label={words.title}
+        placeholder={strings.placeholder}
+        aria-label={strings.title}
         onKeyDownCapture={chooseFirst}
         autoFocus
       />
@@ -113,21 +113,21 @@ function Finding({
         </p>
       )}
       <Autocomplete.Empty>
-        {typeof line !== 'string' && <p className={dialogs.hint}>{words.empty}</p>}
+        {typeof line !== 'string' && <p className={dialogs.hint}>{strings.empty}</p>}
       </Autocomplete.Empty>
       <Autocomplete.List className={dialogs.list}>
-        {(entry: Entry) => <Option key={entry.id} entry={entry} choose={choose} words={words} />}
+        {(entry: Entry) => <Option key={entry.id} entry={entry} choose={choose} strings={strings} />}
       </Autocomplete.List>
     </Autocomplete.Root>
   );
 }
 
-function useMatches(state: LabState, known: readonly LoadedExhibit[], typed: string, words: PaletteWords) {
+function useMatches(state: LabState, known: readonly LoadedPlugin[], typed: string, strings: PaletteStrings) {
   const find = useFinder(state, known);
   const listed = useDeferredValue(typed);
   const found = useMemo(() => find(listed), [find, listed]);
   const acts = (line: ReturnType<typeof typedLine>): readonly Entry[] =>
-    line === null || typeof line === 'string' ? [] : [actOf(line, words)];
+    line === null || typeof line === 'string' ? [] : [actOf(line, strings)];
   const line = typedLine(state, typed);
   return {
     line,
@@ -141,9 +141,9 @@ function useMatches(state: LabState, known: readonly LoadedExhibit[], typed: str
 }
 
 /** The best first; while nothing is typed, all that can be done. */
-function useFinder(state: LabState, known: readonly LoadedExhibit[]): (typed: string) => readonly Entry[] {
+function useFinder(state: LabState, known: readonly LoadedPlugin[]): (typed: string) => readonly Entry[] {
   const all = useEntries(state, known);
-  const finder = useMemo(() => new Finder(all, paletteWords[state.language]), [all, state.language]);
+  const finder = useMemo(() => new Finder(all, paletteStrings[state.language]), [all, state.language]);
   return useCallback(
     (typed) => (typed.trim() === '' ? all.filter(({ kind }) => kind === null) : finder.find(typed).slice(0, MOST)),
     [all, finder],
@@ -151,30 +151,30 @@ function useFinder(state: LabState, known: readonly LoadedExhibit[]): (typed: st
 }
 
 /** What the protocol on screen has is there at once; that of all others comes together, so that the list changes once. */
-function useEntries(state: LabState, known: readonly LoadedExhibit[]): readonly Entry[] {
-  const { exhibit, language } = state;
-  const settled = known.every((one) => one.exhibit !== null || one.failed);
+function useEntries(state: LabState, known: readonly LoadedPlugin[]): readonly Entry[] {
+  const { plugin, language } = state;
+  const settled = known.every((one) => one.plugin !== null || one.failed);
   const own = useMemo(
     () => [
       ...actsOf(state),
       // Attached programs have no scenario to begin with, and no tab for their settings.
-      ...entriesOf(exhibit, language, true).filter(({ kind }) => kind === 'law' || !isAttached(state)),
+      ...entriesOf(plugin, language, true).filter(({ kind }) => kind === 'law' || !isAttached(state)),
       ...(state.live === undefined ? learnEntries(state) : []),
     ],
-    [state, exhibit, language],
+    [state, plugin, language],
   );
   return useMemo(() => {
-    const others = settled ? known.filter((one) => one.exhibit !== null && one.exhibit !== exhibit) : [];
-    return [...own, ...others.flatMap((one) => entriesOf(one.exhibit!, language, false))];
-  }, [own, known, settled, exhibit, language]);
+    const others = settled ? known.filter((one) => one.plugin !== null && one.plugin !== plugin) : [];
+    return [...own, ...others.flatMap((one) => entriesOf(one.plugin!, language, false))];
+  }, [own, known, settled, plugin, language]);
 }
 
-function actOf({ choice, at }: TypedLine, words: PaletteWords): Entry {
+function actOf({ choice, at }: TypedLine, strings: PaletteStrings): Entry {
   const line = print(choice);
   return {
     id: 'line',
     kind: null,
-    title: at === null ? words.now(line) : words.at(at, line),
+    title: at === null ? strings.now(line) : strings.at(at, line),
     names: '',
     text: '',
     about: null,
@@ -188,18 +188,18 @@ function actOf({ choice, at }: TypedLine, words: PaletteWords): Entry {
 function Option({
   entry,
   choose,
-  words,
+  strings,
 }: {
   readonly entry: Entry;
   readonly choose: (entry: Entry) => void;
-  readonly words: PaletteWords;
+  readonly strings: PaletteStrings;
 }) {
   const { kind, title, about, protocol, shortcut } = entry;
   return (
     <Autocomplete.Item value={entry} className={`${controls.item} ${styles.item}`} onClick={() => choose(entry)}>
       <span className={styles.what}>
         <span>
-          {kind !== null && <span className={styles.kind}>{`${words.kinds[kind]}: `}</span>}
+          {kind !== null && <span className={styles.kind}>{`${strings.kinds[kind]}: `}</span>}
           {title}
         </span>
         {about !== null && (
@@ -218,25 +218,25 @@ function Option({
 function Missing({
   known,
   retry,
-  words,
+  strings,
 }: {
-  readonly known: readonly LoadedExhibit[];
+  readonly known: readonly LoadedPlugin[];
   readonly retry: () => void;
-  readonly words: PaletteWords;
+  readonly strings: PaletteStrings;
 }) {
-  const missing = known.filter(({ exhibit }) => exhibit === null);
+  const missing = known.filter(({ plugin }) => plugin === null);
   if (missing.length === 0) return null;
   if (missing.some(({ failed }) => !failed))
     return (
       <p className={dialogs.hint} role="status">
-        {words.coming}
+        {strings.coming}
       </p>
     );
   return (
     <p className={dialogs.wrong} role="alert">
-      {words.failed}{' '}
+      {strings.failed}{' '}
       <button type="button" className={controls.button} onClick={retry}>
-        {words.again}
+        {strings.again}
       </button>
     </p>
   );

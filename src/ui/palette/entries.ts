@@ -2,20 +2,20 @@
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { nodeFaults } from '#app/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
-import { beginLesson } from '#app/scenarios/open-scenario.ts';
+import { beginScenario } from '#app/scenarios/open-scenario.ts';
 import type { LabState } from '#app/state.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import { perform } from '#ui/faults/perform.ts';
 import { faultLabel } from '#ui/faults/target.ts';
-import { faultWords } from '#ui/faults/strings/strings.ts';
+import { faultStrings } from '#ui/faults/strings/strings.ts';
 import { commands } from '#ui/shell/commands.ts';
 import { shownKey } from '#ui/shell/time-commands.ts';
-import { shellWords } from '#ui/shell/strings/strings.ts';
+import { shellStrings } from '#ui/shell/strings/strings.ts';
 import type { Findable } from './ranking.ts';
 import { showItem } from './show-item.ts';
 import type { FoundKind } from './strings/types.ts';
-import { paletteWords } from './strings/strings.ts';
+import { paletteStrings } from './strings/strings.ts';
 
 export interface Entry extends Findable {
   readonly id: string;
@@ -32,7 +32,7 @@ export interface Entry extends Findable {
 /** What can be done now. */
 export function actsOf(state: LabState): readonly Entry[] {
   const { branch, language } = state;
-  const shell = shellWords[language];
+  const shell = shellStrings[language];
   const act = { kind: null, protocol: null, text: '', about: null, weight: 3 };
   const plain = commands
     .filter(({ id, available }) => id !== 'palette' && (available?.(state) ?? true))
@@ -48,7 +48,7 @@ export function actsOf(state: LabState): readonly Entry[] {
     nodeFaults(state, node)
       .filter(({ refused }) => refused === null)
       .map((fault): Entry => {
-        const title = `${node}: ${faultLabel(faultWords[language], fault)}`;
+        const title = `${node}: ${faultLabel(faultStrings[language], fault)}`;
         return { ...act, id: title, title, names: fault.id, shortcut: null, run: (lab) => perform(lab, fault) };
       }),
   );
@@ -69,10 +69,10 @@ export const WEIGHTS: { readonly [kind in FoundKind]: number } = {
 const OF_THE_RUN = 1.5;
 
 /** All that an exhibit has. `current`: it is on screen. */
-export function entriesOf(exhibit: Exhibit, language: Language, current: boolean): readonly Entry[] {
-  const { protocol, lessons, rules, laws, words } = exhibit;
-  const { name, ...said } = words[language];
-  const { kinds } = paletteWords[language];
+export function entriesOf(plugin: ProtocolPlugin, language: Language, current: boolean): readonly Entry[] {
+  const { protocol, scenarios, rules, properties, strings } = plugin;
+  const { name, ...said } = strings[language];
+  const { kinds } = paletteStrings[language];
   const entry = (kind: FoundKind, id: string, { title, text }: Said, run: Entry['run']): Entry => ({
     id: `${protocol.name} ${kind} ${id}`,
     kind,
@@ -88,20 +88,22 @@ export function entriesOf(exhibit: Exhibit, language: Language, current: boolean
   const show =
     (kind: 'rule' | 'law' | 'setting', id: string): Entry['run'] =>
     (lab) =>
-      void showItem(lab, exhibit, { kind, id });
+      void showItem(lab, plugin, { kind, id });
   return [
     entry(
       'protocol',
       protocol.name,
       { title: name, text: said.promise },
-      (lab) => void beginLesson(lab, exhibit, lessons[0]!),
+      (lab) => void beginScenario(lab, plugin, scenarios[0]!),
     ),
-    ...lessons.map((lesson) => {
-      const { title, watch } = said.lessons[lesson.id] ?? { title: lesson.id, watch: '' };
-      return entry('scenario', lesson.id, { title, text: watch }, (lab) => void beginLesson(lab, exhibit, lesson));
+    ...scenarios.map((preset) => {
+      const { title, watch } = said.scenarios[preset.id] ?? { title: preset.id, watch: '' };
+      return entry('scenario', preset.id, { title, text: watch }, (lab) => void beginScenario(lab, plugin, preset));
     }),
     ...rules.map(({ id }) => entry('rule', id, said.rules[id] ?? unsaid(id), show('rule', id))),
-    ...laws.map((law) => entry('law', law.name, said.laws[law.name] ?? unsaid(law.name), show('law', law.name))),
+    ...properties.map((property) =>
+      entry('law', property.name, said.properties[property.name] ?? unsaid(property.name), show('law', property.name)),
+    ),
     ...protocol.settings.map(({ key }) =>
       entry('setting', key, said.settings[key] ?? unsaid(key), show('setting', key)),
     ),

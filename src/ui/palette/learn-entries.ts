@@ -1,16 +1,16 @@
 /** What the view `#learn` has. The code that opens a lesson or a challenge is fetched when one is chosen. */
 import { CLAIM_IDS } from '#app/claims/claims.ts';
-import { claimWords } from '#app/claims/strings/strings.ts';
+import { claimStrings } from '#app/claims/strings/strings.ts';
 import { COURSE } from '#app/course/course.ts';
-import { courseWords } from '#app/course/strings/strings.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
 import { CHALLENGES } from '#app/exercises/challenges.ts';
-import { exerciseWords } from '#app/exercises/strings/strings.ts';
+import { exerciseStrings } from '#app/exercises/strings/strings.ts';
 import type { LabState } from '#app/state.ts';
 import { showClaimCard } from '#ui/claims/address.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import { WEIGHTS, type Entry } from './entries.ts';
 import type { FoundKind } from './strings/types.ts';
-import { paletteWords } from './strings/strings.ts';
+import { paletteStrings } from './strings/strings.ts';
 
 /** A frame has no such view. */
 export function learnEntries({ language, embedded }: Pick<LabState, 'language' | 'embedded'>): readonly Entry[] {
@@ -19,7 +19,7 @@ export function learnEntries({ language, embedded }: Pick<LabState, 'language' |
     id: `${kind} ${name}`,
     kind,
     title,
-    names: `${paletteWords[language].kinds[kind]} ${name}`,
+    names: `${paletteStrings[language].kinds[kind]} ${name}`,
     text,
     about: text,
     weight: WEIGHTS[kind],
@@ -29,21 +29,21 @@ export function learnEntries({ language, embedded }: Pick<LabState, 'language' |
   });
   return [
     ...COURSE.map((lesson) => {
-      const { title, aim } = courseWords[language].lessons[lesson.id];
+      const { title, aim } = courseStrings[language].lessons[lesson.id];
       return entry('lesson', `${lesson.number} ${lesson.id}`, title, aim, (lab) => {
-        void import('#app/course/open.ts').then(({ openCourseLesson }) => openCourseLesson(lab, exhibits(), lesson));
+        void import('#app/course/open.ts').then(({ openLesson }) => openLesson(lab, plugins(), lesson));
       });
     }),
     ...CHALLENGES.map(({ id, number }) => {
-      const { title, task } = exerciseWords[language].challenges[id];
+      const { title, task } = exerciseStrings[language].challenges[id];
       return entry('challenge', `${number} ${id}`, title, task, (lab) => {
         void import('#app/exercises/open.ts').then(({ openExercise }) =>
-          openExercise(lab, exhibits(), `#challenge=${id}`),
+          openExercise(lab, plugins(), `#challenge=${id}`),
         );
       });
     }),
     ...CLAIM_IDS.map((id) => {
-      const { claim, holds } = claimWords[language][id];
+      const { claim, holds } = claimStrings[language][id];
       return entry('claim', id, claim, holds, (lab) => showClaimCard(lab, id));
     }),
   ];

@@ -1,10 +1,10 @@
 /** One search over everything: what is found opens, also in another protocol; a typed line of a plan is an act. */
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { openLesson } from '#app/scenarios/open-scenario.ts';
+import { openScenario } from '#app/scenarios/open-scenario.ts';
 import type { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { labOnPage } from '#ui/lab-on-page.ts';
 
 /** Code is fetched on the way, and the machine may be busy. */
@@ -17,11 +17,11 @@ const state = () => lab.store.getState();
 
 beforeAll(async () => {
   await page.viewport(1_440, 900);
-  lab = await labOnPage(exhibits, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
+  lab = await labOnPage(plugins, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
 });
 afterAll(() => lab.dispose());
 beforeEach(async () => {
-  await openLesson(lab, exhibits, 'raft');
+  await openScenario(lab, plugins, 'raft');
   lab.pause();
   await vi.waitFor(() => expect(state().status).toBe('paused'), PATIENT);
 });
@@ -47,8 +47,8 @@ test('what is typed before it has come is meant for it, and Enter for what is ty
 
 test('a scenario of another protocol opens there', LONG, async () => {
   await seek('split brain', 'Scenario: Split brain');
-  await vi.waitFor(() => expect(state()).toMatchObject({ lesson: 'split-brain' }), PATIENT);
-  expect(state().exhibit.protocol.name).toBe('three-phase');
+  await vi.waitFor(() => expect(state()).toMatchObject({ scenarioId: 'split-brain' }), PATIENT);
+  expect(state().plugin.protocol.name).toBe('three-phase');
 });
 
 test.each([
@@ -61,7 +61,7 @@ test.each([
   const title = first.slice(first.indexOf(': ') + 2);
   await expect.poll(() => document.activeElement?.matches('li[data-found]'), PATIENT).toBe(true);
   expect(document.activeElement!.querySelector('h3')!.textContent).toContain(title);
-  expect(state().exhibit.protocol.name).toBe(protocol);
+  expect(state().plugin.protocol.name).toBe(protocol);
 });
 
 test('a line of a plan is done at once, or at its time', LONG, async () => {

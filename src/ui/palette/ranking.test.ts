@@ -2,18 +2,18 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import { exhibits } from '#protocols/index.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { plugins } from '#protocols/index.ts';
 import { actsOf, entriesOf } from './entries.ts';
 import { learnEntries } from './learn-entries.ts';
 import { Finder, type Findable } from './ranking.ts';
-import { paletteWords } from './strings/strings.ts';
+import { paletteStrings } from './strings/strings.ts';
 
-let all: readonly Exhibit[];
+let all: readonly ProtocolPlugin[];
 
 beforeAll(async () => {
   vi.stubGlobal('navigator', { platform: 'Linux' });
-  all = await Promise.all(exhibits.map(({ load }) => load()));
+  all = await Promise.all(plugins.map(({ load }) => load()));
   return () => void vi.unstubAllGlobals();
 });
 
@@ -23,16 +23,16 @@ function first(typed: string, onScreen = 'raft'): string | undefined {
   const lab = new Lab(
     async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }),
     current,
-    current.lessons[0]!.scenario,
+    current.scenarios[0]!.scenario,
     {},
   );
   const entries = [
     ...actsOf(lab.store.getState()),
     ...learnEntries(lab.store.getState()),
-    ...all.flatMap((exhibit) => entriesOf(exhibit, 'en', exhibit === current)),
+    ...all.flatMap((plugin) => entriesOf(plugin, 'en', plugin === current)),
   ];
   lab.dispose();
-  const [found] = new Finder(entries, paletteWords.en).find(typed);
+  const [found] = new Finder(entries, paletteStrings.en).find(typed);
   return found === undefined
     ? undefined
     : [found.title, ...(found.protocol === null ? [] : [found.protocol])].join(' | ');
@@ -85,11 +85,11 @@ const thing = (title: string, change: Partial<Findable> = {}): Findable => ({
   weight: 0,
   ...change,
 });
-const words = { fillers: ['the', 'a'], synonyms: [{ said: ['rollback'], means: ['abort', 'undo'] }] };
+const strings = { fillers: ['the', 'a'], synonyms: [{ said: ['rollback'], means: ['abort', 'undo'] }] };
 
 test('titles go before names, names before texts; nothing is found by what stands nowhere', () => {
   const things = [thing('x', { text: 'lease' }), thing('y', { names: 'lease' }), thing('The lease'), thing('z')];
-  const finder = new Finder(things, words);
+  const finder = new Finder(things, strings);
   expect(finder.find('a lease')).toEqual([things[2], things[1], things[0]]);
   expect(finder.find('quorum')).toEqual([]);
   expect(finder.find('…')).toEqual([]);
@@ -97,7 +97,7 @@ test('titles go before names, names before texts; nothing is found by what stand
 
 test('all words must be found; where nothing has them all, what has most', () => {
   const [both, one] = [thing('Lease reads'), thing('Lease')];
-  const finder = new Finder([one, both], words);
+  const finder = new Finder([one, both], strings);
   expect(finder.find('reads lease')).toEqual([both]);
   expect(finder.find('reads lease clock')).toEqual([both]);
   expect(finder.find('lease clock')).toEqual([one, both]);
@@ -105,19 +105,19 @@ test('all words must be found; where nothing has them all, what has most', () =>
 
 test('a synonym is found while it is typed, and counts less than the word itself', () => {
   const [abort, literal] = [thing('Abort'), thing('Rollback')];
-  const finder = new Finder([abort, literal], words);
+  const finder = new Finder([abort, literal], strings);
   expect(finder.find('rollback')).toEqual([literal, abort]);
   expect(finder.find('the rollb')).toEqual([literal, abort]);
 });
 
 test('scripts that do not part words are found by their signs', () => {
   const things = [thing('领导者选举'), thing('日志复制')];
-  expect(new Finder(things, words).find('选举')).toEqual([things[0]]);
+  expect(new Finder(things, strings).find('选举')).toEqual([things[0]]);
 });
 
 test('each lesson, challenge and claim is found by its kind and title; a frame has none', () => {
   const learn = learnEntries({ language: 'en', embedded: false });
-  const finder = new Finder([...learn, ...entriesOf(all[0]!, 'en', true)], paletteWords.en);
+  const finder = new Finder([...learn, ...entriesOf(all[0]!, 'en', true)], paletteStrings.en);
   expect(new Set(learn.map(({ kind }) => kind))).toEqual(new Set(['lesson', 'challenge', 'claim']));
   expect(learn.map(({ kind, title }) => finder.find(`${kind} ${title}`)[0]?.id)).toEqual(learn.map(({ id }) => id));
   expect(learnEntries({ language: 'en', embedded: true })).toEqual([]);

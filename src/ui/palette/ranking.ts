@@ -2,7 +2,7 @@
  * Finds things by what people type: words in any order, begun or misspelt, and the names that others have for the same
  * thing. All words must be found; where nothing has them all, those that have most.
  */
-import type { PaletteWords, Synonym } from './strings/types.ts';
+import type { PaletteStrings, Synonym } from './strings/types.ts';
 
 export interface Findable {
   /** What it is called: a word here counts most. */
@@ -49,7 +49,7 @@ export class Finder<T extends Findable> {
   private readonly synonyms: readonly Phrases[];
   private readonly known = new Map<string, Likenesses>();
 
-  constructor(things: readonly T[], { fillers, synonyms }: Pick<PaletteWords, 'fillers' | 'synonyms'>) {
+  constructor(things: readonly T[], { fillers, synonyms }: Pick<PaletteStrings, 'fillers' | 'synonyms'>) {
     this.fillers = new Set(fillers);
     this.synonyms = synonyms.map(({ said, means }) => ({
       said: said.map((phrase) => this.telling(phrase)),
@@ -67,14 +67,14 @@ export class Finder<T extends Findable> {
   /** The best first. */
   find(typed: string): readonly T[] {
     const readings = this.readingsOf(this.telling(typed)).map(({ words, trust }) => ({
-      words: words.map((word) => this.likenessesOf(word)),
+      strings: words.map((word) => this.likenessesOf(word)),
       trust,
     }));
-    for (let missing = 0; missing <= readings[0]!.words.length / 2; missing += 1) {
+    for (let missing = 0; missing <= readings[0]!.strings.length / 2; missing += 1) {
       const found = this.things
         .map((one) => ({
           thing: one.thing,
-          score: Math.max(...readings.map(({ words, trust }) => trust * scoreOf(one, words, missing))),
+          score: Math.max(...readings.map(({ strings, trust }) => trust * scoreOf(one, strings, missing))),
         }))
         .filter(({ score }) => score > 0)
         .map(({ thing, score }) => ({ thing, score: score + thing.weight }));
@@ -135,10 +135,10 @@ function placeOf(phrase: readonly string[], words: readonly string[]): number {
 }
 
 /** 0: it does not fit. Of the words so many may be `missing`. */
-function scoreOf({ title, names, text }: Indexed<Findable>, words: readonly Likenesses[], missing: number): number {
+function scoreOf({ title, names, text }: Indexed<Findable>, strings: readonly Likenesses[], missing: number): number {
   let [sum, absent, neighbours, last] = [0, 0, 0, -2];
   const inTitle = new Set<number>();
-  for (const word of words) {
+  for (const word of strings) {
     const at = likest(word, title);
     const like = at < 0 ? 0 : word[title[at]!]!;
     const worth = Math.max(WORTH.title * like, WORTH.names * most(word, names), WORTH.text * most(word, text));
@@ -150,8 +150,8 @@ function scoreOf({ title, names, text }: Indexed<Findable>, words: readonly Like
     last = at;
   }
   if (sum === 0) return 0;
-  const order = words.length > 1 ? neighbours / (words.length - 1) : 0;
-  return sum / words.length + IN_ORDER * order + WHOLE * (inTitle.size / Math.max(1, title.length));
+  const order = strings.length > 1 ? neighbours / (strings.length - 1) : 0;
+  return sum / strings.length + IN_ORDER * order + WHOLE * (inTitle.size / Math.max(1, title.length));
 }
 
 /** Where in a text the word is most alike; -1: nowhere. */

@@ -1,6 +1,6 @@
 /** The tabs that are not on the first picture, in a file of their own, which is fetched when one is opened. */
 import { Clients } from './clients/Clients.tsx';
-import { Laws } from './properties/Properties.tsx';
+import { Properties } from './properties/Properties.tsx';
 import { Rules } from './rules/Rules.tsx';
 import { Selected } from './selected/Selected.tsx';
 import type { MoreTabId } from './tabs.ts';
@@ -26,6 +26,6 @@ export function MoreTab({
     case 'rules':
       return <Rules />;
     case 'laws':
-      return <Laws />;
+      return <Properties />;
   }
 }

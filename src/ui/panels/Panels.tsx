@@ -12,9 +12,9 @@ import type { Panel as Shown } from '#model/panels.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { openPartOf } from '#ui/open-part.ts';
-import { useCatalogue, useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import { useToDecision } from './decided.ts';
-import { ExhibitPanel } from './PluginPanel.tsx';
+import { PluginPanel } from './PluginPanel.tsx';
 import { useNow } from './now.ts';
 import styles from './Panels.module.css';
 import { MORE_TABS, ownTabs, type MoreTabId, type OwnTab } from './tabs.ts';
@@ -22,7 +22,7 @@ import { haveEpochs } from './terms/epochs.ts';
 import { useActingRow } from './use-acting-row.ts';
 import { Announcer } from './why/Announcer.tsx';
 import { WhyCard } from './why/WhyCard.tsx';
-import { panelWords } from './strings/strings.ts';
+import { panelStrings } from './strings/strings.ts';
 
 const fetchMore = () => import('./MoreTabs.tsx');
 const TabTips = lazyPart(async () => (await import('#ui/glossary/TabTips.tsx')).TabTips);
@@ -30,14 +30,14 @@ const MoreTab = lazyPart(async () => (await fetchMore()).MoreTab);
 const SelectedCard = lazyPart(async () => (await fetchMore()).SelectedCard);
 
 export function Panels() {
-  const words = useWords(panelWords);
+  const strings = useStrings(panelStrings);
   const panels = usePanels();
   const more = useMoreTabs();
   const selecting = useLabState(({ selection }) => selection !== null);
   const opened = openPartOf(useLab());
   const wanted = useStore(opened, ({ tab }) => tab);
   const open = (id: string): void => opened.setState({ tab: id, item: null });
-  const own = ownTabs(panels, words.tabs.tables);
+  const own = ownTabs(panels, strings.tabs.tables);
   const titles = useTitles(own);
   const known = [...own.map(({ id }) => id), ...more];
   const tab = wanted !== null && known.includes(wanted) ? wanted : known[0]!;
@@ -50,7 +50,13 @@ export function Panels() {
       className={styles.panels}
       onPointerEnter={() => void fetchMore()}
     >
-      <Tabs.List ref={list} className={styles.tabs} activateOnFocus={false} aria-label={words.panels} data-part="tabs">
+      <Tabs.List
+        ref={list}
+        className={styles.tabs}
+        activateOnFocus={false}
+        aria-label={strings.panels}
+        data-part="tabs"
+      >
         {own.map(({ id, title }) => (
           <Tabs.Tab key={id} value={id} className={styles.tab}>
             {title}
@@ -69,9 +75,9 @@ export function Panels() {
         <Panel minSize="30">
           <Content tab={tab} own={own} other={other} />
         </Panel>
-        <Separator className={styles.border} aria-label={words.why.resize} />
+        <Separator className={styles.border} aria-label={strings.why.resize} />
         <Panel defaultSize="30" minSize="15">
-          <div className={styles.dock} data-part="why" tabIndex={0} role="region" aria-label={words.why.card}>
+          <div className={styles.dock} data-part="why" tabIndex={0} role="region" aria-label={strings.why.card}>
             <WhyCard />
           </div>
         </Panel>
@@ -112,7 +118,7 @@ function Content({ tab, own, other }: ContentProps) {
       }}
     >
       {shown?.panels.map((panel, index, { length }) => (
-        <ExhibitPanel
+        <PluginPanel
           key={panel.id}
           panel={panel}
           titled={length > 1 || panel.title !== shown.title}
@@ -146,8 +152,8 @@ function useInSight(tab: string, count: number): React.RefObject<HTMLDivElement 
 /** What the exhibit shows of the moment on screen. */
 function usePanels(): readonly Shown[] {
   const view = useView();
-  const { moment, judged } = useNow();
-  return view.panels(moment, judged.observed);
+  const { moment, checkState } = useNow();
+  return view.panels(moment, checkState.observed);
 }
 
 /** Of the tabs that every exhibit has those that say something about this one. */
@@ -160,12 +166,14 @@ function useMoreTabs(): readonly MoreTabId[] {
 
 /** 'Node n3' on the tab of the selected thing, if it is a node. No two tabs have one name. */
 function useTitles(own: readonly OwnTab[]): { readonly [tab in MoreTabId]: string } {
-  const words = useWords(panelWords);
-  const { epoch } = useCatalogue();
+  const strings = useStrings(panelStrings);
+  const { epoch } = useProtocolStrings();
   const node = useLabState(({ selection }) => (selection?.type === 'node' ? selection.node : null));
   return {
-    ...words.tabs,
-    terms: own.some(({ title }) => title === words.tabs.terms(epoch)) ? words.tabs.overTime : words.tabs.terms(epoch),
-    selected: node === null ? words.tabs.selected : words.node(node),
+    ...strings.tabs,
+    terms: own.some(({ title }) => title === strings.tabs.terms(epoch))
+      ? strings.tabs.overTime
+      : strings.tabs.terms(epoch),
+    selected: node === null ? strings.tabs.selected : strings.node(node),
   };
 }

@@ -25,7 +25,7 @@ interface Props {
   readonly explained: boolean;
 }
 
-export function ExhibitPanel({ panel, titled, explained }: Props) {
+export function PluginPanel({ panel, titled, explained }: Props) {
   if (panel.type === 'logs' && !titled) return <LogGrid panel={panel} />;
   return (
     <section>

@@ -3,8 +3,8 @@ import type { Branch } from '#app/run/branch.ts';
 import type { Moment, World } from '#model/world.ts';
 import { useLabState } from '#ui/use-lab.ts';
 
-export type Judged = Branch['judgements'][number];
-export type Verdict = Judged['broken'][number];
+export type CheckOutcome = Branch['checkStates'][number];
+export type Verdict = CheckOutcome['violated'][number];
 export type History = Branch['histories'][number];
 export type Costs = Branch['costs'][number];
 type Items<S> = S extends { readonly chunks: readonly (readonly (infer T)[])[] } ? T : never;
@@ -18,7 +18,7 @@ export interface Now {
   readonly world: World;
   /** The moment before; null at the beginning. */
   readonly was: Moment | null;
-  readonly judged: Judged;
+  readonly checkState: CheckOutcome;
   readonly history: History;
   readonly costs: Costs;
 }
@@ -31,13 +31,13 @@ export function nowOf(branch: Branch, cursor: number): Now {
     moment,
     world: moment.world,
     was: branch.moments[cursor - 1] ?? null,
-    judged: branch.judgements[cursor]!,
+    checkState: branch.checkStates[cursor]!,
     history: branch.histories[cursor]!,
     costs: branch.costs[cursor]!,
   };
 }
 
 export function useNow(): Now {
-  const { branch, cursor } = useLabState(({ branch, cursor, judgements }) => ({ branch, cursor, judgements }));
+  const { branch, cursor } = useLabState(({ branch, cursor, checkRevision }) => ({ branch, cursor, checkRevision }));
   return nowOf(branch, cursor);
 }

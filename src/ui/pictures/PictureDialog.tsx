@@ -5,8 +5,8 @@ import { DialogFrame } from '#ui/dialogs/DialogFrame.tsx';
 import dialogs from '#ui/dialogs/dialogs.module.css';
 import { pageAddress } from '#ui/page-address.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { drawPicture, type PictureOptions } from './draw.ts';
 import { PictureFields } from './PictureFields.tsx';
 import styles from './pictures.module.css';
@@ -15,11 +15,11 @@ import { endOfRun, mistakeIn, optionsOf, suggestedSettings } from './settings.ts
 import { dataUrlOf } from './svg.ts';
 import { useResult } from './use-result.ts';
 import { useSaving, type Saving } from './use-saving.ts';
-import { pictureWords } from './strings/strings.ts';
+import { pictureStrings } from './strings/strings.ts';
 
 export function PictureDialog() {
   const lab = useLab();
-  const words = useWords(pictureWords);
+  const strings = useStrings(pictureStrings);
   const [settings, setSettings] = useState(() => suggestedSettings(lab));
   const link = useResult(useCallback(() => linkTo(lab), [lab]));
   const address = link.value === null ? null : `${pageAddress(lab.store.getState())}#${link.value.fragment}`;
@@ -34,8 +34,10 @@ export function PictureDialog() {
   const failure = link.failure ?? preview.failure;
   const working = saving.phase === 'working';
   return (
-    <DialogFrame title={words.title} text={words.text} wide>
-      <div className={styles.preview}>{preview.value !== null && <img src={preview.value} alt={words.preview} />}</div>
+    <DialogFrame title={strings.title} text={strings.text} wide>
+      <div className={styles.preview}>
+        {preview.value !== null && <img src={preview.value} alt={strings.preview} />}
+      </div>
       <PictureFields
         settings={settings}
         linkable={linkable}
@@ -50,7 +52,7 @@ export function PictureDialog() {
           disabled={!working && options === null}
           onClick={() => (working ? cancel() : void save(options!, settings))}
         >
-          {working ? words.cancel : words.save}
+          {working ? strings.cancel : strings.save}
         </button>
       </div>
     </DialogFrame>
@@ -67,17 +69,17 @@ async function previewOf(options: PictureOptions, signal: AbortSignal): Promise<
 }
 
 function Status({ saving }: { readonly saving: Saving }) {
-  const words = useWords(pictureWords);
-  const { bytes } = useWords(measureWords);
+  const strings = useStrings(pictureStrings);
+  const { bytes } = useStrings(measureStrings);
   return (
     <>
       <p className={saving.phase === 'failed' ? dialogs.wrong : controls.soft} role="status">
-        {saving.phase === 'working' && words.working}
-        {saving.phase === 'cancelled' && words.cancelled}
-        {saving.phase === 'saved' && words.saved(saving.name, bytes(saving.bytes))}
-        {saving.phase === 'failed' && words.failed(saving.why)}
+        {saving.phase === 'working' && strings.working}
+        {saving.phase === 'cancelled' && strings.cancelled}
+        {saving.phase === 'saved' && strings.saved(saving.name, bytes(saving.bytes))}
+        {saving.phase === 'failed' && strings.failed(saving.why)}
       </p>
-      {saving.phase === 'working' && <progress value={saving.share} aria-label={words.working} />}
+      {saving.phase === 'working' && <progress value={saving.share} aria-label={strings.working} />}
     </>
   );
 }

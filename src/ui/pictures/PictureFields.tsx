@@ -3,10 +3,10 @@ import { Field } from '#ui/dialogs/DialogFrame.tsx';
 import dialogs from '#ui/dialogs/dialogs.module.css';
 import { NumberInput } from '#ui/dialogs/NumberInput.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { endOfRun, LONGEST_CAPTION, mistakeIn, usesRange, type Settings } from './settings.ts';
 import { SECONDS } from './time-range.ts';
-import { pictureWords } from './strings/strings.ts';
+import { pictureStrings } from './strings/strings.ts';
 
 interface Props {
   readonly settings: Settings;
@@ -15,18 +15,18 @@ interface Props {
 
 export function PictureFields({ linkable, ...props }: Props & { readonly linkable: boolean }) {
   const { settings, change } = props;
-  const words = useWords(pictureWords);
+  const strings = useStrings(pictureStrings);
   return (
     <>
       <div className={dialogs.row}>
         {(['parts', 'format', 'theme'] as const).map((key) => (
-          <Field key={key} label={words[key].label}>
+          <Field key={key} label={strings[key].label}>
             <select
               className={controls.field}
               value={settings[key]}
               onChange={({ target }) => change({ [key]: target.value })}
             >
-              {Object.entries(words[key].options).map(([value, text]) => (
+              {Object.entries(strings[key].options).map(([value, text]) => (
                 <option key={value} value={value}>
                   {text}
                 </option>
@@ -36,7 +36,7 @@ export function PictureFields({ linkable, ...props }: Props & { readonly linkabl
         ))}
       </div>
       {usesRange(settings) && <Range {...props} />}
-      <Field label={words.caption}>
+      <Field label={strings.caption}>
         <input
           className={controls.field}
           maxLength={LONGEST_CAPTION}
@@ -51,30 +51,30 @@ export function PictureFields({ linkable, ...props }: Props & { readonly linkabl
             checked={settings.linked}
             onChange={({ target }) => change({ linked: target.checked })}
           />
-          {words.linked}
+          {strings.linked}
         </label>
       ) : (
-        <span className={dialogs.hint}>{words.linkTooLong}</span>
+        <span className={dialogs.hint}>{strings.linkTooLong}</span>
       )}
     </>
   );
 }
 
 function Range({ settings, change }: Props) {
-  const words = useWords(pictureWords);
+  const strings = useStrings(pictureStrings);
   const end = endOfRun(useLab());
   const mistake = mistakeIn(settings, end);
   return (
     <div className={dialogs.field}>
       <div className={dialogs.row}>
-        <Field label={words.from}>
+        <Field label={strings.from}>
           <NumberInput value={settings.from} min={0} max={end} onChange={(from) => change({ from })} />
         </Field>
-        <Field label={words.to}>
+        <Field label={strings.to}>
           <NumberInput value={settings.to} min={0} max={end} onChange={(to) => change({ to })} />
         </Field>
         {settings.format === 'gif' && (
-          <Field label={words.seconds}>
+          <Field label={strings.seconds}>
             <NumberInput
               value={settings.seconds}
               min={SECONDS.least}
@@ -85,10 +85,10 @@ function Range({ settings, change }: Props) {
         )}
       </div>
       {mistake === null ? (
-        <span className={dialogs.hint}>{words.markers}</span>
+        <span className={dialogs.hint}>{strings.markers}</span>
       ) : (
         <span className={dialogs.wrong} role="alert">
-          {mistake === 'range' ? words.wrongRange(end) : words.wrongSeconds(SECONDS.least, SECONDS.most)}
+          {mistake === 'range' ? strings.wrongRange(end) : strings.wrongSeconds(SECONDS.least, SECONDS.most)}
         </span>
       )}
     </div>

@@ -5,7 +5,7 @@ import type { Millis } from '#model/protocol.ts';
 import { clipped } from '#ui/stage/labels.ts';
 import type { Size } from '#ui/stage/layout.ts';
 import { paletteOf, type Palette } from '#ui/timeline/palette.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { plainColour } from './colours.ts';
 import { drawFooter, MARGIN } from './footer.ts';
 import { OffscreenStage } from './offscreen-stage.tsx';
@@ -85,7 +85,7 @@ function drawing(options: PictureOptions, host: HTMLElement, stages: readonly Of
       if (parts !== 'timeline') column.append(await stages[index]!.draw(state));
       if (parts !== 'stage') column.append(moved(0, upper, drawTimeline(state, { ...common, ...size, height: lower })));
       if (index > 0) column.append(element('rect', { width: 1, height: upper + lower, fill: palette('var(--line)') }));
-      const heading = `${clipped(run.title, size.width * TITLE_SHARE)} · ${measureWords[state.language].clock(Math.floor(state.time))}`;
+      const heading = `${clipped(run.title, size.width * TITLE_SHARE)} · ${measureStrings[state.language].clock(Math.floor(state.time))}`;
       column.append(element('text', { x: MARGIN, y: 24, 'font-size': 14, fill: palette('var(--ink-soft)') }, heading));
       body.append(column);
     }

@@ -19,8 +19,8 @@ export class OffscreenStage {
   private readonly root: Root;
   private readonly size: Size;
 
-  constructor(parent: HTMLElement, { exhibit, scenario }: Branch, size: Size) {
-    this.lab = new Lab(() => Promise.reject(new Error('a picture has no nodes')), exhibit, scenario, {});
+  constructor(parent: HTMLElement, { plugin, scenario }: Branch, size: Size) {
+    this.lab = new Lab(() => Promise.reject(new Error('a picture has no nodes')), plugin, scenario, {});
     this.size = size;
     parent.append(this.container);
     this.root = createRoot(this.container);

@@ -21,9 +21,12 @@ export function endOfRun(lab: Lab): number {
 }
 
 export function suggestedSettings(lab: Lab): Settings {
-  const { exhibit, language, lesson, about, time } = lab.store.getState();
+  const { plugin, language, scenarioId, about, time } = lab.store.getState();
   const range = markedRange(activeLab(lab).timeline.getState(), time, endOfRun(lab));
-  const caption = (about || (exhibit.words[language].lessons[lesson ?? '']?.title ?? '')).slice(0, LONGEST_CAPTION);
+  const caption = (about || (plugin.strings[language].scenarios[scenarioId ?? '']?.title ?? '')).slice(
+    0,
+    LONGEST_CAPTION,
+  );
   return {
     ...range,
     parts: 'both',
@@ -48,7 +51,7 @@ export function mistakeIn(settings: Settings, end: number): 'range' | 'seconds' 
 function runsOn(lab: Lab): PictureOptions['runs'] {
   const state = lab.store.getState();
   const labs = comparisonOf(lab).getState()?.labs;
-  if (labs === undefined) return [{ title: state.exhibit.words[state.language].name, state }];
+  if (labs === undefined) return [{ title: state.plugin.strings[state.language].name, state }];
   const titles = runTitles(
     mapPair(labs, ({ store }) => store.getState().branch),
     state.language,

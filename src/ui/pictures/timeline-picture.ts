@@ -12,7 +12,7 @@ import { sceneOf } from '#ui/timeline/scene-of.ts';
 import { alongOf, write, type Scene, type Sheet } from '#ui/timeline/scene.ts';
 import { extendTracks, tracksOf } from '#ui/timeline/tracks.ts';
 import { fitted } from '#ui/timeline/viewport.ts';
-import { timelineWords } from '#ui/timeline/strings/strings.ts';
+import { timelineStrings } from '#ui/timeline/strings/strings.ts';
 import type { TimeRange } from './time-range.ts';
 
 export type TimelineFilter = Pick<TimelineState, 'query' | 'hideHeartbeats' | 'order'>;
@@ -29,13 +29,13 @@ export function timelineHeight({ branch: { scenario } }: LabState): number {
 }
 
 export function drawTimeline(state: LabState, { width, height, range, filter, palette, font }: Options): SVGElement {
-  const tracks = tracksOf(state.branch, viewOf(state.exhibit, state.language));
+  const tracks = tracksOf(state.branch, viewOf(state.plugin, state.language));
   extendTracks(tracks, state.branch, state.length);
   const layout = layoutOf(width, height, tracks.lanes.length, false);
   const viewport = fitted({ start: 0, scale: 1, extent: layout.extent }, range.from, range.to);
   const ctx = new Recorder({ width, height });
   const scene = sceneOf({ ctx, ratio: 1, layout, viewport, palette, font }, state, tracks, {
-    words: timelineWords[state.language],
+    strings: timelineStrings[state.language],
     matches: matchesOf(
       filter.query,
       tracks.lanes.map(({ id }) => id),
@@ -68,7 +68,7 @@ function printable(svg: SVGSVGElement): SVGElement {
 }
 
 function paintFlag(scene: Scene, { flags, along, row }: PlacedFlag): void {
-  const { ctx, layout, palette, words } = scene;
+  const { ctx, layout, palette, strings } = scene;
   if (along < layout.start || along > layout.width) return;
   const fill = flags.every(({ harmless }) => harmless) ? 'var(--ink-soft)' : 'var(--warn)';
   const across = layout.foot + ROW * (Math.max(0, row) + 0.5);
@@ -77,7 +77,7 @@ function paintFlag(scene: Scene, { flags, along, row }: PlacedFlag): void {
   ctx.fillRect(along, across - 6, 7, 6);
   if (row < 0) return;
   const text = clipped(
-    flags.length === 1 ? flags[0].text : words.faults(flags.length),
+    flags.length === 1 ? flags[0].text : strings.faults(flags.length),
     Math.min(170, layout.width - along - 10),
   );
   write(scene, text, along + 10, across, { fill });

@@ -5,14 +5,14 @@ import { useStore } from 'zustand';
 import { restartWith, goToChange, applyChanges, highlightMoved, placement } from '#app/placement/placement-store.ts';
 import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 export function ChangeHistory() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const { plan, at, lit } = useStore(placement);
-  const { history } = words;
+  const { history } = strings;
   const members = membersAfter(plan, at);
   const add = (): void => {
     const [member] = newMembers(rosterOf(plan), 1);
@@ -27,7 +27,7 @@ export function ChangeHistory() {
         onClick={add}
       >
         <Plus size={15} aria-hidden />
-        {words.members.add}
+        {strings.members.add}
       </button>
       <div className={styles.changeList} role="group" aria-label={history.title}>
         <button
@@ -54,7 +54,7 @@ export function ChangeHistory() {
       </div>
       <label className={styles.check}>
         <input type="checkbox" checked={lit} onChange={({ target }) => highlightMoved(target.checked)} />
-        {words.lit}
+        {strings.lit}
       </label>
       {at > 0 && (
         <button type="button" className={controls.plain} onClick={() => restartWith(members)}>
@@ -67,7 +67,7 @@ export function ChangeHistory() {
 }
 
 function Chips() {
-  const { history } = useWords(placementViewWords);
+  const { history } = useStrings(placementViewStrings);
   const { plan, at } = useStore(placement);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {

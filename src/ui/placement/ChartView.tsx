@@ -3,48 +3,46 @@ import { useEffect, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { placement, select } from '#app/placement/placement-store.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
-import type { Answer, Survey } from '#placement/lab/stats.ts';
+import type { Answer, PlacementStats } from '#placement/lab/stats.ts';
 import { useReducedMotion } from '#ui/stage/motion.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { PlacementChart } from './chart.ts';
 import type { Spot } from './geometry.ts';
 import styles from './placement.module.css';
-import type { PlacementViewWords } from './strings/types.ts';
-import { placementViewWords } from './strings/strings.ts';
+import type { PlacementViewStrings } from './strings/types.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 export function ChartView({
   name,
-  survey,
+  stats,
   answer,
   index,
 }: {
   readonly name: string;
-  readonly survey: Survey;
+  readonly stats: PlacementStats;
   readonly answer: Answer;
   readonly index: number;
 }) {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const roster = rosterOf(answer.question.plan);
-  const pointed = useChart({ root, canvas }, { survey, answer, index, roster });
+  const pointed = useChart({ root, canvas }, { stats, answer, index, roster });
   return (
     <div ref={root} className={styles.chart}>
       <canvas
         ref={canvas}
         className={styles.canvas}
         role="img"
-        aria-label={words.picture(name, shapeText(survey, words), survey.members.length, survey.owners.length)}
+        aria-label={strings.picture(name, shapeText(stats, strings), stats.members.length, stats.owners.length)}
       />
-      {pointed !== null && (
-        <Tip survey={survey} place={pointed.place} spot={pointed.spot} id={roster[pointed.place]!} />
-      )}
+      {pointed !== null && <Tip stats={stats} place={pointed.place} spot={pointed.spot} id={roster[pointed.place]!} />}
     </div>
   );
 }
 
 interface Shown {
-  readonly survey: Survey;
+  readonly stats: PlacementStats;
   readonly answer: Answer;
   readonly index: number;
   readonly roster: readonly string[];
@@ -61,8 +59,8 @@ interface Pointed {
 }
 
 /** Draws the survey on the canvas, and each that follows; returns the member under the pointer. */
-function useChart({ root, canvas }: Elements, { survey, answer, index, roster }: Shown): Pointed | null {
-  const words = useWords(placementViewWords);
+function useChart({ root, canvas }: Elements, { stats, answer, index, roster }: Shown): Pointed | null {
+  const strings = useStrings(placementViewStrings);
   const still = useReducedMotion();
   const selected = useStore(placement, (state) => state.selected);
   const lit = useStore(placement, (state) => state.lit);
@@ -87,12 +85,12 @@ function useChart({ root, canvas }: Elements, { survey, answer, index, roster }:
   useEffect(() => {
     const travels = before.current !== null && follows(before.current, answer, index);
     chart.current?.show(
-      survey,
+      stats,
       {
         selected: selected === null ? -1 : roster.indexOf(selected),
-        lit: lit && survey.before !== null,
+        lit: lit && stats.before !== null,
         moving: !still,
-        share: [survey.moves === null ? '' : words.percent(survey.moves.share), words.inRing],
+        share: [stats.moves === null ? '' : strings.percent(stats.moves.share), strings.inRing],
       },
       travels,
     );
@@ -101,7 +99,7 @@ function useChart({ root, canvas }: Elements, { survey, answer, index, roster }:
   return pointed;
 }
 
-function shapeText({ figure }: Survey, { shapes }: PlacementViewWords): string {
+function shapeText({ figure }: PlacementStats, { shapes }: PlacementViewStrings): string {
   switch (figure.shape) {
     case 'ring':
       return shapes.ring(figure.positions.length);
@@ -126,23 +124,23 @@ function follows(was: Answer, is: Answer, index: number): boolean {
 }
 
 function Tip({
-  survey,
+  stats,
   place,
   spot,
   id,
 }: {
-  readonly survey: Survey;
+  readonly stats: PlacementStats;
   readonly place: number;
   readonly spot: Spot;
   readonly id: string;
 }) {
-  const words = useWords(placementViewWords);
-  const index = survey.places.indexOf(place);
+  const strings = useStrings(placementViewStrings);
+  const index = stats.places.indexOf(place);
   if (index < 0) return null;
-  const { loads, targets } = survey.balance;
+  const { loads, targets } = stats.balance;
   return (
     <div className={styles.tip} style={{ left: spot.x, top: spot.y }}>
-      {words.tip(id, loads[index]!, targets[index]! > 0 ? words.decimal(loads[index]! / targets[index]!, 2) : '–')}
+      {strings.tip(id, loads[index]!, targets[index]! > 0 ? strings.decimal(loads[index]! / targets[index]!, 2) : '–')}
     </div>
   );
 }

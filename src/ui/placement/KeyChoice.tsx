@@ -5,21 +5,21 @@ import { changePlan, placement } from '#app/placement/placement-store.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { NumberField } from './NumberField.tsx';
 import styles from './placement.module.css';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 const KINDS = ['uniform', 'sequential', 'zipf', 'pasted'] as const satisfies readonly KeyPlan['kind'][];
 
 export function KeyChoice() {
-  const words = useWords(placementViewWords).keys;
+  const strings = useStrings(placementViewStrings).keys;
   const keys = useStore(placement, ({ plan }) => plan.keys);
   const turn = (kind: KeyPlan['kind']): void => changePlan({ keys: ofKind(kind, keys) });
   return (
     <div className={styles.choice}>
       <label className={styles.field}>
-        {words.title}
+        {strings.title}
         <select
           className={controls.field}
           value={keys.kind}
@@ -27,7 +27,7 @@ export function KeyChoice() {
         >
           {KINDS.map((kind) => (
             <option key={kind} value={kind}>
-              {words.kinds[kind]}
+              {strings.kinds[kind]}
             </option>
           ))}
         </select>
@@ -47,11 +47,11 @@ function ofKind(kind: KeyPlan['kind'], keys: KeyPlan): KeyPlan {
 }
 
 function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly kind: 'pasted' }> }) {
-  const words = useWords(placementViewWords).keys;
+  const strings = useStrings(placementViewStrings).keys;
   return (
     <div className={styles.pairs}>
       <label className={styles.field}>
-        {words.count}
+        {strings.count}
         <NumberField
           value={keys.count}
           min={1}
@@ -61,7 +61,7 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
       </label>
       {keys.kind !== 'sequential' && (
         <label className={styles.field}>
-          {words.seed}
+          {strings.seed}
           <NumberField
             value={keys.seed}
             min={0}
@@ -73,7 +73,7 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
       {keys.kind === 'zipf' && (
         <>
           <label className={styles.field}>
-            {words.distinct}
+            {strings.distinct}
             <NumberField
               value={keys.distinct}
               min={1}
@@ -82,7 +82,7 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
             />
           </label>
           <label className={styles.field}>
-            {words.exponent}
+            {strings.exponent}
             <NumberField
               value={keys.exponent}
               min={0}
@@ -98,16 +98,16 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
 }
 
 function Pasted({ keys }: { readonly keys: readonly string[] }) {
-  const words = useWords(placementViewWords).keys;
+  const strings = useStrings(placementViewStrings).keys;
   const [typed, setTyped] = useState(() => keys.join('\n'));
   return (
     <label className={styles.field}>
-      {words.pasted}
+      {strings.pasted}
       <textarea
         className={controls.field}
         rows={5}
         spellCheck={false}
-        placeholder={words.pastedHint}
+        placeholder={strings.pastedHint}
         value={typed}
         onChange={({ target }) => {
           setTyped(target.value);

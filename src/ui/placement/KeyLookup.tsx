@@ -5,27 +5,27 @@ import { followKey, placement } from '#app/placement/placement-store.ts';
 import { rosterOf } from '#placement/lab/plan.ts';
 import type { Followed } from '#placement/lab/stats.ts';
 import { schemeNamed } from '#placement/schemes/schemes.ts';
-import { placementWords, stepText } from '#placement/strings/strings.ts';
+import { placementStrings, stepText } from '#placement/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { memberColour } from './colours.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 export function KeyLookup() {
-  const words = useWords(placementViewWords).follow;
-  const schemes = useWords(placementWords).schemes;
+  const strings = useStrings(placementViewStrings).follow;
+  const schemes = useStrings(placementStrings).schemes;
   const { follow, answer } = useStore(placement);
   const panes = answer?.question.plan.panes ?? [];
   return (
-    <section className={styles.block} aria-label={words.title}>
-      <h3>{words.title}</h3>
+    <section className={styles.block} aria-label={strings.title}>
+      <h3>{strings.title}</h3>
       <div className={styles.line}>
         <input
           type="text"
           className={controls.field}
-          aria-label={words.label}
-          placeholder={words.hint}
+          aria-label={strings.label}
+          placeholder={strings.hint}
           value={follow ?? ''}
           maxLength={200}
           spellCheck={false}
@@ -35,8 +35,8 @@ export function KeyLookup() {
           <button
             type="button"
             className={controls.icon}
-            aria-label={words.stop}
-            title={words.stop}
+            aria-label={strings.stop}
+            title={strings.stop}
             onClick={() => followKey('')}
           >
             <X size={15} aria-hidden />
@@ -44,18 +44,18 @@ export function KeyLookup() {
         )}
       </div>
       {follow === null ? (
-        <p className={styles.soft}>{words.none}</p>
+        <p className={styles.soft}>{strings.none}</p>
       ) : (
         <div aria-live="polite">
-          {answer?.surveys.map(
-            (survey, index) =>
-              !('id' in survey) &&
-              survey.followed !== null && (
+          {answer?.paneStats.map(
+            (stats, index) =>
+              !('id' in stats) &&
+              stats.followed !== null && (
                 <Steps
                   key={index}
                   scheme={panes[index]!.scheme}
                   title={panes.length > 1 ? schemes[panes[index]!.scheme]!.name : null}
-                  followed={survey.followed}
+                  followed={stats.followed}
                   roster={rosterOf(answer.question.plan)}
                 />
               ),
@@ -77,7 +77,7 @@ function Steps({
   readonly followed: Followed;
   readonly roster: readonly string[];
 }) {
-  const words = useWords(placementViewWords).follow;
+  const strings = useStrings(placementViewStrings).follow;
   const language = useLabState((state) => state.language);
   return (
     <>
@@ -90,7 +90,7 @@ function Steps({
         ))}
       </ol>
       <p className={styles.copies}>
-        {words.copies(replicas.map((place) => roster[place]!))}
+        {strings.copies(replicas.map((place) => roster[place]!))}
         {replicas.map((place) => (
           <i key={place} style={{ background: memberColour(place) }} aria-hidden />
         ))}

@@ -8,16 +8,16 @@ import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/
 import { member, type Member } from '#placement/placement.ts';
 import { NumberInput } from '#ui/dialogs/NumberInput.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { memberColour } from './colours.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 const ROW = 30;
 const ROWS = 7;
 
 export function Members() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const { plan, at, selected } = useStore(placement);
   const members = useMemo(() => membersAfter(plan, at), [plan, at]);
   const places = useMemo(() => new Map(rosterOf(plan).map((id, place) => [id, place])), [plan]);
@@ -40,12 +40,12 @@ export function Members() {
     );
   };
   return (
-    <section className={styles.block} aria-label={words.members.title(members.length)}>
-      <h3>{words.members.title(members.length)}</h3>
+    <section className={styles.block} aria-label={strings.members.title(members.length)}>
+      <h3>{strings.members.title(members.length)}</h3>
       <div
         role="listbox"
         tabIndex={-1}
-        aria-label={words.members.title(members.length)}
+        aria-label={strings.members.title(members.length)}
         className={styles.members}
         onKeyDown={go}
       >
@@ -92,7 +92,7 @@ function Row({
 
 /** So many nodes to begin with, in racks by turns; and one of a name of its own. */
 function Beginning() {
-  const { members: words } = useWords(placementViewWords);
+  const { members: strings } = useStrings(placementViewStrings);
   const { plan, at } = useStore(placement);
   const [count, setCount] = useState(membersAfter(plan, at).length);
   const [racks, setRacks] = useState(0);
@@ -119,8 +119,8 @@ function Beginning() {
         <input
           type="text"
           className={controls.field}
-          aria-label={words.nameHint}
-          placeholder={words.nameHint}
+          aria-label={strings.nameHint}
+          placeholder={strings.nameHint}
           maxLength={PLAN_LIMITS.name}
           value={name}
           onChange={({ target }) => setName(target.value)}
@@ -128,8 +128,8 @@ function Beginning() {
         <button
           type="submit"
           className={controls.button}
-          aria-label={words.addNamed}
-          title={words.addNamed}
+          aria-label={strings.addNamed}
+          title={strings.addNamed}
           disabled={!free}
         >
           <Plus size={14} aria-hidden />
@@ -143,19 +143,19 @@ function Beginning() {
         }}
       >
         <label className={styles.field}>
-          {words.many}
+          {strings.many}
           <NumberInput value={count} onChange={setCount} min={1} max={PLAN_LIMITS.members} />
         </label>
         <label className={styles.field}>
-          {words.racks}
+          {strings.racks}
           <NumberInput value={racks} onChange={setRacks} min={0} max={20} />
         </label>
         <button type="submit" className={controls.button} aria-describedby={hint} disabled={!fits}>
-          {words.set}
+          {strings.set}
         </button>
       </form>
       <small id={hint} className={styles.soft}>
-        {words.manyHint}
+        {strings.manyHint}
       </small>
     </>
   );

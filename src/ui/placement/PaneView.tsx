@@ -1,13 +1,13 @@
 /** One scheme: its picture, and the numbers by which schemes are compared. */
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 import type { Pane } from '#placement/lab/plan.ts';
-import type { Answer, Survey, SurveyError } from '#placement/lab/stats.ts';
-import { placementWords } from '#placement/strings/strings.ts';
-import { useWords } from '#ui/use-lab.ts';
+import type { Answer, PlacementStats, StatsError } from '#placement/lab/stats.ts';
+import { placementStrings } from '#placement/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { ChartView } from './ChartView.tsx';
 import { SchemeFigures } from './SchemeFigures.tsx';
 import styles from './placement.module.css';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 export function PaneView({
   pane,
@@ -19,16 +19,16 @@ export function PaneView({
   readonly index: number;
   readonly answer: Answer | null;
 }) {
-  const schemes = useWords(placementWords);
+  const schemes = useStrings(placementStrings);
   const { name, text } = schemes.schemes[pane.scheme]!;
-  const survey: Survey | SurveyError | undefined = answer?.surveys[index];
+  const stats: PlacementStats | StatsError | undefined = answer?.paneStats[index];
   return (
     <section className={styles.pane} aria-label={name}>
       <header className={styles.paneHead}>
         <h3>{name}</h3>
         <p>{text}</p>
       </header>
-      <Drawn name={name} survey={survey} answer={answer} index={index} />
+      <Drawn name={name} stats={stats} answer={answer} index={index} />
     </section>
   );
 }
@@ -36,34 +36,34 @@ export function PaneView({
 /** A short text while it is computed for the first time; or why it cannot be. */
 function Drawn({
   name,
-  survey,
+  stats,
   answer,
   index,
 }: {
   readonly name: string;
-  readonly survey: Survey | SurveyError | undefined;
+  readonly stats: PlacementStats | StatsError | undefined;
   readonly answer: Answer | null;
   readonly index: number;
 }) {
-  const { errors } = useWords(placementWords);
-  const { sentence } = useWords(appWords);
-  const words = useWords(placementViewWords);
-  if (survey === undefined || answer === null)
+  const { errors } = useStrings(placementStrings);
+  const { sentence } = useStrings(appStrings);
+  const strings = useStrings(placementViewStrings);
+  if (stats === undefined || answer === null)
     return (
       <p className={styles.soft} role="status">
-        {words.working}
+        {strings.working}
       </p>
     );
-  if ('id' in survey)
+  if ('id' in stats)
     return (
       <p className={styles.problem} role="alert">
-        {sentence(errors[survey.id]!(survey.terms))}
+        {sentence(errors[stats.id]!(stats.params))}
       </p>
     );
   return (
     <>
-      <ChartView name={name} survey={survey} answer={answer} index={index} />
-      <SchemeFigures survey={survey} />
+      <ChartView name={name} stats={stats} answer={answer} index={index} />
+      <SchemeFigures stats={stats} />
     </>
   );
 }

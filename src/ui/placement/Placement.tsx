@@ -4,12 +4,12 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { placementLesson, placementLessonLink } from '#app/course/placement-status.ts';
 import { placementLink, followPlacement } from '#app/placement/placement-address.ts';
-import { startSurveys, openPlan, placement } from '#app/placement/placement-store.ts';
+import { startPlacementStats, openPlan, placement } from '#app/placement/placement-store.ts';
 import { EXAMPLES } from '#app/placement/examples.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { SelectedNode } from './SelectedNode.tsx';
 import { KeyLookup } from './KeyLookup.tsx';
 import { Members } from './Members.tsx';
@@ -17,17 +17,17 @@ import { PaneView } from './PaneView.tsx';
 import styles from './placement.module.css';
 import { PlanForm } from './PlanForm.tsx';
 import { ChangeHistory } from './ChangeHistory.tsx';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 const PlacementLesson = lazyPart(async () => (await import('#ui/course/PlacementLesson.tsx')).PlacementLesson);
 
 export function Placement() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const language = useLabState((state) => state.language);
-  useEffect(() => startSurveys(), []);
+  useEffect(() => startPlacementStats(), []);
   useEffect(() => followPlacement(language), [language]);
   return (
-    <ViewFrame title={words.title} text={words.text} close={words.close} fill actions={<CopyLink />}>
+    <ViewFrame title={strings.title} text={strings.text} close={strings.close} fill actions={<CopyLink />}>
       <Lesson />
       <div className={styles.body}>
         <div className={styles.left}>
@@ -60,36 +60,36 @@ function Lesson() {
 
 /** What to look for in the example that is open, as long as it is as it was. */
 function Watch() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const { plan: wanted, answer, failed, problem } = useStore(placement);
   const plan = answer?.question.plan ?? wanted;
   const example = EXAMPLES.find((one) => one.plan.panes === plan.panes && one.plan.members === plan.members);
   if (failed !== null)
     return (
       <p className={styles.problem} role="alert">
-        {words.failed(failed)}
+        {strings.failed(failed)}
       </p>
     );
   if (problem !== null)
     return (
       <p className={styles.problem} role="alert">
-        {words.badLink(problem)}
+        {strings.badLink(problem)}
       </p>
     );
   if (example === undefined) return null;
   return (
     <p className={styles.watch}>
-      <strong>{words.exampleTitle(words.example[example.id].title)}</strong> {words.example[example.id].watch}
+      <strong>{strings.exampleTitle(strings.example[example.id].title)}</strong> {strings.example[example.id].watch}
     </p>
   );
 }
 
 function Examples() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   return (
     <select
       className={`${controls.field} ${styles.stories}`}
-      aria-label={words.examples}
+      aria-label={strings.examples}
       value=""
       onChange={({ target }) => {
         const example = EXAMPLES.find(({ id }) => id === target.value);
@@ -97,11 +97,11 @@ function Examples() {
       }}
     >
       <option value="" disabled>
-        {words.examples}
+        {strings.examples}
       </option>
       {EXAMPLES.map(({ id }) => (
         <option key={id} value={id}>
-          {words.example[id].title}
+          {strings.example[id].title}
         </option>
       ))}
     </select>
@@ -110,9 +110,9 @@ function Examples() {
 
 /** During the lesson its link, which a student hands in. */
 function CopyLink() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const lesson = useStore(placementLesson);
-  const label = lesson === null ? words.copy : words.copyLesson;
+  const label = lesson === null ? strings.copy : strings.copyLesson;
   const [copied, setCopied] = useState(false);
   const copy = async (): Promise<void> => {
     await navigator.clipboard.writeText(
@@ -125,12 +125,12 @@ function CopyLink() {
     <button
       type="button"
       className={controls.button}
-      aria-label={copied ? words.copied : label}
+      aria-label={copied ? strings.copied : label}
       title={label}
       onClick={() => void copy()}
     >
       {copied ? <Check size={16} aria-hidden /> : <Link2 size={16} aria-hidden />}
-      <span className={styles.wide}>{copied ? words.copied : label}</span>
+      <span className={styles.wide}>{copied ? strings.copied : label}</span>
     </button>
   );
 }

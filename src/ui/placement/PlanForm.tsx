@@ -3,24 +3,24 @@ import { useStore } from 'zustand';
 import { changePlan, placement, setPane } from '#app/placement/placement-store.ts';
 import { PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { KeyChoice } from './KeyChoice.tsx';
 import { NumberField } from './NumberField.tsx';
 import styles from './placement.module.css';
 import { SchemeChoice } from './SchemeChoice.tsx';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 export function PlanForm() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const { panes } = useStore(placement, ({ plan }) => plan);
   return (
-    <section className={styles.block} aria-label={words.form}>
-      <SchemeChoice label={words.first} pane={panes[0]} choose={(pane) => setPane(0, pane)} />
+    <section className={styles.block} aria-label={strings.form}>
+      <SchemeChoice label={strings.first} pane={panes[0]} choose={(pane) => setPane(0, pane)} />
       <SchemeChoice
-        label={words.second}
+        label={strings.second}
         pane={panes[1] ?? null}
         choose={(pane) => setPane(1, pane)}
-        none={words.nobody}
+        none={strings.nobody}
       />
       <KeyChoice />
       <Copies />
@@ -31,12 +31,12 @@ export function PlanForm() {
 const APARTS = ['nothing', 'rack', 'zone', 'hdfs'] as const satisfies readonly Plan['apart'][];
 
 function Copies() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const { replicas, apart } = useStore(placement, ({ plan }) => plan);
   return (
     <div className={styles.pairs}>
       <label className={styles.field}>
-        {words.replicas}
+        {strings.replicas}
         <NumberField
           value={replicas}
           min={1}
@@ -45,7 +45,7 @@ function Copies() {
         />
       </label>
       <label className={styles.field}>
-        {words.apart}
+        {strings.apart}
         <select
           className={controls.field}
           value={apart}
@@ -53,7 +53,7 @@ function Copies() {
         >
           {APARTS.map((one) => (
             <option key={one} value={one}>
-              {words.aparts[one]}
+              {strings.aparts[one]}
             </option>
           ))}
         </select>

@@ -3,14 +3,14 @@ import { Check, X } from 'lucide-react';
 import type { Setting } from '#model/protocol.ts';
 import type { Pane } from '#placement/lab/plan.ts';
 import { SCHEMES, schemeNamed } from '#placement/schemes/schemes.ts';
-import { placementWords } from '#placement/strings/strings.ts';
+import { placementStrings } from '#placement/strings/strings.ts';
 import { Citation } from '#ui/references/Citation.tsx';
 import { valueText } from '#ui/value-text.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { NumberField } from './NumberField.tsx';
 import styles from './placement.module.css';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 export function SchemeChoice({
   label,
@@ -23,8 +23,8 @@ export function SchemeChoice({
   readonly choose: (pane: Pane | null) => void;
   readonly none?: string;
 }) {
-  const { schemes } = useWords(placementWords);
-  const words = useWords(placementViewWords);
+  const { schemes } = useStrings(placementStrings);
+  const strings = useStrings(placementViewStrings);
   const scheme = pane === null ? undefined : schemeNamed(pane.scheme);
   return (
     <div className={styles.choice}>
@@ -57,16 +57,16 @@ export function SchemeChoice({
           </div>
           <ul className={styles.pros} data-conclusion>
             <li>
-              <Check size={13} aria-label={words.promises} />
+              <Check size={13} aria-label={strings.promises} />
               {schemes[scheme.id]!.promises}
             </li>
             <li>
-              <X size={13} aria-label={words.lacks} />
+              <X size={13} aria-label={strings.lacks} />
               {schemes[scheme.id]!.lacks}
             </li>
           </ul>
           <small className={styles.soft}>
-            <Citation text={words.source(scheme.source)} />
+            <Citation text={strings.source(scheme.source)} />
           </small>
         </>
       )}
@@ -85,13 +85,13 @@ function SettingField({
   readonly value: unknown;
   readonly set: (value: Value) => void;
 }) {
-  const words = useWords(placementWords);
-  const { title } = words.settings[setting.key]!;
+  const strings = useStrings(placementStrings);
+  const { title } = strings.settings[setting.key]!;
   switch (setting.kind) {
     case 'number':
       return (
         <label className={styles.field}>
-          {setting.unit === '' ? title : `${title} (${valueText(words, setting.unit)})`}
+          {setting.unit === '' ? title : `${title} (${valueText(strings, setting.unit)})`}
           <NumberField value={Number(value)} min={setting.min} max={setting.max} set={set} />
         </label>
       );
@@ -109,7 +109,7 @@ function SettingField({
           <select className={controls.field} value={String(value)} onChange={({ target }) => set(target.value)}>
             {setting.options.map((option) => (
               <option key={option} value={option}>
-                {valueText(words, option)}
+                {valueText(strings, option)}
               </option>
             ))}
           </select>

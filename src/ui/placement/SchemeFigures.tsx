@@ -1,31 +1,31 @@
 /** What a scheme costs and moves: against the least possible, hash mod N, and what theory expects. */
 import { area, curveBasis, scaleLinear } from 'd3';
-import type { Survey } from '#placement/lab/stats.ts';
-import { useWords } from '#ui/use-lab.ts';
+import type { PlacementStats } from '#placement/lab/stats.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
-export function SchemeFigures({ survey }: { readonly survey: Survey }) {
-  const words = useWords(placementViewWords);
-  const { balance, histogram, bytes, probes, times } = survey;
+export function SchemeFigures({ stats }: { readonly stats: PlacementStats }) {
+  const strings = useStrings(placementViewStrings);
+  const { balance, histogram, bytes, probes, times } = stats;
   return (
     <div className={styles.numbers}>
-      <Moved survey={survey} />
+      <Moved stats={stats} />
       <dl className={styles.figures}>
-        <Figure name={words.numbers.max} value={words.decimal(balance.maxOverMean, 3)} />
+        <Figure name={strings.numbers.max} value={strings.decimal(balance.maxOverMean, 3)} />
         <Figure
-          name={words.numbers.cv}
-          value={words.decimal(balance.cv, 3)}
-          more={histogram.expected === null ? null : words.numbers.theory(words.decimal(histogram.expected.cv, 3))}
+          name={strings.numbers.cv}
+          value={strings.decimal(balance.cv, 3)}
+          more={histogram.expected === null ? null : strings.numbers.theory(strings.decimal(histogram.expected.cv, 3))}
         />
-        <Figure name={words.numbers.memory} value={words.bytes(bytes)} />
-        <Figure name={words.numbers.probes} value={words.decimal(probes, probes < 100 ? 1 : 0)} />
+        <Figure name={strings.numbers.memory} value={strings.bytes(bytes)} />
+        <Figure name={strings.numbers.probes} value={strings.decimal(probes, probes < 100 ? 1 : 0)} />
         <Figure
-          name={words.numbers.times}
-          value={words.numbers.timesOf(words.milliseconds(times.build), words.milliseconds(times.assign))}
+          name={strings.numbers.times}
+          value={strings.numbers.timesOf(strings.milliseconds(times.build), strings.milliseconds(times.assign))}
         />
       </dl>
-      <HistogramChart survey={survey} />
+      <HistogramChart stats={stats} />
     </div>
   );
 }
@@ -50,31 +50,31 @@ function Figure({
   );
 }
 
-function Moved({ survey: { moves } }: { readonly survey: Survey }) {
-  const words = useWords(placementViewWords);
-  if (moves === null) return <p className={styles.soft}>{words.numbers.nothingYet}</p>;
+function Moved({ stats: { moves } }: { readonly stats: PlacementStats }) {
+  const strings = useStrings(placementViewStrings);
+  if (moves === null) return <p className={styles.soft}>{strings.numbers.nothingYet}</p>;
   return (
-    <div className={styles.moved} role="group" aria-label={words.numbers.moved}>
-      <Share name={words.numbers.moved} share={moves.share} kind="this" />
-      <Share name={words.numbers.least} share={moves.least} kind="least" />
-      <Share name={words.numbers.modulo} share={moves.modulo} kind="modulo" />
+    <div className={styles.moved} role="group" aria-label={strings.numbers.moved}>
+      <Share name={strings.numbers.moved} share={moves.share} kind="this" />
+      <Share name={strings.numbers.least} share={moves.least} kind="least" />
+      <Share name={strings.numbers.modulo} share={moves.modulo} kind="modulo" />
       <p className={styles.soft}>
-        {words.numbers.movedOf(moves.moved, moves.keys)} {words.numbers.needless(moves.needless)}{' '}
-        {words.numbers.leastOf(moves.even)}
+        {strings.numbers.movedOf(moves.moved, moves.keys)} {strings.numbers.needless(moves.needless)}{' '}
+        {strings.numbers.leastOf(moves.even)}
       </p>
     </div>
   );
 }
 
 function Share({ name, share, kind }: { readonly name: string; readonly share: number; readonly kind: string }) {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   return (
     <div className={styles.share} data-kind={kind}>
       <span>{name}</span>
       <i aria-hidden>
         <b style={{ width: `${Math.min(100, 100 * share)}%` }} />
       </i>
-      <output>{words.percent(share)}</output>
+      <output>{strings.percent(share)}</output>
     </div>
   );
 }
@@ -83,13 +83,13 @@ const SIZE = { width: 260, height: 84, left: 6, bottom: 16, top: 6 } as const;
 
 /** How many nodes carry how many times their share, and how many theory expects to. */
 function HistogramChart({
-  survey: {
+  stats: {
     histogram: { width, members, expected },
   },
 }: {
-  readonly survey: Survey;
+  readonly stats: PlacementStats;
 }) {
-  const words = useWords(placementViewWords).numbers;
+  const strings = useStrings(placementViewStrings).numbers;
   const total = members.reduce((sum, count) => sum + count, 0);
   if (total < 2) return null;
   const most = Math.max(...members, ...(expected?.members ?? []));
@@ -103,10 +103,10 @@ function HistogramChart({
   return (
     <figure className={styles.histogram}>
       <figcaption>
-        {words.histogram}
-        <small>{expected === null ? '' : ` — ${words.expected}`}</small>
+        {strings.histogram}
+        <small>{expected === null ? '' : ` — ${strings.expected}`}</small>
       </figcaption>
-      <svg viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} role="img" aria-label={words.histogramOf(total)}>
+      <svg viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} role="img" aria-label={strings.histogramOf(total)}>
         {expected !== null && <path className={styles.theory} d={curve([...expected.members]) ?? ''} />}
         {members.map(
           (count, i) =>
@@ -129,7 +129,7 @@ function HistogramChart({
         ))}
         <line className={styles.mean} x1={x(1)} x2={x(1)} y1={SIZE.top} y2={y(0)} />
       </svg>
-      <small>{words.axis}</small>
+      <small>{strings.axis}</small>
     </figure>
   );
 }

@@ -6,17 +6,17 @@ import { membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/plan.ts';
 import type { Member } from '#placement/placement.ts';
 import controls from '#ui/theme/controls.module.css';
 import { TextInput } from '#ui/dialogs/TextInput.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { memberColour } from './colours.ts';
 import styles from './placement.module.css';
-import { placementViewWords } from './strings/strings.ts';
+import { placementViewStrings } from './strings/strings.ts';
 
 export function SelectedNode() {
-  const words = useWords(placementViewWords);
+  const strings = useStrings(placementViewStrings);
   const { plan, at, selected } = useStore(placement);
   const members = membersAfter(plan, at);
   const one = members.find(({ id }) => id === selected);
-  if (one === undefined) return <p className={styles.choose}>{words.selected.none}</p>;
+  if (one === undefined) return <p className={styles.choose}>{strings.selected.none}</p>;
   return <Acts key={one.id} one={one} place={rosterOf(plan).indexOf(one.id)} alone={members.length === 1} />;
 }
 
@@ -26,23 +26,23 @@ const heavier = (weight: number): number =>
   Math.min(PLAN_LIMITS.weight, weight < 2 ? weight + 0.5 : Math.floor(weight) + 1);
 
 function Acts({ one, place, alone }: { readonly one: Member; readonly place: number; readonly alone: boolean }) {
-  const words = useWords(placementViewWords);
-  const { selected } = words;
+  const strings = useStrings(placementViewStrings);
+  const { selected } = strings;
   const answer = useStore(placement, (state) => state.answer);
   const { id, weight, rack, zone, up } = one;
-  const survey = answer?.surveys[0];
-  const index = survey === undefined || 'id' in survey ? -1 : survey.members.findIndex((other) => other.id === id);
+  const stats = answer?.paneStats[0];
+  const index = stats === undefined || 'id' in stats ? -1 : stats.members.findIndex((other) => other.id === id);
   const domain = (parts: Partial<Pick<Member, 'rack' | 'zone'>>): void =>
     void applyChanges({ type: 'move', id, rack, zone, ...parts });
   return (
     <div className={styles.chosen} role="group" aria-label={selected.title(id)}>
       <i style={{ background: memberColour(place) }} aria-hidden />
       <strong>{selected.title(id)}</strong>
-      {survey !== undefined && !('id' in survey) && index >= 0 && survey.balance.targets[index]! > 0 && (
+      {stats !== undefined && !('id' in stats) && index >= 0 && stats.balance.targets[index]! > 0 && (
         <small className={styles.soft}>
           {selected.load(
-            survey.balance.loads[index]!,
-            words.decimal(survey.balance.loads[index]! / survey.balance.targets[index]!, 2),
+            stats.balance.loads[index]!,
+            strings.decimal(stats.balance.loads[index]! / stats.balance.targets[index]!, 2),
           )}
         </small>
       )}

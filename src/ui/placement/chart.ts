@@ -1,6 +1,6 @@
 /** The canvas of one placement: drawn when something changed, and while keys travel after a change. */
 import { easeCubicInOut } from 'd3';
-import type { Survey } from '#placement/lab/stats.ts';
+import type { PlacementStats } from '#placement/lab/stats.ts';
 import { onThemeChange, paletteOf, type Palette } from '#ui/timeline/palette.ts';
 import { memberColour } from './colours.ts';
 import { geometryOf, highest, placeAt, type Geometry, type Spot } from './geometry.ts';
@@ -48,7 +48,7 @@ export class PlacementChart {
   private colours = new Map<number, string>();
   private inks = new Map<number, number>();
   private refreshing: ReturnType<typeof setTimeout> | null = null;
-  private survey: Survey | null = null;
+  private stats: PlacementStats | null = null;
   private looks: Looks = { selected: -1, lit: false, moving: true, share: ['', ''] };
   private geometry: Geometry | null = null;
   private layer: OffscreenCanvas | null = null;
@@ -65,7 +65,7 @@ export class PlacementChart {
       return { x: event.clientX - box.x, y: event.clientY - box.y };
     };
     const place = (spot: Spot): number =>
-      this.geometry === null || this.survey === null ? -1 : placeAt(this.geometry, this.survey, spot);
+      this.geometry === null || this.stats === null ? -1 : placeAt(this.geometry, this.stats, spot);
     const onClick = (event: PointerEvent): void => this.hooks.tapped(place(at(event)));
     const onMove = (event: PointerEvent): void => {
       if (event.pointerType === 'mouse') this.hooks.pointed({ place: place(at(event)), spot: at(event) });
@@ -94,25 +94,25 @@ export class PlacementChart {
   }
 
   /** `travels`: it follows from the survey before it by one change, and keys are seen to move. */
-  show(survey: Survey, looks: Looks, travels: boolean): void {
-    const was = this.survey;
-    const moves = travels && looks.moving && was !== null && was !== survey && this.geometry !== null;
-    [this.survey, this.looks] = [survey, looks];
+  show(stats: PlacementStats, looks: Looks, travels: boolean): void {
+    const was = this.stats;
+    const moves = travels && looks.moving && was !== null && was !== stats && this.geometry !== null;
+    [this.stats, this.looks] = [stats, looks];
     if (moves) {
       const { width, height } = this.geometry!;
       const carried = new Map(was.places.map((place, i) => [place, was.balance.loads[i]!]));
       this.transition = {
         began: performance.now(),
         most: highest(was),
-        loads: Float64Array.from(survey.places, (place) => carried.get(place) ?? 0),
+        loads: Float64Array.from(stats.places, (place) => carried.get(place) ?? 0),
         keys: movingKeysOf(
-          { geometry: geometryOf(width, height, survey), survey },
+          { geometry: geometryOf(width, height, stats), stats },
           this.geometry!,
           was.places,
           MOST_KEYS,
         ),
       };
-    } else if (was !== survey) {
+    } else if (was !== stats) {
       this.transition = null;
     }
     // Two pictures beside each other are drawn one after the other, and the page can answer between them.
@@ -124,11 +124,11 @@ export class PlacementChart {
 
   /** Everything that stands still, drawn anew; then the frame. */
   private refresh(): void {
-    const { survey } = this;
+    const { stats } = this;
     const { width, height } = this.root.getBoundingClientRect();
-    if (survey === null || width < 10 || height < 10) return;
+    if (stats === null || width < 10 || height < 10) return;
     const ratio = window.devicePixelRatio || 1;
-    this.geometry = geometryOf(width, height, survey);
+    this.geometry = geometryOf(width, height, stats);
     const [w, h] = [Math.ceil(width * ratio), Math.ceil(height * ratio)];
     if (this.canvas.width !== w || this.canvas.height !== h) [this.canvas.width, this.canvas.height] = [w, h];
     this.layer ??= new OffscreenCanvas(w, h);
@@ -149,7 +149,7 @@ export class PlacementChart {
     return {
       ctx,
       geometry: this.geometry!,
-      survey: this.survey!,
+      stats: this.stats!,
       palette: this.palette,
       colour: this.colour,
       ink: this.ink,
@@ -179,7 +179,7 @@ export class PlacementChart {
 
   private draw(): void {
     const ctx = this.canvas.getContext('2d');
-    if (ctx === null || this.layer === null || this.survey === null) return;
+    if (ctx === null || this.layer === null || this.stats === null) return;
     performance.mark('placement');
     const ratio = window.devicePixelRatio || 1;
     ctx.setTransform(1, 0, 0, 1, 0, 0);
@@ -187,8 +187,8 @@ export class PlacementChart {
     ctx.drawImage(this.layer, 0, 0);
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     const sheet = this.sheet(ctx);
-    const { loads } = this.survey.balance;
-    const most = highest(this.survey);
+    const { loads } = this.stats.balance;
+    const most = highest(this.stats);
     const { transition } = this;
     const time = transition === null ? 1 : Math.min(1, (performance.now() - transition.began) / DURATION);
     if (transition === null || time >= 1) {

@@ -1,6 +1,6 @@
 /** Where everything of a placement stands on its canvas; px, pure functions. */
 import { fmix32 } from '#base/prng.ts';
-import type { Survey } from '#placement/lab/stats.ts';
+import type { PlacementStats } from '#placement/lab/stats.ts';
 
 export interface Box {
   readonly x: number;
@@ -44,7 +44,7 @@ const RANGES_AT = 0.62;
 export function geometryOf(
   width: number,
   height: number,
-  { figure, members }: Pick<Survey, 'figure' | 'members'>,
+  { figure, members }: Pick<PlacementStats, 'figure' | 'members'>,
 ): Geometry {
   const barsHeight = Math.min(BARS.most, Math.max(BARS.least, height * BARS.share));
   const bars = {
@@ -114,7 +114,12 @@ export function jitter(index: number, salt = 0): number {
 }
 
 /** Where a key is drawn: within the ring at its angle, in its slot, over its range. */
-export function keySpot(geometry: Geometry, { figure }: Pick<Survey, 'figure'>, position: number, index: number): Spot {
+export function keySpot(
+  geometry: Geometry,
+  { figure }: Pick<PlacementStats, 'figure'>,
+  position: number,
+  index: number,
+): Spot {
   const spot = { x: 0, y: 0 };
   placeKey(spot, geometry, figure, position, index);
   return spot;
@@ -124,7 +129,7 @@ export function keySpot(geometry: Geometry, { figure }: Pick<Survey, 'figure'>, 
 export function placeKey(
   spot: { x: number; y: number },
   { centre, radius, figure: box, columns, rows, cell }: Geometry,
-  figure: Survey['figure'],
+  figure: PlacementStats['figure'],
   position: number,
   index: number,
 ): void {
@@ -168,7 +173,7 @@ export function barSpot({ bars, step }: Geometry, index: number): Spot {
 }
 
 /** What is the highest load that the bars must hold, as a share of all. */
-export function highest({ balance: { loads, targets } }: Pick<Survey, 'balance'>): number {
+export function highest({ balance: { loads, targets } }: Pick<PlacementStats, 'balance'>): number {
   let most = 1;
   for (const load of loads) most = Math.max(most, load);
   for (const target of targets) most = Math.max(most, target);
@@ -176,7 +181,7 @@ export function highest({ balance: { loads, targets } }: Pick<Survey, 'balance'>
 }
 
 /** The member, as a place in the roster, at a spot; -1: nobody. */
-export function placeAt(geometry: Geometry, { figure, places }: Survey, { x, y }: Spot): number {
+export function placeAt(geometry: Geometry, { figure, places }: PlacementStats, { x, y }: Spot): number {
   const { bars, step, centre, radius } = geometry;
   if (y >= bars.y - BARS.top) return places[Math.floor((x - bars.x) / step)] ?? -1;
   if (figure.shape === 'ring') {

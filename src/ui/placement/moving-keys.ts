@@ -35,13 +35,13 @@ export function paintMovingKeys(sheet: Sheet, keys: readonly MovingKey[], time: 
 
 /** Of the keys that moved, at most so many, spread over all of them. */
 export function movingKeysOf(
-  sheet: Pick<Sheet, 'geometry' | 'survey'>,
+  sheet: Pick<Sheet, 'geometry' | 'stats'>,
   before: Geometry,
   membersBefore: readonly number[],
   most: number,
 ): readonly MovingKey[] {
-  const { geometry, survey } = sheet;
-  const { owners, before: was, positions, places } = survey;
+  const { geometry, stats } = sheet;
+  const { owners, before: was, positions, places } = stats;
   if (was === null) return [];
   const moved: number[] = [];
   for (let i = 0; i < owners.length; i += 1) if (owners[i] !== was[i]) moved.push(i);
@@ -52,7 +52,7 @@ export function movingKeysOf(
   for (let k = 0; k < moved.length && keys.length < most; k += every) {
     const i = moved[Math.floor(k)]!;
     const [a, b] = [oldIndex.get(was[i]!), newIndex.get(owners[i]!)];
-    const over = keySpot(geometry, survey, positions[i]!, i);
+    const over = keySpot(geometry, stats, positions[i]!, i);
     // The middle of a quadratic curve lies half way to its control point.
     const from = a === undefined ? over : barSpot(before, a);
     const to = b === undefined ? over : barSpot(geometry, b);

@@ -7,7 +7,7 @@ export function paintBars(sheet: Sheet, loads: ArrayLike<number>, most: number):
   const {
     ctx,
     geometry,
-    survey: {
+    stats: {
       members,
       places,
       balance: { targets },

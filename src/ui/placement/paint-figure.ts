@@ -12,7 +12,7 @@ const NAMED = 14;
 const NAMEABLE = 0.008;
 
 export function paintFigure(sheet: Sheet): void {
-  switch (sheet.survey.figure.shape) {
+  switch (sheet.stats.figure.shape) {
     case 'ring':
       paintRing(sheet);
       break;
@@ -32,7 +32,7 @@ function paintRing(sheet: Sheet): void {
   const {
     ctx,
     geometry: { centre, radius },
-    survey: { figure },
+    stats: { figure },
   } = sheet;
   if (figure.shape !== 'ring') return;
   const { positions, owners } = figure;
@@ -63,7 +63,7 @@ function paintRing(sheet: Sheet): void {
     if (positions.length <= 400) paintPoints(sheet, positions);
   }
   ctx.restore();
-  if (sheet.survey.members.length <= NAMED && positions.length > 0) nameArcs(sheet, positions, owners);
+  if (sheet.stats.members.length <= NAMED && positions.length > 0) nameArcs(sheet, positions, owners);
 }
 
 /** A tick at each point, where the arc of its owner ends. */
@@ -84,7 +84,7 @@ function nameArcs(sheet: Sheet, positions: Float64Array, owners: Int32Array): vo
   const {
     ctx,
     geometry,
-    survey: { members, places },
+    stats: { members, places },
     palette,
     font,
   } = sheet;
@@ -131,7 +131,7 @@ function paintSlots(sheet: Sheet): void {
   const {
     ctx,
     geometry,
-    survey: { figure },
+    stats: { figure },
   } = sheet;
   if (figure.shape !== 'slots') return;
   const { cell } = geometry;
@@ -156,7 +156,7 @@ function paintRanges(sheet: Sheet): void {
   const {
     ctx,
     geometry,
-    survey: { figure },
+    stats: { figure },
     palette,
     font,
   } = sheet;
@@ -191,7 +191,7 @@ function paintDisc({ ctx, geometry: { centre, radius }, palette }: Sheet): void 
 
 /** In the middle of a ring: how much moved. */
 export function paintShare(
-  { ctx, geometry: { centre, radius }, survey: { figure, moves }, palette, font }: Sheet,
+  { ctx, geometry: { centre, radius }, stats: { figure, moves }, palette, font }: Sheet,
   share: string,
   label: string,
 ): void {

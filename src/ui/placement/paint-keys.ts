@@ -4,14 +4,14 @@ import type { Sheet } from './sheet.ts';
 
 /** All keys, a dot each, straight into pixels: a hundred thousand of them must not hold up a frame. `lit`: those that moved. */
 export function keyDots(sheet: Sheet, ratio: number, lit: boolean): ImageData {
-  const { geometry, survey, selected } = sheet;
+  const { geometry, stats, selected } = sheet;
   const image = new ImageData(Math.ceil(geometry.width * ratio), Math.ceil(geometry.height * ratio));
-  if (survey.figure.shape === 'slots' && geometry.cell < MIN_SLOT_SIZE) return image;
+  if (stats.figure.shape === 'slots' && geometry.cell < MIN_SLOT_SIZE) return image;
   const pixels = new Uint32Array(image.data.buffer);
-  const { positions, owners, before } = survey;
+  const { positions, owners, before } = stats;
   const size = Math.max(1, Math.round(ratio * (positions.length > 30_000 ? 1 : positions.length > 3_000 ? 1.5 : 2.4)));
-  const inks = new Uint32Array(Math.max(-1, ...survey.places) + 2);
-  for (const place of [-1, ...survey.places]) inks[place + 1] = sheet.ink(place);
+  const inks = new Uint32Array(Math.max(-1, ...stats.places) + 2);
+  for (const place of [-1, ...stats.places]) inks[place + 1] = sheet.ink(place);
   const spot = { x: 0, y: 0 };
   // Those that moved lie on top.
   for (let pass = 0; pass < 2; pass += 1) {
@@ -20,7 +20,7 @@ export function keyDots(sheet: Sheet, ratio: number, lit: boolean): ImageData {
       const moved = lit && before !== null && before[i] !== place;
       if (moved !== (pass === 1)) continue;
       const dim = (lit && !moved) || (selected >= 0 && selected !== place);
-      placeKey(spot, geometry, survey.figure, positions[i]!, i);
+      placeKey(spot, geometry, stats.figure, positions[i]!, i);
       stamp(
         pixels,
         image.width,
@@ -62,14 +62,14 @@ export function pixelOf(css: string): number {
 
 /** A key that is followed: where it lies, the way to its owner, and its copies in order over their bars. */
 export function paintFollowed(sheet: Sheet): void {
-  const { ctx, geometry, survey, palette, font } = sheet;
-  const { followed, figure, places } = survey;
+  const { ctx, geometry, stats, palette, font } = sheet;
+  const { followed, figure, places } = stats;
   if (followed === null) return;
   const accent = palette('var(--accent)');
   const spot =
     figure.shape === 'ring'
       ? onCircle(geometry, followed.position, geometry.radius + 4)
-      : keySpot(geometry, survey, followed.position, 0);
+      : keySpot(geometry, stats, followed.position, 0);
   ctx.strokeStyle = accent;
   ctx.fillStyle = accent;
   if (figure.shape === 'ring' && figure.positions.length > 0) {

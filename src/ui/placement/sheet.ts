@@ -1,12 +1,12 @@
 /** One frame's worth of all that the painters of a placement look at. */
-import type { Survey } from '#placement/lab/stats.ts';
+import type { PlacementStats } from '#placement/lab/stats.ts';
 import type { Palette } from '#ui/timeline/palette.ts';
 import type { Geometry } from './geometry.ts';
 
 export interface Sheet {
   readonly ctx: CanvasRenderingContext2D;
   readonly geometry: Geometry;
-  readonly survey: Survey;
+  readonly stats: PlacementStats;
   readonly palette: Palette;
   /** A member's colour, by its place in the roster. */
   readonly colour: (place: number) => string;

@@ -1,28 +1,28 @@
 /** One run, enlarged: the lab's own stage, panels or time line. */
 import type { LockPanel, Panel } from '#model/panels.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
-import { ExhibitPanel } from '#ui/panels/PluginPanel.tsx';
+import { PluginPanel } from '#ui/panels/PluginPanel.tsx';
 import { logsAmong, type LogRows } from '#ui/panels/logs/log-table.ts';
 import { LogTable } from '#ui/panels/logs/LogTable.tsx';
 import { useNow } from '#ui/panels/now.ts';
 import { interaction } from '#ui/stage/interaction.ts';
 import { Stage } from '#ui/stage/Stage.tsx';
 import { SpaceTime } from '#ui/timeline/SpaceTime.tsx';
-import { useCatalogue, useView, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useView, useStrings } from '#ui/use-lab.ts';
 import { largeLayout } from './large-layout.ts';
 import styles from './presentation.module.css';
-import type { PresentationWords } from './strings/types.ts';
-import { presentationWords } from './strings/strings.ts';
+import type { PresentationStrings } from './strings/types.ts';
+import { presentationStrings } from './strings/strings.ts';
 
 const SentenceAndBars = lazyPart(async () => (await import('#ui/panels/kinds/locks/Locks.tsx')).SentenceAndBars);
 
-export type ViewName = keyof PresentationWords['views'];
+export type ViewName = keyof PresentationStrings['views'];
 
 /** Larger tables show epochs alone, as the figures of the Raft paper do. */
 const LABELLED = { columns: 6, rows: 5 } as const;
 
 export function LargeView({ view }: { readonly view: ViewName }) {
-  const { views } = useWords(presentationWords);
+  const { views } = useStrings(presentationStrings);
   const part = view === 'logs' || view === 'locks' ? 'stage' : view;
   return (
     <div className={styles.view}>
@@ -40,21 +40,21 @@ export function LargeView({ view }: { readonly view: ViewName }) {
 }
 
 function usePanels(): readonly Panel[] {
-  const { moment, judged } = useNow();
-  return useView().panels(moment, judged.observed);
+  const { moment, checkState } = useNow();
+  return useView().panels(moment, checkState.observed);
 }
 
 export function useLogs(): LogRows | null {
-  return logsAmong(usePanels(), useCatalogue());
+  return logsAmong(usePanels(), useProtocolStrings());
 }
 
 function Logs() {
-  const words = useWords(presentationWords);
+  const strings = useStrings(presentationStrings);
   const logs = useLogs();
   if (logs === null) return null;
   return (
     <div className={styles.logs} tabIndex={0} data-facts>
-      <h2>{words.logs(logs.title, logs.epochWord)}</h2>
+      <h2>{strings.logs(logs.title, logs.epochWord)}</h2>
       <LogTable logs={logs} labelled={logs.indices.length <= LABELLED.columns && logs.rows.length <= LABELLED.rows} />
     </div>
   );
@@ -84,7 +84,7 @@ function AllPanels() {
   return (
     <div className={styles.panels} tabIndex={0}>
       {usePanels().map((panel) => (
-        <ExhibitPanel key={panel.id} panel={panel} titled explained={false} />
+        <PluginPanel key={panel.id} panel={panel} titled explained={false} />
       ))}
     </div>
   );

@@ -1,14 +1,14 @@
 /** The few controls of a presentation. Everything else is found by the search, or has its usual key. */
 import { Eye, EyeOff, Search, X } from 'lucide-react';
 import { Transport } from '#ui/shell/Transport.tsx';
-import { shellWords } from '#ui/shell/strings/strings.ts';
+import { shellStrings } from '#ui/shell/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { IconButton } from '#ui/theme/IconButton.tsx';
-import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useStrings } from '#ui/use-lab.ts';
 import type { ViewName } from './LargeView.tsx';
 import styles from './presentation.module.css';
 import { togglePresentation } from './toggle.ts';
-import { presentationWords } from './strings/strings.ts';
+import { presentationStrings } from './strings/strings.ts';
 
 interface Props {
   readonly views: readonly ViewName[];
@@ -20,22 +20,22 @@ interface Props {
 
 export function PresenterBar({ views, view, choose, results, toggleResults }: Props) {
   const lab = useLab();
-  const words = useWords(presentationWords);
-  const { commands } = useWords(shellWords);
+  const strings = useStrings(presentationStrings);
+  const { commands } = useStrings(shellStrings);
   const Icon = results ? Eye : EyeOff;
   return (
     <header className={styles.bar}>
-      <h1>{useCatalogue().name}</h1>
+      <h1>{useProtocolStrings().name}</h1>
       <Transport />
       <select
         className={controls.button}
-        aria-label={words.view}
+        aria-label={strings.view}
         value={view}
         onChange={({ target }) => choose(target.value as ViewName)}
       >
         {views.map((name) => (
           <option key={name} value={name}>
-            {words.views[name]}
+            {strings.views[name]}
           </option>
         ))}
       </select>
@@ -43,16 +43,16 @@ export function PresenterBar({ views, view, choose, results, toggleResults }: Pr
         type="button"
         className={controls.button}
         aria-pressed={results}
-        title={words.resultsHint}
+        title={strings.resultsHint}
         onClick={toggleResults}
       >
         <Icon aria-hidden />
-        {words.results}
+        {strings.results}
       </button>
       <IconButton label={commands.palette} onClick={() => lab.openDialog({ type: 'palette' })}>
         <Search aria-hidden />
       </IconButton>
-      <IconButton label={words.leave} onClick={() => togglePresentation(lab)}>
+      <IconButton label={strings.leave} onClick={() => togglePresentation(lab)}>
         <X aria-hidden />
       </IconButton>
     </header>

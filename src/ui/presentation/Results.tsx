@@ -1,31 +1,32 @@
 /** What the judges say of the moment on screen. */
 import { CircleX, ShieldCheck } from 'lucide-react';
-import { lawStatuses } from '#ui/panels/properties/property-status.ts';
+import { propertyStatuses } from '#ui/panels/properties/property-status.ts';
 import { useNow } from '#ui/panels/now.ts';
 import { Verdict } from '#ui/strip/Verdict.tsx';
-import { stripWords } from '#ui/strip/strings/strings.ts';
-import { useCatalogue, useWords } from '#ui/use-lab.ts';
+import { stripStrings } from '#ui/strip/strings/strings.ts';
+import { useProtocolStrings, useStrings } from '#ui/use-lab.ts';
 import styles from './presentation.module.css';
 
 export function Results() {
-  const words = useWords(stripWords);
-  const { laws } = useCatalogue();
+  const strings = useStrings(stripStrings);
+  const { properties } = useProtocolStrings();
   const now = useNow();
-  const { broken } = now.judged;
-  const [first] = broken;
+  const { violated } = now.checkState;
+  const [first] = violated;
   return (
     <p className={styles.verdict}>
       {first === undefined ? (
         <strong>
-          <ShieldCheck aria-hidden /> {words.holding(lawStatuses(now).filter(({ state }) => state === 'holds').length)}
+          <ShieldCheck aria-hidden />{' '}
+          {strings.holding(propertyStatuses(now).filter(({ state }) => state === 'holds').length)}
         </strong>
       ) : (
         <>
           <strong data-broken>
-            <CircleX aria-hidden /> {words.broken(broken.length)}:{' '}
-            {broken.map(({ law }) => laws[law]?.title ?? law).join(' · ')}
+            <CircleX aria-hidden /> {strings.broken(violated.length)}:{' '}
+            {violated.map(({ property }) => properties[property]?.title ?? property).join(' · ')}
           </strong>
-          <span>{laws[first.law]?.violation(first.terms)}</span>
+          <span>{properties[first.property]?.violation(first.params)}</span>
         </>
       )}
       <Verdict now={now} />

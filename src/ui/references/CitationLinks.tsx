@@ -2,15 +2,15 @@
 import { useState } from 'react';
 import { partsOf, type Reference } from '#app/references/references.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './references.module.css';
-import { referenceWords } from './strings/strings.ts';
+import { referenceStrings } from './strings/strings.ts';
 
 const References = lazyPart(async () => (await import('./References.tsx')).References);
 
 export function CitationLinks({ text }: { readonly text: string }) {
   const lab = useLab();
-  const words = useWords(referenceWords);
+  const strings = useStrings(referenceStrings);
   const [shown, setShown] = useState<Reference | null>(null);
   const show = (reference: Reference): void => {
     // A view that covers the run stays under the reference.
@@ -23,7 +23,13 @@ export function CitationLinks({ text }: { readonly text: string }) {
         reference === null ? (
           part
         ) : (
-          <button key={index} type="button" className={styles.cited} title={words.open} onClick={() => show(reference)}>
+          <button
+            key={index}
+            type="button"
+            className={styles.cited}
+            title={strings.open}
+            onClick={() => show(reference)}
+          >
             {part}
           </button>
         ),

@@ -2,9 +2,9 @@
 import { useEffect, useRef } from 'react';
 import { REFERENCES, type Reference } from '#app/references/references.ts';
 import { DialogFrame } from '#ui/dialogs/DialogFrame.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './references.module.css';
-import { referenceWords } from './strings/strings.ts';
+import { referenceStrings } from './strings/strings.ts';
 
 /** `cited`: its name, or null; `close`: if it stands over a view. */
 export function References({
@@ -14,12 +14,12 @@ export function References({
   readonly cited: string | null;
   readonly close?: (() => void) | undefined;
 }) {
-  const words = useWords(referenceWords);
+  const strings = useStrings(referenceStrings);
   return (
-    <DialogFrame title={words.title} text={words.text} wide close={close}>
+    <DialogFrame title={strings.title} text={strings.text} wide close={close}>
       {(['works', 'reports'] as const).map((kind) => (
-        <section key={kind} aria-label={words[kind]}>
-          <h3 className={styles.kind}>{words[kind]}</h3>
+        <section key={kind} aria-label={strings[kind]}>
+          <h3 className={styles.kind}>{strings[kind]}</h3>
           <ul className={styles.list}>
             {REFERENCES[kind].map((reference) => (
               <Entry key={reference.name} reference={reference} found={reference.name === cited} />

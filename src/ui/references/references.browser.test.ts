@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { labOnPage } from '#ui/lab-on-page.ts';
 import { openPartOf } from '#ui/open-part.ts';
 
@@ -15,7 +15,7 @@ let lab: Lab;
 
 beforeAll(async () => {
   await page.viewport(1_440, 900);
-  lab = await labOnPage(exhibits, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
+  lab = await labOnPage(plugins, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
 }, LONG);
 afterAll(() => lab.dispose());
 

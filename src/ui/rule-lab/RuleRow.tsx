@@ -2,22 +2,22 @@
 import { Play, Radar } from 'lucide-react';
 import { useId } from 'react';
 import { watchViolation } from '#app/rule-lab/watch.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { Citation } from '#ui/references/Citation.tsx';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { searchFor } from './search-for.ts';
 import type { Row } from './rows.ts';
 import styles from './rule-lab.module.css';
-import { ruleLabWords } from './strings/strings.ts';
+import { ruleLabStrings } from './strings/strings.ts';
 
-export function RuleRow({ row, exhibit }: { readonly row: Row; readonly exhibit: Exhibit }) {
+export function RuleRow({ row, plugin }: { readonly row: Row; readonly plugin: ProtocolPlugin }) {
   const lab = useLab();
-  const words = useWords(ruleLabWords);
+  const strings = useStrings(ruleLabStrings);
   const title = useId();
-  const { violation, broken } = row;
-  const others = row.guards.filter((law) => law !== broken);
+  const { violation, violated } = row;
+  const others = row.guards.filter((property) => property !== violated);
   return (
     <li className={styles.row} aria-labelledby={title}>
       <div>
@@ -29,26 +29,26 @@ export function RuleRow({ row, exhibit }: { readonly row: Row; readonly exhibit:
           <Citation text={row.source} />
         </p>
       </div>
-      <div className={styles.laws}>
-        <span className={styles.label}>{words.columns.law}</span>
-        <span>{broken}</span>
+      <div className={styles.properties}>
+        <span className={styles.label}>{strings.columns.property}</span>
+        <span>{violated}</span>
         {others.length > 0 && (
           <span className={styles.soft}>
-            {words.also} {others.join(', ')}
+            {strings.also} {others.join(', ')}
           </span>
         )}
       </div>
       <div className={styles.violation}>
-        <span className={styles.label}>{words.columns.violation}</span>
+        <span className={styles.label}>{strings.columns.violation}</span>
         {violation === null ? (
-          <span className={styles.soft}>{words.unknown}</span>
+          <span className={styles.soft}>{strings.unknown}</span>
         ) : (
           <>
-            <strong>{words.events(violation.events)}</strong>
-            <span className={styles.soft}>{words.choices(violation.choices)}</span>
-            <span className={styles.soft} title={words.foundText[violation.found]}>
-              {words.found[violation.found]}, {words.seconds(violation.seconds)}
-              {violation.seed !== null && `, ${words.seed(violation.seed)}`}
+            <strong>{strings.events(violation.events)}</strong>
+            <span className={styles.soft}>{strings.choices(violation.choices)}</span>
+            <span className={styles.soft} title={strings.foundText[violation.found]}>
+              {strings.found[violation.found]}, {strings.seconds(violation.seconds)}
+              {violation.seed !== null && `, ${strings.seed(violation.seed)}`}
             </span>
           </>
         )}
@@ -58,21 +58,21 @@ export function RuleRow({ row, exhibit }: { readonly row: Row; readonly exhibit:
           <button
             type="button"
             className={controls.primary}
-            aria-label={words.watchNamed(row.title)}
-            onClick={() => void watchViolation(lab, exhibits(), violation)}
+            aria-label={strings.watchNamed(row.title)}
+            onClick={() => void watchViolation(lab, plugins(), violation)}
           >
             <Play size={14} aria-hidden />
-            {words.watch}
+            {strings.watch}
           </button>
         )}
         <button
           type="button"
           className={controls.button}
-          aria-label={words.searchNamed(row.title)}
-          onClick={() => searchFor(lab, exhibit, row)}
+          aria-label={strings.searchNamed(row.title)}
+          onClick={() => searchFor(lab, plugin, row)}
         >
           <Radar size={14} aria-hidden />
-          {words.searchNow}
+          {strings.searchNow}
         </button>
       </div>
     </li>

@@ -6,7 +6,7 @@ import { matches, rowsOf } from './rows.ts';
 const violation: KnownViolation = {
   protocol: 'raft',
   rule: 'vote-once',
-  law: 'ElectionSafety',
+  property: 'ElectionSafety',
   fragment: 's=1',
   events: 12,
   choices: 3,
@@ -18,15 +18,15 @@ const violation: KnownViolation = {
 test('every rule has a row in its order, and its own violation', () => {
   const rows = rowsOf(raft, 'en', [{ ...violation, protocol: 'zab' }, violation]);
   expect(rows.map(({ id }) => id)).toEqual(raft.rules.map(({ id }) => id));
-  expect(rows.filter((row) => row.violation !== null).map((row) => [row.id, row.broken])).toEqual([
-    ['vote-once', raft.words.en.laws['ElectionSafety']!.title],
+  expect(rows.filter((row) => row.violation !== null).map((row) => [row.id, row.violated])).toEqual([
+    ['vote-once', raft.strings.en.properties['ElectionSafety']!.title],
   ]);
 });
 
 test('linearizability is a law that all share', () => {
   expect(
-    rowsOf(raft, 'en', [{ ...violation, law: 'linearizability' }]).find(({ id }) => id === 'vote-once'),
-  ).toMatchObject({ broken: 'Linearizability', violation: { events: 12 } });
+    rowsOf(raft, 'en', [{ ...violation, property: 'linearizability' }]).find(({ id }) => id === 'vote-once'),
+  ).toMatchObject({ violated: 'Linearizability', violation: { events: 12 } });
 });
 
 test('a row is found by all words of its texts, in any order and any case', () => {

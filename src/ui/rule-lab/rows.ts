@@ -1,7 +1,7 @@
 /** What a row of the rule lab shows. */
-import { lawTitle } from '#app/explore/property-strings.ts';
+import { propertyTitle } from '#app/explore/property-strings.ts';
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId } from '#model/protocol.ts';
 
@@ -15,16 +15,20 @@ export interface Row {
   readonly guards: readonly string[];
   readonly violation: KnownViolation | null;
   /** The law that breaks in that violation, or the most significant of those that should, as text. */
-  readonly broken: string;
+  readonly violated: string;
 }
 
 /** Every rule of an exhibit, in its order. */
-export function rowsOf(exhibit: Exhibit, language: Language, violations: readonly KnownViolation[]): readonly Row[] {
-  const { name } = exhibit.protocol;
-  const words = exhibit.words[language];
-  return exhibit.rules.map(({ id, source, guards }) => {
+export function rowsOf(
+  plugin: ProtocolPlugin,
+  language: Language,
+  violations: readonly KnownViolation[],
+): readonly Row[] {
+  const { name } = plugin.protocol;
+  const strings = plugin.strings[language];
+  return plugin.rules.map(({ id, source, guards }) => {
     const violation = violations.find((one) => one.protocol === name && one.rule === id) ?? null;
-    const said = words.rules[id];
+    const said = strings.rules[id];
     return {
       protocol: name,
       id,
@@ -32,15 +36,15 @@ export function rowsOf(exhibit: Exhibit, language: Language, violations: readonl
       violation,
       title: said?.title ?? id,
       text: said?.text ?? '',
-      guards: guards.map((law) => lawTitle(exhibit, language, law)),
-      broken: lawTitle(exhibit, language, violation?.law ?? guards[0] ?? ''),
+      guards: guards.map((property) => propertyTitle(plugin, language, property)),
+      violated: propertyTitle(plugin, language, violation?.property ?? guards[0] ?? ''),
     };
   });
 }
 
 /** True if every word stands somewhere in the row. */
-export function matches({ protocol, id, title, text, source, guards, broken }: Row, sought: string): boolean {
-  const all = [protocol, id, title, text, source, ...guards, broken].join('\n').toLowerCase();
+export function matches({ protocol, id, title, text, source, guards, violated }: Row, sought: string): boolean {
+  const all = [protocol, id, title, text, source, ...guards, violated].join('\n').toLowerCase();
   return sought
     .toLowerCase()
     .split(/\s+/)

@@ -5,7 +5,7 @@ import { Deferred } from '#ui/deferred.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { Stage } from '#ui/stage/Stage.tsx';
 import { Strip } from '#ui/strip/Strip.tsx';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './App.module.css';
 import { withExplanations } from './plugins.ts';
 import { takeKeyboard } from './keyboard-owner.ts';
@@ -13,7 +13,7 @@ import { Notices } from './Notices.tsx';
 import { TopBar } from './TopBar.tsx';
 import { useMedia } from './use-media.ts';
 import { useRootAttributes } from './use-root-attributes.ts';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 // The cluster first: what explains it follows as soon as it lives.
 const Desk = lazyPart(async () => (await withExplanations(import('./Desktop.tsx'))).Desktop);
@@ -27,7 +27,7 @@ const VIEW_PARTS: { readonly [view in ViewName]: React.ComponentType } = {
   placement: lazyPart(async () => (await import('#ui/placement/Placement.tsx')).Placement),
   locks: lazyPart(async () => (await import('#ui/lock-services/LockServices.tsx')).LockServices),
   rules: lazyPart(async () => (await import('#ui/rule-lab/RuleLab.tsx')).RuleLab),
-  search: lazyPart(async () => (await import('#ui/explore/Explore.tsx')).Search),
+  search: lazyPart(async () => (await import('#ui/explore/Explore.tsx')).Explore),
   trace: lazyPart(async () => (await import('#ui/traces/TraceView.tsx')).TraceView),
   history: lazyPart(async () => (await import('#ui/histories/HistoryView.tsx')).HistoryView),
 };
@@ -74,11 +74,11 @@ function Asked() {
 
 /** The look of desk and phone before their parts are there: the cluster, and room for what follows. */
 function Still() {
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   return (
     <main className={styles.desk}>
       <div className={styles.still}>
-        <section className={styles.area} aria-label={words.stage}>
+        <section className={styles.area} aria-label={strings.stage}>
           <Stage />
         </section>
       </div>
@@ -90,7 +90,7 @@ function Still() {
 /** A file dropped anywhere opens its run. */
 function FileDrop({ children }: { readonly children: React.ReactNode }) {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const [over, setOver] = useState(false);
   const carriesFile = (event: DragEvent): boolean => event.dataTransfer.types.includes('Files');
   const onDragOver = (event: DragEvent): void => {
@@ -118,7 +118,7 @@ function FileDrop({ children }: { readonly children: React.ReactNode }) {
       onDrop={onDrop}
     >
       {children}
-      {over && <div className={styles.drop}>{words.dropHere}</div>}
+      {over && <div className={styles.drop}>{strings.dropHere}</div>}
     </div>
   );
 }

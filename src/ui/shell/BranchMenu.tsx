@@ -1,20 +1,20 @@
 /** The futures that were kept: each can be opened again. */
 import { Menu } from '@base-ui/react/menu';
 import type { ReactNode } from 'react';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { commandOf, isOffered } from './commands.ts';
 import { shownKey } from './time-commands.ts';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const { branches, branchId } = useLabState(({ branches, branchId }) => ({ branches, branchId }));
   const compares = useLabState((state) => isOffered('compare', state));
   return (
     <Menu.Root>
-      <Menu.Trigger className={controls.button} aria-label={words.branches} title={words.branches}>
+      <Menu.Trigger className={controls.button} aria-label={strings.branches} title={strings.branches}>
         {icon}
         {branchId}/{branches.length}
       </Menu.Trigger>
@@ -25,19 +25,21 @@ export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
               {branches.map(({ id, name }) => (
                 <Menu.RadioItem key={id} value={id} className={controls.item} closeOnClick>
                   <span>{id === branchId ? '●' : '○'}</span>
-                  {words.branch(id, name === '' ? words.firstBranch : name)}
+                  {strings.branch(id, name === '' ? strings.firstBranch : name)}
                 </Menu.RadioItem>
               ))}
             </Menu.RadioGroup>
             <div className={controls.separator} />
             {compares && (
               <Menu.Item className={controls.item} onClick={() => commandOf('compare').run(lab)}>
-                {words.commands.compare}
-                <span className={controls.key}>{commandOf('compare').keys.map((key) => shownKey(words, key))[0]}</span>
+                {strings.commands.compare}
+                <span className={controls.key}>
+                  {commandOf('compare').keys.map((key) => shownKey(strings, key))[0]}
+                </span>
               </Menu.Item>
             )}
             <Menu.Item className={controls.item} onClick={() => lab.openDialog({ type: 'branches' })}>
-              {words.rename}…
+              {strings.rename}…
             </Menu.Item>
           </Menu.Popup>
         </Menu.Positioner>

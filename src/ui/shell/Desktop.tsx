@@ -11,11 +11,11 @@ import { interaction } from '#ui/stage/interaction.ts';
 import { Stage } from '#ui/stage/Stage.tsx';
 import { Strip } from '#ui/strip/Strip.tsx';
 import { Timeline } from '#ui/timeline/Timeline.tsx';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './App.module.css';
 import { useKeys } from './keys.ts';
 import { useMedia } from './use-media.ts';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 const DesktopPair = lazyPart(async () => (await import('#ui/compare/DesktopPair.tsx')).DesktopPair);
 
@@ -37,7 +37,7 @@ export function Desktop({ onWhole }: { readonly onWhole: (() => void) | undefine
 }
 
 function OneRun() {
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const low = useMedia('(height < 760px)');
   const crowded = useLabState(
     ({ branch }) => clusterOf(branch).servers.length + branch.scenario.clients.length > LIMITS.servers + LIMITS.clients,
@@ -49,21 +49,21 @@ function OneRun() {
         <Panel defaultSize={String(100 - time)} minSize="30">
           <Group orientation="horizontal">
             <Panel defaultSize="57" minSize="30">
-              <section className={styles.area} aria-label={words.stage}>
+              <section className={styles.area} aria-label={strings.stage}>
                 <Stage interaction={interaction} arrange={layoutCrowd} />
               </section>
             </Panel>
-            <Separator className={styles.across} aria-label={words.resizeAcross} />
+            <Separator className={styles.across} aria-label={strings.resizeAcross} />
             <Panel defaultSize="43" minSize="24">
-              <section className={styles.area} aria-label={words.panels} data-part="panels">
+              <section className={styles.area} aria-label={strings.panels} data-part="panels">
                 <Panels />
               </section>
             </Panel>
           </Group>
         </Panel>
-        <Separator className={styles.down} aria-label={words.resizeDown} />
+        <Separator className={styles.down} aria-label={strings.resizeDown} />
         <Panel defaultSize={String(time)} minSize="12">
-          <section className={styles.area} aria-label={words.timeline} data-part="timeline">
+          <section className={styles.area} aria-label={strings.timeline} data-part="timeline">
             <Timeline />
           </section>
         </Panel>

@@ -1,29 +1,29 @@
 /** The way to the search; shows that one goes on, wherever one looks meanwhile. */
 import { Radar } from 'lucide-react';
 import { useStore } from 'zustand';
-import { searching } from '#app/explore/explore.ts';
+import { exploration } from '#app/explore/explore.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { commandOf } from './commands.ts';
 import { shownKey } from './time-commands.ts';
 import styles from './TopBar.module.css';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
-export function SearchButton() {
+export function ExploreButton() {
   const lab = useLab();
-  const words = useWords(shellWords);
-  const searches = useStore(searching.store, ({ job }) => job?.status === 'running');
+  const strings = useStrings(shellStrings);
+  const searches = useStore(exploration.store, ({ job }) => job?.status === 'running');
   return (
     <button
       type="button"
       className={`${controls.button} ${styles.search}`}
       data-on={searches || undefined}
       onClick={() => commandOf('search').run(lab)}
-      aria-label={searches ? words.searches : words.commands.search}
-      title={`${searches ? words.searches : words.commands.search} (${shownKey(words, 'e')})`}
+      aria-label={searches ? strings.searches : strings.commands.search}
+      title={`${searches ? strings.searches : strings.commands.search} (${shownKey(strings, 'e')})`}
     >
       <Radar size={16} aria-hidden />
-      <span className={styles.long}>{words.search}</span>
+      <span className={styles.long}>{strings.search}</span>
     </button>
   );
 }

@@ -5,7 +5,7 @@
 import { Component, type ReactNode } from 'react';
 import type { Lab } from '#app/lab.ts';
 import { LabContext } from '#ui/use-lab.ts';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 export class LoadErrorBoundary extends Component<{ readonly children: ReactNode }> {
   static override readonly contextType = LabContext;
@@ -14,12 +14,12 @@ export class LoadErrorBoundary extends Component<{ readonly children: ReactNode 
 
   override componentDidCatch(error: unknown): void {
     const lab = this.context as Lab;
-    const words = shellWords[lab.store.getState().language];
+    const strings = shellStrings[lab.store.getState().language];
     lab.openDialog(null);
     lab.showProblem({
       kind: 'code',
-      title: words.partMissing,
-      detail: words.partMissingDetail(error instanceof Error ? error.message : String(error)),
+      title: strings.partMissing,
+      detail: strings.partMissingDetail(error instanceof Error ? error.message : String(error)),
     });
   }
 

@@ -4,11 +4,11 @@ import { Ellipsis } from 'lucide-react';
 import { isAttached } from '#app/run/branch.ts';
 import type { Preferences } from '#app/state.ts';
 import { inEachLanguage, LANGUAGES, type Language } from '#model/language.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { commandOf, isOffered } from './commands.ts';
 import { shownKey, type CommandId } from './time-commands.ts';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 const SECTIONS: readonly (readonly CommandId[])[] = [
   ['undo', 'redo'],
@@ -22,7 +22,7 @@ const TOGGLES = ['guides', 'skipQuiet', 'foldHeartbeats', 'stopAtViolation', 'ke
 
 export function MainMenu() {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const { preferences, host, language } = useLabState(({ preferences, host, language }) => ({
     preferences,
     host,
@@ -31,7 +31,7 @@ export function MainMenu() {
   const attached = useLabState(isAttached);
   return (
     <Menu.Root>
-      <Menu.Trigger className={controls.icon} aria-label={words.more} title={words.more}>
+      <Menu.Trigger className={controls.icon} aria-label={strings.more} title={strings.more}>
         <Ellipsis size={18} aria-hidden />
       </Menu.Trigger>
       <Menu.Portal>
@@ -47,27 +47,27 @@ export function MainMenu() {
                 closeOnClick={false}
               >
                 <span aria-hidden>{preferences[key] ? '☑' : '☐'}</span>
-                {words.toggles[key]}
+                {strings.toggles[key]}
               </Menu.CheckboxItem>
             ))}
             <div className={controls.separator} />
             {LANGUAGES.length > 1 && (
               <Choices
-                title={words.language}
+                title={strings.language}
                 options={inEachLanguage(nameOf)}
                 value={language}
                 choose={(chosen) => lab.setPreferences({ language: chosen })}
               />
             )}
             <Choices
-              title={words.theme}
-              options={words.themes}
+              title={strings.theme}
+              options={strings.themes}
               value={preferences.theme}
               choose={(theme) => lab.setPreferences({ theme })}
             />
             <Choices
-              title={words.motion}
-              options={words.motions}
+              title={strings.motion}
+              options={strings.motions}
               value={preferences.motion}
               choose={(motion) => lab.setPreferences({ motion })}
             />
@@ -75,7 +75,7 @@ export function MainMenu() {
               <>
                 <div className={controls.separator} />
                 <div className={controls.label}>
-                  {host.kind === 'workers' ? words.workers(host.living.length) : words.inPlace}
+                  {host.kind === 'workers' ? strings.workers(host.living.length) : strings.inPlace}
                 </div>
               </>
             )}
@@ -106,14 +106,14 @@ function nameOf(language: Language): string {
 
 function CommandItem({ id }: { readonly id: CommandId }) {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const command = commandOf(id);
   const available = useLabState((state) => command.available?.(state) ?? true);
   const key = command.keys[0];
   return (
     <Menu.Item className={controls.item} disabled={!available} onClick={() => command.run(lab)}>
-      {words.commands[id]}
-      {key !== undefined && <span className={controls.key}>{shownKey(words, key)}</span>}
+      {strings.commands[id]}
+      {key !== undefined && <span className={controls.key}>{shownKey(strings, key)}</span>}
     </Menu.Item>
   );
 }

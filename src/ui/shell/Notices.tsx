@@ -6,16 +6,16 @@ import { isAttached } from '#app/run/branch.ts';
 import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './Notices.module.css';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 export function Notices() {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const { problem, progress, fetching, status, reason, language } = useLabState(
     ({ problem, progress, fetching, status, host, language }) => ({
       problem,
@@ -27,7 +27,7 @@ export function Notices() {
     }),
   );
   const [seen, setSeen] = useState(false);
-  const state = status === 'stuck' && lab.paired === null ? words.stuck : null;
+  const state = status === 'stuck' && lab.paired === null ? strings.stuck : null;
   return (
     <div className={styles.notices}>
       <Leading />
@@ -39,13 +39,13 @@ export function Notices() {
           </div>
           {status === 'broken' && (
             <button type="button" className={controls.button} onClick={() => lab.recover()}>
-              {words.goOn}
+              {strings.goOn}
             </button>
           )}
           <button
             type="button"
             className={controls.icon}
-            aria-label={words.dismiss}
+            aria-label={strings.dismiss}
             onClick={() => lab.showProblem(null)}
           >
             <X size={16} aria-hidden />
@@ -54,8 +54,8 @@ export function Notices() {
       )}
       {reason !== null && !seen && problem === null && (
         <div className={`${styles.notice} ${styles.state}`} role="status">
-          <div className={styles.text}>{words.inPlaceWhy(appWords[language].problems.hostWhy[reason])}</div>
-          <button type="button" className={controls.icon} aria-label={words.dismiss} onClick={() => setSeen(true)}>
+          <div className={styles.text}>{strings.inPlaceWhy(appStrings[language].problems.hostWhy[reason])}</div>
+          <button type="button" className={controls.icon} aria-label={strings.dismiss} onClick={() => setSeen(true)}>
             <X size={16} aria-hidden />
           </button>
         </div>
@@ -67,16 +67,16 @@ export function Notices() {
       )}
       {fetching !== null && (
         <div className={`${styles.notice} ${styles.fetching}`} role="status">
-          {words.fetching(fetching.name)}
+          {strings.fetching(fetching.name)}
         </div>
       )}
       {progress !== null && (
         <div className={styles.notice} role="status">
-          {words.loading(Math.floor(progress * 100))}
+          {strings.loading(Math.floor(progress * 100))}
           <progress
             className={styles.progress}
             value={progress}
-            aria-label={words.loading(Math.floor(progress * 100))}
+            aria-label={strings.loading(Math.floor(progress * 100))}
           />
         </div>
       )}
@@ -85,7 +85,7 @@ export function Notices() {
 }
 
 const AttachedBar = lazyPart(async () => (await import('#ui/attach/AttachedBar.tsx')).AttachedBar);
-const LessonLine = lazyPart(async () => (await import('./ScenarioLine.tsx')).LessonLine);
+const ScenarioLine = lazyPart(async () => (await import('./ScenarioLine.tsx')).ScenarioLine);
 const ExerciseBar = lazyPart(async () => (await import('#ui/exercises/ExerciseBar.tsx')).ExerciseBar);
 const LessonBar = lazyPart(async () => (await import('#ui/course/LessonBar.tsx')).LessonBar);
 const GuideBar = lazyPart(async () => (await import('#ui/guide/GuideBar.tsx')).GuideBar);
@@ -94,7 +94,7 @@ const GuideBar = lazyPart(async () => (await import('#ui/guide/GuideBar.tsx')).G
 function Leading() {
   const guide = useStore(guideOf(useLab()));
   // After closing a guide the reader knows what the scenario is about.
-  const says = useLabState(({ lesson, about }) => about !== '' || (lesson !== null && guide === null));
+  const says = useLabState(({ scenarioId, about }) => about !== '' || (scenarioId !== null && guide === null));
   const attached = useLabState(isAttached);
   if (attached)
     return (
@@ -104,8 +104,8 @@ function Leading() {
     );
   if (guide === null || guide === 'closed')
     return says ? (
-      <LazyPart fallback={<div className={styles.lesson} />}>
-        <LessonLine />
+      <LazyPart fallback={<div className={styles.scenarioLine} />}>
+        <ScenarioLine />
       </LazyPart>
     ) : null;
   const room = <div className={styles.guide} />;
@@ -118,7 +118,7 @@ function Leading() {
   return guide === 'coming' ? (
     <div className={styles.guide}>
       <LazyPart>
-        <LessonLine />
+        <ScenarioLine />
       </LazyPart>
     </div>
   ) : (

@@ -11,19 +11,19 @@ import { Stage } from '#ui/stage/Stage.tsx';
 import { Strip } from '#ui/strip/Strip.tsx';
 import { Timeline } from '#ui/timeline/Timeline.tsx';
 import { openPartOf } from '#ui/open-part.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './App.module.css';
 import { useKeys } from './keys.ts';
 import { PhoneTabs } from './PhoneTabs.tsx';
 import { Transport } from './Transport.tsx';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 const PhonePair = lazyPart(async () => (await import('#ui/compare/PhonePair.tsx')).PhonePair);
 
 export function Phone({ onWhole }: { readonly onWhole: (() => void) | undefined }) {
   const main = useKeys();
   useEffect(() => onWhole?.(), [onWhole]);
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const opened = openPartOf(useLab());
   const tab = useStore(opened, ({ part }) => part);
   const comparison = useComparison();
@@ -32,18 +32,18 @@ export function Phone({ onWhole }: { readonly onWhole: (() => void) | undefined 
     <>
       <main ref={main} className={styles.phone} tabIndex={-1}>
         {alone === 'stage' && (
-          <section className={`${styles.area} ${styles.stacked}`} aria-label={words.stage}>
+          <section className={`${styles.area} ${styles.stacked}`} aria-label={strings.stage}>
             <Stage interaction={interaction} arrange={layoutCrowd} />
             <InspectorSheet />
           </section>
         )}
         {alone === 'panels' && (
-          <section className={styles.area} aria-label={words.panels}>
+          <section className={styles.area} aria-label={strings.panels}>
             <Panels />
           </section>
         )}
         {alone === 'timeline' && (
-          <section className={`${styles.area} ${styles.stacked}`} aria-label={words.timeline}>
+          <section className={`${styles.area} ${styles.stacked}`} aria-label={strings.timeline}>
             <Timeline />
             <InspectorSheet />
           </section>

@@ -1,9 +1,9 @@
 /** On a phone one part at a time: the cluster, the details, the time line. */
 import { Network, ListTree, Waypoints } from 'lucide-react';
 import type { OpenPart } from '#ui/open-part.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './PhoneTabs.module.css';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 const TABS = [
   ['stage', Network],
@@ -14,7 +14,7 @@ const TABS = [
 type Tab = OpenPart['part'];
 
 export function PhoneTabs({ tab, choose }: { readonly tab: Tab; readonly choose: (tab: Tab) => void }) {
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   return (
     <nav className={styles.tabs}>
       {TABS.map(([id, Icon]) => (
@@ -27,7 +27,7 @@ export function PhoneTabs({ tab, choose }: { readonly tab: Tab; readonly choose:
           onClick={() => choose(id)}
         >
           <Icon size={16} aria-hidden />
-          {words[id]}
+          {strings[id]}
         </button>
       ))}
     </nav>

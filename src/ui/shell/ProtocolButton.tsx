@@ -2,25 +2,25 @@
 import { ChevronDown } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import controls from '#ui/theme/controls.module.css';
-import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './TopBar.module.css';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 export function ProtocolButton(properties: ComponentProps<'button'>) {
-  const words = useWords(shellWords);
-  const { name } = useCatalogue();
+  const strings = useStrings(shellStrings);
+  const { name } = useProtocolStrings();
   const servers = useLabState(({ branch }) => branch.scenario.servers.length);
   return (
     <button
       {...properties}
       type="button"
       className={`${controls.button} ${styles.protocol}`}
-      aria-label={`${words.protocol}: ${words.nodes(name, servers)}`}
+      aria-label={`${strings.protocol}: ${strings.nodes(name, servers)}`}
     >
       <span className={styles.protocolName} data-name>
         {name}
       </span>
-      <span className={styles.servers}>{words.size(servers)}</span>
+      <span className={styles.servers}>{strings.size(servers)}</span>
       <ChevronDown size={14} aria-hidden />
     </button>
   );

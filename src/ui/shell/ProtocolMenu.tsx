@@ -1,25 +1,25 @@
 /** What runs and on how many nodes: both can be chosen. Another protocol begins with its first lesson. */
 import { Menu } from '@base-ui/react/menu';
-import { openLesson } from '#app/scenarios/open-scenario.ts';
+import { openScenario } from '#app/scenarios/open-scenario.ts';
 import { resized } from '#app/scenarios/resize.ts';
 import { LIMITS } from '#model/world.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { commandOf } from './commands.ts';
 import { shownKey } from './time-commands.ts';
-import { exhibits, useExhibits } from './plugins.ts';
+import { plugins, usePlugins } from './plugins.ts';
 import styles from './ProtocolMenu.module.css';
 import { ProtocolButton } from './ProtocolButton.tsx';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 const SIZES = Array.from({ length: LIMITS.servers }, (_, i) => i + 1);
 
 export function ProtocolMenu() {
   const lab = useLab();
-  const words = useWords(shellWords);
-  const { exhibit, scenario } = useLabState(({ exhibit, branch }) => ({ exhibit, scenario: branch.scenario }));
+  const strings = useStrings(shellStrings);
+  const { plugin, scenario } = useLabState(({ plugin, branch }) => ({ plugin, scenario: branch.scenario }));
   const resize = (servers: number): void => {
-    void lab.open(exhibit, resized(exhibit, scenario, servers), null).then(() => lab.play());
+    void lab.open(plugin, resized(plugin, scenario, servers), null).then(() => lab.play());
   };
   return (
     <Menu.Root>
@@ -30,7 +30,7 @@ export function ProtocolMenu() {
             <Protocols />
             <div className={controls.separator} />
             <Menu.Group>
-              <Menu.GroupLabel className={controls.label}>{words.servers}</Menu.GroupLabel>
+              <Menu.GroupLabel className={controls.label}>{strings.servers}</Menu.GroupLabel>
               <Menu.RadioGroup className={styles.sizes} value={scenario.servers.length} onValueChange={resize}>
                 {SIZES.map((size) => (
                   <Menu.RadioItem
@@ -38,7 +38,7 @@ export function ProtocolMenu() {
                     value={size}
                     className={styles.size}
                     closeOnClick
-                    aria-label={words.serversOf(size)}
+                    aria-label={strings.serversOf(size)}
                   >
                     {size}
                   </Menu.RadioItem>
@@ -48,8 +48,8 @@ export function ProtocolMenu() {
             <div className={controls.separator} />
             {(['home', 'scenario'] as const).map((id) => (
               <Menu.Item key={id} className={controls.item} onClick={() => commandOf(id).run(lab)}>
-                {words.commands[id]}
-                <span className={controls.key}>{shownKey(words, commandOf(id).keys[0]!)}</span>
+                {strings.commands[id]}
+                <span className={controls.key}>{shownKey(strings, commandOf(id).keys[0]!)}</span>
               </Menu.Item>
             ))}
           </Menu.Popup>
@@ -62,33 +62,33 @@ export function ProtocolMenu() {
 /** Their code is fetched when the list is first opened, for their names and what they promise. */
 function Protocols() {
   const lab = useLab();
-  const words = useWords(shellWords);
-  const { known } = useExhibits();
-  const { current, language } = useLabState(({ exhibit, language }) => ({ current: exhibit.protocol.name, language }));
+  const strings = useStrings(shellStrings);
+  const { known } = usePlugins();
+  const { current, language } = useLabState(({ plugin, language }) => ({ current: plugin.protocol.name, language }));
   return ([undefined, 'locks'] as const).map((group) => (
     <Menu.Group key={group ?? ''}>
       <Menu.GroupLabel className={controls.label}>
-        {group === undefined ? words.protocol : words.lockServices}
+        {group === undefined ? strings.protocol : strings.lockServices}
       </Menu.GroupLabel>
       <Menu.RadioGroup
         className={group === undefined ? styles.long : styles.short}
         value={current}
-        onValueChange={(name: string) => void openLesson(lab, exhibits(), name)}
+        onValueChange={(name: string) => void openScenario(lab, plugins(), name)}
       >
         {known
           .filter((one) => one.group === group)
-          .map(({ name, exhibit }) => (
+          .map(({ name, plugin }) => (
             <Menu.RadioItem
               key={name}
               value={name}
               className={`${controls.item} ${styles.item}`}
-              title={group && exhibit?.words[language].promise}
+              title={group && plugin?.strings[language].promise}
               closeOnClick
             >
               <span aria-hidden>{name === current ? '●' : '○'}</span>
               <span>
-                <strong>{exhibit?.words[language].name ?? name}</strong>
-                {group === undefined && <span className={styles.promise}>{exhibit?.words[language].promise}</span>}
+                <strong>{plugin?.strings[language].name ?? name}</strong>
+                {group === undefined && <span className={styles.promise}>{plugin?.strings[language].promise}</span>}
               </span>
             </Menu.RadioItem>
           ))}

@@ -4,27 +4,27 @@ import { useState } from 'react';
 import { shownClaims } from '#ui/claims/shown-claims.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { lazyPart } from '#ui/lazy.tsx';
-import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './Notices.module.css';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 const ClaimBar = lazyPart(async () => (await import('#ui/claims/ClaimBar.tsx')).ClaimBar);
 
-export function LessonLine() {
+export function ScenarioLine() {
   const claim = useLabState(({ branches }) => shownClaims.get(branches[0]!.scenario));
   return claim === undefined ? <WatchLine /> : <ClaimBar shown={claim} />;
 }
 
 function WatchLine() {
-  const words = useWords(shellWords);
-  const catalogue = useCatalogue();
-  const { lesson, about } = useLabState(({ lesson, about }) => ({ lesson, about }));
+  const strings = useStrings(shellStrings);
+  const protocolStrings = useProtocolStrings();
+  const { scenarioId, about } = useLabState(({ scenarioId, about }) => ({ scenarioId, about }));
   const [read, setRead] = useState('');
-  const watch = about || catalogue.lessons[lesson ?? '']?.watch || '';
+  const watch = about || protocolStrings.scenarios[scenarioId ?? '']?.watch || '';
   if (watch === read) return null;
   return (
-    <div className={styles.lesson} data-result>
+    <div className={styles.scenarioLine} data-result>
       <Eye size={15} aria-hidden />
       <p className={styles.watch}>
         <GlossaryText text={watch} />
@@ -32,7 +32,7 @@ function WatchLine() {
       <button
         type="button"
         className={`${controls.icon} ${styles.close}`}
-        aria-label={words.dismiss}
+        aria-label={strings.dismiss}
         onClick={() => setRead(watch)}
       >
         <X size={14} aria-hidden />

@@ -5,43 +5,43 @@ import { useStore } from 'zustand';
 import { exerciseOn } from '#app/exercises/exercise-status.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
-import { beginLesson } from '#app/scenarios/open-scenario.ts';
-import { useInteractiveLessons } from '#ui/guide/use-interactive-scenarios.ts';
-import { guideWords } from '#ui/guide/strings/strings.ts';
-import { useLab, useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
-import { breaksWithoutRule } from '#ui/without-rule.ts';
+import { beginScenario } from '#app/scenarios/open-scenario.ts';
+import { useInteractiveScenarios } from '#ui/guide/use-interactive-scenarios.ts';
+import { guideStrings } from '#ui/guide/strings/strings.ts';
+import { useLab, useProtocolStrings, useLabState, useStrings } from '#ui/use-lab.ts';
+import { violatesWithoutRule } from '#ui/without-rule.ts';
 import controls from '#ui/theme/controls.module.css';
 import styles from './ScenarioPicker.module.css';
 import bar from './TopBar.module.css';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 const OWN = '';
 
 export function ScenarioPicker() {
   const lab = useLab();
-  const words = useWords(shellWords);
-  const catalogue = useCatalogue();
-  const { lesson, exhibit } = useLabState(({ lesson, exhibit }) => ({ lesson, exhibit }));
+  const strings = useStrings(shellStrings);
+  const protocolStrings = useProtocolStrings();
+  const { scenarioId, plugin } = useLabState(({ scenarioId, plugin }) => ({ scenarioId, plugin }));
   const course = useStore(guideOf(lab), (guide) =>
     isLessonPlayer(guide) ? guide.lesson.title : exerciseOn(lab)?.title || null,
   );
-  const titleOf = (id: string) => catalogue.lessons[id]?.title ?? id;
+  const titleOf = (id: string) => protocolStrings.scenarios[id]?.title ?? id;
   const open = (id: string | null): void => {
-    const chosen = exhibit.lessons.find((other) => other.id === id);
-    if (chosen !== undefined) void beginLesson(lab, exhibit, chosen);
+    const chosen = plugin.scenarios.find((other) => other.id === id);
+    if (chosen !== undefined) void beginScenario(lab, plugin, chosen);
   };
   return (
     <Select.Root
       items={[
-        { value: OWN, label: course ?? words.ownScenario },
-        ...exhibit.lessons.map(({ id }) => ({ value: id, label: titleOf(id) })),
+        { value: OWN, label: course ?? strings.ownScenario },
+        ...plugin.scenarios.map(({ id }) => ({ value: id, label: titleOf(id) })),
       ]}
-      value={course === null ? (lesson ?? OWN) : OWN}
+      value={course === null ? (scenarioId ?? OWN) : OWN}
       onValueChange={open}
     >
       <Select.Trigger
         className={`${controls.button} ${bar.scenario}`}
-        aria-label={words.scenario}
+        aria-label={strings.scenario}
         // A letter on the closed list would open another scenario in place of the run.
         onKeyDown={(event) => {
           if (event.key.length === 1 && event.key !== ' ') event.preventBaseUIHandler();
@@ -63,17 +63,17 @@ export function ScenarioPicker() {
 
 /** Each with what to watch for, and what is special about it. */
 function Scenarios() {
-  const words = useWords(shellWords);
-  const { handsOn } = useWords(guideWords);
-  const { lessons } = useCatalogue();
-  const exhibit = useLabState((state) => state.exhibit);
-  const asking = useInteractiveLessons(exhibit);
-  return exhibit.lessons.map(({ id, scenario, breaks }) => (
+  const strings = useStrings(shellStrings);
+  const { handsOn } = useStrings(guideStrings);
+  const { scenarios } = useProtocolStrings();
+  const plugin = useLabState((state) => state.plugin);
+  const asking = useInteractiveScenarios(plugin);
+  return plugin.scenarios.map(({ id, scenario, violates }) => (
     <Select.Item key={id} value={id} className={`${controls.item} ${styles.item}`}>
-      <Select.ItemText className={styles.title}>{lessons[id]?.title ?? id}</Select.ItemText>
+      <Select.ItemText className={styles.title}>{scenarios[id]?.title ?? id}</Select.ItemText>
       {asking.has(id) && <span className={styles.handsOn}>{handsOn}</span>}
-      {breaksWithoutRule({ scenario, breaks }) && <span className={styles.breaks}>{words.breaks}</span>}
-      <span className={styles.watch}>{lessons[id]?.watch}</span>
+      {violatesWithoutRule({ scenario, violates }) && <span className={styles.violates}>{strings.breaks}</span>}
+      <span className={styles.watch}>{scenarios[id]?.watch}</span>
     </Select.Item>
   ));
 }

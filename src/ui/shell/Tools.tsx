@@ -2,17 +2,17 @@
 import { GitBranch, GitCompare, Search, Share2 } from 'lucide-react';
 import { isAttached } from '#app/run/branch.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { BranchMenu } from './BranchMenu.tsx';
 import { shownKey } from './time-commands.ts';
 import { MainMenu } from './MainMenu.tsx';
-import { SearchButton } from './ExploreButton.tsx';
+import { ExploreButton } from './ExploreButton.tsx';
 import styles from './TopBar.module.css';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 export function Tools({ narrow }: { readonly narrow: boolean }) {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const embedded = useLabState((state) => state.embedded);
   return (
     <>
@@ -23,10 +23,10 @@ export function Tools({ narrow }: { readonly narrow: boolean }) {
         type="button"
         className={`${controls.primary} ${styles.share}`}
         onClick={() => lab.openDialog({ type: 'share' })}
-        aria-label={words.share}
+        aria-label={strings.share}
       >
         <Share2 size={16} aria-hidden />
-        <span className={styles.long}>{words.share}</span>
+        <span className={styles.long}>{strings.share}</span>
       </button>
     </>
   );
@@ -35,7 +35,7 @@ export function Tools({ narrow }: { readonly narrow: boolean }) {
 /** The way to other branches, if there are any, and to a second run beside this one. */
 function Branches({ narrow }: { readonly narrow: boolean }) {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const several = useLabState(({ branches }) => branches.length > 1);
   const attached = useLabState(isAttached);
   return (
@@ -46,11 +46,11 @@ function Branches({ narrow }: { readonly narrow: boolean }) {
           type="button"
           className={`${controls.button} ${styles.compare}`}
           onClick={() => lab.openDialog({ type: 'compare' })}
-          aria-label={words.compare}
-          title={words.commands.compare}
+          aria-label={strings.compare}
+          title={strings.commands.compare}
         >
           <GitCompare size={16} aria-hidden />
-          <span className={styles.compareName}>{words.compare}</span>
+          <span className={styles.compareName}>{strings.compare}</span>
         </button>
       )}
     </>
@@ -60,17 +60,17 @@ function Branches({ narrow }: { readonly narrow: boolean }) {
 /** The search for violations, and the one for commands. */
 function Searches() {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const attached = useLabState(isAttached);
   return (
     <>
-      {!attached && <SearchButton />}
+      {!attached && <ExploreButton />}
       <button
         type="button"
         className={`${controls.icon} ${styles.palette}`}
         onClick={() => lab.openDialog({ type: 'palette' })}
-        aria-label={words.commands.palette}
-        title={`${words.commands.palette} (${shownKey(words, '$mod+k')})`}
+        aria-label={strings.commands.palette}
+        title={`${strings.commands.palette} (${shownKey(strings, '$mod+k')})`}
       >
         <Search size={16} aria-hidden />
       </button>

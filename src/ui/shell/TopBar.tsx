@@ -3,14 +3,14 @@ import { ChevronDown, LayoutGrid } from 'lucide-react';
 import { isAttached } from '#app/run/branch.ts';
 import { Deferred } from '#ui/deferred.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
-import { useLab, useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useProtocolStrings, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { ProtocolButton } from './ProtocolButton.tsx';
 import { shownKey } from './time-commands.ts';
 import { Transport } from './Transport.tsx';
 import styles from './TopBar.module.css';
 import { useFittingItems } from './use-fitting-items.ts';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 const ProtocolMenu = lazyPart(async () => (await import('./ProtocolMenu.tsx')).ProtocolMenu);
 const Subject = lazyPart(async () => (await import('#ui/attach/AttachedBar.tsx')).Subject);
@@ -18,15 +18,15 @@ const Tools = lazyPart(async () => (await import('./Tools.tsx')).Tools);
 const ScenarioPicker = lazyPart(async () => (await import('./ScenarioPicker.tsx')).ScenarioPicker);
 
 export function TopBar({ narrow }: { readonly narrow: boolean }) {
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const bar = useFittingItems(
-    useLabState(({ exhibit, language, lesson }) => `${exhibit.words[language].name} ${lesson}`),
+    useLabState(({ plugin, language, scenarioId }) => `${plugin.strings[language].name} ${scenarioId}`),
   );
   return (
     <header ref={bar} className={styles.bar}>
       <h1 className={styles.brand}>
         <Logo />
-        <span className={styles.name}>{words.brand}</span>
+        <span className={styles.name}>{strings.brand}</span>
       </h1>
       <Pickers />
       {!narrow && <Transport />}
@@ -42,7 +42,7 @@ export function TopBar({ narrow }: { readonly narrow: boolean }) {
 /** Which protocol and which scenario. */
 function Pickers() {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const alone = useLabState(({ embedded, live }) => embedded || live !== undefined);
   const attached = useLabState(isAttached);
   return (
@@ -53,11 +53,11 @@ function Pickers() {
             type="button"
             className={`${controls.button} ${styles.home}`}
             onClick={() => lab.openDialog({ type: 'home' })}
-            aria-label={words.protocols}
-            title={`${words.commands.home} (${shownKey(words, 'g')})`}
+            aria-label={strings.protocols}
+            title={`${strings.commands.home} (${shownKey(strings, 'g')})`}
           >
             <LayoutGrid size={16} aria-hidden />
-            <span className={styles.homeName}>{words.protocols}</span>
+            <span className={styles.homeName}>{strings.protocols}</span>
           </button>
           {!attached && (
             <Deferred fallback={<ProtocolButton disabled />}>
@@ -81,18 +81,18 @@ function Pickers() {
 
 /** The picker's look, before its code is there. */
 function StillPicker() {
-  const words = useWords(shellWords);
-  const catalogue = useCatalogue();
-  const lesson = useLabState((state) => state.lesson);
+  const strings = useStrings(shellStrings);
+  const protocolStrings = useProtocolStrings();
+  const scenarioId = useLabState((state) => state.scenarioId);
   return (
     <button
       type="button"
       className={`${controls.button} ${styles.scenario}`}
-      aria-label={words.scenario}
+      aria-label={strings.scenario}
       data-conclusion
       disabled
     >
-      {lesson === null ? words.ownScenario : (catalogue.lessons[lesson]?.title ?? lesson)}
+      {scenarioId === null ? strings.ownScenario : (protocolStrings.scenarios[scenarioId]?.title ?? scenarioId)}
       <ChevronDown size={14} aria-hidden />
     </button>
   );

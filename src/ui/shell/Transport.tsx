@@ -1,19 +1,19 @@
 /** Time, in places that never move: start, back, play, on, next landmark; speed; where we are. */
 import { Pause, Play, SkipForward, StepBack, StepForward, SkipBack } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { SPEEDS } from './speeds.ts';
 import { shownKey, timeCommands, type CommandId } from './time-commands.ts';
 import styles from './Transport.module.css';
-import { shellWords } from './strings/strings.ts';
+import { shellStrings } from './strings/strings.ts';
 
 export function Transport() {
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const playing = useLabState(({ status }) => status === 'playing');
   return (
-    <div className={styles.transport} role="group" aria-label={words.transport}>
+    <div className={styles.transport} role="group" aria-label={strings.transport}>
       <TransportButton id="start">
         <SkipBack size={16} aria-hidden />
       </TransportButton>
@@ -45,19 +45,19 @@ function TransportButton({
   readonly children: ReactNode;
 }) {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const command = timeCommands.find((other) => other.id === id)!;
   const available = useLabState((state) => command.available?.(state) ?? true);
   const playing = useLabState(({ status }) => status === 'playing');
   const [key] = command.keys;
-  const title = key === undefined ? words.commands[id] : `${words.commands[id]} (${shownKey(words, key)})`;
+  const title = key === undefined ? strings.commands[id] : `${strings.commands[id]} (${shownKey(strings, key)})`;
   return (
     <button
       type="button"
       className={primary ? `${controls.primary} ${styles.play}` : controls.icon}
       // Not `disabled`: a button that loses its use while it has the focus must not lose the keyboard.
       aria-disabled={!available}
-      aria-label={words.commands[id]}
+      aria-label={strings.commands[id]}
       aria-pressed={id === 'toggle' ? playing : undefined}
       title={title}
       onClick={() => {
@@ -71,18 +71,18 @@ function TransportButton({
 
 function SpeedSelect() {
   const lab = useLab();
-  const words = useWords(shellWords);
+  const strings = useStrings(shellStrings);
   const speed = useLabState((state) => state.speed);
   return (
     <select
       className={`${controls.button} ${styles.speed}`}
-      aria-label={words.speed}
+      aria-label={strings.speed}
       value={speed}
       onChange={(event) => lab.setSpeed(Number(event.target.value))}
     >
       {SPEEDS.map((value) => (
         <option key={value} value={value}>
-          {words.speedOf(value)}
+          {strings.speedOf(value)}
         </option>
       ))}
     </select>
@@ -91,8 +91,8 @@ function SpeedSelect() {
 
 /** The clock moves with every frame; nothing else in the bar does. */
 function Position() {
-  const words = useWords(shellWords);
-  const { clock } = useWords(measureWords);
+  const strings = useStrings(shellStrings);
+  const { clock } = useStrings(measureStrings);
   const { time, cursor, length } = useLabState(({ time, cursor, length }) => ({
     time: Math.floor(time),
     cursor,
@@ -101,7 +101,7 @@ function Position() {
   return (
     <output className={styles.position} aria-live="off">
       {clock(time)}
-      <span className={styles.event}> · {words.position(cursor, length - 1)}</span>
+      <span className={styles.event}> · {strings.position(cursor, length - 1)}</span>
     </output>
   );
 }

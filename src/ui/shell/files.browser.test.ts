@@ -5,21 +5,21 @@ import { expect, onTestFinished, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { LabContext } from '#ui/use-lab.ts';
 import { App } from './App.tsx';
-import { provideExhibits } from './plugins.ts';
+import { providePlugins } from './plugins.ts';
 import { openBlob } from './files.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';
 
 async function openLab(): Promise<Lab> {
   await page.viewport(1_300, 800);
-  provideExhibits(exhibits);
-  const exhibit = await exhibits[0]!.load();
-  const { scenario, id } = exhibit.lessons[0]!;
-  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), exhibit, scenario, {
-    lesson: id,
+  providePlugins(plugins);
+  const plugin = await plugins[0]!.load();
+  const { scenario, id } = plugin.scenarios[0]!;
+  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), plugin, scenario, {
+    scenarioId: id,
   });
   const element = document.body.appendChild(document.createElement('div'));
   const root = createRoot(element);

@@ -5,20 +5,20 @@ import type { Lab } from '#app/lab.ts';
 import { admitFile, textOfFile } from '#app/files/file-text.ts';
 import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
-import { beginLesson } from '#app/scenarios/open-scenario.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { beginScenario } from '#app/scenarios/open-scenario.ts';
+import { appStrings } from '#app/strings/strings.ts';
 import { TextError } from '#model/sentence.ts';
 import { followerOf } from '#ui/attach/use-live.ts';
-import { exhibits } from './plugins.ts';
+import { plugins } from './plugins.ts';
 
 /** Downloads the branch on screen, or both runs of a comparison, as a readable file. */
 export async function saveFile(lab: Lab): Promise<void> {
-  const { exhibit, branch } = lab.store.getState();
+  const { plugin, branch } = lab.store.getState();
   const comparison = comparisonOf(lab).getState();
   const [text, name] =
     comparison === null
       ? [
-          (await import('#app/share/file.ts')).writeFile(exhibit, sharedRun(lab)),
+          (await import('#app/share/file.ts')).writeFile(plugin, sharedRun(lab)),
           `${branch.scenario.protocol}-${branch.moments.length - 1}-events`,
         ]
       : [
@@ -54,11 +54,11 @@ export async function openBlob(lab: Lab, file: File): Promise<void> {
   try {
     admitFile(file.size);
     const bytes = new Uint8Array(await file.arrayBuffer());
-    await openFileText(lab, exhibits(), textOfFile(bytes), file.name);
+    await openFileText(lab, plugins(), textOfFile(bytes), file.name);
   } catch (error) {
     if (!(error instanceof TextError)) throw error;
     const { language } = lab.store.getState();
-    const { problems, sentence } = appWords[language];
+    const { problems, sentence } = appStrings[language];
     lab.showProblem({ kind: 'file', title: problems.file, detail: sentence(error.said[language]) });
   }
 }
@@ -67,14 +67,14 @@ export async function openBlob(lab: Lab, file: File): Promise<void> {
 export function restartScenario(lab: Lab): void {
   const guide = guideOf(lab).getState();
   if (isLessonPlayer(guide))
-    return void import('#app/course/open.ts').then(({ openCourseLesson }) =>
-      openCourseLesson(lab, exhibits(), guide.lesson, { hideWhy: guide.lesson.hideWhy }),
+    return void import('#app/course/open.ts').then(({ openLesson }) =>
+      openLesson(lab, plugins(), guide.lesson, { hideWhy: guide.lesson.hideWhy }),
     );
   const comparison = comparisonOf(lab).getState();
   if (comparison !== null) return void comparison.restart().then(() => lab.play());
-  const { exhibit, branch, lesson: id } = lab.store.getState();
-  const lesson = exhibit.lessons.find((other) => other.id === id);
-  if (lesson === undefined) return void lab.open(exhibit, branch.scenario, id).then(() => lab.play());
+  const { plugin, branch, scenarioId: id } = lab.store.getState();
+  const preset = plugin.scenarios.find((other) => other.id === id);
+  if (preset === undefined) return void lab.open(plugin, branch.scenario, id).then(() => lab.play());
   // Its own plan: a guide drops what is left of it when the reader is to act.
-  void beginLesson(lab, exhibit, { ...lesson, scenario: { ...branch.scenario, plan: lesson.scenario.plan } });
+  void beginScenario(lab, plugin, { ...preset, scenario: { ...branch.scenario, plan: preset.scenario.plan } });
 }

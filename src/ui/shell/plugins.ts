@@ -3,16 +3,16 @@
  * and has one at hand only when its code has come.
  */
 import { useCallback, useEffect, useState } from 'react';
-import type { Exhibit, ExhibitSource } from '#model/plugin.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 
-let sources: readonly ExhibitSource[] = [];
-const come = new Map<string, Exhibit>();
+let sources: readonly PluginSource[] = [];
+const come = new Map<string, ProtocolPlugin>();
 
-export function provideExhibits(exhibits: readonly ExhibitSource[]): void {
-  sources = exhibits;
+export function providePlugins(plugins: readonly PluginSource[]): void {
+  sources = plugins;
 }
 
-export function exhibits(): readonly ExhibitSource[] {
+export function plugins(): readonly PluginSource[] {
   return sources;
 }
 
@@ -24,35 +24,35 @@ export async function withExplanations<T>(part: Promise<T>): Promise<T> {
 }
 
 /** What is known of an exhibit now; null: its code is on its way, or has `failed` to come. */
-export interface LoadedExhibit {
+export interface LoadedPlugin {
   readonly name: string;
-  readonly group?: ExhibitSource['group'];
-  readonly exhibit: Exhibit | null;
+  readonly group?: PluginSource['group'];
+  readonly plugin: ProtocolPlugin | null;
   readonly failed: boolean;
 }
 
-export interface KnownExhibits {
-  readonly known: readonly LoadedExhibit[];
+export interface KnownPlugins {
+  readonly known: readonly LoadedPlugin[];
   /** Asks again for those that have failed. */
   readonly retry: () => void;
 }
 
 /** All exhibits, each as soon as it is there. */
-export function useExhibits(): KnownExhibits {
+export function usePlugins(): KnownPlugins {
   const [known, setKnown] = useState(() =>
-    listed().map(({ name, group }): LoadedExhibit => ({ name, group, exhibit: come.get(name) ?? null, failed: false })),
+    listed().map(({ name, group }): LoadedPlugin => ({ name, group, plugin: come.get(name) ?? null, failed: false })),
   );
   const load = useCallback(() => {
     let stays = true;
-    const update = (name: string, exhibit: Exhibit | null): void => {
-      if (exhibit !== null) come.set(name, exhibit);
+    const update = (name: string, plugin: ProtocolPlugin | null): void => {
+      if (plugin !== null) come.set(name, plugin);
       if (stays)
-        setKnown((all) => all.map((one) => (one.name === name ? { ...one, exhibit, failed: exhibit === null } : one)));
+        setKnown((all) => all.map((one) => (one.name === name ? { ...one, plugin, failed: plugin === null } : one)));
     };
     for (const { name, load: fetch } of listed())
       if (!come.has(name))
         fetch().then(
-          (exhibit) => update(name, exhibit),
+          (plugin) => update(name, plugin),
           () => update(name, null),
         );
     return () => {

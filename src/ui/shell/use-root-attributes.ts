@@ -17,7 +17,7 @@ export function useRootAttributes(lab: Lab): void {
         set(dataset, 'motion', state.preferences.motion);
       }
       if (described !== lab) return;
-      set(dataset, 'protocol', state.exhibit.protocol.name);
+      set(dataset, 'protocol', state.plugin.protocol.name);
       set(dataset, 'seq', String(state.cursor));
       set(dataset, 'now', String(Math.floor(state.time)));
       set(dataset, 'status', state.status);

@@ -11,7 +11,7 @@ import { hasNotStarted, stateName } from './names.ts';
 import { shortResult, type Operation } from './operations.ts';
 import styles from './stage.module.css';
 import { keyOf } from './stops.ts';
-import type { StageWords } from './strings/types.ts';
+import type { StageStrings } from './strings/types.ts';
 
 interface Props {
   readonly place: Place;
@@ -24,7 +24,7 @@ interface Props {
   readonly longest: number;
   /** There is a line for it. */
   readonly roomy: boolean;
-  readonly words: StageWords;
+  readonly strings: StageStrings;
   /** For the words below it, px. */
   readonly width: number;
   readonly selected: boolean;
@@ -42,16 +42,16 @@ export const ClientMark = memo(function ClientMark({
   look: { queue = [], holds, chip },
   longest,
   roomy,
-  words,
+  strings,
   width,
   selected,
   tabbable,
 }: Props) {
   const { halfWidth, halfHeight } = place;
   const waiting = operation !== null && operation.returned === null;
-  const name = words.client(place.id, stateName(words, record), waiting ? command : null, queue, holds?.text);
+  const name = strings.client(place.id, stateName(strings, record), waiting ? command : null, queue, holds?.text);
   const wide = halfWidth >= 36;
-  const label = wide ? words.clientLabel(place.id) : place.id;
+  const label = wide ? strings.clientLabel(place.id) : place.id;
   return (
     <g
       className={styles.client}
@@ -91,11 +91,11 @@ export const ClientMark = memo(function ClientMark({
       {record.status === 'down' && !hasNotStarted(record) && <Cross x={halfWidth - 3} y={-halfHeight + 2} size={7} />}
       {record.status === 'paused' && <PauseBars x={halfWidth - 3} y={-halfHeight + 2} size={7} />}
       {operation !== null && (
-        <Line operation={operation} command={command} words={words} width={width} y={halfHeight + 14} />
+        <Line operation={operation} command={command} strings={strings} width={width} y={halfHeight + 14} />
       )}
       {roomy && queue.length > 0 && (
         <text className={styles.queue} y={halfHeight + 28}>
-          {clipped(words.queue(queue), width)}
+          {clipped(strings.queue(queue), width)}
         </text>
       )}
     </g>
@@ -152,20 +152,20 @@ function Belief({
 function Line({
   operation,
   command,
-  words,
+  strings,
   width,
   y,
-}: Pick<Props, 'command' | 'words' | 'width'> & { readonly operation: Operation; readonly y: number }) {
+}: Pick<Props, 'command' | 'strings' | 'width'> & { readonly operation: Operation; readonly y: number }) {
   const text = useRef<SVGTextElement>(null);
   const { returned, invoked } = operation;
   useMoving((time) => {
     if (text.current === null) return;
     const said =
       returned === null
-        ? words.waiting(command, Math.max(0, Math.round(time - invoked.at)))
-        : words.returned(
+        ? strings.waiting(command, Math.max(0, Math.round(time - invoked.at)))
+        : strings.returned(
             command,
-            (returned.outcome === 'ok' ? shortResult(returned.result) : null) ?? words.outcome[returned.outcome],
+            (returned.outcome === 'ok' ? shortResult(returned.result) : null) ?? strings.outcome[returned.outcome],
           );
     const fits = clipped(width < NARROW ? command : said, width);
     if (text.current.textContent !== fits) text.current.textContent = fits;

@@ -5,7 +5,7 @@ import type { Layout } from './layout.ts';
 import { bearing, laneBetween, type Place, type Point } from './lane.ts';
 import styles from './stage.module.css';
 import type { Draft } from './use-draw.ts';
-import type { StageWords } from './strings/types.ts';
+import type { StageStrings } from './strings/types.ts';
 
 function path(points: readonly Point[]): string {
   return points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x},${y}`).join('');
@@ -14,11 +14,11 @@ function path(points: readonly Point[]): string {
 interface Props {
   readonly draft: Draft;
   readonly layout: Layout;
-  readonly words: StageWords;
+  readonly strings: StageStrings;
 }
 
 /** Under the nodes: the groups that would be, the links that would go. */
-export function DraftUnder({ draft, layout }: Omit<Props, 'words'>) {
+export function DraftUnder({ draft, layout }: Omit<Props, 'strings'>) {
   if (draft.type === 'drag') {
     const { from, to, at, mends, oneWay } = draft;
     if (oneWay) return to === null ? null : <OneWay from={from} to={to} mends={mends} />;
@@ -59,25 +59,29 @@ function OneWay({ from, to, mends }: { readonly from: Place; readonly to: Place;
 }
 
 /** Over everything: the stroke itself, and what it would do in words. */
-export function DraftOver({ draft, layout, words }: Props) {
+export function DraftOver({ draft, layout, strings }: Props) {
   return (
     <g className={styles.draft} aria-hidden="true">
       {draft.type === 'stroke' && <path className={styles.stroke} d={path([...draft.points]) ?? ''} />}
-      <Says at={draft.type === 'drag' ? draft.at : draft.points.at(-1)!} layout={layout} text={saying(draft, words)} />
+      <Says
+        at={draft.type === 'drag' ? draft.at : draft.points.at(-1)!}
+        layout={layout}
+        text={saying(draft, strings)}
+      />
     </g>
   );
 }
 
-function saying(draft: Draft, { draft: words }: StageWords): string {
+function saying(draft: Draft, { draft: strings }: StageStrings): string {
   if (draft.type === 'drag') {
     const { from, to, mends, oneWay } = draft;
-    if (to === null) return words.start;
-    const [cut, mend] = oneWay ? [words.cutOneWay, words.mendOneWay] : [words.cut, words.mend];
+    if (to === null) return strings.start;
+    const [cut, mend] = oneWay ? [strings.cutOneWay, strings.mendOneWay] : [strings.cut, strings.mend];
     return (mends ? mend : cut)(from.id, to.id);
   }
   const { meaning } = draft;
-  if (meaning === null) return words.start;
-  return meaning.parts ? words.partition(sizesText(meaning.groups)) : words.cutMany(meaning.pairs.length);
+  if (meaning === null) return strings.start;
+  return meaning.parts ? strings.partition(sizesText(meaning.groups)) : strings.cutMany(meaning.pairs.length);
 }
 
 function Says({ at, layout, text }: { readonly at: Point; readonly layout: Layout; readonly text: string }) {

@@ -11,12 +11,12 @@ import { Cylinder, Padlock, Bars, Cross, Crown, Ending, PauseBars, VoteDot, Scis
 import { Answer, Shape } from './MessageSign.tsx';
 import styles from './Legend.module.css';
 import stage from './stage.module.css';
-import type { StageMark, StageWords } from './strings/types.ts';
+import type { StageMark, StageStrings } from './strings/types.ts';
 
 const LINES = 'M-5 5L5 -5M-7 1L1 -7M-1 7L7 -1';
 
 /** Of the exhibit's marks those that the stage draws; panels have legends of their own. */
-const OF_EXHIBIT: { readonly [mark in LegendMark]?: ReactNode } = {
+const OF_PLUGIN: { readonly [mark in LegendMark]?: ReactNode } = {
   leading: (
     <>
       <circle className={styles.fill} r={8} />
@@ -68,7 +68,7 @@ const OF_EXHIBIT: { readonly [mark in LegendMark]?: ReactNode } = {
 
 /** What every protocol has. */
 const OWN: { readonly [mark in StageMark]: ReactNode } = {
-  blocked: OF_EXHIBIT.blocked,
+  blocked: OF_PLUGIN.blocked,
   down: (
     <>
       <circle className={styles.track} r={8} />
@@ -137,40 +137,44 @@ interface Shown {
 }
 
 /** `connections`: the protocol has some, which may be lost. What the exhibit says of a mark goes before the stage's words for it. */
-export function legendOf(entries: readonly LegendEntry[], words: StageWords, connections: boolean): readonly Shown[] {
+export function legendOf(
+  entries: readonly LegendEntry[],
+  strings: StageStrings,
+  connections: boolean,
+): readonly Shown[] {
   const said = entries.flatMap(({ mark, text }): readonly Shown[] =>
-    OF_EXHIBIT[mark] === undefined ? [] : [{ mark, text, picture: OF_EXHIBIT[mark] }],
+    OF_PLUGIN[mark] === undefined ? [] : [{ mark, text, picture: OF_PLUGIN[mark] }],
   );
   const own = (Object.keys(OWN) as StageMark[]).filter(
     (mark) => (mark !== 'reset' || connections) && !said.some((entry) => entry.mark === mark),
   );
-  return [...said, ...own.map((mark) => ({ mark, text: words.marks[mark], picture: OWN[mark] }))];
+  return [...said, ...own.map((mark) => ({ mark, text: strings.marks[mark], picture: OWN[mark] }))];
 }
 
 interface Props {
   readonly entries: readonly LegendEntry[];
-  readonly words: StageWords;
+  readonly strings: StageStrings;
   /** The button shows its picture only. */
   readonly compact: boolean;
 }
 
-export function Legend({ entries, words, compact }: Props) {
+export function Legend({ entries, strings, compact }: Props) {
   return (
     <Popover.Root>
       <Popover.Trigger
         className={`${controls.button} ${styles.button}`}
         data-compact={compact}
-        aria-label={words.legend}
-        title={words.legendTitle}
+        aria-label={strings.legend}
+        title={strings.legendTitle}
       >
         <Shapes size={15} aria-hidden="true" />
-        {!compact && words.legend}
+        {!compact && strings.legend}
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Positioner side="top" align="end" sideOffset={6} collisionPadding={8} className={styles.positioner!}>
           <Popover.Popup className={`${controls.popup} ${styles.popup}`}>
-            <Popover.Title className={styles.title!}>{words.legendTitle}</Popover.Title>
-            <Marks entries={entries} words={words} />
+            <Popover.Title className={styles.title!}>{strings.legendTitle}</Popover.Title>
+            <Marks entries={entries} strings={strings} />
           </Popover.Popup>
         </Popover.Positioner>
       </Popover.Portal>
@@ -178,11 +182,11 @@ export function Legend({ entries, words, compact }: Props) {
   );
 }
 
-function Marks({ entries, words }: Pick<Props, 'entries' | 'words'>) {
-  const connections = useLabState(({ exhibit }) => exhibit.protocol.connections !== undefined);
+function Marks({ entries, strings }: Pick<Props, 'entries' | 'strings'>) {
+  const connections = useLabState(({ plugin }) => plugin.protocol.connections !== undefined);
   return (
     <ul className={styles.list} style={sampleColour(useEpochs())}>
-      {legendOf(entries, words, connections).map(({ mark, text, picture }) => (
+      {legendOf(entries, strings, connections).map(({ mark, text, picture }) => (
         <li key={mark}>
           <svg width="44" height="30" viewBox="-22 -15 44 30" aria-hidden="true" className={styles.mark}>
             {picture}

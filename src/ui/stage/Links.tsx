@@ -12,7 +12,7 @@ import type { Layout } from './layout.ts';
 import { linkName, linkDeviations } from './names.ts';
 import styles from './stage.module.css';
 import { keyOf } from './stops.ts';
-import type { StageWords } from './strings/types.ts';
+import type { StageStrings } from './strings/types.ts';
 
 export type Pair = readonly [NodeId, NodeId];
 
@@ -41,13 +41,13 @@ interface Props {
   readonly layout: Layout;
   readonly links: World['links'];
   readonly groups: Groups;
-  readonly words: StageWords;
+  readonly strings: StageStrings;
   /** Stop keys. */
   readonly selected: string | null;
   readonly tabbable: string;
 }
 
-export const Links = memo(function Links({ pairs, layout, links, groups, words, selected, tabbable }: Props) {
+export const Links = memo(function Links({ pairs, layout, links, groups, strings, selected, tabbable }: Props) {
   const scissors = scissorsAt(pairs, layout, links, groups);
   return pairs.map(([a, b]) => {
     const key = keyOf({ type: 'link', link: linkId(a, b) });
@@ -62,7 +62,7 @@ export const Links = memo(function Links({ pairs, layout, links, groups, words, 
         toClient={layout.places[a]!.shape === 'box'}
         snip={scissors.has(key)}
         at={symbolAt(a, b, layout)}
-        words={words}
+        strings={strings}
         selected={selected === key}
         tabbable={tabbable === key}
       />
@@ -80,7 +80,7 @@ interface LinkProps {
   readonly snip: boolean;
   /** Where its symbols stand, as a fraction of its length. */
   readonly at: number;
-  readonly words: StageWords;
+  readonly strings: StageStrings;
   readonly selected: boolean;
   readonly tabbable: boolean;
 }
@@ -94,15 +94,15 @@ const LinkMark = memo(function LinkMark({
   toClient,
   snip,
   at,
-  words,
+  strings,
   selected,
   tabbable,
 }: LinkProps) {
   const cut = there?.cut === true && back?.cut === true;
   const middle = along({ from, to }, at);
   const line = { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
-  const figures = [...new Set([...linkDeviations(words, there), ...linkDeviations(words, back)])].join(', ');
-  const name = linkName(words, from.id, to.id, there, back);
+  const figures = [...new Set([...linkDeviations(strings, there), ...linkDeviations(strings, back)])].join(', ');
+  const name = linkName(strings, from.id, to.id, there, back);
   const held = there?.held === true || back?.held === true;
   return (
     <g

@@ -1,12 +1,12 @@
 /** What can be done to the selected message, right beside it; it stays with its message as time goes on. */
 import { useRef } from 'react';
 import { explainRefusal } from '#model/strings/strings.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
 import { perform } from '#ui/faults/perform.ts';
 import { faultLabel, keyLabel, targetLabel } from '#ui/faults/target.ts';
 import { useFaults } from '#ui/faults/use-faults.ts';
-import { faultWords } from '#ui/faults/strings/strings.ts';
+import { faultStrings } from '#ui/faults/strings/strings.ts';
 import { fractionAt } from './flight.ts';
 import { boxAround, leastCovered, placeBox, type Box } from './labels.ts';
 import { along, type Point } from './lane.ts';
@@ -21,7 +21,7 @@ const EDGE = 8;
 
 export function MessageActions({ scene: { flights, layout } }: { readonly scene: Scene }) {
   const lab = useLab();
-  const words = useWords(faultWords);
+  const strings = useStrings(faultStrings);
   const bar = useRef<HTMLDivElement>(null);
   const selection = useLabState((state) => state.selection);
   const { keys, language } = useLabState(({ preferences, language }) => ({ keys: preferences.keys, language }));
@@ -43,7 +43,7 @@ export function MessageActions({ scene: { flights, layout } }: { readonly scene:
   });
   if (packet === null || flight === undefined) return null;
   return (
-    <div ref={bar} className={styles.actions} role="toolbar" aria-label={targetLabel(words, packet)}>
+    <div ref={bar} className={styles.actions} role="toolbar" aria-label={targetLabel(strings, packet)}>
       {faults
         .filter(({ does }) => !('dialog' in does))
         .map((fault) => (
@@ -56,12 +56,12 @@ export function MessageActions({ scene: { flights, layout } }: { readonly scene:
               fault.refused !== null
                 ? explainRefusal(fault.refused, language)
                 : keys && fault.key !== null
-                  ? keyLabel(words, fault.key)
+                  ? keyLabel(strings, fault.key)
                   : undefined
             }
             onClick={() => perform(lab, fault)}
           >
-            {faultLabel(words, fault)}
+            {faultLabel(strings, fault)}
           </button>
         ))}
     </div>

@@ -10,17 +10,17 @@ import { laneOf, type Layout } from './layout.ts';
 import { lookOfMessage } from './looks.ts';
 import { useMoving } from './motion.ts';
 import styles from './stage.module.css';
-import type { StageWords } from './strings/types.ts';
+import type { StageStrings } from './strings/types.ts';
 
 interface Props {
   readonly flights: readonly Flight[];
   readonly layout: Layout;
   readonly view: View;
-  readonly words: StageWords;
+  readonly strings: StageStrings;
   readonly fraction: (flight: Flight, time: Millis) => number;
 }
 
-export function MessageDots({ flights, layout, view, words, fraction }: Props) {
+export function MessageDots({ flights, layout, view, strings, fraction }: Props) {
   const { width, height } = layout;
   const density = Math.min(2, devicePixelRatio);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -61,7 +61,7 @@ export function MessageDots({ flights, layout, view, words, fraction }: Props) {
         style={{ width, height }}
         aria-hidden="true"
       />
-      <p className={styles.crowdCount}>{words.crowd(flights.length)}</p>
+      <p className={styles.crowdCount}>{strings.crowd(flights.length)}</p>
     </foreignObject>
   );
 }

@@ -9,7 +9,7 @@ import type { Lane, Point } from './lane.ts';
 import type { Layout } from './layout.ts';
 import { MessageSign } from './MessageSign.tsx';
 import styles from './stage.module.css';
-import type { StageWords } from './strings/types.ts';
+import type { StageStrings } from './strings/types.ts';
 
 /** What of a mark changes with time: written straight to the document. */
 export interface MarkParts {
@@ -25,7 +25,7 @@ interface Props {
   readonly look: MessageView;
   readonly lane: Lane;
   readonly layout: Layout;
-  readonly words: StageWords;
+  readonly strings: StageStrings;
   readonly fold: boolean;
   readonly parts: Map<string, MarkParts>;
   readonly selected: boolean;
@@ -38,7 +38,7 @@ export const MessageMark = memo(function MessageMark({
   look,
   lane,
   layout,
-  words,
+  strings,
   fold,
   parts,
   selected,
@@ -53,14 +53,14 @@ export const MessageMark = memo(function MessageMark({
   } = flight;
   const thin = fold && (look.kind === 'heartbeat' || look.kind === 'heartbeatReply') && !held;
   const size = look.kind === 'snapshot' ? layout.mark + 4 : thin ? 4 : layout.mark;
-  const text = lost === null ? (thin && !selected ? null : look.label) : words.lost[lost.why];
+  const text = lost === null ? (thin && !selected ? null : look.label) : strings.lost[lost.why];
   const hung = labelOffset(lane, size);
   useLayoutEffect(() => {
     parts.set(stop, partsOf(group.current!, label.current, text, hung));
     return () => void parts.delete(stop);
   });
   const client = look.kind === 'client';
-  const name = reset ? words.reset(from, to, held) : words.message(look.type, from, to, held);
+  const name = reset ? strings.reset(from, to, held) : strings.message(look.type, from, to, held);
   const named =
     lost === null
       ? ({

@@ -13,7 +13,7 @@ import { lookOfMessage } from './looks.ts';
 import { MessageMark, type MarkParts } from './MessageMark.tsx';
 import { useMoving, useReducedMotion } from './motion.ts';
 import { keyOf } from './stops.ts';
-import type { StageWords } from './strings/types.ts';
+import type { StageStrings } from './strings/types.ts';
 
 const Crowd = lazyPart(async () => (await import('./MessageDots.tsx')).MessageDots);
 
@@ -26,7 +26,7 @@ interface Props {
   readonly flights: readonly Flight[];
   readonly layout: Layout;
   readonly view: View;
-  readonly words: StageWords;
+  readonly strings: StageStrings;
   readonly fold: boolean;
   readonly selected: string | null;
   readonly tabbable: string;
@@ -36,7 +36,7 @@ export function keyOfFlight({ packet: { id, seq } }: Flight): string {
   return keyOf({ type: 'packet', packet: id, seq });
 }
 
-export const Messages = memo(function Messages({ flights, layout, view, words, fold, selected, tabbable }: Props) {
+export const Messages = memo(function Messages({ flights, layout, view, strings, fold, selected, tabbable }: Props) {
   const reduced = useReducedMotion();
   const [parts] = useState(() => new Map<string, MarkParts>());
   const lane = ({ packet: { from, to } }: Flight) => laneOf(layout, from, to);
@@ -69,7 +69,7 @@ export const Messages = memo(function Messages({ flights, layout, view, words, f
             look={lookOfMessage(view, flight.packet)}
             lane={lane(flight)}
             layout={layout}
-            words={words}
+            strings={strings}
             fold={fold}
             parts={parts}
             selected={selected === key}
@@ -79,7 +79,7 @@ export const Messages = memo(function Messages({ flights, layout, view, words, f
       })}
       {flights.length > MAX_MARKS && (
         <LazyPart>
-          <Crowd flights={flights.slice(MAX_MARKS)} layout={layout} view={view} words={words} fraction={fraction} />
+          <Crowd flights={flights.slice(MAX_MARKS)} layout={layout} view={view} strings={strings} fraction={fraction} />
         </LazyPart>
       )}
     </>

@@ -1,13 +1,13 @@
 /** What lies over the corners of the stage: the hint, the partition with its way back, the legend. */
 import { Deferred } from '#ui/deferred.tsx';
 import { lazyPart } from '#ui/lazy.tsx';
-import { useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import { useMedia } from '#ui/shell/use-media.ts';
 import controls from '#ui/theme/controls.module.css';
 import { sizesText } from './groups.ts';
 import styles from './stage.module.css';
 import type { Scene } from './use-scene.ts';
-import { stageWords } from './strings/strings.ts';
+import { stageStrings } from './strings/strings.ts';
 
 const Legend = lazyPart(async () => (await import('./Legend.tsx')).Legend);
 
@@ -19,32 +19,32 @@ export function Overlay({
   readonly drawing: boolean;
 }) {
   const lab = useLab();
-  const words = useWords(stageWords);
+  const strings = useStrings(stageStrings);
   const view = useView();
   const coarse = useMedia('(pointer: coarse)');
   // That nothing more will happen is said in the hint's place.
   const hinted = useLabState(({ embedded, status }) => !embedded && status !== 'stuck');
   const parted = groups.length > 1;
-  const broken = Object.values(world.links).some((link) => link.cut || link.held);
+  const violated = Object.values(world.links).some((link) => link.cut || link.held);
   return (
-    <div className={styles.overlay} data-part="hints" data-drawing={drawing} data-broken={broken}>
-      {hinted && !(layout.compact && broken) && (
-        <p className={styles.hint}>{coarse || layout.compact ? words.hintTouch : words.hint}</p>
+    <div className={styles.overlay} data-part="hints" data-drawing={drawing} data-broken={violated}>
+      {hinted && !(layout.compact && violated) && (
+        <p className={styles.hint}>{coarse || layout.compact ? strings.hintTouch : strings.hint}</p>
       )}
-      {broken && (
+      {violated && (
         <div className={styles.parted}>
           {parted && (
-            <span className={styles.sizes} role="img" aria-label={words.groups(sizesText(groups))}>
+            <span className={styles.sizes} role="img" aria-label={strings.groups(sizesText(groups))}>
               {sizesText(groups)}
             </span>
           )}
           <button type="button" className={controls.button} onClick={() => void lab.choose({ type: 'heal' })}>
-            {words.heal}
+            {strings.heal}
           </button>
         </div>
       )}
       <Deferred fallback={null}>
-        <Legend entries={view.legend} words={words} compact={layout.compact} />
+        <Legend entries={view.legend} strings={strings} compact={layout.compact} />
       </Deferred>
     </div>
   );

@@ -14,7 +14,7 @@ import type { Place } from './lane.ts';
 import { hasNotStarted, stateName } from './names.ts';
 import styles from './stage.module.css';
 import { keyOf } from './stops.ts';
-import type { StageWords } from './strings/types.ts';
+import type { StageStrings } from './strings/types.ts';
 
 interface Props {
   readonly place: Place;
@@ -24,7 +24,7 @@ interface Props {
   /** 'term 3'; null: it has none. `short`: '3', where there is no room for more. */
   readonly epoch: string | null;
   readonly short: string;
-  readonly words: StageWords;
+  readonly strings: StageStrings;
   readonly hatch: string;
   readonly selected: boolean;
   readonly tabbable: boolean;
@@ -48,7 +48,7 @@ export const ServerMark = memo(function ServerMark({
   name,
   epoch,
   short,
-  words,
+  strings,
   hatch,
   selected,
   tabbable,
@@ -63,11 +63,11 @@ export const ServerMark = memo(function ServerMark({
   const lower = look.store === true ? radius * 0.16 : 0;
   const sizeOf = (text: string) =>
     Math.min(clamp(radius * 0.3, leastText || 9, 13), (body * 1.75) / (text.length * 0.56));
-  const said = down ? (stateName(words, record) ?? '') : (epoch ?? look.role);
+  const said = down ? (stateName(strings, record) ?? '') : (epoch ?? look.role);
   const fits = sizeOf(said) >= (leastText || LEGIBLE);
   const sub = !down && epoch !== null && !fits ? short : said;
   const inside = sizeOf(sub) >= leastText;
-  const below = captions(record, look, words, said === look.role && fits);
+  const below = captions(record, look, strings, said === look.role && fits);
   return (
     <g
       className={styles.server}
@@ -137,15 +137,15 @@ function Body({
 }
 
 /** The role where its shape is not known to everybody and the body does not say it, badges, a clock that errs. */
-function captions(record: NodeRecord, look: NodeView, words: StageWords, inside: boolean): readonly string[] {
+function captions(record: NodeRecord, look: NodeView, strings: StageStrings, inside: boolean): readonly string[] {
   if (record.status === 'down') return [];
   const shown = look.tone === 'seeking' || look.tone === 'learning' || look.tone === 'blocked';
   const have = look.votes.filter(({ vote }) => vote === 'have').length;
   const pips = look.votes.length;
-  const role = !shown || (inside && pips === 0) ? [] : [pips === 0 ? look.role : words.votes(look.role, have, pips)];
+  const role = !shown || (inside && pips === 0) ? [] : [pips === 0 ? look.role : strings.votes(look.role, have, pips)];
   const badges = look.badges.filter((badge) => badge !== look.role);
-  const clock = record.clock.rate === 1 ? [] : [words.clock(record.clock.rate)];
-  const all = [...role, ...(record.status === 'paused' ? [words.state.paused] : []), ...badges, ...clock];
+  const clock = record.clock.rate === 1 ? [] : [strings.clock(record.clock.rate)];
+  const all = [...role, ...(record.status === 'paused' ? [strings.state.paused] : []), ...badges, ...clock];
   return all.length <= 2 ? all : [all.slice(0, 2).join(' · '), all.slice(2).join(' · ')];
 }
 

@@ -19,7 +19,7 @@ import type { FaultTarget } from '#ui/faults/target.ts';
 import { Deferred } from '#ui/deferred.tsx';
 import type { WordTips } from '#ui/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
-import { useCatalogue, useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import { ClientMark } from './ClientMark.tsx';
 import type { layoutStage } from './layout.ts';
 import { Links } from './Links.tsx';
@@ -36,7 +36,7 @@ import type { Draft, useDraw } from './use-draw.ts';
 import type { useRoving } from './use-roving.ts';
 import { useScene, type Scene } from './use-scene.ts';
 import { useSize } from './use-size.ts';
-import { stageWords } from './strings/strings.ts';
+import { stageStrings } from './strings/strings.ts';
 
 const MessageActions = lazyPart(async () => (await import('./MessageActions.tsx')).MessageActions);
 
@@ -93,7 +93,7 @@ export function Stage({ interaction = NONE, arrange }: StageProps) {
 function Picture({ scene, interaction }: { readonly scene: Scene; readonly interaction: Interaction }) {
   const lab = useLab();
   const svg = useRef<SVGSVGElement>(null);
-  const words = useWords(stageWords);
+  const strings = useStrings(stageStrings);
   const selection = useLabState((state) => state.selection);
   const select = useCallback(
     (target: FaultTarget) => {
@@ -116,7 +116,7 @@ function Picture({ scene, interaction }: { readonly scene: Scene; readonly inter
           height={height}
           viewBox={`0 0 ${width} ${height}`}
           role="group"
-          aria-label={words.stage}
+          aria-label={strings.stage}
           data-drawing={draft !== null}
           {...handlers}
           {...keys}
@@ -125,7 +125,7 @@ function Picture({ scene, interaction }: { readonly scene: Scene; readonly inter
           <Contents scene={scene} selected={selected} tabbable={tabbable} draft={draft} />
           {draft !== null && (
             <LazyPart>
-              <DraftOver draft={draft} layout={scene.layout} words={words} />
+              <DraftOver draft={draft} layout={scene.layout} strings={strings} />
             </LazyPart>
           )}
         </svg>
@@ -197,16 +197,16 @@ interface ContentsProps {
 /** Everything inside the SVG; saved pictures are drawn by it too. */
 export function Contents({ scene, selected, tabbable, draft }: ContentsProps) {
   const { layout, world, groups, flights, pairs, moment, history, longest } = scene;
-  const words = useWords(stageWords);
+  const strings = useStrings(stageStrings);
   const view = useView();
-  const catalogue = useCatalogue();
+  const protocolStrings = useProtocolStrings();
   const fold = useLabState(({ preferences }) => preferences.foldHeartbeats);
-  const commands = useLabState(({ exhibit }) => exhibit.commands);
+  const commands = useLabState(({ plugin }) => plugin.commands);
   const hatch = useId();
-  const marks = { words, selected, tabbable };
+  const marks = { strings, selected, tabbable };
   const of = (id: string) => {
     const key = keyOf({ type: 'node', node: id });
-    return { selected: selected === key, tabbable: tabbable === key, record: world.nodes[id]!, words };
+    return { selected: selected === key, tabbable: tabbable === key, record: world.nodes[id]!, strings };
   };
   return (
     <>
@@ -252,9 +252,9 @@ export function Contents({ scene, selected, tabbable, draft }: ContentsProps) {
             place={place}
             {...of(place.id)}
             look={look}
-            name={serverName(words, catalogue, place.id, world.nodes[place.id]!, look)}
-            epoch={epochName(catalogue, look)}
-            short={shortEpoch(catalogue, look)}
+            name={serverName(strings, protocolStrings, place.id, world.nodes[place.id]!, look)}
+            epoch={epochName(protocolStrings, look)}
+            short={shortEpoch(protocolStrings, look)}
             hatch={hatch}
             stepping={moment.node === place.id}
             longest={look.timer === null ? 0 : longest(look.timer)}

@@ -27,7 +27,7 @@ export interface Layout extends Size {
 }
 
 /** Room kept free of nodes: for the hint or chips above, for a crown, for the words under a node. */
-const MARGIN = { top: 40, compactTop: 36, side: 14, crown: 18, words: 30, bottom: 6 } as const;
+const MARGIN = { top: 40, compactTop: 36, side: 14, crown: 18, strings: 30, bottom: 6 } as const;
 const COLUMN = 158;
 const ROW = 58;
 /** The legend's button stands at the end of the row. */
@@ -39,7 +39,7 @@ export function layoutStage({ width, height }: Size, servers: readonly NodeId[],
   const column = clients.length > 0 && width >= 560;
   const left = column ? COLUMN : MARGIN.side;
   const top = (compact ? MARGIN.compactTop : MARGIN.top) + MARGIN.crown;
-  const bottom = height - MARGIN.bottom - MARGIN.words - (clients.length > 0 && !column ? ROW : 0);
+  const bottom = height - MARGIN.bottom - MARGIN.strings - (clients.length > 0 && !column ? ROW : 0);
   const room = { width: Math.max(80, width - left - MARGIN.side), height: Math.max(80, bottom - top) };
   const radius = serverRadius(room, servers.length);
   const ry = Math.max(0, room.height / 2 - radius);
@@ -86,9 +86,9 @@ export function layoutStage({ width, height }: Size, servers: readonly NodeId[],
 
 /** As large as looks right, and never so large that neighbours touch. */
 function serverRadius({ width, height }: Size, servers: number): number {
-  const wish = Math.min(width, height) * 0.125;
+  const request = Math.min(width, height) * 0.125;
   const neighbours = servers < 2 ? Infinity : (Math.min(width, height) / 2) * Math.sin(Math.PI / servers) * 0.42;
-  return Math.max(15, Math.min(44, Math.max(wish, 20), neighbours));
+  return Math.max(15, Math.min(44, Math.max(request, 20), neighbours));
 }
 
 /** The first at the top, then clockwise; two stand side by side, one in the middle. */

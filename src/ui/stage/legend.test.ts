@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { legendOf } from './Legend.tsx';
-import { stageWords } from './strings/strings.ts';
+import { stageStrings } from './strings/strings.ts';
 
-const words = stageWords.en;
+const strings = stageStrings.en;
 const shown = (...args: Parameters<typeof legendOf>) => legendOf(...args).map(({ mark, text }) => [mark, text]);
 
 test('what the exhibit says of a mark stands for what the stage would say', () => {
-  const blocked = shown([{ mark: 'blocked', text: 'in doubt' }], words, false).filter(([mark]) => mark === 'blocked');
+  const blocked = shown([{ mark: 'blocked', text: 'in doubt' }], strings, false).filter(([mark]) => mark === 'blocked');
   expect(blocked).toEqual([['blocked', 'in doubt']]);
-  expect(shown([], words, false)).toContainEqual(['blocked', words.marks.blocked]);
+  expect(shown([], strings, false)).toContainEqual(['blocked', strings.marks.blocked]);
 });
 test('marks of panels are explained beside them, also those that sound like marks of the stage', () => {
   const all = shown(
@@ -17,17 +17,16 @@ test('marks of panels are explained beside them, also those that sound like mark
       { mark: 'down', text: 'the participant is down' },
       { mark: 'inDoubt', text: 'in doubt' },
     ],
-    words,
+    strings,
     false,
   );
-  expect(all).toContainEqual(['lost', words.marks.lost]);
-  expect(all).toContainEqual(['down', words.marks.down]);
+  expect(all).toContainEqual(['lost', strings.marks.lost]);
+  expect(all).toContainEqual(['down', strings.marks.down]);
   expect(all.map(([mark]) => mark)).not.toContain('inDoubt');
   expect(new Set(all.map(([mark]) => mark)).size).toBe(all.length);
 });
 test('a lost connection is explained where there are connections', () => {
-  expect([true, false].map((connections) => shown([], words, connections).some(([mark]) => mark === 'reset'))).toEqual([
-    true,
-    false,
-  ]);
+  expect(
+    [true, false].map((connections) => shown([], strings, connections).some(([mark]) => mark === 'reset')),
+  ).toEqual([true, false]);
 });

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Lesson } from '#model/plugin.ts';
+import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
 import type { Moment } from '#model/world.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { replayLesson } from '#testing/scenario-run.ts';
+import { replayScenario } from '#testing/scenario-run.ts';
 import { sweep } from '#testing/sweep.ts';
 import { longestTimeout } from './longest.ts';
 
 /** Of the nodes that draw a timer, how full each ring is, moment by moment. */
-function* rings({ protocol, views }: Exhibit, { scenario, until }: Lesson) {
+function* rings({ protocol, views }: ProtocolPlugin, { scenario, until }: ScenarioPreset) {
   const moments: Moment[] = [];
   for (const moment of play(protocol, scenario, clockScheduler(scenario), 2_000)) {
     const { world } = moment;
@@ -27,21 +27,21 @@ function* rings({ protocol, views }: Exhibit, { scenario, until }: Lesson) {
   }
 }
 
-sweep(exhibits)('$name: no timer outlasts a full ring', async ({ load }) => {
-  const exhibit = await load();
-  const drawn = exhibit.lessons.slice(0, 2).flatMap((lesson) => [...rings(exhibit, lesson)]);
+sweep(plugins)('$name: no timer outlasts a full ring', async ({ load }) => {
+  const plugin = await load();
+  const drawn = plugin.scenarios.slice(0, 2).flatMap((preset) => [...rings(plugin, preset)]);
   expect(drawn.length).toBeGreaterThan(0);
   expect(drawn.filter(({ share }) => share > 1)).toEqual([]);
 });
 
 test('all election timers of Raft have one measure, whatever was drawn', () => {
-  const { moments } = replayLesson(raft, 'first-election', { config: { electionTimeout: 200 } });
+  const { moments } = replayScenario(raft, 'first-election', { config: { electionTimeout: 200 } });
   const measures = moments.slice(1).map(({ world }) => longestTimeout(moments, world.seq, 'election'));
   expect(new Set(measures)).toEqual(new Set([399]));
 });
 
 test('a pause that grows has a new measure from then on, and the past keeps its own', () => {
-  const { moments } = replayLesson(raft, 'first-election');
+  const { moments } = replayScenario(raft, 'first-election');
   const [beginning, booted] = moments;
   const set = (longest: number) => ({
     ...booted!,

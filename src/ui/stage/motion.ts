@@ -40,6 +40,6 @@ export function useMoving(move: Mover): void {
 /** What the reader wants, or the system says in their stead. */
 export function useReducedMotion(): boolean {
   const system = useMedia('(prefers-reduced-motion: reduce)');
-  const wish = useLabState(({ preferences }) => preferences.motion);
-  return wish === 'reduced' || (wish === 'system' && system);
+  const request = useLabState(({ preferences }) => preferences.motion);
+  return request === 'reduced' || (request === 'system' && system);
 }

@@ -1,38 +1,38 @@
 /** What a screen reader says of what stands on the stage: role, state and term, always in this order. */
-import type { Catalogue } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/plugin.ts';
 import type { NodeView } from '#model/view.ts';
 import type { Link, NodeRecord } from '#model/world.ts';
-import type { StageWords } from './strings/types.ts';
+import type { StageStrings } from './strings/types.ts';
 
 export function serverName(
-  words: StageWords,
-  catalogue: Catalogue,
+  strings: StageStrings,
+  protocolStrings: ProtocolStrings,
   id: string,
   record: NodeRecord,
   look: NodeView,
 ): string {
-  return words.node(
+  return strings.node(
     id,
     record.status === 'down' ? null : look.role,
-    stateName(words, record),
-    epochName(catalogue, look),
+    stateName(strings, record),
+    epochName(protocolStrings, look),
   );
 }
 
 /** 'term 3'; null: it has none. */
-export function epochName(catalogue: Catalogue, { epoch }: NodeView): string | null {
-  return epoch === null ? null : `${catalogue.epoch} ${catalogue.epochText(epoch)}`;
+export function epochName(protocolStrings: ProtocolStrings, { epoch }: NodeView): string | null {
+  return epoch === null ? null : `${protocolStrings.epoch} ${protocolStrings.epochText(epoch)}`;
 }
 
 /** The same where there is little room: '3', or 'r3' where the word is too long to stand there ever. */
-export function shortEpoch(catalogue: Catalogue, { epoch }: NodeView): string {
+export function shortEpoch(protocolStrings: ProtocolStrings, { epoch }: NodeView): string {
   if (epoch === null) return '';
-  const initial = catalogue.epoch.includes(' ') ? catalogue.epoch.slice(0, 1) : '';
-  return `${initial}${catalogue.epochText(epoch)}`;
+  const initial = protocolStrings.epoch.includes(' ') ? protocolStrings.epoch.slice(0, 1) : '';
+  return `${initial}${protocolStrings.epochText(epoch)}`;
 }
 
 /** null: simply up. */
-export function stateName({ state }: StageWords, record: NodeRecord): string | null {
+export function stateName({ state }: StageStrings, record: NodeRecord): string | null {
   return record.status === 'up' ? null : hasNotStarted(record) ? state.unborn : state[record.status];
 }
 
@@ -42,24 +42,24 @@ export function hasNotStarted({ status, boots }: NodeRecord): boolean {
 }
 
 export function linkName(
-  words: StageWords,
+  strings: StageStrings,
   a: string,
   b: string,
   there: Link | undefined,
   back: Link | undefined,
 ): string {
-  return words.link(a, b, linkConditions(words, a, b, there, back));
+  return strings.link(a, b, linkConditions(strings, a, b, there, back));
 }
 
 /** What is not as it should be with a link, in words. */
 export function linkConditions(
-  words: StageWords,
+  strings: StageStrings,
   a: string,
   b: string,
   there: Link | undefined,
   back: Link | undefined,
 ): readonly string[] {
-  const { conditions } = words;
+  const { conditions } = strings;
   const cuts =
     there?.cut === true && back?.cut === true
       ? [conditions.cut]
@@ -68,11 +68,11 @@ export function linkConditions(
           ...(back?.cut === true ? [conditions.cutOneWay(b, a)] : []),
         ];
   const held = there?.held === true || back?.held === true ? [conditions.held] : [];
-  return [...cuts, ...held, ...linkDeviations(words, there ?? back)];
+  return [...cuts, ...held, ...linkDeviations(strings, there ?? back)];
 }
 
 /** How a link differs from the network's manners: its latency and loss. */
-export function linkDeviations({ conditions }: StageWords, link: Link | undefined): readonly string[] {
+export function linkDeviations({ conditions }: StageStrings, link: Link | undefined): readonly string[] {
   return [
     ...(link?.latency == null ? [] : [conditions.slow(...link.latency)]),
     ...(link?.loss == null ? [] : [conditions.lossy(Math.round(link.loss * 100))]),

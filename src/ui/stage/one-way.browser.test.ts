@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { Lab } from '#app/lab.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { labOnPage } from '#ui/lab-on-page.ts';
 import { keyOf } from './stops.ts';
 
@@ -17,7 +17,7 @@ beforeAll(async () => {
   await page.viewport(1_440, 900);
   // A pointer that no hand moves cannot be captured.
   vi.spyOn(Element.prototype, 'setPointerCapture').mockImplementation(() => {});
-  lab = await labOnPage(exhibits, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
+  lab = await labOnPage(plugins, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
 }, LONG);
 /** The pointer and the keyboard come with the panels, and the links when the stage has its size. */
 beforeEach(async () => {

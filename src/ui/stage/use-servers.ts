@@ -2,27 +2,27 @@
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf } from '#app/state.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { useCatalogue, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import { groupsOf, isCut, type Groups } from './groups.ts';
 import { lookOfNode } from './looks.ts';
 import { epochName, stateName } from './names.ts';
-import { stageWords } from './strings/strings.ts';
+import { stageStrings } from './strings/strings.ts';
 
 /** `name`: 'n3, leader, term 2'. `store`: see `NodeView`. */
 export function useServers(): readonly { readonly id: NodeId; readonly name: string; readonly store: boolean }[] {
-  const words = useWords(stageWords);
+  const strings = useStrings(stageStrings);
   const view = useView();
-  const catalogue = useCatalogue();
+  const protocolStrings = useProtocolStrings();
   const { nodes } = useLabState(momentOf).world;
   const servers = useLabState(({ branch }) => clusterOf(branch).servers);
   return servers.map((id) => {
     const record = nodes[id]!;
     const look = lookOfNode(view, record, id);
-    const parts = record.status === 'down' ? [] : [look.role, epochName(catalogue, look)];
+    const parts = record.status === 'down' ? [] : [look.role, epochName(protocolStrings, look)];
     return {
       id,
       store: look.store === true,
-      name: [id, ...parts, stateName(words, record)].filter((part) => part !== null).join(', '),
+      name: [id, ...parts, stateName(strings, record)].filter((part) => part !== null).join(', '),
     };
   });
 }

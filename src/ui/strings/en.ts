@@ -1,8 +1,8 @@
-import type { MeasureWords } from './types.ts';
+import type { MeasureStrings } from './types.ts';
 
 const trimmed = (value: number, digits: number): string => String(Number(value.toFixed(digits)));
 
-export const en: MeasureWords = {
+export const en: MeasureStrings = {
   duration: (millis) => {
     const whole = Math.round(millis);
     if (Math.abs(whole) < 1_000) return `${whole} ms`;

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { MeasureWords } from './types.ts';
+import type { MeasureStrings } from './types.ts';
 
-export const measureWords: { readonly [language in Language]: MeasureWords } = { en };
+export const measureStrings: { readonly [language in Language]: MeasureStrings } = { en };

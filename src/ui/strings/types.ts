@@ -1,7 +1,7 @@
 /** Times, sizes and ratios as people read them: few digits, always with a unit. */
 import type { Millis } from '#model/protocol.ts';
 
-export interface MeasureWords {
+export interface MeasureStrings {
   /** '640 ms', '1.284 s', '2 min 5 s'. */
   readonly duration: (millis: Millis) => string;
   /** Of the clock, which moves: '1.280 s'. */

@@ -11,29 +11,29 @@ import type { NodeRecord } from '#model/world.ts';
 import { Deferred } from '#ui/deferred.tsx';
 import { LaterWordTips } from '#ui/glossary/LaterWordTips.tsx';
 import { lazyPart } from '#ui/lazy.tsx';
-import { useCatalogue, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLabState, useStrings } from '#ui/use-lab.ts';
 import { waitingIn } from '#ui/panels/clients/operations.ts';
-import { LawIcon } from '#ui/panels/properties/PropertyIcon.tsx';
-import { lawStatuses, type LawStatus } from '#ui/panels/properties/property-status.ts';
+import { PropertyIcon } from '#ui/panels/properties/PropertyIcon.tsx';
+import { propertyStatuses, type PropertyStatus } from '#ui/panels/properties/property-status.ts';
 import { useNow, type Now } from '#ui/panels/now.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import styles from './Strip.module.css';
 import { waitingReason } from './waiting.ts';
 import { Verdict } from './Verdict.tsx';
-import type { StripWords } from './strings/types.ts';
-import { stripWords } from './strings/strings.ts';
+import type { StripStrings } from './strings/types.ts';
+import { stripStrings } from './strings/strings.ts';
 
 const SummaryPopover = lazyPart(async () => (await import('./SummaryPopover.tsx')).SummaryPopover);
 
 export function Strip() {
-  const words = useWords(stripWords);
+  const strings = useStrings(stripStrings);
   const now = useNow();
-  const laws = lawStatuses(now).filter(({ law }) => law.kind === 'always');
+  const properties = propertyStatuses(now).filter(({ property }) => property.kind === 'always');
   const line = useRef<HTMLElement>(null);
   return (
-    <section ref={line} className={styles.strip} aria-label={words.strip} data-part="laws">
-      <Summary laws={laws} now={now} />
-      <LawNames laws={laws} />
+    <section ref={line} className={styles.strip} aria-label={strings.strip} data-part="laws">
+      <Summary properties={properties} now={now} />
+      <PropertyNames properties={properties} />
       <HistoryState now={now} />
       <Trouble now={now} />
       <Cost now={now} />
@@ -43,50 +43,54 @@ export function Strip() {
 }
 
 /** The line's first word; opens the rest. */
-function Summary({ laws, now }: { readonly laws: readonly LawStatus[]; readonly now: Now }) {
-  const count = (wanted: LawStatus['state']) => laws.filter(({ state }) => state === wanted).length;
-  const label = <SummaryLabel broken={count('broken')} holding={count('holds')} />;
-  const words = useWords(stripWords);
+function Summary({ properties, now }: { readonly properties: readonly PropertyStatus[]; readonly now: Now }) {
+  const count = (wanted: PropertyStatus['state']) => properties.filter(({ state }) => state === wanted).length;
+  const label = <SummaryLabel violated={count('broken')} holding={count('holds')} />;
+  const strings = useStrings(stripStrings);
   return (
     <Deferred
       fallback={
-        <button type="button" className={styles.summary} title={words.open}>
+        <button type="button" className={styles.summary} title={strings.open}>
           {label}
         </button>
       }
     >
-      <SummaryPopover label={label} laws={laws} now={now} waiting={waitingWords(now, words)} />
+      <SummaryPopover label={label} properties={properties} now={now} waiting={waitingStrings(now, strings)} />
     </Deferred>
   );
 }
 
-function SummaryLabel({ broken, holding }: { readonly broken: number; readonly holding: number }) {
-  const words = useWords(stripWords);
+function SummaryLabel({ violated, holding }: { readonly violated: number; readonly holding: number }) {
+  const strings = useStrings(stripStrings);
   return (
-    <span className={styles.label} data-broken={broken > 0 || undefined}>
-      {broken > 0 ? <CircleX size={15} aria-hidden /> : <ShieldCheck size={15} aria-hidden />}
-      {broken > 0 ? words.broken(broken) : words.holding(holding)}
+    <span className={styles.label} data-broken={violated > 0 || undefined}>
+      {violated > 0 ? <CircleX size={15} aria-hidden /> : <ShieldCheck size={15} aria-hidden />}
+      {violated > 0 ? strings.broken(violated) : strings.holding(holding)}
     </span>
   );
 }
 
 /** Violated ones first; the line shows as many as fit, the popover all. */
-function LawNames({ laws }: { readonly laws: readonly LawStatus[] }) {
-  const words = useWords(stripWords);
-  const catalogue = useCatalogue();
+function PropertyNames({ properties }: { readonly properties: readonly PropertyStatus[] }) {
+  const strings = useStrings(stripStrings);
+  const protocolStrings = useProtocolStrings();
   const ordered = [
-    ...laws.filter(({ state }) => state === 'broken'),
-    ...laws.filter(({ state }) => state !== 'broken'),
+    ...properties.filter(({ state }) => state === 'broken'),
+    ...properties.filter(({ state }) => state !== 'broken'),
   ];
   return (
-    <ul className={styles.laws} aria-label={words.laws}>
-      {ordered.map(({ law, state }) => (
-        <li key={law.name} data-state={state} data-meaning={`${catalogue.laws[law.name]?.text ?? ''} (${law.source})`}>
-          <LawIcon state={state} size={14} />
-          {catalogue.laws[law.name]?.title ?? law.name}
+    <ul className={styles.properties} aria-label={strings.properties}>
+      {ordered.map(({ property, state }) => (
+        <li
+          key={property.name}
+          data-state={state}
+          data-meaning={`${protocolStrings.properties[property.name]?.text ?? ''} (${property.source})`}
+        >
+          <PropertyIcon state={state} size={14} />
+          {protocolStrings.properties[property.name]?.title ?? property.name}
           <span className={styles.hidden}>
             {' '}
-            {state === 'broken' ? words.isBroken : state === 'excused' ? words.excused : words.holds}
+            {state === 'broken' ? strings.isBroken : state === 'excused' ? strings.excused : strings.holds}
           </span>
         </li>
       ))}
@@ -95,19 +99,19 @@ function LawNames({ laws }: { readonly laws: readonly LawStatus[] }) {
 }
 
 function HistoryState({ now }: { readonly now: Now }) {
-  const words = useWords(stripWords);
+  const strings = useStrings(stripStrings);
   const waiting = useMemo(() => waitingIn(now.history), [now.history]);
   const first = waiting[0];
   return (
     <>
-      <span className={styles.operations}>{words.operations(now.history.operations.length)}</span>
+      <span className={styles.operations}>{strings.operations(now.history.operations.length)}</span>
       <Verdict now={now} />
       {first !== undefined && (
         <span className={styles.waiting}>
           <Clock3 size={14} aria-hidden />
-          <span className={styles.short}>{words.waitingShort(waiting.length)}</span>
+          <span className={styles.short}>{strings.waitingShort(waiting.length)}</span>
           <span className={styles.clip}>
-            {words.waiting(waiting.length, now.branch.exhibit.commands.print(first.command), why(now, first, words))}
+            {strings.waiting(waiting.length, now.branch.plugin.commands.print(first.command), why(now, first, strings))}
           </span>
         </span>
       )}
@@ -117,7 +121,7 @@ function HistoryState({ now }: { readonly now: Now }) {
 
 /** What keeps the run from going on: held messages, sleeping and crashed nodes, nothing left to happen. */
 function Trouble({ now: { branch, cursor, world } }: { readonly now: Now }) {
-  const words = useWords(stripWords);
+  const strings = useStrings(stripStrings);
   const stuck = useLabState(({ status }) => status === 'stuck');
   const held = world.packets.filter((packet) => packet.held).length;
   const those = (status: NodeRecord['status']) =>
@@ -125,11 +129,11 @@ function Trouble({ now: { branch, cursor, world } }: { readonly now: Now }) {
   const [paused, crashed] = [those('paused'), those('down')];
   const idle = idleLinesAt(branch, cursor).length;
   const texts = [
-    ...(stuck ? [words.stuck] : []),
-    ...(held > 0 ? [words.held(held)] : []),
-    ...(paused.length > 0 ? [words.paused(paused)] : []),
-    ...(crashed.length > 0 ? [words.crashed(crashed)] : []),
-    ...(idle > 0 ? [words.idle(idle)] : []),
+    ...(stuck ? [strings.stuck] : []),
+    ...(held > 0 ? [strings.held(held)] : []),
+    ...(paused.length > 0 ? [strings.paused(paused)] : []),
+    ...(crashed.length > 0 ? [strings.crashed(crashed)] : []),
+    ...(idle > 0 ? [strings.idle(idle)] : []),
   ];
   if (texts.length === 0) return null;
   return (
@@ -141,17 +145,17 @@ function Trouble({ now: { branch, cursor, world } }: { readonly now: Now }) {
 }
 
 function Cost({ now: { costs, branch } }: { readonly now: Now }) {
-  const { costs: words } = useWords(stripWords);
-  const { bytes, ratio } = useWords(measureWords);
+  const { costs: strings } = useStrings(stripStrings);
+  const { bytes, ratio } = useStrings(measureStrings);
   const { sent, lost, forcedWrites, decided } = costs;
   return (
     <span className={styles.cost}>
-      <span>{words.sent(sent)}</span>
-      <span>{words.lost(lost)}</span>
-      <span>{words.bytes(bytes(costs.bytes))}</span>
-      {!isAttached(branch) && <span className={styles.wide}>{words.forcedWrites(forcedWrites)}</span>}
+      <span>{strings.sent(sent)}</span>
+      <span>{strings.lost(lost)}</span>
+      <span>{strings.bytes(bytes(costs.bytes))}</span>
+      {!isAttached(branch) && <span className={styles.wide}>{strings.forcedWrites(forcedWrites)}</span>}
       {decided > 0 && (
-        <span className={styles.wider}>{words.perCommand(ratio(sent, decided), ratio(forcedWrites, decided))}</span>
+        <span className={styles.wider}>{strings.perCommand(ratio(sent, decided), ratio(forcedWrites, decided))}</span>
       )}
     </span>
   );
@@ -162,13 +166,13 @@ type Waiting = ReturnType<typeof waitingIn>[number];
 function why(
   { branch, cursor }: { readonly branch: Branch; readonly cursor: number },
   { client, invoked }: Waiting,
-  words: StripWords,
+  strings: StripStrings,
 ): string {
-  return waitingReason(branch.moments, cursor, clusterOf(branch).servers, client, invoked.seq, words.reasons);
+  return waitingReason(branch.moments, cursor, clusterOf(branch).servers, client, invoked.seq, strings.reasons);
 }
 
-function waitingWords(now: Now, words: StripWords): readonly string[] {
+function waitingStrings(now: Now, strings: StripStrings): readonly string[] {
   return waitingIn(now.history).map((operation) =>
-    words.waits(now.branch.exhibit.commands.print(operation.command), operation.client, why(now, operation, words)),
+    strings.waits(now.branch.plugin.commands.print(operation.command), operation.client, why(now, operation, strings)),
   );
 }

@@ -3,43 +3,43 @@ import { isAttached } from '#app/run/branch.ts';
 import { idleLinesAt } from '#app/run/idle-lines.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
-import { panelWords } from '#ui/panels/strings/strings.ts';
-import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/strings/strings.ts';
-import { LawIcon } from '#ui/panels/properties/PropertyIcon.tsx';
-import type { LawStatus } from '#ui/panels/properties/property-status.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
+import { useProtocolStrings, useLab, useStrings } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
+import { PropertyIcon } from '#ui/panels/properties/PropertyIcon.tsx';
+import type { PropertyStatus } from '#ui/panels/properties/property-status.ts';
 import type { History, Now } from '#ui/panels/now.ts';
 import styles from './Strip.module.css';
 import { Verdict } from './Verdict.tsx';
-import { stripWords } from './strings/strings.ts';
+import { stripStrings } from './strings/strings.ts';
 
 /** `waiting`: a line for each operation that waits. */
 export function StripDetails({
-  laws,
+  properties,
   now,
   waiting,
 }: {
-  readonly laws: readonly LawStatus[];
+  readonly properties: readonly PropertyStatus[];
   readonly now: Now;
   readonly waiting: readonly string[];
 }) {
-  const words = useWords(stripWords);
-  const catalogue = useCatalogue();
-  const titles = laws.map(({ law }) => catalogue.laws[law.name]?.title ?? '');
+  const strings = useStrings(stripStrings);
+  const protocolStrings = useProtocolStrings();
+  const titles = properties.map(({ property }) => protocolStrings.properties[property.name]?.title ?? '');
   return (
     <>
       <h3>
-        <GlossaryText text={words.laws} />
+        <GlossaryText text={strings.properties} />
       </h3>
       <ul className={styles.all}>
-        {laws.map((standing, index) => (
-          <LawLine key={standing.law.name} standing={standing} beside={titles.slice(0, index).join('. ')} />
+        {properties.map((standing, index) => (
+          <PropertyLine key={standing.property.name} standing={standing} beside={titles.slice(0, index).join('. ')} />
         ))}
       </ul>
-      <h3>{words.history}</h3>
+      <h3>{strings.history}</h3>
       <p>
-        {words.operations(now.history.operations.length)}
-        {now.history.operations.length > 0 && `: ${words.outcomes(outcomesOf(now.history))}`}{' '}
+        {strings.operations(now.history.operations.length)}
+        {now.history.operations.length > 0 && `: ${strings.outcomes(outcomesOf(now.history))}`}{' '}
         <Verdict now={now} explain={(text) => <GlossaryText text={text} />} />
       </p>
       <ul className={styles.all}>
@@ -50,7 +50,7 @@ export function StripDetails({
         ))}
       </ul>
       <IdleLines now={now} />
-      <h3>{words.cost}</h3>
+      <h3>{strings.cost}</h3>
       <CostTable now={now} />
     </>
   );
@@ -59,17 +59,17 @@ export function StripDetails({
 /** Each with why it did nothing, and the way there. */
 function IdleLines({ now: { branch, cursor } }: { readonly now: Now }) {
   const lab = useLab();
-  const words = useWords(stripWords);
+  const strings = useStrings(stripStrings);
   const lines = idleLinesAt(branch, cursor);
   if (lines.length === 0) return null;
   return (
     <>
-      <h3>{words.idleLines}</h3>
+      <h3>{strings.idleLines}</h3>
       <ul className={styles.all}>
         {lines.map(({ seq, line, why }) => (
           <li key={seq}>
             <button type="button" className={styles.link} onClick={() => lab.seek(seq)}>
-              {words.idleLine(line, why)}
+              {strings.idleLine(line, why)}
             </button>
           </li>
         ))}
@@ -79,31 +79,31 @@ function IdleLines({ now: { branch, cursor } }: { readonly now: Now }) {
 }
 
 /** `beside`: the titles above it, whose words are explained there. */
-function LawLine({
-  standing: { law, state, verdict },
+function PropertyLine({
+  standing: { property, state, verdict },
   beside,
 }: {
-  readonly standing: LawStatus;
+  readonly standing: PropertyStatus;
   readonly beside: string;
 }) {
   const lab = useLab();
-  const words = useWords(stripWords);
-  const said = useCatalogue().laws[law.name];
+  const strings = useStrings(stripStrings);
+  const said = useProtocolStrings().properties[property.name];
   return (
     <li>
-      <LawIcon state={state} size={14} /> <GlossaryText text={said?.title ?? law.name} beside={beside} />{' '}
+      <PropertyIcon state={state} size={14} /> <GlossaryText text={said?.title ?? property.name} beside={beside} />{' '}
       <span className={styles.soft}>
-        {state === 'broken' ? words.isBroken : state === 'excused' ? words.excused : words.holds}
+        {state === 'broken' ? strings.isBroken : state === 'excused' ? strings.excused : strings.holds}
       </span>
       {verdict !== null && (
         <>
           {' '}
           ·{' '}
           <button type="button" className={styles.link} onClick={() => lab.seek(verdict.seq)}>
-            {words.toViolation(verdict.seq)}
+            {strings.toViolation(verdict.seq)}
           </button>
           <p>
-            <GlossaryText text={said?.violation(verdict.terms) ?? ''} />
+            <GlossaryText text={said?.violation(verdict.params) ?? ''} />
           </p>
         </>
       )}
@@ -112,21 +112,21 @@ function LawLine({
 }
 
 function CostTable({ now: { costs, branch } }: { readonly now: Now }) {
-  const { costs: words } = useWords(panelWords);
-  const { bytes, ratio } = useWords(measureWords);
+  const { costs: strings } = useStrings(panelStrings);
+  const { bytes, ratio } = useStrings(measureStrings);
   const { sent, delivered, lost, forcedWrites, decided } = costs;
   const traffic: readonly (readonly [string, string])[] = [
-    [words.sent, String(sent)],
-    [words.delivered, String(delivered)],
-    [words.lost, String(lost)],
-    [words.bytes, bytes(costs.bytes)],
+    [strings.sent, String(sent)],
+    [strings.delivered, String(delivered)],
+    [strings.lost, String(lost)],
+    [strings.bytes, bytes(costs.bytes)],
   ];
   const others: typeof traffic = [
-    [words.forcedWrites, String(forcedWrites)],
-    [words.decided, String(decided)],
-    [words.messagesPer, ratio(sent, decided)],
-    [words.writesPer, ratio(forcedWrites, decided)],
-    [words.bytesPer, decided === 0 ? '–' : bytes(Math.round(costs.bytes / decided))],
+    [strings.forcedWrites, String(forcedWrites)],
+    [strings.decided, String(decided)],
+    [strings.messagesPer, ratio(sent, decided)],
+    [strings.writesPer, ratio(forcedWrites, decided)],
+    [strings.bytesPer, decided === 0 ? '–' : bytes(Math.round(costs.bytes / decided))],
   ];
   // The lab sees neither the disks of attached programs nor their decisions.
   const rows = isAttached(branch) ? traffic : [...traffic, ...others];

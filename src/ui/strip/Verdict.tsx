@@ -2,9 +2,9 @@
 import { verdictAt } from '#app/verdicts/verdict.ts';
 import { goToFirstWrong } from '#ui/panels/clients/first-wrong.ts';
 import type { Now } from '#ui/panels/now.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './Strip.module.css';
-import { stripWords } from './strings/strings.ts';
+import { stripStrings } from './strings/strings.ts';
 
 interface Props {
   readonly now: Pick<Now, 'branch' | 'cursor'>;
@@ -14,19 +14,19 @@ interface Props {
 
 export function Verdict({ now: { branch, cursor }, explain = (text) => text }: Props) {
   const lab = useLab();
-  const words = useWords(stripWords);
+  const strings = useStrings(stripStrings);
   const verdict = verdictAt(branch, cursor);
-  const bad = verdict.broken !== null;
-  if (verdict.broken !== null && verdict.promise === 'sequential')
+  const bad = verdict.violated !== null;
+  if (verdict.violated !== null && verdict.promise === 'sequential')
     return (
       <button
         type="button"
         className={styles.wrong}
         data-bad
-        title={words.toWrong(verdict.broken)}
-        onClick={() => lab.seek(verdict.broken!)}
+        title={strings.toWrong(verdict.violated)}
+        onClick={() => lab.seek(verdict.violated!)}
       >
-        {words.notSequential}
+        {strings.notSequential}
       </button>
     );
   if (verdict.wrong !== null)
@@ -35,15 +35,15 @@ export function Verdict({ now: { branch, cursor }, explain = (text) => text }: P
         type="button"
         className={styles.wrong}
         data-bad={bad || undefined}
-        title={words.toWrong(verdict.wrong.seq)}
+        title={strings.toWrong(verdict.wrong.seq)}
         onClick={() => goToFirstWrong(lab)}
       >
-        {bad ? words.notLinearizable : words.notPromised}
+        {bad ? strings.notLinearizable : strings.notPromised}
       </button>
     );
   if (verdict.state === 'asking' || verdict.state === 'lost')
-    return <span>{explain(verdict.state === 'asking' ? words.asking : words.unknown)}</span>;
+    return <span>{explain(verdict.state === 'asking' ? strings.asking : strings.unknown)}</span>;
   return verdict.state === 'holds' && verdict.returned > 0 ? (
-    <span className={styles.holds}>{explain(words.linearizable)}</span>
+    <span className={styles.holds}>{explain(strings.linearizable)}</span>
   ) : null;
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '#model/protocol.ts';
 import { linkId, type Moment, type Packet, type World } from '#model/world.ts';
-import type { WaitingWords } from './strings/types.ts';
+import type { WaitingStrings } from './strings/types.ts';
 
 /** How far back the client's last message is looked for, in moments. */
 const LOOK_BACK = 20_000;
@@ -16,28 +16,28 @@ export function waitingReason(
   servers: readonly NodeId[],
   client: NodeId,
   since: number,
-  words: WaitingWords,
+  strings: WaitingStrings,
 ): string {
   const { world } = moments[cursor]!;
-  if (world.nodes[client]?.status === 'paused') return words.paused(client);
-  if (world.nodes[client]?.status !== 'up') return words.clientDown;
+  if (world.nodes[client]?.status === 'paused') return strings.paused(client);
+  if (world.nodes[client]?.status !== 'up') return strings.clientDown;
   const flying = world.packets.findLast((packet) => packet.from === client && packet.seq >= since);
   if (flying !== undefined)
     return flying.held || world.links[linkId(client, flying.to)]?.held === true
-      ? words.held(flying.to)
-      : words.onItsWay(flying.to);
+      ? strings.held(flying.to)
+      : strings.onItsWay(flying.to);
   const server = lastAsked(moments, cursor, client, Math.max(since, cursor - LOOK_BACK));
-  if (server === null) return words.unsent;
+  if (server === null) return strings.unsent;
   const { to, lost, answered } = server;
   const status = world.nodes[to]?.status;
-  if (status === 'down') return words.down(to);
-  if (status === 'paused') return words.paused(to);
-  if (lost) return words.lost(to);
+  if (status === 'down') return strings.down(to);
+  if (status === 'paused') return strings.paused(to);
+  if (lost) return strings.lost(to);
   const isAnswer = ({ from, to: receiver }: Packet) => from === to && receiver === client;
-  if (world.packets.some(isAnswer)) return words.answering(to);
-  if (answered) return words.answered(to);
+  if (world.packets.some(isAnswer)) return strings.answering(to);
+  if (answered) return strings.answered(to);
   const reached = reachedBy(world, to, servers);
-  return reached <= servers.length / 2 ? words.alone(to, reached, servers.length) : words.asked(to);
+  return reached <= servers.length / 2 ? strings.alone(to, reached, servers.length) : strings.asked(to);
 }
 
 /** The server that was sent the last message, whether that message got there, and whether the server has answered since. */

@@ -4,18 +4,18 @@ import { VList, type VListHandle } from 'virtua';
 import type { Branch } from '#app/run/branch.ts';
 import type { View } from '#model/view.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';
-import { useCatalogue, useLab, useLabState, useTimeline, useView, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useTimeline, useView, useStrings } from '#ui/use-lab.ts';
 import { eventRow, matchingEvents, type RowContext } from './events.ts';
 import styles from './Timeline.module.css';
-import { timelineWords } from './strings/strings.ts';
+import { timelineStrings } from './strings/strings.ts';
 
 const ROW_HEIGHT = 30;
 
 export function EventTable() {
   const lab = useLab();
-  const words = useWords(timelineWords);
+  const strings = useStrings(timelineStrings);
   const view = useView();
-  const catalogue = useCatalogue();
+  const protocolStrings = useProtocolStrings();
   const { branch, length, cursor } = useLabState((state) => ({
     branch: state.branch,
     length: state.length,
@@ -34,8 +34,8 @@ export function EventTable() {
   useEffect(() => {
     list.current?.scrollToIndex(place, { align: 'nearest' });
   }, [place]);
-  const context = useMemo(() => ({ view, catalogue, words }), [view, catalogue, words]);
-  const { table } = words;
+  const context = useMemo(() => ({ view, protocolStrings, strings }), [view, protocolStrings, strings]);
+  const { table } = strings;
   return (
     <div ref={root} className={styles.table} role="table" aria-label={table.caption} aria-rowcount={rows.count + 1}>
       <div role="rowgroup">
@@ -90,7 +90,7 @@ interface RowProps {
 }
 
 function Row({ branch, seq, place, current, context, onGo }: RowProps) {
-  const { words } = context;
+  const { strings } = context;
   const { at, node, what, came, flagged } = useMemo(() => eventRow(branch, seq, context), [branch, seq, context]);
   return (
     <div
@@ -102,11 +102,11 @@ function Row({ branch, seq, place, current, context, onGo }: RowProps) {
       onClick={onGo}
     >
       <span role="cell">
-        <button type="button" className={styles.goTo} tabIndex={-1} aria-label={words.table.goTo(seq)} onClick={onGo}>
+        <button type="button" className={styles.goTo} tabIndex={-1} aria-label={strings.table.goTo(seq)} onClick={onGo}>
           {seq}
         </button>
       </span>
-      <span role="cell">{words.ms(at)}</span>
+      <span role="cell">{strings.ms(at)}</span>
       <span role="cell">{node ?? ''}</span>
       <span role="cell" title={what}>
         {what}

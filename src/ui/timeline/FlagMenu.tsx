@@ -3,10 +3,10 @@ import { Popover } from '@base-ui/react/popover';
 import { useState, type RefObject } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import type { Flag } from './faults.ts';
 import styles from './Timeline.module.css';
-import { timelineWords } from './strings/strings.ts';
+import { timelineStrings } from './strings/strings.ts';
 
 interface Props {
   /** The flag's button, which has the focus again afterwards. */
@@ -17,12 +17,12 @@ interface Props {
 }
 
 export function FlagMenu({ button, flags, open, onOpen }: Props) {
-  const words = useWords(timelineWords);
+  const strings = useStrings(timelineStrings);
   return (
     <Popover.Root open={open} onOpenChange={onOpen}>
       <Popover.Portal>
         <Popover.Positioner anchor={button} side="top" sideOffset={6} className={styles.above}>
-          <Popover.Popup className={`${controls.popup} ${styles.acts}`} aria-label={words.flags} finalFocus={button}>
+          <Popover.Popup className={`${controls.popup} ${styles.acts}`} aria-label={strings.flags} finalFocus={button}>
             {flags.map((one) => (
               <Act key={one.seq} flag={one} close={() => onOpen(false)} />
             ))}
@@ -36,7 +36,7 @@ export function FlagMenu({ button, flags, open, onOpen }: Props) {
 /** One act: when it was, the way there, and another time for it. */
 function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void }) {
   const lab = useLab();
-  const words = useWords(timelineWords);
+  const strings = useStrings(timelineStrings);
   const [to, setTo] = useState(String(flag.at));
   const movable = useLabState((state) => !isAttached(state));
   const wanted = Number(to);
@@ -52,9 +52,9 @@ function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void 
         }
       }}
     >
-      <strong>{flag.text}</strong> <span className={controls.soft}>{words.ms(flag.at)}</span>
-      {flag.refused !== null && <p className={styles.refused}>{words.refused(flag.refused)}</p>}
-      {flag.error !== null && <p className={styles.refused}>{words.failed(flag.error)}</p>}
+      <strong>{flag.text}</strong> <span className={controls.soft}>{strings.ms(flag.at)}</span>
+      {flag.refused !== null && <p className={styles.refused}>{strings.refused(flag.refused)}</p>}
+      {flag.error !== null && <p className={styles.refused}>{strings.failed(flag.error)}</p>}
       <div className={styles.actTools}>
         <button
           type="button"
@@ -64,12 +64,12 @@ function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void 
             close();
           }}
         >
-          {words.goThere}
+          {strings.goThere}
         </button>
         {movable && (
           <>
             <label className={styles.moveTo}>
-              {words.moveTo}
+              {strings.moveTo}
               <input
                 className={controls.field}
                 inputMode="numeric"
@@ -80,7 +80,7 @@ function Act({ flag, close }: { readonly flag: Flag; readonly close: () => void 
               />
             </label>
             <button type="submit" className={controls.button} disabled={!sound || wanted === flag.at}>
-              {words.move}
+              {strings.move}
             </button>
           </>
         )}

@@ -16,7 +16,7 @@ import {
 import type { Branch } from '#app/run/branch.ts';
 import { isAttached } from '#app/run/branch.ts';
 import type { Millis } from '#model/protocol.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import type { Diagram } from './diagram.ts';
 import { FlagMenu } from './FlagMenu.tsx';
 import type { PlacedFlag } from './flag-places.ts';
@@ -24,7 +24,7 @@ import { ROW } from './layout.ts';
 import type { Scene } from './scene.ts';
 import styles from './Timeline.module.css';
 import { useFlagDrag, type Moving, type SetMoving } from './use-flag-drag.ts';
-import { timelineWords } from './strings/strings.ts';
+import { timelineStrings } from './strings/strings.ts';
 
 /** How the diagram hangs up its flags, once a frame. */
 export interface FlagBoard {
@@ -38,7 +38,7 @@ export function Flags({
   readonly board: Ref<FlagBoard>;
   readonly diagram: RefObject<Diagram | null>;
 }) {
-  const words = useWords(timelineWords);
+  const strings = useStrings(timelineStrings);
   const container = useRef<HTMLDivElement>(null);
   const latest = useRef<{ readonly placed: readonly PlacedFlag[]; readonly scene: Scene } | null>(null);
   const [placed, setPlaced] = useState<readonly PlacedFlag[]>([]);
@@ -73,7 +73,7 @@ export function Flags({
     <div
       ref={container}
       className={styles.flags}
-      {...(placed.length > 0 && { role: 'toolbar', 'aria-label': words.flags })}
+      {...(placed.length > 0 && { role: 'toolbar', 'aria-label': strings.flags })}
     >
       {placed.map((one, index) => (
         <FlagButton
@@ -91,7 +91,7 @@ export function Flags({
         />
       ))}
       <div className={styles.moving} style={moving?.place} role="status">
-        {moving !== null && <span>{words.moving(moving.flag.text, moving.to)}</span>}
+        {moving !== null && <span>{strings.moving(moving.flag.text, moving.to)}</span>}
       </div>
     </div>
   );
@@ -158,7 +158,7 @@ function FlagButton({
   setMoving,
   onMove,
 }: FlagButtonProps) {
-  const words = useWords(timelineWords);
+  const strings = useStrings(timelineStrings);
   const button = useRef<HTMLButtonElement>(null);
   const [flag] = flags;
   const alone = flags.length === 1;
@@ -176,8 +176,8 @@ function FlagButton({
         data-refused={flags.every(({ refused, error }) => refused !== null || error !== null)}
         aria-haspopup="dialog"
         aria-expanded={open}
-        title={movable !== null ? words.flagHint : undefined}
-        aria-label={flags.map((one) => words.flag(one.text, one.at)).join('; ')}
+        title={movable !== null ? strings.flagHint : undefined}
+        aria-label={flags.map((one) => strings.flag(one.text, one.at)).join('; ')}
         {...handlers}
         onFocus={onFocus}
         onKeyDown={(event) => {
@@ -189,7 +189,7 @@ function FlagButton({
         }}
       >
         <FlagIcon size={12} aria-hidden />
-        {row >= 0 && <span className={styles.flagText}>{alone ? flag.text : words.faults(flags.length)}</span>}
+        {row >= 0 && <span className={styles.flagText}>{alone ? flag.text : strings.faults(flags.length)}</span>}
       </button>
       <FlagMenu button={button} flags={flags} open={open} onOpen={onOpen} />
     </>

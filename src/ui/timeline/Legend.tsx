@@ -2,21 +2,21 @@
 import type { ReactNode } from 'react';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { sampleColour, useEpochs } from '#ui/sample-colour.ts';
-import { useCatalogue, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import { SCISSORS } from './shape.ts';
 import styles from './Timeline.module.css';
 import type { LegendMark } from './strings/types.ts';
-import { timelineWords } from './strings/strings.ts';
+import { timelineStrings } from './strings/strings.ts';
 
 export function Legend() {
-  const words = useWords(timelineWords);
-  const { epoch } = useCatalogue();
+  const strings = useStrings(timelineStrings);
+  const { epoch } = useProtocolStrings();
   const { legend } = useView();
-  const connections = useLabState(({ exhibit }) => exhibit.protocol.connections !== undefined);
+  const connections = useLabState(({ plugin }) => plugin.protocol.connections !== undefined);
   const said = (mark: LegendMark) => legend.find((entry) => entry.mark === mark)?.text ?? null;
   return (
     <dl className={styles.legend} style={sampleColour(useEpochs())}>
-      {words
+      {strings
         .legends(epoch, said)
         .filter(({ mark }) => mark !== 'reset' || connections)
         .map(({ mark, text }) => (

@@ -4,14 +4,14 @@ import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Drawn } from '#ui/glossary/word-at.ts';
 import { WordTips } from '#ui/glossary/WordTips.tsx';
-import { useCatalogue, useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { timelineCommands, type TimelineCommand } from './commands.ts';
 import { Diagram } from './diagram.ts';
 import { Flags, type FlagBoard } from './Flags.tsx';
 import { describe } from './hit.ts';
 import type { Scene } from './scene.ts';
 import styles from './Timeline.module.css';
-import { timelineWords } from './strings/strings.ts';
+import { timelineStrings } from './strings/strings.ts';
 
 interface Hover {
   readonly lines: readonly string[];
@@ -24,8 +24,8 @@ interface Hover {
 
 export function SpaceTime() {
   const lab = useLab();
-  const words = useWords(timelineWords);
-  const catalogue = useCatalogue();
+  const strings = useStrings(timelineStrings);
+  const protocolStrings = useProtocolStrings();
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const handle = useRef<HTMLDivElement>(null);
@@ -36,26 +36,26 @@ export function SpaceTime() {
     const made: Diagram = new Diagram(
       lab,
       { root: root.current!, canvas: canvas.current!, handle: handle.current! },
-      words,
+      strings,
       {
         flags: (placed, scene) => board.current?.show(placed, scene),
         hover: (hit, x, y) =>
           setHover(
             hit === null || made.scene === null
               ? null
-              : hoverOf(made.scene, describe(made.scene, catalogue, hit), x, y),
+              : hoverOf(made.scene, describe(made.scene, protocolStrings, hit), x, y),
           ),
       },
     );
     diagram.current = made;
     return () => made.dispose();
-  }, [lab, words, catalogue]);
+  }, [lab, strings, protocolStrings]);
   const drawn = useCallback<Drawn>(
     (point) => {
       const { current } = diagram;
-      return current?.scene == null ? '' : describe(current.scene, catalogue, current.hitUnder(point))[0]!;
+      return current?.scene == null ? '' : describe(current.scene, protocolStrings, current.hitUnder(point))[0]!;
     },
-    [catalogue],
+    [protocolStrings],
   );
   return (
     <div className={styles.diagram} ref={root} onKeyDown={(event) => obey(lab, event)}>
@@ -66,8 +66,8 @@ export function SpaceTime() {
         className={styles.handle}
         role="slider"
         tabIndex={0}
-        aria-label={words.scrubber}
-        data-words={catalogue.epoch}
+        aria-label={strings.scrubber}
+        data-words={protocolStrings.epoch}
         aria-valuemin={0}
         aria-valuenow={0}
         onKeyDown={(event) => scrub(lab, event)}
@@ -81,7 +81,7 @@ export function SpaceTime() {
 }
 
 function Picture({ canvas }: { readonly canvas: RefObject<HTMLCanvasElement | null> }) {
-  const words = useWords(timelineWords);
+  const strings = useStrings(timelineStrings);
   const { branch, rough } = useLabState((state) => ({ branch: state.branch, rough: Math.floor(state.length / 100) }));
   const [{ servers }, { clients }] = [clusterOf(branch), branch.scenario];
   const { seq, now } = branch.moments[Math.min(branch.moments.length - 1, Math.max(rough * 100, 0))]!.world;
@@ -90,7 +90,7 @@ function Picture({ canvas }: { readonly canvas: RefObject<HTMLCanvasElement | nu
       ref={canvas}
       className={styles.canvas}
       role="img"
-      aria-label={words.summary([...servers, ...clients], seq, now)}
+      aria-label={strings.summary([...servers, ...clients], seq, now)}
     />
   );
 }

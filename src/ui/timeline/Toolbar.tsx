@@ -17,16 +17,16 @@ import { useEffect, useRef, type ReactNode } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useTimeline, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useTimeline, useStrings } from '#ui/use-lab.ts';
 import { timelineCommands } from './commands.ts';
 import styles from './Timeline.module.css';
-import { timelineWords } from './strings/strings.ts';
+import { timelineStrings } from './strings/strings.ts';
 
 const Legend = lazyPart(async () => (await import('./Legend.tsx')).Legend);
 
 export function Toolbar() {
   const lab = useLab();
-  const words = useWords(timelineWords);
+  const strings = useStrings(timelineStrings);
   const diagram = useTimeline(({ shows }) => shows === 'diagram');
   const follow = useTimeline((state) => state.follow);
   const order = useTimeline((state) => state.order);
@@ -34,11 +34,11 @@ export function Toolbar() {
   const attached = useLabState(isAttached);
   const hides = useTimeline((state) => state.hideHeartbeats);
   return (
-    <div className={styles.toolbar} role="group" aria-label={words.toolbar}>
+    <div className={styles.toolbar} role="group" aria-label={strings.toolbar}>
       <Filter />
       {!attached && (
         <Tool
-          label={words.hideHeartbeats}
+          label={strings.hideHeartbeats}
           pressed={hides}
           onClick={() => lab.timeline.setState({ hideHeartbeats: !hides })}
         >
@@ -46,30 +46,30 @@ export function Toolbar() {
         </Tool>
       )}
       {diagram && clients && (
-        <Tool label={words.order} pressed={order} onClick={() => lab.timeline.setState({ order: !order })}>
+        <Tool label={strings.order} pressed={order} onClick={() => lab.timeline.setState({ order: !order })}>
           <Route size={15} aria-hidden />
         </Tool>
       )}
       <span className={styles.spring} />
       {diagram && (
         <>
-          <Tool label={words.zoomOut} onClick={() => timelineCommands.zoomOut(lab)}>
+          <Tool label={strings.zoomOut} onClick={() => timelineCommands.zoomOut(lab)}>
             <ZoomOut size={15} aria-hidden />
           </Tool>
-          <Tool label={words.zoomIn} onClick={() => timelineCommands.zoomIn(lab)}>
+          <Tool label={strings.zoomIn} onClick={() => timelineCommands.zoomIn(lab)}>
             <ZoomIn size={15} aria-hidden />
           </Tool>
-          <Tool label={words.fit} onClick={() => timelineCommands.fit(lab)}>
+          <Tool label={strings.fit} onClick={() => timelineCommands.fit(lab)}>
             <Maximize2 size={15} aria-hidden />
           </Tool>
-          <Tool label={words.follow} pressed={follow} onClick={() => lab.timeline.setState({ follow: !follow })}>
+          <Tool label={strings.follow} pressed={follow} onClick={() => lab.timeline.setState({ follow: !follow })}>
             <LocateFixed size={15} aria-hidden />
           </Tool>
-          <LegendButton label={words.legend} />
+          <LegendButton label={strings.legend} />
         </>
       )}
       <Tool
-        label={diagram ? words.asTable : words.asDiagram}
+        label={diagram ? strings.asTable : strings.asDiagram}
         onClick={() => lab.timeline.setState({ shows: diagram ? 'table' : 'diagram' })}
       >
         {diagram ? <Table2 size={15} aria-hidden /> : <Activity size={15} aria-hidden />}
@@ -121,7 +121,7 @@ function LegendButton({ label }: { readonly label: string }) {
 
 function Filter() {
   const lab = useLab();
-  const words = useWords(timelineWords);
+  const strings = useStrings(timelineStrings);
   const query = useTimeline((state) => state.query);
   const asked = useTimeline((state) => state.filterAsked);
   const field = useRef<HTMLInputElement>(null);
@@ -140,9 +140,9 @@ function Filter() {
         type="text"
         className={styles.search}
         value={query}
-        placeholder={words.filterHint}
-        aria-label={words.filter}
-        title={words.filter}
+        placeholder={strings.filterHint}
+        aria-label={strings.filter}
+        title={strings.filter}
         spellCheck={false}
         onChange={(event) => lab.timeline.setState({ query: event.target.value })}
         onFocus={({ relatedTarget }) => {
@@ -159,8 +159,8 @@ function Filter() {
         <button
           type="button"
           className={styles.clear}
-          aria-label={words.clear}
-          title={words.clear}
+          aria-label={strings.clear}
+          title={strings.clear}
           onClick={() => {
             lab.timeline.setState({ query: '' });
             field.current?.focus();

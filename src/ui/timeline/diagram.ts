@@ -20,7 +20,7 @@ import { alongOf, type Scene } from './scene.ts';
 import { sceneOf } from './scene-of.ts';
 import { extendTracks, tracksOf, type Tracks } from './tracks.ts';
 import { clamped, following, panned, SCALE, timeAt, zoomed } from './viewport.ts';
-import type { TimelineWords } from './strings/types.ts';
+import type { TimelineStrings } from './strings/types.ts';
 
 /** Longest time a frame may spend on taking in moments, real ms. */
 const BUDGET = 6;
@@ -43,7 +43,7 @@ export class Diagram {
   private readonly lab: Lab;
   private readonly parts: Parts;
   private readonly hooks: Hooks;
-  private readonly words: TimelineWords;
+  private readonly strings: TimelineStrings;
   private readonly narrow = matchMedia('(width < 700px)');
   private readonly stillness = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly zooming: ZoomBehavior<HTMLElement, unknown>;
@@ -61,10 +61,10 @@ export class Diagram {
   private scrubbing = false;
   private magnification = 1;
 
-  constructor(lab: Lab, parts: Parts, words: TimelineWords, hooks: Hooks) {
+  constructor(lab: Lab, parts: Parts, strings: TimelineStrings, hooks: Hooks) {
     this.lab = lab;
     this.parts = parts;
-    this.words = words;
+    this.strings = strings;
     this.hooks = hooks;
     this.palette = paletteOf(parts.root);
     this.font = getComputedStyle(parts.root).fontFamily;
@@ -144,7 +144,7 @@ export class Diagram {
     const sheet = { ctx: canvas.getContext('2d')!, ratio, layout, viewport, palette: this.palette, font: this.font };
     const { query, hideHeartbeats, order, markers } = this.lab.timeline.getState();
     const matches = this.matchesFor(query, state);
-    const scene = sceneOf(sheet, state, tracks, { words: this.words, matches, hideHeartbeats, order, markers });
+    const scene = sceneOf(sheet, state, tracks, { strings: this.strings, matches, hideHeartbeats, order, markers });
     this.scene = scene;
     const taken = Array.from({ length: layout.rows }, (): (readonly [number, number])[] => []);
     this.hooks.flags(placeFlags(scene, taken), scene);
@@ -156,7 +156,7 @@ export class Diagram {
   }
 
   private takeIn(state: LabState, begun: number): Tracks {
-    const tracks = tracksOf(state.branch, viewOf(state.exhibit, state.language));
+    const tracks = tracksOf(state.branch, viewOf(state.plugin, state.language));
     const length = Math.min(state.length, state.branch.moments.length);
     do {
       extendTracks(tracks, state.branch, Math.min(length, tracks.length + PORTION));
@@ -208,7 +208,7 @@ export class Diagram {
     this.shown = { ...this.shown, cursor: state.cursor, length: state.length };
     handle.setAttribute('aria-valuemax', String(state.length - 1));
     handle.setAttribute('aria-valuenow', String(state.cursor));
-    handle.setAttribute('aria-valuetext', this.words.position(state.cursor, state.length - 1, state.time));
+    handle.setAttribute('aria-valuetext', this.strings.position(state.cursor, state.length - 1, state.time));
   }
 
   // Pointer

@@ -1,13 +1,13 @@
 /** One event in words: what the table shows of a moment, and whether it fits the search. */
 import type { Branch } from '#app/run/branch.ts';
-import { timerText, type Catalogue } from '#model/plugin.ts';
+import { timerText, type ProtocolStrings } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { MessageView, View } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';
 import { flagOf } from './faults.ts';
 import { matchesOf, type Matches } from './filter.ts';
-import type { TimelineWords } from './strings/types.ts';
+import type { TimelineStrings } from './strings/types.ts';
 
 export interface EventRow {
   readonly seq: number;
@@ -22,8 +22,8 @@ export interface EventRow {
 
 export interface RowContext {
   readonly view: View;
-  readonly catalogue: Catalogue;
-  readonly words: TimelineWords;
+  readonly protocolStrings: ProtocolStrings;
+  readonly strings: TimelineStrings;
 }
 
 export function eventRow(branch: Branch, seq: number, context: RowContext): EventRow {
@@ -43,41 +43,41 @@ export function eventRow(branch: Branch, seq: number, context: RowContext): Even
   };
 }
 
-function what(branch: Branch, seq: number, { view, catalogue, words }: RowContext): string {
+function what(branch: Branch, seq: number, { view, protocolStrings, strings }: RowContext): string {
   const { choice, packet, world } = branch.moments[seq]!;
-  if (choice === null) return words.table.beginning;
-  const torn = 'cut' in choice && choice.cut !== undefined ? ` · ${words.table.torn}` : '';
-  if (packet?.reset === true) return words.reset(packet.from, packet.to) + torn;
-  if (packet !== null) return words.message(view.message(packet.message).type, packet.from, packet.to) + torn;
-  if (choice.type === 'fire') return words.table.fires(timerText(catalogue, choice.timer)) + torn;
-  if (choice.type === 'restart' && world.nodes[choice.node]?.boots === 1) return words.table.boot(choice.node) + torn;
+  if (choice === null) return strings.table.beginning;
+  const torn = 'cut' in choice && choice.cut !== undefined ? ` · ${strings.table.torn}` : '';
+  if (packet?.reset === true) return strings.reset(packet.from, packet.to) + torn;
+  if (packet !== null) return strings.message(view.message(packet.message).type, packet.from, packet.to) + torn;
+  if (choice.type === 'fire') return strings.table.fires(timerText(protocolStrings, choice.timer)) + torn;
+  if (choice.type === 'restart' && world.nodes[choice.node]?.boots === 1) return strings.table.boot(choice.node) + torn;
   // What programs write may be of any length.
   return print(choice).slice(0, 300);
 }
 
 /** Losses, a change of role, claims and what was sent, in the order of their weight. */
 function came(branch: Branch, seq: number, context: RowContext): string {
-  const { view, catalogue, words } = context;
+  const { view, protocolStrings, strings } = context;
   const moment = branch.moments[seq]!;
   const { world, node, losses, effects, refused } = moment;
   const parts: string[] = [];
   const record = node === null ? undefined : world.nodes[node];
   const before = node === null ? undefined : branch.moments[seq - 1]?.world.nodes[node];
-  if (refused !== null) parts.push(words.refused(refused));
+  if (refused !== null) parts.push(strings.refused(refused));
   if (record?.error != null && before?.error !== record.error) parts.push(record.error);
   if (record?.status === 'up' && node !== null) {
     const { role, epoch } = view.node(record, node);
     const was = before?.status === 'up' ? view.node(before, node) : null;
     if (was !== null && (was.role !== role || was.epoch !== epoch))
       parts.push(
-        words.table.becomes(
-          epoch === null ? role : `${role}, ${words.epoch(catalogue.epoch, catalogue.epochText(epoch))}`,
+        strings.table.becomes(
+          epoch === null ? role : `${role}, ${strings.epoch(protocolStrings.epoch, protocolStrings.epochText(epoch))}`,
         ),
       );
   }
   for (const effect of effects)
     if (effect.type === 'fact' && effect.fact.type === 'decides')
-      parts.push(words.decided(catalogue.slotText?.(effect.fact.slot) ?? String(effect.fact.slot)));
+      parts.push(strings.decided(protocolStrings.slotText?.(effect.fact.slot) ?? String(effect.fact.slot)));
   const looks = new Map<unknown, MessageView>();
   const look = (message: unknown): MessageView =>
     looks.get(message) ?? looks.set(message, view.message(message)).get(message)!;
@@ -85,9 +85,9 @@ function came(branch: Branch, seq: number, context: RowContext): string {
   for (const effect of effects)
     if (effect.type === 'send')
       sent.set(look(effect.message).type, [...(sent.get(look(effect.message).type) ?? []), effect.to]);
-  for (const [type, to] of sent) parts.push(words.table.sends(type, to));
+  for (const [type, to] of sent) parts.push(strings.table.sends(type, to));
   for (const { packet, why } of losses)
-    parts.push(words.table.loses(look(packet.message).type, packet.to, words.whys[why]));
+    parts.push(strings.table.loses(look(packet.message).type, packet.to, strings.whys[why]));
   return parts.join(' · ');
 }
 

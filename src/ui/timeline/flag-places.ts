@@ -20,7 +20,7 @@ const MOST = 60;
 
 /** Fills up `taken` with what the flags need of each row. */
 export function placeFlags(scene: Scene, taken: (readonly [number, number])[][]): readonly PlacedFlag[] {
-  const { layout, tracks, words } = scene;
+  const { layout, tracks, strings } = scene;
   const gap = layout.vertical ? 26 : 20;
   const clusters = mergeNeighbours(inWindow(scene, tracks.flags, 200), ({ at }) => alongOf(scene, at), gap).slice(
     0,
@@ -32,7 +32,7 @@ export function placeFlags(scene: Scene, taken: (readonly [number, number])[][])
     const next = clusters[index + 1];
     const end =
       along +
-      Math.min(LONGEST, SIGN + widthOf(scene, flags.length === 1 ? flags[0].text : words.faults(flags.length), 11));
+      Math.min(LONGEST, SIGN + widthOf(scene, flags.length === 1 ? flags[0].text : strings.faults(flags.length), 11));
     const room = next === undefined ? Infinity : alongOf(scene, next[0].at) - 10;
     const row = layout.vertical || end <= room ? 0 : layout.rows > 1 && along - 8 >= second ? 1 : -1;
     if (row === 1) second = end;

@@ -1,5 +1,5 @@
 /** What lies under the pointer, and its description. */
-import type { Catalogue } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { lostAt } from '#app/verdicts/verdict.ts';
 import { laneAt, laneUnder } from './layout.ts';
@@ -61,57 +61,61 @@ export function distanceTo({ from: [x0, y0], to: [x1, y1] }: Line, x: number, y:
 }
 
 /** The lines of the tooltip; the first is the name. */
-export function describe(scene: Scene, catalogue: Catalogue, hit: Hit): readonly string[] {
-  const { words } = scene;
+export function describe(scene: Scene, protocolStrings: ProtocolStrings, hit: Hit): readonly string[] {
+  const { strings } = scene;
   switch (hit.type) {
     case 'time':
-      return [words.ms(hit.time)];
+      return [strings.ms(hit.time)];
     case 'arrow':
       return describeArrow(scene, hit.arrow);
     case 'bar': {
       const { op, invoked, returned } = hit.bar;
       const times =
-        returned === null ? `${words.ms(invoked.at)} …` : `${words.ms(invoked.at)} – ${words.ms(returned.at)}`;
+        returned === null ? `${strings.ms(invoked.at)} …` : `${strings.ms(invoked.at)} – ${strings.ms(returned.at)}`;
       const { branch } = scene.state;
-      const wrong = branch.monitors.at(-1)?.wrong?.op === op ? [words.firstWrong] : [];
-      if (lostAt(branch, branch.moments.length - 1).includes(op)) wrong.push(words.lostWriteText);
-      return [textOf(words, hit.bar), ...wrong, `${op} · ${words.outcomes[returned?.outcome ?? 'waiting']} · ${times}`];
+      const wrong = branch.monitors.at(-1)?.wrong?.op === op ? [strings.firstWrong] : [];
+      if (lostAt(branch, branch.moments.length - 1).includes(op)) wrong.push(strings.lostWriteText);
+      return [
+        textOf(strings, hit.bar),
+        ...wrong,
+        `${op} · ${strings.outcomes[returned?.outcome ?? 'waiting']} · ${times}`,
+      ];
     }
     case 'lane': {
       const segment = segmentAt(hit.lane, Math.min(hit.time, scene.head));
       const up = segment?.status === 'up';
       const role =
         segment === null
-          ? words.status.unborn
+          ? strings.status.unborn
           : up || segment.status === 'paused'
             ? segment.role
-            : words.status[segment.status];
+            : strings.status[segment.status];
       const epoch =
         segment === null || segment.epoch === null
           ? null
-          : words.epoch(catalogue.epoch, catalogue.epochText(segment.epoch));
+          : strings.epoch(protocolStrings.epoch, protocolStrings.epochText(segment.epoch));
       return [
-        words.node(hit.lane.id, segment?.status === 'paused' ? `${role} (${words.status.paused})` : role, epoch),
-        words.ms(hit.time),
+        strings.node(hit.lane.id, segment?.status === 'paused' ? `${role} (${strings.status.paused})` : role, epoch),
+        strings.ms(hit.time),
       ];
     }
   }
 }
 
-function describeArrow({ words, head }: Scene, { type, label, packet, end, held }: Arrow): readonly string[] {
+function describeArrow({ strings, head }: Scene, { type, label, packet, end, held }: Arrow): readonly string[] {
   const fate =
     end === null
       ? packet.held && held !== null
-        ? words.held(held.at)
+        ? strings.held(held.at)
         : head > packet.due
-          ? words.waits
-          : words.inFlight(packet.due)
+          ? strings.waits
+          : strings.inFlight(packet.due)
       : end.why === 'received'
-        ? words.received(end.at, end.at - packet.sent)
-        : words.fates[end.why](end.at, packet.to);
+        ? strings.received(end.at, end.at - packet.sent)
+        : strings.fates[end.why](end.at, packet.to);
   const name =
     packet.reset === true
-      ? [words.reset(packet.from, packet.to)]
-      : [words.message(type, packet.from, packet.to), ...(label === '' ? [] : [label])];
-  return [...name, words.sentAt(packet.sent), fate];
+      ? [strings.reset(packet.from, packet.to)]
+      : [strings.message(type, packet.from, packet.to), ...(label === '' ? [] : [label])];
+  return [...name, strings.sentAt(packet.sent), fate];
 }

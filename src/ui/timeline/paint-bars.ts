@@ -6,7 +6,7 @@ import { guaranteeOf, type Branch } from '#app/run/branch.ts';
 import { lostAt } from '#app/verdicts/verdict.ts';
 import { resultText } from '#model/result.ts';
 import { fading, hatch } from '#ui/canvas/strokes.ts';
-import type { TimelineWords } from './strings/types.ts';
+import type { TimelineStrings } from './strings/types.ts';
 import { laneAt } from './layout.ts';
 import { alongOf, widthOf, windowOf, write, type Scene } from './scene.ts';
 import type { Bar } from './tracks.ts';
@@ -20,12 +20,13 @@ export interface Box {
 }
 
 /** 'put x 1 → ok' */
-export function textOf(words: TimelineWords, { command, returned }: Bar): string {
-  if (returned === null) return words.operation(command, '…');
+export function textOf(strings: TimelineStrings, { command, returned }: Bar): string {
+  if (returned === null) return strings.operation(command, '…');
   const { outcome, result } = returned;
-  if (outcome !== 'ok') return words.operation(command, words.outcomes[outcome]);
-  if (result === null) return words.operation(command, /^get\b/.test(command) ? words.nothing : words.outcomes.ok);
-  return words.operation(command, typeof result === 'string' ? result : resultText(result) || words.outcomes.ok);
+  if (outcome !== 'ok') return strings.operation(command, strings.outcomes[outcome]);
+  if (result === null)
+    return strings.operation(command, /^get\b/.test(command) ? strings.nothing : strings.outcomes.ok);
+  return strings.operation(command, typeof result === 'string' ? result : resultText(result) || strings.outcomes.ok);
 }
 
 /** How long a bar without an end takes to fade, px. */
@@ -147,10 +148,10 @@ function paintBar(scene: Scene, { bar, from, to, across, thickness }: Box): void
 }
 
 function writeBar(scene: Scene, box: Box, next: Box | undefined): void {
-  const { layout, words } = scene;
+  const { layout, strings } = scene;
   if (layout.pitch < 15) return;
   const isLost = lostAt(scene.state.branch, scene.state.branch.moments.length - 1).includes(box.bar.op);
-  const text = isLost ? words.lostWrite(textOf(words, box.bar)) : textOf(words, box.bar);
+  const text = isLost ? strings.lostWrite(textOf(strings, box.bar)) : textOf(strings, box.bar);
   if (layout.vertical) return writeBeside(scene, box, text, next);
   const begin = Math.max(box.from, layout.start) + 5;
   const length = widthOf(scene, text);

@@ -14,7 +14,7 @@ const COLOURS = { down: 'var(--ink-soft)', paused: 'var(--ink-faint)', clock: 'v
 
 /** Bands from the first client's lane to the last one's. */
 export function paintServerFaults(scene: Scene): void {
-  const { ctx, layout, palette, tracks, head, words } = scene;
+  const { ctx, layout, palette, tracks, head, strings } = scene;
   const first = tracks.lanes.findIndex(({ client }) => client);
   if (first < 0) return;
   const [top, bottom] = [
@@ -40,7 +40,7 @@ export function paintServerFaults(scene: Scene): void {
   }
   // Between the band's edge and the first client's bar, if there is room.
   if (layout.vertical || layout.pitch < 34) return;
-  const texts = shown.map(({ trouble: { node, kind } }) => words.troubles[kind](node));
+  const texts = shown.map(({ trouble: { node, kind } }) => strings.troubles[kind](node));
   const wanted = shown.map(({ from }, index): RowRequest => ({
     along: from + 4,
     length: widthOf(scene, texts[index]!, 9.5) + 6,

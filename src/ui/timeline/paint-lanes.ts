@@ -190,7 +190,7 @@ function writeLeader(scene: Scene, { segment, from, to, across }: Stretch): void
   }
   const size = Math.min(10, thickest(scene) - 3);
   const number = segment.epoch === null ? '' : scene.epochText(segment.epoch);
-  const text = segment.epoch === null ? '' : scene.words.epoch(scene.epochWord, number);
+  const text = segment.epoch === null ? '' : scene.strings.epoch(scene.epochWord, number);
   const room = to - begin - 6;
   if (size < 8 || room < 14) return;
   const shown = [text, number, ''].find((candidate) => room > widthOf(scene, candidate, size, true) + 18) ?? '';
@@ -228,7 +228,7 @@ function paintCrown({ ctx, palette }: Scene, along: number, across: number): voi
 }
 
 function writeEpoch(scene: Scene, { segment, from, to, across }: Stretch, colour: string): void {
-  const text = scene.words.epochShort(scene.epochWord, scene.epochText(segment.epoch!));
+  const text = scene.strings.epochShort(scene.epochWord, scene.epochText(segment.epoch!));
   const begin = Math.max(from, scene.layout.start + 2);
   if (to - begin < widthOf(scene, text, 10, true) + 6 || scene.layout.pitch < 18) return;
   if (scene.layout.vertical)

@@ -4,7 +4,7 @@ import { epochColour } from '#ui/theme/epochs.ts';
 import { laneAt, rowsFor, ROW, type RowRequest } from './layout.ts';
 import { alongOf, widthOf, windowOf, write, type Scene, type Sheet } from './scene.ts';
 import { lastAt } from './spans.ts';
-import { segmentAt, type Landmark } from './tracks.ts';
+import { segmentAt, type KeyEvent } from './tracks.ts';
 
 /** Things in order of time that fall into the window. */
 export function inWindow<T extends { readonly at: number }>(
@@ -43,7 +43,7 @@ export function paintRuler(scene: Scene): void {
   paintTicks(
     scene,
     (time) => time >= 0,
-    (time, step) => scene.words.tick(time, step),
+    (time, step) => scene.strings.tick(time, step),
   );
 }
 
@@ -93,7 +93,7 @@ export function paintEventLines(scene: Scene): void {
 export function paintViolations(scene: Scene): void {
   const { layout, tracks } = scene;
   const violations = inWindow(scene, tracks.violations, 200);
-  const texts = violations.map(({ law }) => scene.words.broken(scene.lawTitle(law)));
+  const texts = violations.map(({ property }) => scene.strings.broken(scene.propertyTitle(property)));
   const wanted = violations.map(({ at }, index): RowRequest =>
     layout.vertical
       ? { along: alongOf(scene, at) - 8, length: 15 }
@@ -185,11 +185,11 @@ export function paintDecisions(scene: Scene): void {
 
 /** 'n3 leads' under the lanes, where the flags leave room. */
 export function paintLeaderNames(scene: Scene, taken: (readonly [number, number])[][]): void {
-  const { layout, tracks, words } = scene;
+  const { layout, tracks, strings } = scene;
   if (layout.rows === 0) return;
   const leads = inWindow(scene, tracks.leads, 120);
   if (leads.length > 60) return;
-  const text = (lead: Landmark): string => words.elected(tracks.lanes[lead.lane]!.id);
+  const text = (lead: KeyEvent): string => strings.elected(tracks.lanes[lead.lane]!.id);
   const wanted = leads.map((lead) => labelAt(scene, alongOf(scene, lead.at), widthOf(scene, text(lead)) + 10));
   rowsFor(wanted, taken).forEach((row, index) => {
     const lead = leads[index]!;
@@ -237,7 +237,7 @@ export function paintNames(scene: Scene): void {
     const epoch =
       segment?.status === 'down' || segment === null || !segment.epoch
         ? ''
-        : scene.words.epochShort(scene.epochWord, scene.epochText(segment.epoch));
+        : scene.strings.epochShort(scene.epochWord, scene.epochText(segment.epoch));
     const colour = epochColour(segment?.epoch ?? null);
     if (layout.vertical) {
       write(scene, lane.label, epoch === '' ? 20 : 13, across, { fill, size: 12, bold: !lane.client, align: 'center' });

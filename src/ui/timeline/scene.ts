@@ -7,7 +7,7 @@ import type { Matches } from './filter.ts';
 import type { Palette } from './palette.ts';
 import type { Tracks } from './tracks.ts';
 import { pixelAt, timeAt } from './viewport.ts';
-import type { TimelineWords } from './strings/types.ts';
+import type { TimelineStrings } from './strings/types.ts';
 
 /** A canvas with a window on what runs along it: what strokes and letters need, whatever they draw. */
 export interface Sheet {
@@ -24,14 +24,14 @@ export interface Scene extends Sheet {
   readonly state: LabState;
   /** Up to where anything is known, virtual ms. */
   readonly head: Millis;
-  readonly words: TimelineWords;
+  readonly strings: TimelineStrings;
   /** The protocol's word for an epoch: 'term'. */
   readonly epochWord: string;
   /** How it writes one: '3', '3:n2'. */
   readonly epochText: (epoch: number) => string;
   readonly slotText: (slot: number) => string;
   /** null: what clients were promised. */
-  readonly lawTitle: (law: string | null) => string;
+  readonly propertyTitle: (property: string | null) => string;
   readonly matches: Matches;
   readonly hideHeartbeats: boolean;
   /** An order of the clients' operations is drawn through their bars. */

@@ -11,12 +11,12 @@ import { eventRow, matchesEvent, matchingEvents } from './events.ts';
 import { matchesOf } from './filter.ts';
 import { tipOf } from './shape.ts';
 import { emptyTracks, extendTracks, segmentAt, tracksOf, type Tracks } from './tracks.ts';
-import { timelineWords } from './strings/strings.ts';
+import { timelineStrings } from './strings/strings.ts';
 
 const view = raft.views.en;
-const context = { view, catalogue: raft.words.en, words: timelineWords.en };
+const context = { view, protocolStrings: raft.strings.en, strings: timelineStrings.en };
 
-function lived(plan: string, events: number, change: Partial<Scenario> = {}, exhibit = raft): Branch {
+function lived(plan: string, events: number, change: Partial<Scenario> = {}, plugin = raft): Branch {
   const scenario: Scenario = {
     protocol: 'raft',
     servers: ['n1', 'n2', 'n3'],
@@ -29,7 +29,7 @@ function lived(plan: string, events: number, change: Partial<Scenario> = {}, exh
     plan: parsePlan(plan),
     ...change,
   };
-  const branch = firstBranch(exhibit, scenario);
+  const branch = firstBranch(plugin, scenario);
   for (let i = 0; i < events; i++) {
     const { world } = branch.moments.at(-1)!;
     const next = clockScheduler(scenario)(world);
@@ -93,11 +93,13 @@ describe('tracks', () => {
   });
 
   test('a broken promise to clients is a violation without a law, and only where it was promised', () => {
-    const { scenario } = raft.lessons.find(({ id }) => id === 'duplicate-request-broken')!;
-    const broken = lived('', 300, scenario);
-    expect(drawnUp(broken).violations.filter(({ law }) => law === null)).toEqual([{ seq: 289, at: 940, law: null }]);
+    const { scenario } = raft.scenarios.find(({ id }) => id === 'duplicate-request-broken')!;
+    const violated = lived('', 300, scenario);
+    expect(drawnUp(violated).violations.filter(({ property }) => property === null)).toEqual([
+      { seq: 289, at: 940, property: null },
+    ]);
     const unpromised = lived('', 300, scenario, { ...raft, guarantee: () => null });
-    expect(drawnUp(unpromised).violations.filter(({ law }) => law === null)).toEqual([]);
+    expect(drawnUp(unpromised).violations.filter(({ property }) => property === null)).toEqual([]);
   });
 
   test('every packet is an arrow that ends as its moment says', { tags: 'slow' }, () => {

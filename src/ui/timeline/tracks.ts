@@ -59,7 +59,7 @@ export interface Bar {
 }
 
 /** A claim worth a word on the diagram. */
-export interface Landmark extends Point {
+export interface KeyEvent extends Point {
   readonly lane: number;
   readonly kind: 'leads' | 'decides';
   /** The epoch that is led, or the slot that was decided. */
@@ -69,7 +69,7 @@ export interface Landmark extends Point {
 
 /** `law` null: what clients were promised. */
 export interface Violation extends Point {
-  readonly law: string | null;
+  readonly property: string | null;
 }
 
 export interface Tracks {
@@ -82,8 +82,8 @@ export interface Tracks {
   readonly bands: Spans<Band>;
   readonly troubles: Spans<ServerFault>;
   readonly flags: Flag[];
-  readonly leads: Landmark[];
-  readonly decisions: Landmark[];
+  readonly leads: KeyEvent[];
+  readonly decisions: KeyEvent[];
   readonly violations: Violation[];
   readonly density: Density;
   readonly open: {
@@ -108,7 +108,7 @@ export function emptyTracks(branch: Branch, view: View): Tracks {
   }));
   return {
     view,
-    commands: branch.exhibit.commands,
+    commands: branch.plugin.commands,
     lanes,
     laneOf: new Map(lanes.map(({ id }, index) => [id, index])),
     arrows: new Spans(),
@@ -148,7 +148,7 @@ export function extendTracks(tracks: Tracks, branch: Branch, length: number): vo
     if (flag !== null && !(isAttached(branch) && moment.choice?.type === 'request')) tracks.flags.push(flag);
     violations(tracks, branch, tracks.length);
   }
-  brokenPromise(tracks, branch);
+  violatedGuarantee(tracks, branch);
 }
 
 function takeIn(tracks: Tracks, moment: Moment, was: World | null): void {
@@ -287,16 +287,17 @@ function answer(tracks: Tracks, point: Point, op: OpId, outcome: Outcome, result
 }
 
 function violations(tracks: Tracks, branch: Branch, seq: number): void {
-  const before = branch.judgements[seq - 1]?.broken.length ?? 0;
-  const { broken } = branch.judgements[seq]!;
-  for (const { law } of broken.slice(before)) tracks.violations.push({ seq, at: branch.moments[seq]!.world.now, law });
+  const before = branch.checkStates[seq - 1]?.violated.length ?? 0;
+  const { violated } = branch.checkStates[seq]!;
+  for (const { property } of violated.slice(before))
+    tracks.violations.push({ seq, at: branch.moments[seq]!.world.now, property });
 }
 
 /** What clients were promised may turn out to have been broken long ago. */
-function brokenPromise(tracks: Tracks, { promises, moments }: Branch): void {
+function violatedGuarantee(tracks: Tracks, { promises, moments }: Branch): void {
   const seq = promises[tracks.length - 1] ?? null;
-  if (seq === null || tracks.violations.some(({ law }) => law === null)) return;
-  tracks.violations.push({ seq, at: moments[seq]!.world.now, law: null });
+  if (seq === null || tracks.violations.some(({ property }) => property === null)) return;
+  tracks.violations.push({ seq, at: moments[seq]!.world.now, property: null });
   tracks.violations.sort((a, b) => a.seq - b.seq);
 }
 

@@ -3,12 +3,12 @@ import { Fragment } from 'react';
 import { MISSING_FEATURES, type Execution, type TraceFormat } from '#app/traces/trace.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useMedia } from '#ui/shell/use-media.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { cut } from './cut.ts';
 import type { Fold } from './fold.ts';
 import styles from './traces.module.css';
 import { WholeState } from './WholeState.tsx';
-import { traceViewWords } from './strings/strings.ts';
+import { traceViewStrings } from './strings/strings.ts';
 
 interface DetailsProps {
   readonly execution: Execution;
@@ -19,20 +19,20 @@ interface DetailsProps {
 }
 
 export function Details({ execution, fold, selected, reveal, apart }: DetailsProps) {
-  const words = useWords(traceViewWords).details;
+  const strings = useStrings(traceViewStrings).details;
   const event = selected === null ? undefined : execution.events[selected];
   if (event === undefined || selected === null)
     return (
-      <section className={styles.details} aria-label={words.title}>
-        <p>{words.none}</p>
+      <section className={styles.details} aria-label={strings.title}>
+        <p>{strings.none}</p>
       </section>
     );
   const { lane, title, at, line, fields } = event;
   const { events } = fold.marks[fold.markOf[selected]!]!;
   return (
-    <section className={styles.details} aria-label={words.title} aria-live="polite">
+    <section className={styles.details} aria-label={strings.title} aria-live="polite">
       <h3>{title}</h3>
-      <p>{words.at(execution.lanes[lane]!, at, line)}</p>
+      <p>{strings.at(execution.lanes[lane]!, at, line)}</p>
       {events.length > 1 && <Run execution={execution} events={events} apart={apart} />}
       <dl className={styles.fields}>
         {fields.map(([name, value], index) => (
@@ -43,13 +43,13 @@ export function Details({ execution, fold, selected, reveal, apart }: DetailsPro
         ))}
       </dl>
       <Links
-        title={words.heardFrom}
+        title={strings.heardFrom}
         execution={execution}
         events={execution.arrows.filter(({ to }) => to === selected).map(({ from }) => from)}
         reveal={reveal}
       />
       <Links
-        title={words.heardBy}
+        title={strings.heardBy}
         execution={execution}
         events={execution.arrows.filter(({ from }) => from === selected).map(({ to }) => to)}
         reveal={reveal}
@@ -68,12 +68,12 @@ function Run({
   readonly events: readonly number[];
   readonly apart: () => void;
 }) {
-  const words = useWords(traceViewWords).details;
+  const strings = useStrings(traceViewStrings).details;
   return (
     <>
-      <h4>{words.run(events.length, execution.lanes[execution.events[events[0]!]!.lane]!)}</h4>
+      <h4>{strings.run(events.length, execution.lanes[execution.events[events[0]!]!.lane]!)}</h4>
       <button type="button" className={controls.button} onClick={apart}>
-        {words.apart}
+        {strings.apart}
       </button>
     </>
   );
@@ -90,7 +90,7 @@ function Links({
   readonly events: readonly number[];
   readonly reveal: (event: number) => void;
 }) {
-  const words = useWords(traceViewWords).details;
+  const strings = useStrings(traceViewStrings).details;
   if (events.length === 0) return null;
   return (
     <>
@@ -99,7 +99,7 @@ function Links({
         {events.map((event) => (
           <li key={event}>
             <button type="button" className={styles.link} onClick={() => reveal(event)}>
-              {words.shows(execution.lanes[execution.events[event]!.lane]!, execution.events[event]!.title)}
+              {strings.shows(execution.lanes[execution.events[event]!.lane]!, execution.events[event]!.title)}
             </button>
           </li>
         ))}
@@ -109,14 +109,14 @@ function Links({
 }
 
 export function MissingFeatures({ format }: { readonly format: TraceFormat }) {
-  const words = useWords(traceViewWords).lacks;
+  const strings = useStrings(traceViewStrings).lacks;
   const narrow = useMedia('(width < 700px)');
   return (
     <details className={styles.lacks} open={!narrow}>
-      <summary>{words.title}</summary>
+      <summary>{strings.title}</summary>
       <ul>
         {MISSING_FEATURES[format].map((lack) => (
-          <li key={lack}>{words[lack]}</li>
+          <li key={lack}>{strings[lack]}</li>
         ))}
       </ul>
     </details>

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS, type Expressions } from '#app/traces/trace.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './traces.module.css';
-import { traceViewWords } from './strings/strings.ts';
+import { traceViewStrings } from './strings/strings.ts';
 
 const OFFERED: readonly string[] = [...KNOWN_EXPRESSIONS.map(({ lines }) => lines), ...COLLECTED_LOG_EXPRESSIONS];
 
@@ -23,7 +23,7 @@ interface Props {
 }
 
 export function ExpressionForm({ name, text, given, wrong, working, aside, read, cancel }: Props) {
-  const words = useWords(traceViewWords).form;
+  const strings = useStrings(traceViewStrings).form;
   const [lines, setLines] = useState(given.lines);
   const [executions, setExecutions] = useState(given.executions);
   return (
@@ -35,8 +35,8 @@ export function ExpressionForm({ name, text, given, wrong, working, aside, read,
         read({ lines, executions });
       }}
     >
-      <h3>{words.title}</h3>
-      <p>{words.text}</p>
+      <h3>{strings.title}</h3>
+      <p>{strings.text}</p>
       <FirstLines name={name} text={text} />
       {wrong !== null && !working && (
         <p className={styles.problem} role="alert">
@@ -45,7 +45,7 @@ export function ExpressionForm({ name, text, given, wrong, working, aside, read,
       )}
       <KnownExpressions chosen={lines} choose={setLines} />
       <label className={styles.field}>
-        <span>{words.lines}</span>
+        <span>{strings.lines}</span>
         <textarea
           className={controls.field}
           value={lines}
@@ -54,7 +54,7 @@ export function ExpressionForm({ name, text, given, wrong, working, aside, read,
         />
       </label>
       <label className={styles.field}>
-        <span>{words.executions}</span>
+        <span>{strings.executions}</span>
         <input
           type="text"
           className={controls.field}
@@ -62,17 +62,17 @@ export function ExpressionForm({ name, text, given, wrong, working, aside, read,
           spellCheck={false}
           onChange={(event) => setExecutions(event.target.value)}
         />
-        <small>{words.executionsHint}</small>
+        <small>{strings.executionsHint}</small>
       </label>
-      {!aside && <p>{words.unguarded}</p>}
+      {!aside && <p>{strings.unguarded}</p>}
       <div className={styles.actions}>
         {cancel !== null && (
           <button type="button" className={controls.button} onClick={cancel}>
-            {words.cancel}
+            {strings.cancel}
           </button>
         )}
         <button type="submit" className={controls.primary} disabled={working}>
-          {working ? words.reading : words.read}
+          {working ? strings.reading : strings.read}
         </button>
       </div>
     </form>
@@ -92,10 +92,10 @@ function FirstLines({ name, text }: Pick<Props, 'name' | 'text'>) {
 
 /** Those that other tools and the lab itself write. */
 function KnownExpressions({ chosen, choose }: { readonly chosen: string; readonly choose: (lines: string) => void }) {
-  const words = useWords(traceViewWords).form;
+  const strings = useStrings(traceViewStrings).form;
   return (
     <label className={styles.field}>
-      <span>{words.known}</span>
+      <span>{strings.known}</span>
       <select
         className={controls.field}
         value={OFFERED.indexOf(chosen)}
@@ -106,7 +106,7 @@ function KnownExpressions({ chosen, choose }: { readonly chosen: string; readonl
             {lines}
           </option>
         ))}
-        <option value={-1}>{words.own}</option>
+        <option value={-1}>{strings.own}</option>
       </select>
     </label>
   );

@@ -1,12 +1,12 @@
 /** The frame of the diagram: canvas, a slider that goes from event to event, a tooltip. */
 import { useEffect, useImperativeHandle, useRef, useState, type KeyboardEvent, type Ref } from 'react';
 import type { Execution } from '#app/traces/trace.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { TraceChart, type Hover } from './chart.ts';
 import type { Fold } from './fold.ts';
 import styles from './traces.module.css';
 import { nextMark, type Direction } from './navigation.ts';
-import { traceViewWords } from './strings/strings.ts';
+import { traceViewStrings } from './strings/strings.ts';
 
 /** What can be asked of the diagram from outside. */
 export type PictureHandle = Pick<TraceChart, 'zoom' | 'fit' | 'reveal'>;
@@ -27,7 +27,7 @@ export interface PictureProps {
 
 export function Picture(props: PictureProps) {
   const { handle, execution, fold, selected, found, select } = props;
-  const words = useWords(traceViewWords);
+  const strings = useStrings(traceViewStrings);
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const walker = useRef<HTMLDivElement>(null);
@@ -70,19 +70,19 @@ export function Picture(props: PictureProps) {
         ref={canvas}
         className={styles.canvas}
         role="img"
-        aria-label={words.picture(execution.events.length, execution.lanes)}
+        aria-label={strings.picture(execution.events.length, execution.lanes)}
       />
       <div
         ref={walker}
         className={styles.walker}
         role="slider"
         tabIndex={0}
-        aria-label={words.walk}
-        aria-description={words.keys}
+        aria-label={strings.walk}
+        aria-description={strings.keys}
         aria-valuemin={0}
         aria-valuemax={fold.marks.length}
         aria-valuenow={mark === null ? 0 : mark + 1}
-        aria-valuetext={mark === null ? words.nothing : spoken(execution, fold, mark)}
+        aria-valuetext={mark === null ? strings.nothing : spoken(execution, fold, mark)}
         onKeyDown={(event) => obey(event, go, chart.current, props)}
       />
       {hover !== null && <Tooltip hover={hover} />}

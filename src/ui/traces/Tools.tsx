@@ -5,10 +5,10 @@ import type { ForeignTrace } from '#app/traces/trace.ts';
 import { ZoomButtons } from '#ui/canvas/ZoomButtons.tsx';
 import controls from '#ui/theme/controls.module.css';
 import { IconButton } from '#ui/theme/IconButton.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import type { PictureHandle } from './Picture.tsx';
 import styles from './traces.module.css';
-import { traceViewWords } from './strings/strings.ts';
+import { traceViewStrings } from './strings/strings.ts';
 
 export interface ToolsProps {
   readonly trace: ForeignTrace;
@@ -30,16 +30,16 @@ export interface ToolsProps {
 }
 
 export function Tools({ trace, number, choose, folds, setFolds, picture, ask, ...search }: ToolsProps) {
-  const words = useWords(traceViewWords);
+  const strings = useStrings(traceViewStrings);
   return (
     <div className={styles.tools}>
       {trace.executions.length > 1 && (
         <label className={styles.picker}>
-          <span>{words.execution}</span>
+          <span>{strings.execution}</span>
           <select className={controls.field} value={number} onChange={(event) => choose(Number(event.target.value))}>
             {trace.executions.map(({ name }, index) => (
               <option key={index} value={index}>
-                {name === '' ? words.unnamed(index + 1) : name}
+                {name === '' ? strings.unnamed(index + 1) : name}
               </option>
             ))}
           </select>
@@ -50,30 +50,30 @@ export function Tools({ trace, number, choose, folds, setFolds, picture, ask, ..
         <button
           type="button"
           className={`${controls.button} ${styles.toggle}`}
-          aria-label={words.collapse}
-          title={words.collapse}
+          aria-label={strings.collapse}
+          title={strings.collapse}
           aria-pressed={folds}
           onClick={() => setFolds(!folds)}
         >
           <UnfoldHorizontal size={15} aria-hidden />
-          <span className={styles.label}>{words.collapse}</span>
+          <span className={styles.label}>{strings.collapse}</span>
         </button>
       )}
       {ask !== null && (
         <button
           type="button"
           className={controls.button}
-          aria-label={words.expression}
-          title={words.expression}
+          aria-label={strings.expression}
+          title={strings.expression}
           onClick={ask}
         >
           <Regex size={15} aria-hidden />
-          <span className={styles.label}>{words.expression}</span>
+          <span className={styles.label}>{strings.expression}</span>
         </button>
       )}
       <span className={styles.spring} />
       <ZoomButtons
-        words={words}
+        strings={strings}
         factor={1.5}
         zoom={(factor) => picture.current?.zoom(factor)}
         fit={() => picture.current?.fit()}
@@ -91,7 +91,7 @@ function SearchField({
   of,
   toFound,
 }: Pick<ToolsProps, 'field' | 'query' | 'setQuery' | 'found' | 'of' | 'toFound'>) {
-  const words = useWords(traceViewWords);
+  const strings = useStrings(traceViewStrings);
   return (
     <span className={styles.search} role="search">
       <Search size={15} aria-hidden />
@@ -99,9 +99,9 @@ function SearchField({
         ref={field}
         type="text"
         value={query}
-        placeholder={words.searchHint}
-        aria-label={words.search}
-        title={words.search}
+        placeholder={strings.searchHint}
+        aria-label={strings.search}
+        title={strings.search}
         spellCheck={false}
         onChange={(event) => setQuery(event.target.value)}
         onKeyDown={(event) => {
@@ -115,12 +115,12 @@ function SearchField({
       {found !== null && (
         <>
           <span className={styles.found} role="status">
-            {words.found(found, of)}
+            {strings.found(found, of)}
           </span>
-          <IconButton label={words.previousFound} onClick={() => toFound(-1)}>
+          <IconButton label={strings.previousFound} onClick={() => toFound(-1)}>
             <ChevronUp size={16} aria-hidden />
           </IconButton>
-          <IconButton label={words.nextFound} onClick={() => toFound(1)}>
+          <IconButton label={strings.nextFound} onClick={() => toFound(1)}>
             <ChevronDown size={16} aria-hidden />
           </IconButton>
         </>

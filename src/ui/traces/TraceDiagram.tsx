@@ -1,7 +1,7 @@
 /** A trace that could be read: its diagram, what is looked for in it, and all that the file says of an event. */
 import { useCallback, useMemo, useRef, useState } from 'react';
 import type { Execution, ForeignTrace } from '#app/traces/trace.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { Details, MissingFeatures } from './Details.tsx';
 import { folded, type Fold } from './fold.ts';
 import { Picture, type PictureHandle } from './Picture.tsx';
@@ -9,7 +9,7 @@ import { matching } from './search.ts';
 import { Tools } from './Tools.tsx';
 import styles from './traces.module.css';
 import { nextFound } from './navigation.ts';
-import { traceViewWords } from './strings/strings.ts';
+import { traceViewStrings } from './strings/strings.ts';
 
 const NONE: ReadonlySet<number> = new Set();
 
@@ -92,14 +92,14 @@ function About({
   format,
   execution: { events, lanes, arrows, loop },
 }: Pick<ForeignTrace, 'format'> & { readonly name: string; readonly execution: Execution }) {
-  const words = useWords(traceViewWords);
+  const strings = useStrings(traceViewStrings);
   return (
     <div className={styles.about}>
       <h3>{name}</h3>
-      <span className={styles.chip}>{words.formats[format]}</span>
+      <span className={styles.chip}>{strings.formats[format]}</span>
       <p>
-        {words.size(events.length, lanes.length, arrows.length)}
-        {loop !== undefined && ` ${words.loop(loop)}`}
+        {strings.size(events.length, lanes.length, arrows.length)}
+        {loop !== undefined && ` ${strings.loop(loop)}`}
       </p>
     </div>
   );

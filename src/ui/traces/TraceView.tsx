@@ -3,36 +3,36 @@ import { FolderOpen } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { readAgain, traceOf } from '#app/traces/trace-store.ts';
-import { traceWords } from '#app/traces/strings/strings.ts';
+import { traceStrings } from '#app/traces/strings/strings.ts';
 import { openFile } from '#ui/shell/files.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { ExpressionForm } from './ExpressionForm.tsx';
 import { TraceDiagram } from './TraceDiagram.tsx';
 import styles from './traces.module.css';
-import { traceViewWords } from './strings/strings.ts';
+import { traceViewStrings } from './strings/strings.ts';
 
 export function TraceView() {
   const lab = useLab();
-  const words = useWords(traceViewWords);
+  const strings = useStrings(traceViewStrings);
   const { name, text, reading, working } = useStore(traceOf(lab));
   return (
     <ViewFrame
-      title={words.title}
-      text={words.text}
-      close={words.close}
+      title={strings.title}
+      text={strings.text}
+      close={strings.close}
       fill
       actions={
-        <button type="button" className={controls.button} aria-label={words.open} onClick={() => openFile(lab)}>
+        <button type="button" className={controls.button} aria-label={strings.open} onClick={() => openFile(lab)}>
           <FolderOpen size={16} aria-hidden />
-          <span className={styles.label}>{words.open}</span>
+          <span className={styles.label}>{strings.open}</span>
         </button>
       }
     >
       {reading === null && working && (
         <p className={styles.empty} role="status">
-          {words.reading}
+          {strings.reading}
         </p>
       )}
       {reading === null ? !working && <Empty /> : <Opened key={`${name} ${text.length}`} />}
@@ -41,11 +41,11 @@ export function TraceView() {
 }
 
 function Empty() {
-  const words = useWords(traceViewWords).empty;
+  const strings = useStrings(traceViewStrings).empty;
   return (
     <div className={styles.empty}>
-      <h3>{words.title}</h3>
-      <p>{words.text}</p>
+      <h3>{strings.title}</h3>
+      <p>{strings.text}</p>
     </div>
   );
 }
@@ -53,11 +53,11 @@ function Empty() {
 /** What was read; or the question how to read it, if it is a log. */
 function Opened() {
   const lab = useLab();
-  const words = useWords(traceWords);
+  const strings = useStrings(traceStrings);
   const { name, text, reading, working, aside } = useStore(traceOf(lab));
   const [asking, setAsking] = useState(false);
   if (reading === null) return null;
-  const wrong = 'wrong' in reading ? words.wrong(reading.wrong) : null;
+  const wrong = 'wrong' in reading ? strings.wrong(reading.wrong) : null;
   if (reading.expressions !== null && (asking || wrong !== null)) {
     const read = (expressions: typeof reading.expressions & object): void =>
       void readAgain(lab, expressions).then(() => setAsking(false));

@@ -2,17 +2,17 @@
 import { useMemo } from 'react';
 import type { Execution } from '#app/traces/trace.ts';
 import { useMedia } from '#ui/shell/use-media.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { partsOf, type Part } from './changes.ts';
 import { cut } from './cut.ts';
 import styles from './traces.module.css';
-import { traceViewWords } from './strings/strings.ts';
+import { traceViewStrings } from './strings/strings.ts';
 
 /** Longer ones take a line of their own, characters. */
 const SHORT = 34;
 
 export function WholeState({ execution: { states }, at }: { readonly execution: Execution; readonly at: number }) {
-  const words = useWords(traceViewWords).state;
+  const strings = useStrings(traceViewStrings).state;
   const narrow = useMedia('(width < 700px)');
   const parts = useMemo(
     () => (states[at] === undefined ? [] : partsOf(states[at], states[at - 1] ?? null)),
@@ -21,7 +21,7 @@ export function WholeState({ execution: { states }, at }: { readonly execution: 
   if (parts.length === 0) return null;
   return (
     <details className={styles.state} open={!narrow}>
-      <summary>{words.title(at)}</summary>
+      <summary>{strings.title(at)}</summary>
       <Parts parts={parts} />
     </details>
   );
@@ -40,7 +40,7 @@ function Parts({ parts }: { readonly parts: readonly Part[] }) {
 }
 
 function OnePart({ part: { name, change, text, was, parts } }: { readonly part: Part }) {
-  const words = useWords(traceViewWords).state;
+  const strings = useStrings(traceViewStrings).state;
   if (change === 'changed' && parts.some((inner) => inner.change !== 'same'))
     return (
       <>
@@ -61,7 +61,7 @@ function OnePart({ part: { name, change, text, was, parts } }: { readonly part: 
   return (
     <>
       <b>{name}</b> <code>{cut(text)}</code>
-      {change !== 'same' && <small>{change === 'changed' ? words.was(cut(was ?? '')) : words[change]}</small>}
+      {change !== 'same' && <small>{change === 'changed' ? strings.was(cut(was ?? '')) : strings[change]}</small>}
     </>
   );
 }

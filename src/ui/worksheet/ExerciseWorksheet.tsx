@@ -1,7 +1,7 @@
 /** The worksheet of an exercise, read from its link: what is printed is what the QR code opens. */
 import { useMemo } from 'react';
 import { exerciseIn } from '#app/exercises/link.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import { useLabState } from '#ui/use-lab.ts';
 import { exerciseSheet } from './sheet.ts';
 import { Worksheet } from './Worksheet.tsx';
@@ -9,7 +9,7 @@ import { Worksheet } from './Worksheet.tsx';
 export function ExerciseWorksheet({ link, onClose }: { readonly link: string; readonly onClose: () => void }) {
   const language = useLabState((state) => state.language);
   const sources = useMemo(
-    () => [async () => exerciseSheet((await exerciseIn(exhibits(), link, language))!, language)],
+    () => [async () => exerciseSheet((await exerciseIn(plugins(), link, language))!, language)],
     [link, language],
   );
   return <Worksheet sources={sources} onClose={onClose} />;

@@ -1,39 +1,39 @@
 /** The worksheet of one lesson, of a part of the course, or of all of it. */
 import { useMemo, useState } from 'react';
-import { COURSE, PARTS, type CourseLesson } from '#app/course/course.ts';
-import { courseWords } from '#app/course/strings/strings.ts';
-import { exhibits } from '#ui/shell/plugins.ts';
+import { COURSE, PARTS, type Lesson } from '#app/course/course.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
+import { plugins } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { lessonSheet } from './sheet.ts';
-import { worksheetWords } from './strings/strings.ts';
+import { worksheetStrings } from './strings/strings.ts';
 import { Worksheet } from './Worksheet.tsx';
 
 export function LessonWorksheet({ onClose }: { readonly onClose: () => void }) {
-  const words = useWords(worksheetWords);
-  const { parts, lessons } = useWords(courseWords);
+  const strings = useStrings(worksheetStrings);
+  const { parts, lessons } = useStrings(courseStrings);
   const language = useLabState((state) => state.language);
   const [chosen, setChosen] = useState<string>(COURSE[0]!.id);
   const sources = useMemo(
-    () => lessonsOf(chosen).map((lesson) => () => lessonSheet(exhibits(), lesson, language)),
+    () => defineScenarios(chosen).map((lesson) => () => lessonSheet(plugins(), lesson, language)),
     [chosen, language],
   );
   return (
     <Worksheet sources={sources} onClose={onClose}>
       <select
         className={controls.field}
-        aria-label={words.lessons}
+        aria-label={strings.lessons}
         value={chosen}
         onChange={({ target }) => setChosen(target.value)}
       >
-        <option value="all">{words.all}</option>
-        <option value="core">{words.core}</option>
+        <option value="all">{strings.all}</option>
+        <option value="core">{strings.core}</option>
         {PARTS.map((part) => (
           <optgroup key={part} label={parts[part]}>
-            <option value={`part:${part}`}>{words.part(parts[part])}</option>
-            {lessonsOf(`part:${part}`).map(({ id, number }) => (
+            <option value={`part:${part}`}>{strings.part(parts[part])}</option>
+            {defineScenarios(`part:${part}`).map(({ id, number }) => (
               <option key={id} value={id}>
-                {words.lesson(number, lessons[id].title)}
+                {strings.lesson(number, lessons[id].title)}
               </option>
             ))}
           </optgroup>
@@ -43,7 +43,7 @@ export function LessonWorksheet({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function lessonsOf(chosen: string): readonly CourseLesson[] {
+function defineScenarios(chosen: string): readonly Lesson[] {
   return COURSE.filter(({ id, part, core }) =>
     chosen === 'core' ? core : ['all', `part:${part}`, id].includes(chosen),
   );

@@ -1,9 +1,9 @@
 /** One page, black on white in every theme. */
 import { LogTable } from '#ui/panels/logs/LogTable.tsx';
 import { dataUrlOf } from '#ui/pictures/svg.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import type { Block, Page } from './pages.ts';
-import { worksheetWords } from './strings/strings.ts';
+import { worksheetStrings } from './strings/strings.ts';
 import styles from './worksheet.module.css';
 
 export function PrintedPage({ page: { title, blocks } }: { readonly page: Page }) {
@@ -18,7 +18,7 @@ export function PrintedPage({ page: { title, blocks } }: { readonly page: Page }
 }
 
 function PrintedBlock({ block }: { readonly block: Block }) {
-  const words = useWords(worksheetWords);
+  const strings = useStrings(worksheetStrings);
   switch (block.type) {
     case 'text':
     case 'strong':
@@ -39,7 +39,7 @@ function PrintedBlock({ block }: { readonly block: Block }) {
         <figure className={styles.logs} tabIndex={0}>
           <LogTable logs={block.logs} labelled />
           <figcaption>
-            {block.text} {words.edges}
+            {block.text} {strings.edges}
           </figcaption>
         </figure>
       );
@@ -60,7 +60,7 @@ function PrintedBlock({ block }: { readonly block: Block }) {
               {block.address}
             </a>
           </p>
-          {block.code !== null && <img src={dataUrlOf(block.code)} alt={words.code} />}
+          {block.code !== null && <img src={dataUrlOf(block.code)} alt={strings.code} />}
         </div>
       );
   }

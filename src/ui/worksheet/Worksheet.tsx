@@ -4,13 +4,13 @@ import { rasterize } from '#ui/pictures/raster.ts';
 import { download } from '#ui/shell/files.ts';
 import { ViewFrame } from '#ui/shell/ViewFrame.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import { drawSheet } from './draw-sheet.ts';
 import { markdownOf } from './markdown.ts';
 import { pagesOf, type Contents, type DrawnSheet } from './pages.ts';
 import { PrintedPage } from './PrintedPage.tsx';
 import type { Sheet } from './sheet.ts';
-import { worksheetWords } from './strings/strings.ts';
+import { worksheetStrings } from './strings/strings.ts';
 import styles from './worksheet.module.css';
 
 type Sources = readonly (() => Promise<Sheet>)[];
@@ -24,33 +24,33 @@ interface Props {
 }
 
 export function Worksheet({ sources, onClose, children }: Props) {
-  const words = useWords(worksheetWords);
+  const strings = useStrings(worksheetStrings);
   const [contents, setContents] = useState<Contents>('both');
   const { sheets, done, failure, fail } = useSheets(sources);
-  const pages = useMemo(() => pagesOf(sheets ?? [], contents, words), [sheets, contents, words]);
+  const pages = useMemo(() => pagesOf(sheets ?? [], contents, strings), [sheets, contents, strings]);
   const save = async (): Promise<void> => {
     // PNG, because many Markdown programs refuse embedded SVG.
-    const text = await markdownOf(pages, words, async (picture) => (await rasterize(picture, 2)).canvas.toDataURL());
+    const text = await markdownOf(pages, strings, async (picture) => (await rasterize(picture, 2)).canvas.toDataURL());
     download(text, contents === 'answers' ? 'answers.md' : 'worksheet.md', 'text/markdown');
   };
   return (
-    <ViewFrame title={words.title} text={words.text} close={words.close} onClose={onClose}>
+    <ViewFrame title={strings.title} text={strings.text} close={strings.close} onClose={onClose}>
       <div className={styles.tools}>
         {children}
         <select
           className={controls.field}
-          aria-label={words.pages}
+          aria-label={strings.pages}
           value={contents}
           onChange={({ target }) => setContents(target.value as Contents)}
         >
-          {Object.entries(words.contents).map(([value, text]) => (
+          {Object.entries(strings.contents).map(([value, text]) => (
             <option key={value} value={value}>
               {text}
             </option>
           ))}
         </select>
         <button type="button" className={controls.primary} disabled={pages.length === 0} onClick={() => print()}>
-          {words.print}
+          {strings.print}
         </button>
         <button
           type="button"
@@ -58,13 +58,13 @@ export function Worksheet({ sources, onClose, children }: Props) {
           disabled={pages.length === 0}
           onClick={() => void save().catch(fail)}
         >
-          {words.markdown}
+          {strings.markdown}
         </button>
         <span role="status">
-          {failure !== null ? words.failed(failure) : sheets === null ? words.working : words.count(pages.length)}
+          {failure !== null ? strings.failed(failure) : sheets === null ? strings.working : strings.count(pages.length)}
         </span>
         {sheets === null && failure === null && (
-          <progress value={done} max={sources.length} aria-label={words.working} />
+          <progress value={done} max={sources.length} aria-label={strings.working} />
         )}
       </div>
       <div className={styles.pages}>

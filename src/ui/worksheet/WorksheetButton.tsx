@@ -3,22 +3,22 @@ import { Printer } from 'lucide-react';
 import { useState } from 'react';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import controls from '#ui/theme/controls.module.css';
-import { useWords } from '#ui/use-lab.ts';
-import { worksheetWords } from './strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
+import { worksheetStrings } from './strings/strings.ts';
 
 const LessonWorksheet = lazyPart(async () => (await import('./LessonWorksheet.tsx')).LessonWorksheet);
 const ExerciseWorksheet = lazyPart(async () => (await import('./ExerciseWorksheet.tsx')).ExerciseWorksheet);
 
 /** `exercise`: its link; null: it has none yet; absent: the worksheet is of lessons. */
 export function WorksheetButton({ exercise }: { readonly exercise?: string | null }) {
-  const words = useWords(worksheetWords);
+  const strings = useStrings(worksheetStrings);
   const [open, setOpen] = useState(false);
   const close = (): void => setOpen(false);
   return (
     <>
       <button type="button" className={controls.button} disabled={exercise === null} onClick={() => setOpen(true)}>
         <Printer size={14} aria-hidden />
-        {words.button}
+        {strings.button}
       </button>
       {open && exercise !== null && (
         <LazyPart>

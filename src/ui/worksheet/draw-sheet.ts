@@ -10,7 +10,7 @@ import { qrCode } from '#ui/pictures/qr-code.ts';
 import { pictureOf } from '#ui/pictures/svg.ts';
 import type { Block, DrawnSheet } from './pages.ts';
 import type { Sheet } from './sheet.ts';
-import { worksheetWords } from './strings/strings.ts';
+import { worksheetStrings } from './strings/strings.ts';
 
 const STAGE = { width: 760, height: 440 } as const;
 
@@ -31,7 +31,7 @@ export async function drawSheet(sheet: Sheet, screen: LabState): Promise<DrawnSh
 
 async function drawPlan(plan: Plan, { language }: LabState): Promise<Pick<DrawnSheet, 'asked' | 'answered'>> {
   const { drawPlacement } = await import('./draw-placement.ts');
-  const { pictures } = worksheetWords[language];
+  const { pictures } = worksheetStrings[language];
   return {
     asked: [{ type: 'picture', text: pictures.placed, picture: drawPlacement(plan, 0, language) }],
     answered: [{ type: 'picture', text: pictures.moved, picture: drawPlacement(plan, plan.changes.length, language) }],
@@ -39,14 +39,14 @@ async function drawPlan(plan: Plan, { language }: LabState): Promise<Pick<DrawnS
 }
 
 async function drawRun(branch: Branch, parts: 'stage' | 'both', screen: LabState): Promise<readonly Block[]> {
-  const { exhibit, scenario, moments, judgements } = branch;
-  const words = worksheetWords[screen.language];
-  const catalogue = exhibit.words[screen.language];
+  const { plugin, scenario, moments, checkStates } = branch;
+  const strings = worksheetStrings[screen.language];
+  const protocolStrings = plugin.strings[screen.language];
   const moment = moments.at(-1)!;
   const { seq: cursor, now: time } = moment.world;
-  const state = { ...screen, ...beginning(exhibit, scenario, null), branch, cursor, time, length: moments.length };
+  const state = { ...screen, ...beginning(plugin, scenario, null), branch, cursor, time, length: moments.length };
   const picture = await drawPicture({
-    runs: [{ title: catalogue.name, state }],
+    runs: [{ title: protocolStrings.name, state }],
     parts,
     size: STAGE,
     theme: 'light',
@@ -55,9 +55,12 @@ async function drawRun(branch: Branch, parts: 'stage' | 'both', screen: LabState
     caption: '',
     link: null,
   });
-  const logs = logsAmong(viewOf(exhibit, screen.language).panels(moment, judgements[cursor]!.observed), catalogue);
-  const blocks: Block[] = [{ type: 'picture', text: words.pictures[parts], picture }];
+  const logs = logsAmong(
+    viewOf(plugin, screen.language).panels(moment, checkStates[cursor]!.observed),
+    protocolStrings,
+  );
+  const blocks: Block[] = [{ type: 'picture', text: strings.pictures[parts], picture }];
   if (logs?.rows.some(({ entries }) => entries.some(Boolean)))
-    blocks.push({ type: 'logs', text: words.logs(logs.title, logs.epochWord), logs });
+    blocks.push({ type: 'logs', text: strings.logs(logs.title, logs.epochWord), logs });
   return blocks;
 }

@@ -2,14 +2,14 @@
 import type { LogRows } from '#ui/panels/logs/log-table.ts';
 import type { Picture } from '#ui/pictures/svg.ts';
 import type { Block, Page } from './pages.ts';
-import type { WorksheetWords } from './strings/types.ts';
+import type { WorksheetStrings } from './strings/types.ts';
 
 const PAGE_BREAK = '<div style="break-after: page"></div>';
 const LINE = '\\_'.repeat(60);
 
 export async function markdownOf(
   pages: readonly Page[],
-  words: WorksheetWords,
+  strings: WorksheetStrings,
   urlOf: (picture: Picture) => Promise<string>,
 ): Promise<string> {
   const pictures: Picture[] = [];
@@ -17,7 +17,7 @@ export async function markdownOf(
   const paragraphs = pages.flatMap(({ title, blocks }, index) => [
     ...(index > 0 ? [PAGE_BREAK] : []),
     `# ${escaped(title)}`,
-    ...blocks.flatMap((block) => paragraphsOf(block, words, image)),
+    ...blocks.flatMap((block) => paragraphsOf(block, strings, image)),
   ]);
   for (const [index, picture] of pictures.entries()) paragraphs.push(`[picture-${index + 1}]: ${await urlOf(picture)}`);
   return `${paragraphs.join('\n\n')}\n`;
@@ -25,7 +25,7 @@ export async function markdownOf(
 
 function paragraphsOf(
   block: Block,
-  words: WorksheetWords,
+  strings: WorksheetStrings,
   image: (text: string, picture: Picture) => string,
 ): readonly string[] {
   if (block.type === 'options') return [block.options.map((option) => `- [ ] ${escaped(option)}`).join('\n')];
@@ -42,9 +42,9 @@ function paragraphsOf(
     case 'picture':
       return [image(block.text, block.picture)];
     case 'logs':
-      return [table(block.logs), `${text} ${words.marks}`];
+      return [table(block.logs), `${text} ${strings.marks}`];
     case 'address':
-      return [`${text} <${block.address}>`, ...(block.code === null ? [] : [image(words.code, block.code)])];
+      return [`${text} <${block.address}>`, ...(block.code === null ? [] : [image(strings.code, block.code)])];
   }
 }
 

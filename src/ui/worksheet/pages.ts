@@ -2,7 +2,7 @@
 import type { LogRows } from '#ui/panels/logs/log-table.ts';
 import type { Picture } from '#ui/pictures/svg.ts';
 import type { Sheet } from './sheet.ts';
-import type { WorksheetWords } from './strings/types.ts';
+import type { WorksheetStrings } from './strings/types.ts';
 
 export type Block =
   | { readonly type: 'text' | 'strong' | 'name'; readonly text: string }
@@ -24,39 +24,44 @@ export interface DrawnSheet extends Sheet<readonly Block[]> {
   readonly code: Picture | null;
 }
 
-export type Contents = keyof WorksheetWords['contents'];
+export type Contents = keyof WorksheetStrings['contents'];
 
 /** All questions first, so that no answer is printed between them. */
-export function pagesOf(sheets: readonly DrawnSheet[], contents: Contents, words: WorksheetWords): readonly Page[] {
+export function pagesOf(sheets: readonly DrawnSheet[], contents: Contents, strings: WorksheetStrings): readonly Page[] {
   return [
-    ...(contents === 'answers' ? [] : sheets.map((sheet) => questionPage(sheet, words))),
-    ...(contents === 'questions' ? [] : sheets.flatMap((sheet) => answerPages(sheet, words))),
+    ...(contents === 'answers' ? [] : sheets.map((sheet) => questionPage(sheet, strings))),
+    ...(contents === 'questions' ? [] : sheets.flatMap((sheet) => answerPages(sheet, strings))),
   ];
 }
 
 function questionPage(
   { title, before, asked, ask, options, task, address, code }: DrawnSheet,
-  words: WorksheetWords,
+  strings: WorksheetStrings,
 ): Page {
-  const blocks: Block[] = [{ type: 'name', text: words.name }, ...paragraph(before.join(' ')), ...(asked ?? [])];
+  const blocks: Block[] = [{ type: 'name', text: strings.name }, ...paragraph(before.join(' ')), ...(asked ?? [])];
   if (ask !== '')
     blocks.push(
       { type: 'strong', text: ask },
-      { type: 'options', options: options.map((option, index) => words.option(index, option)) },
+      { type: 'options', options: options.map((option, index) => strings.option(index, option)) },
     );
   if (task !== '') blocks.push({ type: 'strong', text: task });
-  blocks.push({ type: 'room', text: task === '' ? words.reason : ask === '' ? words.steps : words.reasonAndSteps });
-  blocks.push({ type: 'address', text: code === null ? words.openWithoutCode : words.open, address, code });
+  blocks.push({
+    type: 'room',
+    text: task === '' ? strings.reason : ask === '' ? strings.steps : strings.reasonAndSteps,
+  });
+  blocks.push({ type: 'address', text: code === null ? strings.openWithoutCode : strings.open, address, code });
   return { title, blocks };
 }
 
 function answerPages(
   { title, ask, options, right, why, answered }: DrawnSheet,
-  words: WorksheetWords,
+  strings: WorksheetStrings,
 ): readonly Page[] {
   if (right === null) return [];
-  const answer: Block = { type: 'strong', text: words.option(right, options[right]!) };
-  return [{ title: words.answer(title), blocks: [...paragraph(ask), answer, ...paragraph(why), ...(answered ?? [])] }];
+  const answer: Block = { type: 'strong', text: strings.option(right, options[right]!) };
+  return [
+    { title: strings.answer(title), blocks: [...paragraph(ask), answer, ...paragraph(why), ...(answered ?? [])] },
+  ];
 }
 
 function paragraph(text: string): readonly Block[] {

@@ -1,14 +1,14 @@
 /** What a worksheet says of one lesson or exercise. No answer is stored: each comes from playing the run. */
 import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
-import type { CourseLesson } from '#app/course/course.ts';
+import type { Lesson } from '#app/course/course.ts';
 import { answerKey, prepareLesson, type AnsweredQuestion } from '#app/course/prepare.ts';
-import { courseWords } from '#app/course/strings/strings.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
 import { untouchedRun, type Exercise } from '#app/exercises/exercise.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { Plan } from '#placement/lab/plan.ts';
-import { worksheetWords } from './strings/strings.ts';
+import { worksheetStrings } from './strings/strings.ts';
 
 /** Texts that it does not have are empty. `Run`: a branch that ends at the moment to be shown, or its picture. */
 export interface Sheet<Run = Branch> extends Omit<AnsweredQuestion, 'right'> {
@@ -26,13 +26,13 @@ export interface Sheet<Run = Branch> extends Omit<AnsweredQuestion, 'right'> {
 }
 
 export async function lessonSheet(
-  exhibits: readonly ExhibitSource[],
-  lesson: CourseLesson,
+  plugins: readonly PluginSource[],
+  lesson: Lesson,
   language: Language,
 ): Promise<Sheet> {
-  const { title, why } = courseWords[language].lessons[lesson.id];
+  const { title, why } = courseStrings[language].lessons[lesson.id];
   const texts = {
-    title: worksheetWords[language].lesson(lesson.number, title),
+    title: worksheetStrings[language].lesson(lesson.number, title),
     why,
     task: '',
     fragment: `lesson=${lesson.id}`,
@@ -41,9 +41,9 @@ export async function lessonSheet(
     const { LESSON_PLAN, placementKey } = await import('#app/course/placement-lesson.ts');
     return { ...texts, ...placementKey(language), asked: null, answered: null, plan: LESSON_PLAN };
   }
-  const prepared = await prepareLesson(exhibits, lesson, language);
+  const prepared = await prepareLesson(plugins, lesson, language);
   const key = answerKey(prepared);
-  const answered = playOn(firstBranch(prepared.exhibit, prepared.scenario), Infinity, key.answered.length);
+  const answered = playOn(firstBranch(prepared.plugin, prepared.scenario), Infinity, key.answered.length);
   return { ...texts, ...key, asked: cutAfter(answered, key.asked.length), answered };
 }
 
@@ -52,7 +52,7 @@ export function exerciseSheet(
   language: Language,
 ): Sheet {
   return {
-    title: title || worksheetWords[language].exercise,
+    title: title || worksheetStrings[language].exercise,
     before: [],
     ask: question,
     options: options.map(({ say }) => say),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { COURSE, courseLesson } from '#app/course/course.ts';
+import { COURSE, lessonNamed } from '#app/course/course.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { challengeNamed, encodeExercise, exerciseIn } from '#app/exercises/link.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { logsAmong } from '#ui/panels/logs/log-table.ts';
 import { escaped, markdownOf } from './markdown.ts';
 import { pagesOf, type DrawnSheet } from './pages.ts';
@@ -21,7 +21,7 @@ test(
   'every lesson has a page with its question, and behind all of those one with its answer',
   { tags: 'slow' },
   async () => {
-    const sheets = await Promise.all(COURSE.map((lesson) => lessonSheet(exhibits, lesson, 'en')));
+    const sheets = await Promise.all(COURSE.map((lesson) => lessonSheet(plugins, lesson, 'en')));
     const pages = (await markdown(...sheets)).split('break-after');
     expect(pages).toHaveLength(2 * COURSE.length);
     for (const [index, { ask, why, options, right, asked, answered, fragment }] of sheets.entries()) {
@@ -37,20 +37,20 @@ test(
 );
 
 test('the logs of a question do not say which entry will be overwritten', { tags: 'slow' }, async () => {
-  const { exhibit, moments, judgements } = (await lessonSheet(exhibits, courseLesson('minority-entry')!, 'en')).asked!;
-  const panels = viewOf(exhibit, 'en').panels(moments.at(-1)!, judgements.at(-1)!.observed);
-  const [n1] = logsAmong(panels, exhibit.words.en)!.rows;
+  const { plugin, moments, checkStates } = (await lessonSheet(plugins, lessonNamed('minority-entry')!, 'en')).asked!;
+  const panels = viewOf(plugin, 'en').panels(moments.at(-1)!, checkStates.at(-1)!.observed);
+  const [n1] = logsAmong(panels, plugin.strings.en)!.rows;
   expect(n1!.entries).toContainEqual({ epoch: 1, epochText: '1', label: 'z←4', state: 'local' });
 });
 
 test('the run answers an exercise, whose texts stay text', async () => {
-  const { start } = await challengeNamed(exhibits, '1', 'en');
+  const { start } = await challengeNamed(plugins, '1', 'en');
   const options = [
     { say: 'two', comes: 'leaders 2' },
     { say: '*one*', comes: 'leaders 1' },
   ];
   const form = { title: '<b>Week 1</b>', question: 'How many\n# leaders?', options, task: '', goal: '', hint: '' };
-  const exercise = await exerciseIn(exhibits, await encodeExercise(form, start, null), 'en');
+  const exercise = await exerciseIn(plugins, await encodeExercise(form, start, null), 'en');
   const [question, answer] = (await markdown(exerciseSheet(exercise!, 'en'))).split('break-after');
   expect(question).toContain('# \\<b\\>Week 1\\</b\\>\n');
   expect(question).toContain('**How many \\# leaders?**');
@@ -58,7 +58,7 @@ test('the run answers an exercise, whose texts stay text', async () => {
 });
 
 test('a goal without a question has room for steps and no answer', async () => {
-  const text = await markdown(exerciseSheet(await challengeNamed(exhibits, '1', 'en'), 'en'));
+  const text = await markdown(exerciseSheet(await challengeNamed(plugins, '1', 'en'), 'en'));
   expect(text).toContain(en.steps);
   expect(text).not.toContain('break-after');
 });

@@ -2,18 +2,18 @@
  * Keeps a page and `lab attach` in step. Whether the run goes on is the lab's state: pausing in any page stops the bus and
  * the programs, and every page that follows the run plays while it goes.
  */
-import { breaksAt, firstViolation } from '#app/run/branch.ts';
+import { violatesAt, firstViolation } from '#app/run/branch.ts';
 import { Lab } from '#app/lab.ts';
 import type { ScreenState } from '#app/state.ts';
-import { appWords } from '#app/strings/strings.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import { appStrings } from '#app/strings/strings.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Connection } from './connection.ts';
 import { isSteerable } from './live-state.ts';
 import { showInRealTime } from './real-time.ts';
 import { RemoteRun, type Remote } from './remote-run.ts';
 import type { Update } from './wire.ts';
-import { liveWords } from './strings/strings.ts';
+import { liveStrings } from './strings/strings.ts';
 
 /** A picture that plays in real time and is no further behind has caught up, ms. */
 const CAUGHT_UP = 100;
@@ -29,26 +29,26 @@ export class Follower implements Remote {
   /** The event from which the run last went on while this page watched; violations before it have been passed. */
   private resumedAt: number | null = null;
 
-  constructor(connection: Connection, exhibit: Exhibit, scenario: Scenario, screen: Partial<ScreenState>) {
+  constructor(connection: Connection, plugin: ProtocolPlugin, scenario: Scenario, screen: Partial<ScreenState>) {
     this.connection = connection;
     const noHost = () => Promise.reject(new Error('the nodes of a live run are elsewhere'));
-    this.lab = new Lab(noHost, exhibit, scenario, { ...screen, Kind: RemoteRun });
+    this.lab = new Lab(noHost, plugin, scenario, { ...screen, Kind: RemoteRun });
     this.run = this.lab.run as RemoteRun;
     this.run.remote = this;
     showInRealTime(this.lab);
     this.lab.screen.follow({
       frame: (time, elapsed) => ({ until: this.frameEnd(time, elapsed), rushing: false }),
-      stops: (branch, seq) => breaksAt(branch, seq, null),
+      stops: (branch, seq) => violatesAt(branch, seq, null),
     });
     this.lab.screen.store.subscribe((now, before) => this.screenChanged(now, before));
-    this.run.store.subscribe(({ live, judgements }, before) => {
-      if (judgements !== before.judgements) this.showLateViolation();
+    this.run.store.subscribe(({ live, checkRevision }, before) => {
+      if (checkRevision !== before.checkRevision) this.showLateViolation();
       if (live?.offer != null && before.live?.offer == null) this.lab.pause();
     });
   }
 
-  get words() {
-    return liveWords[this.lab.store.getState().language];
+  get strings() {
+    return liveStrings[this.lab.store.getState().language];
   }
 
   take(update: Update): void {
@@ -65,9 +65,9 @@ export class Follower implements Remote {
 
   async send(command: string): Promise<string> {
     const { end, rerun } = this.run.state;
-    if (end === 'closed') return this.words.exited;
-    if (rerun !== null) return this.words.rerunning;
-    return (await this.connection.send(command)) ?? this.words.noAnswer;
+    if (end === 'closed') return this.strings.exited;
+    if (rerun !== null) return this.strings.rerunning;
+    return (await this.connection.send(command)) ?? this.strings.noAnswer;
   }
 
   async command(command: string): Promise<boolean> {
@@ -125,7 +125,7 @@ export class Follower implements Remote {
   }
 
   private report(command: string, refusal: string): boolean {
-    const { problems, sentence } = appWords[this.lab.store.getState().language];
+    const { problems, sentence } = appStrings[this.lab.store.getState().language];
     if (refusal !== '') this.refuse(problems.choice(command), sentence(refusal));
     return refusal === '';
   }

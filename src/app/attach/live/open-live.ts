@@ -1,22 +1,22 @@
 /** A lab that follows the run of `lab attach`. */
 import type { ScreenState } from '#app/state.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 import type { Connection } from './connection.ts';
 import { Follower } from './follower.ts';
 
 /** Resolves when the page has caught up with the log. null: there is no live run at this address. */
 export function openLive(
   connection: Connection,
-  source: ExhibitSource,
+  source: PluginSource,
   screen: Partial<ScreenState>,
 ): Promise<Follower | null> {
-  const exhibit = source.load();
+  const plugin = source.load();
   let follower: Follower | null = null;
   return new Promise((resolve, reject) => {
     connection
       .read({
         async take(update) {
-          follower ??= new Follower(connection, await exhibit, update.scenario!, screen);
+          follower ??= new Follower(connection, await plugin, update.scenario!, screen);
           follower.take(update);
           if (update.status !== undefined) resolve(follower);
         },

@@ -15,7 +15,7 @@ import { parse, print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';
 import type { LiveState } from './live-state.ts';
 import type { Entry, LiveStatus, Update } from './wire.ts';
-import type { LiveWords } from './strings/types.ts';
+import type { LiveStrings } from './strings/types.ts';
 
 /** The picture is so far behind the lab's clock, so that it moves evenly between updates, ms. */
 const LAG = 45;
@@ -24,7 +24,7 @@ const LONGEST_LEAP = 3_000;
 
 /** What the run needs of the page around it (`follower.ts`). */
 export interface Remote {
-  readonly words: LiveWords;
+  readonly strings: LiveStrings;
   /** Resolves with why it was not done, or ''. */
   send(command: string): Promise<string>;
   /** The same, and tells the user why it was not done. */
@@ -85,19 +85,19 @@ export class RemoteRun extends Run {
 
   private add(entry: Entry): void {
     const branch = this.current;
-    const { exhibit, scenario, moments, script } = branch;
+    const { plugin, scenario, moments, script } = branch;
     const { world } = moments.at(-1)!;
     if ('fork' in entry) {
       if (entry.fork === world.seq) return;
       const { branches } = this.store.getState();
-      const fork = forked(branch, nextBranchId(branches), this.remote.words.branch(entry.fork), entry.fork);
+      const fork = forked(branch, nextBranchId(branches), this.remote.strings.branch(entry.fork), entry.fork);
       this.store.setState({ branches: [...branches, fork] });
       return this.change({ branchId: fork.id, isFollowing: true, offer: null });
     }
     const [at, text, scripted] = entry;
     const choice = parse(text);
     if (scripted === 1) script.push([world.seq, at, choice]);
-    extend(branch, apply(exhibit.protocol, scenario, world, choice, at));
+    extend(branch, apply(plugin.protocol, scenario, world, choice, at));
   }
 
   private note({ now, answered: _, ...status }: LiveStatus): void {
@@ -182,9 +182,9 @@ export class RemoteRun extends Run {
 
   override async choose(choice: Choice, when?: Millis): Promise<Refusal | null> {
     const { branch, cursor } = this.store.getState();
-    if (when !== undefined && when > this.clock.now) return { kind: 'stated', why: this.remote.words.future };
-    const { scenario, exhibit, moments } = branch;
-    const why = this.isAtPresent() ? null : refusal(scenario, moments[cursor]!.world, choice, exhibit.protocol);
+    if (when !== undefined && when > this.clock.now) return { kind: 'stated', why: this.remote.strings.future };
+    const { scenario, plugin, moments } = branch;
+    const why = this.isAtPresent() ? null : refusal(scenario, moments[cursor]!.world, choice, plugin.protocol);
     if (why !== null) return why;
     const refused = await this.ask(print(choice));
     return refused === '' ? null : { kind: 'stated', why: refused };
@@ -193,7 +193,7 @@ export class RemoteRun extends Run {
   /** Does it at the present; at an earlier event it becomes an offer. Resolves with why not, or ''. */
   async ask(command: string): Promise<string> {
     const { branch, cursor } = this.store.getState();
-    if (branch !== this.current) return this.remote.words.earlierBranch;
+    if (branch !== this.current) return this.remote.strings.earlierBranch;
     if (this.isAtPresent()) return this.remote.send(command);
     this.change({ offer: { seq: cursor, commands: [...(this.state.offer?.commands ?? []), command] } });
     return '';
@@ -210,7 +210,7 @@ export class RemoteRun extends Run {
   // Other runs in its place
 
   override async open(): Promise<void> {
-    const { title, detail } = this.remote.words.otherRun;
+    const { title, detail } = this.remote.strings.otherRun;
     this.remote.refuse(title, detail);
   }
 

@@ -1,5 +1,5 @@
 import type { Loss } from '#model/world.ts';
-import type { Fate, TrailWords } from './types.ts';
+import type { Fate, TrailStrings } from './types.ts';
 
 const LOSSES: { readonly [why in Loss['why']]: string } = {
   loss: 'lost by the network',
@@ -16,7 +16,7 @@ function fateText(fate: Fate): string {
   return `arrived after ${fate.after} ms${fate.overtakenBy === null ? '' : `; overtaken by ${fate.overtakenBy}`}`;
 }
 
-export const trailEnglish: TrailWords = {
+export const trailEnglish: TrailStrings = {
   title: (value) => `Where ${value.length > 40 ? `${value.slice(0, 40)}…` : value} went`,
   missed: (server) => `What may not have reached ${server}`,
   origin: (server, op, at) => `a client sent it to ${server} at ${at} ms (${op})`,

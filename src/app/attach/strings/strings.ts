@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { trailEnglish } from './en.ts';
-import type { TrailWords } from './types.ts';
+import type { TrailStrings } from './types.ts';
 
-export const trailWords: { readonly [language in Language]: TrailWords } = { en: trailEnglish };
+export const trailStrings: { readonly [language in Language]: TrailStrings } = { en: trailEnglish };

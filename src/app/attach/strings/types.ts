@@ -9,7 +9,7 @@ export type Fate =
   | { readonly kind: 'lost'; readonly why: Loss['why'] }
   | { readonly kind: 'held' | 'in-flight' };
 
-export interface TrailWords {
+export interface TrailStrings {
   readonly title: (value: string) => string;
   /** The title where no value can be followed. */
   readonly missed: (server: NodeId) => string;

@@ -1,5 +1,5 @@
 /** What a choice did, in English: one saying for each way in which a world may change. */
-import type { ChoiceWords } from './types.ts';
+import type { ChoiceStrings } from './types.ts';
 
 export const list = (items: readonly string[]) =>
   items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}`;
@@ -25,7 +25,7 @@ const askedTo = (node: string, command: string) => {
     : `${node} is asked for a command every ${load[2]} ms`;
 };
 
-export const en: ChoiceWords = {
+export const en: ChoiceStrings = {
   choices: {
     deliver: (_, { message, from, to, answer }) => ({
       title: `${to} received ${message} from ${from}${answer === null ? '' : `: ${answer}`}`,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { ChoiceWords } from './types.ts';
+import type { ChoiceStrings } from './types.ts';
 
-export const choiceWords: { readonly [language in Language]: ChoiceWords } = { en };
+export const choiceStrings: { readonly [language in Language]: ChoiceStrings } = { en };

@@ -17,7 +17,7 @@ export interface ChoiceContext {
   readonly first: boolean;
 }
 
-export interface ChoiceWords {
+export interface ChoiceStrings {
   readonly choices: {
     readonly [T in Choice['type']]: (choice: ChoiceOf<T>, about: ChoiceContext) => ChoiceDescription;
   };

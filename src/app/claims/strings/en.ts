@@ -1,7 +1,7 @@
 /** English. */
-import type { ClaimWords } from './types.ts';
+import type { ClaimStrings } from './types.ts';
 
-export const en: ClaimWords = {
+export const en: ClaimStrings = {
   'all-acceptors': {
     claim: 'In Paxos every acceptor must confirm a proposal.',
     runs: {

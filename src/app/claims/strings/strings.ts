@@ -4,4 +4,4 @@ import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
 import type { ClaimTexts } from './types.ts';
 
-export const claimWords: { readonly [language in Language]: { readonly [id in ClaimId]: ClaimTexts } } = { en };
+export const claimStrings: { readonly [language in Language]: { readonly [id in ClaimId]: ClaimTexts } } = { en };

@@ -9,4 +9,4 @@ export interface ClaimTexts<Run extends PropertyKey = string> {
   readonly holds: string;
 }
 
-export type ClaimWords = { readonly [id in ClaimId]: ClaimTexts<keyof (typeof CLAIMS)[id]['runs']> };
+export type ClaimStrings = { readonly [id in ClaimId]: ClaimTexts<keyof (typeof CLAIMS)[id]['runs']> };

@@ -1,6 +1,6 @@
 import { LETTERS, otherSide } from '#app/compare/pair.ts';
 import { resultText } from '#model/result.ts';
-import type { ComparisonWords } from './types.ts';
+import type { ComparisonStrings } from './types.ts';
 
 const format = new Intl.NumberFormat('en');
 const number = (value: number) => format.format(value);
@@ -10,7 +10,7 @@ const OUTCOMES = { ok: 'ok', fail: 'failed', unknown: 'unknown' } as const;
 /** Lines that a message quotes. */
 const QUOTED = 3;
 
-export const en: ComparisonWords = {
+export const en: ComparisonStrings = {
   difference: (at, texts, first = texts[0] === null ? 1 : 0) => {
     const second = otherSide(first);
     return texts[second] === null
@@ -38,9 +38,9 @@ export const en: ComparisonWords = {
     },
   },
   milestone: {
-    violated: (law) => `“${law}” was violated`,
+    violated: (property) => `“${property}” was violated`,
     down: (node) => `${node} went down`,
-    seen: (law) => `“${law}” was seen`,
+    seen: (property) => `“${property}” was seen`,
     answered: (client, command, answer) => `${client}’s “${command}” ended with “${answer}”`,
     unanswered: 'it has no answer yet',
     leads: (node) => `${node} became leader`,
@@ -71,7 +71,7 @@ export const en: ComparisonWords = {
       withoutService: { title: 'Time without service', hint: 'longest wait with no success' },
       operations: { title: 'Operations' },
     },
-    laws: (violated) => `${violated === 0 ? 'none' : violated} violated`,
+    properties: (violated) => `${violated === 0 ? 'none' : violated} violated`,
     violated: 'violated',
     linearizable: (verdict) => (verdict === 'unknown' ? 'not judged' : verdict ? 'yes' : 'no'),
     number,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { ComparisonWords } from './types.ts';
+import type { ComparisonStrings } from './types.ts';
 
-export const comparisonWords: { readonly [language in Language]: ComparisonWords } = { en };
+export const comparisonStrings: { readonly [language in Language]: ComparisonStrings } = { en };

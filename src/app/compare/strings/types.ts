@@ -14,7 +14,7 @@ export type Measure =
   | 'withoutService'
   | 'operations';
 
-export interface ComparisonWords {
+export interface ComparisonStrings {
   /** One sentence. A text that is null: what the other says does not happen there. `first`: the run to name first. */
   readonly difference: (at: Millis, texts: Pair<string | null>, first?: Side) => string;
   readonly earlier: (text: string, at: Millis) => string;
@@ -31,9 +31,9 @@ export interface ComparisonWords {
     readonly otherwise: { readonly [part in 'disk' | 'message' | 'state']: string };
   };
   readonly milestone: {
-    readonly violated: (law: string) => string;
+    readonly violated: (property: string) => string;
     readonly down: (node: NodeId) => string;
-    readonly seen: (law: string) => string;
+    readonly seen: (property: string) => string;
     readonly answered: (client: NodeId, command: string, answer: string) => string;
     readonly unanswered: string;
     readonly leads: (node: NodeId) => string;
@@ -53,7 +53,7 @@ export interface ComparisonWords {
     readonly costs: string;
     readonly clients: (listed: number, total: number) => string;
     readonly measures: { readonly [measure in Measure]: { readonly title: string; readonly hint?: string } };
-    readonly laws: (violated: number) => string;
+    readonly properties: (violated: number) => string;
     readonly violated: string;
     readonly linearizable: (verdict: boolean | 'unknown') => string;
     readonly number: (value: number) => string;

@@ -1,6 +1,6 @@
-import type { CourseWords } from './types.ts';
+import type { CourseStrings } from './types.ts';
 
-export const lessons: CourseWords['lessons'] = {
+export const lessons: CourseStrings['lessons'] = {
   'acknowledged-write': {
     title: 'An acknowledged write',
     aim: 'Learn what a store promises when it acknowledges a write.',

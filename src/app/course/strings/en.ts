@@ -1,7 +1,7 @@
 import { lessons } from './en-lessons.ts';
-import type { CourseWords } from './types.ts';
+import type { CourseStrings } from './types.ts';
 
-export const en: CourseWords = {
+export const en: CourseStrings = {
   parts: {
     copies: 'Replicas and quorums',
     raft: 'Raft',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { CourseWords } from './types.ts';
+import type { CourseStrings } from './types.ts';
 
-export const courseWords: { readonly [language in Language]: CourseWords } = { en };
+export const courseStrings: { readonly [language in Language]: CourseStrings } = { en };

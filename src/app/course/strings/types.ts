@@ -12,7 +12,7 @@ export interface LessonTexts {
 /** What a lesson leaves out comes from the guide of its scenario. */
 export type LessonGuides = { readonly [id in LessonId]?: Partial<Pick<Guide, 'question' | 'stops' | 'tasks'>> };
 
-export interface CourseWords {
+export interface CourseStrings {
   readonly parts: { readonly [part in PartId]: string };
   readonly lessons: { readonly [id in LessonId]: LessonTexts };
   /** Of the lesson in the placement lab. Shares are in per cent. */

@@ -1,6 +1,6 @@
-import type { ExerciseWords } from './types.ts';
+import type { ExerciseStrings } from './types.ts';
 
-export const en: ExerciseWords = {
+export const en: ExerciseStrings = {
   notOpened: 'The exercise could not be opened.',
   noChallenge: (typed, meant, known) =>
     `there is no challenge '${typed}'; ${meant === null ? `one of: ${known.join(', ')}` : `did you mean ${meant}?`}`,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { ExerciseWords } from './types.ts';
+import type { ExerciseStrings } from './types.ts';
 
-export const exerciseWords: { readonly [language in Language]: ExerciseWords } = { en };
+export const exerciseStrings: { readonly [language in Language]: ExerciseStrings } = { en };

@@ -4,7 +4,7 @@ import type { Obstacle } from '#checks/goals/obstacles.ts';
 import type { Millis } from '#model/protocol.ts';
 
 /** Clauses, like the errors of goals beside which they stand. */
-export interface FormWords {
+export interface FormStrings {
   readonly nothing: string;
   readonly noQuestion: string;
   readonly fewOptions: string;
@@ -22,10 +22,10 @@ export interface FormWords {
   readonly solved: (at: Millis, actions: number) => string;
 }
 
-export interface ExerciseWords {
+export interface ExerciseStrings {
   readonly notOpened: string;
   readonly noChallenge: (typed: string, meant: string | null, known: readonly string[]) => string;
-  readonly form: FormWords;
+  readonly form: FormStrings;
   readonly changes: { readonly [change in StartChange]: string };
   readonly obstacles: { readonly [obstacle in Obstacle]: string };
   /** `why`: shown once it is solved. */

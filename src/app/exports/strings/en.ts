@@ -1,10 +1,10 @@
-import type { ExportWords } from './types.ts';
+import type { ExportStrings } from './types.ts';
 
-export const en: ExportWords = {
+export const en: ExportStrings = {
   planned: (choice) => `plan: ${choice}`,
   refused: (why) => `not carried out: ${why}`,
   lost: (message, why) => `${message} (${why})`,
-  broken: (law, violation) => `${law} is broken: ${violation}`,
+  broken: (property, violation) => `${property} is broken: ${violation}`,
   leads: (epoch) => `leads ${epoch}`,
   epoch: (name, value) => `${name} ${value}`,
   mermaid: {
@@ -30,7 +30,7 @@ export const en: ExportWords = {
     invoke: (op, command) => `invoke ${op} ${command}`,
     reply: (op, outcome, result) => `return ${op} ${outcome}${result === null ? '' : ` ${result}`}`,
     failed: (node, error) => `${node} failed: ${error}`,
-    broken: (law, violation) => `BROKEN ${law}: ${violation}`,
+    broken: (property, violation) => `BROKEN ${property}: ${violation}`,
     leads: (epoch) => `fact leads ${epoch}`,
     decides: (slot, value, epoch) => `fact decides ${slot} ${value} (${epoch})`,
     claims: (claim, terms) => `fact ${claim} ${terms}`,

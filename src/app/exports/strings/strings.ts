@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { ExportWords } from './types.ts';
+import type { ExportStrings } from './types.ts';
 
-export const exportWords: { readonly [language in Language]: ExportWords } = { en };
+export const exportStrings: { readonly [language in Language]: ExportStrings } = { en };

@@ -1,12 +1,12 @@
 /** The words of the exports that people read: runs as text and as diagrams. Each is one line. */
 import type { Loss } from '#model/world.ts';
 
-export interface ExportWords {
+export interface ExportStrings {
   readonly planned: (choice: string) => string;
   readonly refused: (why: string) => string;
   /** A message that never arrived. */
   readonly lost: (message: string, why: Loss['why']) => string;
-  readonly broken: (law: string, violation: string) => string;
+  readonly broken: (property: string, violation: string) => string;
   /** `epoch`: 'term 3'. */
   readonly leads: (epoch: string) => string;
   readonly epoch: (name: string, value: string) => string;
@@ -21,11 +21,11 @@ export interface ExportWords {
   readonly firstStates: (states: number, all: number) => string;
   /** What a history cannot hold, a sentence each. */
   readonly history: { readonly [lack in 'noPromise' | 'disks']: string };
-  readonly text: TextWords;
+  readonly text: TextStrings;
 }
 
 /** What came of an event, a line each. */
-export interface TextWords {
+export interface TextStrings {
   readonly note: (title: string, text: string, source: string) => string;
   readonly sent: (message: string) => string;
   readonly lost: (message: string) => string;
@@ -38,7 +38,7 @@ export interface TextWords {
   readonly invoke: (op: string, command: string) => string;
   readonly reply: (op: string, outcome: 'ok' | 'fail' | 'unknown', result: string | null) => string;
   readonly failed: (node: string, error: string) => string;
-  readonly broken: (law: string, violation: string) => string;
+  readonly broken: (property: string, violation: string) => string;
   readonly leads: (epoch: string) => string;
   readonly decides: (slot: string, value: string, epoch: string) => string;
   readonly claims: (claim: string, terms: string) => string;

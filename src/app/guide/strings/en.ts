@@ -1,4 +1,4 @@
-import type { Change, PlainWords } from './types.ts';
+import type { Change, PlainStrings } from './types.ts';
 
 const shown = (value: string): string => (value === '' ? 'empty' : value);
 
@@ -19,7 +19,7 @@ function change(one: Change): string {
   }
 }
 
-export const en: PlainWords = {
+export const en: PlainStrings = {
   sentence: (title) => (/[.?!]$/.test(title) ? title : `${title}.`),
   answered: ({ client, command, outcome, result }) =>
     outcome === 'ok'
@@ -32,11 +32,11 @@ export const en: PlainWords = {
   without: (title) => `Without the rule: ${title}.`,
   wouldChange: (one) => `With the rule on, ${change(one)}.`,
   otherwise: 'With the rule on, this is done in another way.',
-  broken: (law) => `This breaks the law “${law}”.`,
+  broken: (property) => `This breaks the law “${property}”.`,
   tryRule: 'Switch the rule on and watch again.',
   ruleOn: 'Switch the rule on',
   now: 'The same run from its beginning, with the rule on.',
-  holds: (law) => `This time the law “${law}” holds.`,
-  heldWithRule: (law) => `Then the law “${law}” holds.`,
+  holds: (property) => `This time the law “${property}” holds.`,
+  heldWithRule: (property) => `Then the law “${property}” holds.`,
   allRules: 'All rules, and what breaks without them',
 };

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { PlainWords } from './types.ts';
+import type { PlainStrings } from './types.ts';
 
-export const plainWords: { readonly [language in Language]: PlainWords } = { en };
+export const plainStrings: { readonly [language in Language]: PlainStrings } = { en };

@@ -26,7 +26,7 @@ export interface ChangedField {
   readonly was: string;
 }
 
-export interface PlainWords {
+export interface PlainStrings {
   /** What a node says of itself, or what was done to it, as a sentence. */
   readonly sentence: (title: string) => string;
   readonly answered: (answer: Answer) => string;
@@ -41,12 +41,12 @@ export interface PlainWords {
   readonly wouldChange: (change: Change) => string;
   /** It differs in what has no words. */
   readonly otherwise: string;
-  readonly broken: (law: string) => string;
+  readonly broken: (property: string) => string;
   readonly tryRule: string;
   readonly ruleOn: string;
   readonly now: string;
-  readonly holds: (law: string) => string;
+  readonly holds: (property: string) => string;
   /** At the end, of the run with the rule on. */
-  readonly heldWithRule: (law: string) => string;
+  readonly heldWithRule: (property: string) => string;
   readonly allRules: string;
 }

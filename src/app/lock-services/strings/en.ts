@@ -4,7 +4,7 @@ import type { Finding } from '#app/lock-services/measure.ts';
 import { debate } from './en-debate.ts';
 
 /** Every language has what English has. */
-export type LockServiceWords = typeof en;
+export type LockServiceStrings = typeof en;
 
 type ByService = { readonly [service in LockService]: string };
 

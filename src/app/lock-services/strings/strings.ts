@@ -1,4 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en, type LockServiceWords } from './en.ts';
+import { en, type LockServiceStrings } from './en.ts';
 
-export const lockServiceWords: { readonly [language in Language]: LockServiceWords } = { en };
+export const lockServiceStrings: { readonly [language in Language]: LockServiceStrings } = { en };

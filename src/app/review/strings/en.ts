@@ -1,9 +1,9 @@
 /** English. */
-import type { ReviewWords } from './types.ts';
+import type { ReviewStrings } from './types.ts';
 
 const list = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
-export const en: ReviewWords = {
+export const en: ReviewStrings = {
   decisions: {
     vote: {
       given: (node, { candidate, term }) => `${candidate} asks ${node} for its vote in term ${term}.`,
@@ -22,8 +22,8 @@ export const en: ReviewWords = {
       options: { accepts: 'Yes', short: 'No: log too short', conflict: 'No: entry differs' },
     },
     accept: {
-      given: (node, { from, ballot, value }, words) =>
-        `${from} asks ${node} to accept ${value} in ballot ${words.epochText(ballot)}.`,
+      given: (node, { from, ballot, value }, strings) =>
+        `${from} asks ${node} to accept ${value} in ballot ${strings.epochText(ballot)}.`,
       ask: (node) => `Does ${node} accept it?`,
       options: { votes: 'Yes', refuses: 'No' },
     },
@@ -34,8 +34,8 @@ export const en: ReviewWords = {
       options: { own: 'Yes', reported: 'No' },
     },
     sync: {
-      given: (node, { learner, peerZxid, min, max }, words) =>
-        `The history of ${learner} ends at ${words.slotText!(peerZxid)}. The leader ${node} keeps ${words.slotText!(min)} to ${words.slotText!(max)} in its log.`,
+      given: (node, { learner, peerZxid, min, max }, strings) =>
+        `The history of ${learner} ends at ${strings.slotText!(peerZxid)}. The leader ${node} keeps ${strings.slotText!(min)} to ${strings.slotText!(max)} in its log.`,
       ask: (node) => `How does ${node} synchronise it?`,
       options: { diff: 'DIFF', trunc: 'TRUNC', snap: 'SNAP' },
     },
@@ -70,10 +70,10 @@ export const en: ReviewWords = {
     notLinearizable:
       'This answer is not linearizable: after the earlier answers, a single server could not have given it.',
   },
-  law: {
+  property: {
     given: 'One of these laws breaks at the next event.',
     ask: 'Which one?',
-    outcome: (law) => `Violated: ${law}.`,
+    outcome: (property) => `Violated: ${property}.`,
   },
   rulesOff: (titles) => `Switched off: ${titles.join('; ')}.`,
   setting: (title, value) => `${title}: ${value}.`,

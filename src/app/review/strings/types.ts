@@ -2,11 +2,11 @@
 import type { Decisions } from '#app/review/decisions.ts';
 import type { RunQuestion } from '#app/review/question.ts';
 import type { Problem } from '#app/state.ts';
-import type { Catalogue } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 /** The terms that all notes of a decision have. */
-interface DecisionTerms {
+interface DecisionParams {
   readonly vote: { candidate: NodeId; term: number };
   readonly commit: { index: number };
   readonly append: { from: NodeId; prevLogIndex: number };
@@ -16,10 +16,10 @@ interface DecisionTerms {
 }
 
 /** `given`: what the reader is told before `ask`; `outcome`: what happened. */
-export interface ReviewWords {
+export interface ReviewStrings {
   readonly decisions: {
     readonly [id in keyof Decisions]: {
-      readonly given: (node: NodeId, terms: DecisionTerms[id], catalogue: Catalogue) => string;
+      readonly given: (node: NodeId, params: DecisionParams[id], protocolStrings: ProtocolStrings) => string;
       readonly ask: (node: NodeId) => string;
       readonly options: { readonly [option in keyof Decisions[id]['options']]: string };
     };
@@ -50,7 +50,7 @@ export interface ReviewWords {
     readonly linearizable: string;
     readonly notLinearizable: string;
   };
-  readonly law: { readonly given: string; readonly ask: string; readonly outcome: (law: string) => string };
+  readonly property: { readonly given: string; readonly ask: string; readonly outcome: (property: string) => string };
   readonly rulesOff: (titles: readonly string[]) => string;
   readonly setting: (title: string, value: string) => string;
   readonly watch: string;

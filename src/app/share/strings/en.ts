@@ -1,9 +1,9 @@
 import type { Plain, Setting } from '#model/protocol.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { ShareWords } from './types.ts';
+import type { ShareStrings } from './types.ts';
 
-export const en: ShareWords = {
-  flaws: {
+export const en: ShareStrings = {
+  loadErrors: {
     damaged: ({ detail }) => `it cannot be read: ${detail.en}`,
     'too-large': ({ limit }) => `it is too large: more than ${limit.toLocaleString('en')} characters`,
     'newer-version': ({ version, newest }) =>

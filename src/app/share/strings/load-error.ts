@@ -6,7 +6,7 @@ import type { Plain, Setting } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Sentence } from '#model/sentence.ts';
 
-export type Flaw =
+export type LoadError =
   /** Not a link or file of the lab, or one that lost something on its way. */
   | { readonly kind: 'damaged'; readonly detail: Sentence }
   | { readonly kind: 'too-large'; readonly limit: number }
@@ -45,7 +45,7 @@ export type Flaw =
 
 export type NumberField = 'servers' | 'clients' | 'seed' | 'loss' | 'duplicate' | 'length' | 'position';
 
-export type FlawKind = Flaw['kind'];
+export type LoadErrorKind = LoadError['kind'];
 
 /** One member a kind, so that each finds its own words. */
 type Each<K extends string, T> = K extends string ? { readonly kind: K } & T : never;

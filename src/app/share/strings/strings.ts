@@ -1,18 +1,18 @@
 import type { Language } from '#model/language.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
 import { en } from './en.ts';
-import type { Flaw } from './load-error.ts';
-import type { ShareWords, DetailWords } from './types.ts';
+import type { LoadError } from './load-error.ts';
+import type { ShareStrings, DetailStrings } from './types.ts';
 
-export const shareWords: { readonly [language in Language]: ShareWords } = { en };
+export const shareStrings: { readonly [language in Language]: ShareStrings } = { en };
 
 /** One of the details, in every language. */
-export function detailed(say: (words: DetailWords) => string): Sentence {
-  return sentence((language) => say(shareWords[language].details));
+export function detailed(say: (strings: DetailStrings) => string): Sentence {
+  return sentence((language) => say(shareStrings[language].details));
 }
 
 /** A flaw as a sentence. */
-export function explain(flaw: Flaw, language: Language): string {
-  const say = shareWords[language].flaws[flaw.kind] as (flaw: Flaw) => string;
-  return say(flaw);
+export function explain(loadError: LoadError, language: Language): string {
+  const say = shareStrings[language].loadErrors[loadError.kind] as (loadError: LoadError) => string;
+  return say(loadError);
 }

@@ -1,10 +1,12 @@
 /** The words for flaws: one sentence each, in one line and without a full stop, so that it also fits behind a file's name. */
-import type { Flaw, FlawKind } from './load-error.ts';
+import type { LoadError, LoadErrorKind } from './load-error.ts';
 
-export interface ShareWords {
-  readonly flaws: { readonly [K in FlawKind]: (flaw: Extract<Flaw, { readonly kind: K }>) => string };
+export interface ShareStrings {
+  readonly loadErrors: {
+    readonly [K in LoadErrorKind]: (loadError: Extract<LoadError, { readonly kind: K }>) => string;
+  };
   /** What exactly is wrong, behind a flaw's colon. */
-  readonly details: DetailWords;
+  readonly details: DetailStrings;
   /** What became of the rest: shown after a flaw on the page. */
   readonly kept: {
     readonly nothing: string;
@@ -16,7 +18,7 @@ export interface ShareWords {
   readonly size: { readonly long: (length: number) => string; readonly tooLong: (length: number) => string };
 }
 
-export interface DetailWords {
+export interface DetailStrings {
   readonly noRun: string;
   readonly noVersion: string;
   readonly garbled: string;

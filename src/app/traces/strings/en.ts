@@ -1,7 +1,7 @@
 import type { TraceProblem } from '#checks/traces/trace-error.ts';
-import type { TraceWords } from './types.ts';
+import type { TraceStrings } from './types.ts';
 
-export const en: TraceWords = {
+export const en: TraceStrings = {
   wrong: (wrong) => `${said(wrong)}.`,
 };
 

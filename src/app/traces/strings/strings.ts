@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { TraceWords } from './types.ts';
+import type { TraceStrings } from './types.ts';
 
-export const traceWords: { readonly [language in Language]: TraceWords } = { en };
+export const traceStrings: { readonly [language in Language]: TraceStrings } = { en };

@@ -58,7 +58,7 @@ describe('a fault planted in a model is found:', () => {
     );
     // One aborts, the manager commits, another learns of it.
     expect(searched(new RuleSpace(hasty)).violations).toMatchObject([
-      { law: 'consistent', length: 4, terms: { aborted: 0, committed: 1 } },
+      { property: 'consistent', length: 4, params: { aborted: 0, committed: 1 } },
     ]);
   });
 
@@ -75,7 +75,7 @@ describe('a fault planted in a model is found:', () => {
       parts: wilful.parts.map((part) => (part.name === 'messages' ? { ...part, bits: 16 } : part)),
     };
     expect(searched(new RuleSpace(roomy), false).violations).toMatchObject([
-      { law: 'agreement', terms: { chosen: ['v1', 'v2'] } },
+      { property: 'agreement', params: { chosen: ['v1', 'v2'] } },
     ]);
   });
 });

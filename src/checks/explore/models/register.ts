@@ -93,7 +93,7 @@ const recorder: Recorder = {
     const { firstBad, operations } = check(eventsOf(past as unknown as History), REGISTER);
     if (firstBad === null) return null;
     const { process, value } = operations[firstBad.operation]!;
-    return { law: 'linearizable', terms: { client: process, value } };
+    return { property: 'linearizable', params: { client: process, value } };
   },
 };
 

@@ -3,7 +3,7 @@
  * grows, and leaders that are nothing but actions. 3 acceptors, 2 values, ballots 0 and 1: 3921 states.
  */
 import { canonical } from '#base/fingerprint.ts';
-import type { Plain, Terms } from '#model/protocol.ts';
+import type { Plain, Params } from '#model/protocol.ts';
 import type { Action, Invariant, System } from '#checks/explore/rules.ts';
 
 const ACCEPTORS = ['a1', 'a2', 'a3'] as const;
@@ -112,7 +112,7 @@ const agreement: Invariant = {
       BALLOTS.some((bal) => votes.filter((vote) => vote.bal === bal && vote.val === val).length >= MAJORITY),
     );
   },
-  check: (chosen): Terms | null => ((chosen as string[]).length > 1 ? { chosen } : null),
+  check: (chosen): Params | null => ((chosen as string[]).length > 1 ? { chosen } : null),
 };
 
 function quorums(of: readonly string[]): string[][] {

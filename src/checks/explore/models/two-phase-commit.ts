@@ -2,7 +2,7 @@
  * Two-phase commit as Gray and Lamport specify it ("Consensus on Transaction Commit", 2006, TwoPhase.tla): resource
  * managers decide to prepare or to abort, a transaction manager collects; messages are a set that only grows.
  */
-import type { Plain, Terms } from '#model/protocol.ts';
+import type { Plain, Params } from '#model/protocol.ts';
 import type { Action, Invariant, System } from '#checks/explore/rules.ts';
 
 /** A resource manager, and whether its Prepared has been sent. */
@@ -70,8 +70,8 @@ function consistent(parts: readonly number[]): Invariant {
     initial: {},
     gather: (sofar, rm, part) => {
       const { is } = rm as Manager;
-      return is === 'committed' || is === 'aborted' ? { [is]: part, ...(sofar as Terms) } : sofar;
+      return is === 'committed' || is === 'aborted' ? { [is]: part, ...(sofar as Params) } : sofar;
     },
-    check: (gathered) => (Object.keys(gathered as Terms).length === 2 ? (gathered as Terms) : null),
+    check: (gathered) => (Object.keys(gathered as Params).length === 2 ? (gathered as Params) : null),
   };
 }

@@ -13,7 +13,7 @@ export class StateAbstraction {
   constructor(cluster: Cluster, wires: PacketBags) {
     this.cluster = cluster;
     this.wires = wires;
-    this.epochs = new Set(cluster.terms.epochs);
+    this.epochs = new Set(cluster.searchConfig.epochs);
   }
 
   /**

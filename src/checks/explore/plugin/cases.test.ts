@@ -2,16 +2,16 @@
 import { expect, test } from 'vitest';
 import { Search, NO_BOUNDS } from '#checks/explore/search.ts';
 import { startingBounds } from '#model/search-config.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
-import { ExhibitSpace } from './space.ts';
+import { PluginSpace } from './space.ts';
 import { MOST_CASES } from './verdicts.ts';
 
 /** After so many states, or all. */
 function casesWith(commands: readonly string[]): ReadonlyMap<string, number> {
   const setup = raft.search.setup(3, 1, []);
   const bounds = { ...setup.bounds, crashes: 0, requests: commands.length };
-  const space = new ExhibitSpace(raft, { ...setup, commands, bounds });
+  const space = new PluginSpace(raft, { ...setup, commands, bounds });
   const search = new Search(space, { order: 'breadth', bounds: { ...NO_BOUNDS, states: 4_000 }, all: false, seed: 1 });
   while (search.advance(1_000));
   return space.cases();
@@ -28,7 +28,7 @@ test('reads are judged where somebody reads, and nowhere else', { tags: 'slow' }
   }
 });
 
-test.each(exhibits)('a search of $name begins with a command and a crash', async ({ load }) => {
+test.each(plugins)('a search of $name begins with a command and a crash', async ({ load }) => {
   const { search } = await load();
   const { servers, clients } = search.usual([]);
   const { crashes, requests } = startingBounds(search.setup(servers, clients, []));

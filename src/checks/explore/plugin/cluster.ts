@@ -5,9 +5,9 @@
 import { TRUE_CLOCK } from '#kernel/clock.ts';
 import { envOf, networkOf } from '#kernel/initial-world.ts';
 import { ALL_HEALTHY } from '#kernel/network.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Connections, Env, NodeId, Protocol } from '#model/protocol.ts';
-import type { SearchTerms, Setup } from '#model/search-config.ts';
+import type { SearchConfig, Setup } from '#model/search-config.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { NodeRecord, Packet, Timer, World } from '#model/world.ts';
 import { ValueKind, Values } from './values.ts';
@@ -38,7 +38,7 @@ const RUNNING: Timer = { set: 0, due: 0 };
 export class Cluster {
   readonly protocol: Protocol;
   readonly connections: Connections<unknown, unknown> | null;
-  readonly terms: SearchTerms;
+  readonly searchConfig: SearchConfig;
   readonly setup: Setup;
   /** That of the setup, on a network that loses and doubles nothing by dice, and without a plan. */
   readonly scenario: Scenario;
@@ -54,16 +54,16 @@ export class Cluster {
   private readonly placesOf: number[] = [];
   private readonly packetObjects: Packet[] = [];
 
-  constructor(exhibit: Exhibit, terms: SearchTerms, setup: Setup) {
-    this.protocol = exhibit.protocol;
-    this.connections = exhibit.protocol.connections ?? null;
-    this.terms = terms;
+  constructor(plugin: ProtocolPlugin, searchConfig: SearchConfig, setup: Setup) {
+    this.protocol = plugin.protocol;
+    this.connections = plugin.protocol.connections ?? null;
+    this.searchConfig = searchConfig;
     this.setup = setup;
     this.scenario = { ...setup.scenario, plan: [], network: { ...setup.scenario.network, loss: 0, duplicate: 0 } };
     this.network = networkOf(this.protocol, this.scenario);
     this.nodes = [...setup.scenario.servers, ...setup.scenario.clients];
     this.places = new Map(this.nodes.map((id, place) => [id, place]));
-    this.values = new Values(terms.sets);
+    this.values = new Values(searchConfig.sets);
     this.records = new ValueKind(this.values);
     this.packets = new ValueKind(this.values);
   }
@@ -98,7 +98,7 @@ export class Cluster {
   }
 
   private remembered(state: unknown): object {
-    return { ...((this.terms.plainer?.(state, this.setup) ?? state) as object), env: undefined };
+    return { ...((this.searchConfig.plainer?.(state, this.setup) ?? state) as object), env: undefined };
   }
 
   /** The record of that number, such that the kernel can go on with it; the same object each time. */

@@ -4,19 +4,19 @@ import { lasso, runWithoutGoal, type Goal } from '#checks/explore/liveness.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { Path } from '#checks/explore/space.ts';
 import { replay } from '#kernel/replay.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setup } from '#model/search-config.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import { expect, test } from 'vitest';
-import { judgeLiveness, goalsOf } from './liveness.ts';
+import { checkLiveness, goalsOf } from './liveness.ts';
 import { LivenessSpace } from './liveness-space.ts';
-import { ExhibitSpace } from './space.ts';
+import { PluginSpace } from './space.ts';
 
-function ask(exhibit: Exhibit, setup: Setup, early: boolean, states = 2_000, goals = goalsOf(exhibit)) {
-  return judgeLiveness(exhibit, { setup, goals, early, states });
+function ask(plugin: ProtocolPlugin, setup: Setup, early: boolean, states = 2_000, goals = goalsOf(plugin)) {
+  return checkLiveness(plugin, { setup, goals, early, states });
 }
 
 test(
@@ -81,8 +81,8 @@ interface Doubtful {
 }
 
 /** A run in which a site that is up stays in doubt for ever and nobody decides; null: there is none. */
-function blocked(exhibit: Exhibit, setup: Setup, states: number): readonly string[] | null {
-  const space = new LivenessSpace(exhibit, setup, ['Committed', 'Aborted'], false);
+function blocked(plugin: ProtocolPlugin, setup: Setup, states: number): readonly string[] | null {
+  const space = new LivenessSpace(plugin, setup, ['Committed', 'Aborted'], false);
   const nobodyDoubts: Goal = (words, at) =>
     !space.cluster.nodes.some((_, place) => {
       const { participating = {}, live = {} } = (space.cluster.records.value(words[at + place]!).state ??
@@ -116,8 +116,8 @@ test(
 );
 
 test('a fair scheduler comes to a decision from every state within so many steps; not if the coordinator is gone', () => {
-  const graphOf = (exhibit: Exhibit, setup: Setup) => {
-    const space = new LivenessSpace(exhibit, setup, goalsOf(exhibit), false);
+  const graphOf = (plugin: ProtocolPlugin, setup: Setup) => {
+    const space = new LivenessSpace(plugin, setup, goalsOf(plugin), false);
     return { space, graph: new StateGraph(space, 1_000, (verdict) => verdict > 0) };
   };
   const { graph: decided } = graphOf(paxos, paxos.search.setup(2, 1, []));
@@ -133,7 +133,7 @@ test('a fair scheduler comes to a decision from every state within so many steps
 test('where the coordinator is gone for good, a search sees a site that is blocked', () => {
   const setup = twoPhase.search.setup(3, 1, []);
   const seen = (crashes: number): readonly string[] => {
-    const space = new ExhibitSpace(twoPhase, { ...setup, bounds: { ...setup.bounds, timeouts: 0, crashes } });
+    const space = new PluginSpace(twoPhase, { ...setup, bounds: { ...setup.bounds, timeouts: 0, crashes } });
     const search = new Search(space, { order: 'breadth', bounds: NO_BOUNDS, all: false, seed: 1 });
     while (search.advance(1_000));
     return [...space.sightings().keys()].toSorted();

@@ -1,6 +1,6 @@
 /** Without a rule the search finds the shortest run that breaks a law, and the judge confirms it; with the rule it finds none there. */
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
 import raft from '#protocols/raft/index.ts';
@@ -10,10 +10,10 @@ import zab from '#protocols/zab/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { expect, test } from 'vitest';
 import { proofOf, searchViolation, setupFor } from './find.ts';
-import { ExhibitSpace } from './space.ts';
-import { lawsBrokenBy } from './trace.ts';
+import { PluginSpace } from './space.ts';
+import { propertiesViolatedBy } from './trace.ts';
 
-const MISSED: readonly (readonly [Exhibit, rule: string, choices: number])[] = [
+const MISSED: readonly (readonly [ProtocolPlugin, rule: string, choices: number])[] = [
   [raft, 'vote-once', 3],
   [raft, 'keep-vote-on-step-down', 5],
   [raft, 'removed-leader-not-counted', 9],
@@ -28,17 +28,17 @@ const MISSED: readonly (readonly [Exhibit, rule: string, choices: number])[] = [
   [zab, 'persist-accepted-epoch', 6],
 ];
 
-sweep(MISSED.map(([exhibit, rule, choices]) => ({ name: exhibit.protocol.name, exhibit, rule, choices })))(
+sweep(MISSED.map(([plugin, rule, choices]) => ({ name: plugin.protocol.name, plugin, rule, choices })))(
   '$name without $rule: $choices choices break a law that guards it',
-  ({ exhibit, rule, choices }) => {
-    const proof = searchViolation(exhibit, rule, 20_000)!;
-    expect(exhibit.rules.find(({ id }) => id === rule)!.guards).toContain(proof.verdict.law);
+  ({ plugin, rule, choices }) => {
+    const proof = searchViolation(plugin, rule, 20_000)!;
+    expect(plugin.rules.find(({ id }) => id === rule)!.guards).toContain(proof.verdict.property);
     expect(proof.trace.script).toHaveLength(choices);
     const { scenario } = proof.trace;
-    expect(lawsBrokenBy(exhibit, proof.trace)).toContainEqual(proof.verdict);
+    expect(propertiesViolatedBy(plugin, proof.trace)).toContainEqual(proof.verdict);
     // The same choices mean nothing to those who keep the rule: what they lead to may not even be possible.
     expect(
-      searchViolation(exhibit, rule, 500, { ...setupFor(exhibit, [rule]), scenario: { ...scenario, off: [] } }),
+      searchViolation(plugin, rule, 500, { ...setupFor(plugin, [rule]), scenario: { ...scenario, off: [] } }),
     ).toBeNull();
   },
 );
@@ -46,7 +46,7 @@ sweep(MISSED.map(([exhibit, rule, choices]) => ({ name: exhibit.protocol.name, e
 test('with all servers told apart the shortest violation is as long', () => {
   const setup = setupFor(raft, ['keep-vote-on-step-down']);
   const lengths = [true, false].map((symmetric) => {
-    const search = new Search(new ExhibitSpace(raft, setup, symmetric), {
+    const search = new Search(new PluginSpace(raft, setup, symmetric), {
       order: 'breadth',
       bounds: NO_BOUNDS,
       all: false,
@@ -54,7 +54,7 @@ test('with all servers told apart the shortest violation is as long', () => {
     });
     while (search.advance(10_000));
     const proof = proofOf(search)!;
-    return [proof.verdict.law, proof.trace.script.length];
+    return [proof.verdict.property, proof.trace.script.length];
   });
   expect(lengths).toEqual([
     ['Monotone', 5],

@@ -1,13 +1,13 @@
 /** The shortest run that breaks a law once a rule is off, by search. */
 import { NO_BOUNDS, Search, type Violation } from '#checks/explore/search.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
-import { ExhibitSpace } from './space.ts';
+import { PluginSpace } from './space.ts';
 import { proveViolation, type Proof } from './trace.ts';
 
 /** The exhibit's own setup for that rule. */
-export function setupFor({ search }: Exhibit, off: readonly RuleId[]): Setup {
+export function setupFor({ search }: ProtocolPlugin, off: readonly RuleId[]): Setup {
   const { servers, clients } = search.usual(off);
   return search.setup(servers, clients, off);
 }
@@ -17,19 +17,19 @@ export function setupFor({ search }: Exhibit, off: readonly RuleId[]): Setup {
  * Throws if what was found does not replay: then the search is wrong.
  */
 export function searchViolation(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   rule: RuleId,
   states: number,
-  setup = setupFor(exhibit, [rule]),
+  setup = setupFor(plugin, [rule]),
 ): Proof | null {
-  const guards = exhibit.rules.find(({ id }) => id === rule)?.guards ?? [];
-  const search = new Search(new ExhibitSpace(exhibit, setup), {
+  const guards = plugin.rules.find(({ id }) => id === rule)?.guards ?? [];
+  const search = new Search(new PluginSpace(plugin, setup), {
     order: 'breadth',
     bounds: { ...NO_BOUNDS, states },
     all: true,
     seed: 1,
   });
-  const guarded = () => search.progress().violations.find(({ law }) => guards.includes(law));
+  const guarded = () => search.progress().violations.find(({ property }) => guards.includes(property));
   while (guarded() === undefined && search.advance(1_000));
   return proofOf(search, guarded());
 }
@@ -40,12 +40,12 @@ export function proofOf(
   violation: Violation | undefined = search.progress().violations[0],
 ): Proof | null {
   if (violation === undefined) return null;
-  const space = search.space as ExhibitSpace;
+  const space = search.space as PluginSpace;
   const words = search.words([...search.path(violation.from), violation.to]);
   const path = Array.from({ length: words.length / space.width }, (_, i) =>
     words.subarray(i * space.width, (i + 1) * space.width),
   );
-  const proof = proveViolation(space, path, violation.law);
-  if (proof === null) throw new Error(`the search says that ${violation.law} is broken, and the judge does not`);
+  const proof = proveViolation(space, path, violation.property);
+  if (proof === null) throw new Error(`the search says that ${violation.property} is broken, and the judge does not`);
   return proof;
 }

@@ -5,24 +5,24 @@
  * fires when nothing else is left to happen; or early, and fires at any moment, as in a system without any bounds on time.
  */
 import type { Successors } from '#checks/explore/space.ts';
-import type { Exhibit, Law } from '#model/plugin.ts';
+import type { ProtocolPlugin, Property } from '#model/plugin.ts';
 import { kindOfTimer } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
-import { ExhibitSpace } from './space.ts';
+import { PluginSpace } from './space.ts';
 import { NODE_EVENT, DELIVER } from './steps.ts';
 
-export class LivenessSpace extends ExhibitSpace {
+export class LivenessSpace extends PluginSpace {
   /** Early: timers fire at any moment. */
   private readonly early: boolean;
   private readonly slow: readonly string[];
 
   /** `goals`: laws of the kind `sometimes`; a step in which one is seen has the verdict of a breach. */
-  constructor(exhibit: Exhibit, setup: Setup, goals: readonly string[], early: boolean) {
-    const laws = exhibit.laws
+  constructor(plugin: ProtocolPlugin, setup: Setup, goals: readonly string[], early: boolean) {
+    const properties = plugin.properties
       .filter(({ name }) => goals.includes(name))
-      .map((law): Law => ({ ...law, kind: 'always' }));
+      .map((property): Property => ({ ...property, kind: 'always' }));
     // Names distinguish steps here, so nodes keep theirs.
-    super({ ...exhibit, laws }, endless(setup), false);
+    super({ ...plugin, properties }, endless(setup), false);
     this.early = early;
     this.slow = setup.timers;
   }

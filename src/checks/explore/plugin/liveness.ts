@@ -8,7 +8,7 @@ import { Successors, type Path } from '#checks/explore/space.ts';
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setup } from '#model/search-config.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
@@ -47,10 +47,10 @@ export interface LivenessAnswer {
 const STEP_LIMIT = 500;
 
 /** What should be seen in the end, as the exhibit says it: its own goals, or the last law of the kind `sometimes`. */
-export function goalsOf({ laws, search }: Exhibit): readonly string[] {
+export function goalsOf({ properties, search }: ProtocolPlugin): readonly string[] {
   return (
     search.goals ??
-    laws
+    properties
       .filter(({ kind }) => kind === 'sometimes')
       .slice(-1)
       .map(({ name }) => name)
@@ -58,8 +58,11 @@ export function goalsOf({ laws, search }: Exhibit): readonly string[] {
 }
 
 /** The answer, proven by a replay where there is a run. */
-export function judgeLiveness(exhibit: Exhibit, { setup, goals, early, states }: LivenessQuestion): LivenessAnswer {
-  const space = new LivenessSpace(exhibit, setup, goals, early);
+export function checkLiveness(
+  plugin: ProtocolPlugin,
+  { setup, goals, early, states }: LivenessQuestion,
+): LivenessAnswer {
+  const space = new LivenessSpace(plugin, setup, goals, early);
   const graph = new StateGraph(space, states, (verdict) => verdict > 0);
   const answer = (
     verdict: LivenessAnswer['verdict'],
@@ -76,13 +79,13 @@ export function judgeLiveness(exhibit: Exhibit, { setup, goals, early, states }:
   const found = lasso(graph);
   if (found === null) return answer('reached', null);
   if (found !== 'unknown') {
-    const trace = traceOf(exhibit, space, found);
+    const trace = traceOf(plugin, space, found);
     return trace === null ? answer('unknown', null) : answer('lasso', found, trace);
   }
   const run = runWithoutGoal(graph, STEP_LIMIT);
   if (run === null || run === 'unknown') return answer('unknown', null);
   const lonely: Lasso = { stem: run, loop: { states: run.states.slice(-space.width), actions: [] } };
-  const trace = traceOf(exhibit, space, lonely);
+  const trace = traceOf(plugin, space, lonely);
   return trace === null ? answer('unknown', null) : answer('unreached', lonely, trace);
 }
 
@@ -91,7 +94,7 @@ function actionsOf(space: LivenessSpace, { states, actions }: Path): readonly st
 }
 
 /** The run in a real world; null: it is not what the search says, for the loop does not come again, or the goal does. */
-function traceOf(exhibit: Exhibit, space: LivenessSpace, { stem, loop }: Lasso): Trace | null {
+function traceOf(plugin: ProtocolPlugin, space: LivenessSpace, { stem, loop }: Lasso): Trace | null {
   const again = secondRound(space, loop);
   if (again === null) return null;
   const actions = [...stem.actions, ...loop.actions, ...again];
@@ -102,7 +105,7 @@ function traceOf(exhibit: Exhibit, space: LivenessSpace, { stem, loop }: Lasso):
   for (const pace of [CHOICE_INTERVAL, 0]) {
     const script = choices.map((choice: Choice, i): Scripted => [nodes.length + i, (i + 1) * pace, choice]);
     const trace: Trace = { version: 1, scenario, script, length: nodes.length + script.length };
-    if (isProven(exhibit, space, trace, actions, rounds)) return trace;
+    if (isProven(plugin, space, trace, actions, rounds)) return trace;
   }
   return null;
 }
@@ -129,7 +132,7 @@ function secondRound(space: LivenessSpace, { states, actions }: Path): readonly 
 
 /** Replayed by the kernel: no goal is seen, and after each of the `rounds` things have the same shape. */
 function isProven(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   space: LivenessSpace,
   { scenario, script, length }: Trace,
   actions: readonly number[],
@@ -138,16 +141,16 @@ function isProven(
   const { nodes } = space.cluster;
   const state = new Int32Array(space.width);
   const shapes = new Set<number>();
-  let observed = exhibit.observer.initial(scenario);
-  let still = space.exhibit.observer.initial(scenario);
+  let observed = plugin.observer.initial(scenario);
+  let still = space.plugin.observer.initial(scenario);
   let rest = space.faults.begin;
   let was: World | null = null;
-  for (const moment of play(exhibit.protocol, scenario, scriptScheduler(script, clockScheduler(scenario)), length)) {
+  for (const moment of play(plugin.protocol, scenario, scriptScheduler(script, clockScheduler(scenario)), length)) {
     if (was !== null) {
       const before = was;
-      observed = exhibit.observer.observe(observed, moment, before);
+      observed = plugin.observer.observe(observed, moment, before);
       still = space.verdicts.observe(still, moment, before);
-      if (space.exhibit.laws.some((law) => law.check(moment, before, observed) !== null)) return false;
+      if (space.plugin.properties.some((property) => property.check(moment, before, observed) !== null)) return false;
     }
     was = moment.world;
     const taken = was.seq - nodes.length;

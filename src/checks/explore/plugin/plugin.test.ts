@@ -1,8 +1,8 @@
 /** What is looked up is what the kernel does: state by state, law by law, for every exhibit, with every kind of fault. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { Successors } from '#checks/explore/space.ts';
 import { apply } from '#kernel/kernel.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { NO_FAULTS, type Setup } from '#model/search-config.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import paxos from '#protocols/paxos/index.ts';
@@ -12,18 +12,28 @@ import sharded from '#protocols/sharded/index.ts';
 import threePhase from '#protocols/three-phase/index.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 import zab from '#protocols/zab/index.ts';
-import { gossipExhibit } from '#testing/gossip-plugin.ts';
-import { Dice } from '#base/rng.ts';
+import { gossipPlugin } from '#testing/gossip-plugin.ts';
+import { Rng } from '#base/rng.ts';
 import { describe, expect, test } from 'vitest';
-import { ExhibitSpace } from './space.ts';
+import { PluginSpace } from './space.ts';
 import { Replay } from './trace.ts';
 import { choiceIn, compose, packetsOf } from './worlds.ts';
 
-const EXHIBITS: readonly Exhibit[] = [raft, paxos, multiPaxos, twoPhase, threePhase, zab, ring, sharded, gossipExhibit];
+const PLUGINS: readonly ProtocolPlugin[] = [
+  raft,
+  paxos,
+  multiPaxos,
+  twoPhase,
+  threePhase,
+  zab,
+  ring,
+  sharded,
+  gossipPlugin,
+];
 
 /** Everything may happen, more often than a search could afford. */
-function wild(exhibit: Exhibit, servers = 3): Setup {
-  const setup = exhibit.search.setup(servers, exhibit.search.usual([]).clients, []);
+function wild(plugin: ProtocolPlugin, servers = 3): Setup {
+  const setup = plugin.search.setup(servers, plugin.search.usual([]).clients, []);
   const bounds = {
     ...NO_FAULTS,
     epochs: 1_000,
@@ -38,42 +48,42 @@ function wild(exhibit: Exhibit, servers = 3): Setup {
   return { ...setup, bounds };
 }
 
-describe.each(EXHIBITS.map((exhibit) => [exhibit.protocol.name, exhibit] as const))('%s', (_, exhibit) => {
+describe.each(PLUGINS.map((plugin) => [plugin.protocol.name, plugin] as const))('%s', (_, plugin) => {
   test(
     'a step that is looked up leads where the kernel leads, and laws say of it what they say of the run',
     { tags: 'slow' },
     () => {
-      const space = new ExhibitSpace(exhibit, wild(exhibit), false);
+      const space = new PluginSpace(plugin, wild(plugin), false);
       const out = new Successors(space.width);
       for (let seed = 1; seed <= 4; seed++) {
-        const dice = new Dice(seed);
+        const rng = new Rng(seed);
         const replay = new Replay(space);
-        let verdict = { ...initialJudgement(exhibit, space.cluster.scenario), observed: replay.observed };
+        let verdict = { ...initialCheckState(plugin, space.cluster.scenario), observed: replay.observed };
         for (let steps = 0; steps < 60; steps++) {
           replay.successors(out);
           if (out.count === 0) break;
-          const i = dice.below(out.count);
-          const [expected, broken] = [[...out.words.slice(i * space.width, (i + 1) * space.width)], out.verdicts[i]!];
+          const i = rng.below(out.count);
+          const [expected, violated] = [[...out.words.slice(i * space.width, (i + 1) * space.width)], out.verdicts[i]!];
           const was = replay.world;
           const choice = replay.take(out.actions[i]!);
           expect([...replay.state], `seed ${seed}, ${JSON.stringify(choice)}`).toEqual(expected);
-          const moment = apply(exhibit.protocol, space.cluster.scenario, was, choice, 0);
-          const before = verdict.broken.length;
-          verdict = judgeMoment(exhibit, verdict, moment, was);
-          const news = verdict.broken.slice(before).map(({ law }) => law);
+          const moment = apply(plugin.protocol, space.cluster.scenario, was, choice, 0);
+          const before = verdict.violated.length;
+          verdict = checkMoment(plugin, verdict, moment, was);
+          const news = verdict.violated.slice(before).map(({ property }) => property);
           expect(news[0] ?? null, `seed ${seed}, ${JSON.stringify(choice)}`).toBe(
-            broken === 0 ? null : space.breach(broken).law,
+            violated === 0 ? null : space.breach(violated).property,
           );
-          if (broken !== 0) break;
+          if (violated !== 0) break;
         }
       }
     },
   );
 
   test('a state is a world: composed and taken apart it is the same', () => {
-    const space = new ExhibitSpace(exhibit, wild(exhibit), false);
+    const space = new PluginSpace(plugin, wild(plugin), false);
     const out = new Successors(space.width);
-    const dice = new Dice(7);
+    const rng = new Rng(7);
     const replay = new Replay(space);
     for (let steps = 0; steps < 80; steps++) {
       const world = compose(space, replay.state, 0);
@@ -83,16 +93,16 @@ describe.each(EXHIBITS.map((exhibit) => [exhibit.protocol.name, exhibit] as cons
       );
       replay.successors(out);
       if (out.count === 0) break;
-      const action = out.actions[dice.below(out.count)]!;
+      const action = out.actions[rng.below(out.count)]!;
       expect(() => choiceIn(space, world, action)).not.toThrow();
       replay.take(action);
     }
   });
 
   test('whoever is called what, the same may follow', () => {
-    const setup = wild(exhibit, 4);
-    const space = new ExhibitSpace(exhibit, setup);
-    if (space.symmetry === null) return expect(exhibit.search.symmetric(setup)).toEqual([]);
+    const setup = wild(plugin, 4);
+    const space = new PluginSpace(plugin, setup);
+    if (space.symmetry === null) return expect(plugin.search.symmetric(setup)).toEqual([]);
     const out = new Successors(space.width);
     const followers = (state: Int32Array): readonly string[] => {
       out.clear();
@@ -100,11 +110,11 @@ describe.each(EXHIBITS.map((exhibit) => [exhibit.protocol.name, exhibit] as cons
       return Array.from(
         { length: out.count },
         (_, i) =>
-          `${out.words.slice(i * space.width, (i + 1) * space.width).join()} ${out.verdicts[i] === 0 ? '' : space.breach(out.verdicts[i]!).law}`,
+          `${out.words.slice(i * space.width, (i + 1) * space.width).join()} ${out.verdicts[i] === 0 ? '' : space.breach(out.verdicts[i]!).property}`,
       ).toSorted();
     };
     for (let seed = 1; seed <= 2; seed++) {
-      const dice = new Dice(seed);
+      const rng = new Rng(seed);
       const replay = new Replay(space);
       for (let steps = 0; steps < 14; steps++) {
         const expected = followers(replay.state);
@@ -114,7 +124,7 @@ describe.each(EXHIBITS.map((exhibit) => [exhibit.protocol.name, exhibit] as cons
           );
         replay.successors(out);
         if (out.count === 0) break;
-        replay.take(out.actions[dice.below(out.count)]!);
+        replay.take(out.actions[rng.below(out.count)]!);
       }
     }
   });

@@ -5,11 +5,11 @@
  */
 import { Memo } from '#checks/explore/memo.ts';
 import type { Column, Pool } from '#checks/explore/pool.ts';
-import type { BrokenLaw, Space, Successors } from '#checks/explore/space.ts';
+import type { ViolatedProperty, Space, Successors } from '#checks/explore/space.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
-import type { Exhibit } from '#model/plugin.ts';
-import { kindOfTimer, type Plain, type Terms } from '#model/protocol.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { kindOfTimer, type Plain, type Params } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
 import { print } from '#model/text.ts';
 import type { Moment, World } from '#model/world.ts';
@@ -22,10 +22,10 @@ import { Verdicts } from './verdicts.ts';
 import { PacketBags } from './packet-bags.ts';
 import { choiceIn, compose, decompose, packetsAfter, type Parts } from './worlds.ts';
 
-export class ExhibitSpace implements Space, Parts {
+export class PluginSpace implements Space, Parts {
   /** A record for each node, what was observed, net, rest. */
   readonly width: number;
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly cluster: Cluster;
   readonly steps: Steps;
   readonly verdicts: Verdicts;
@@ -52,11 +52,11 @@ export class ExhibitSpace implements Space, Parts {
   private out!: Successors;
 
   /** `symmetric`: of states that differ in names alone, one stands for all, unless there are too many names. */
-  constructor(exhibit: Exhibit, setup: Setup, symmetric = true) {
-    this.exhibit = exhibit;
-    this.cluster = new Cluster(exhibit, exhibit.search, setup);
+  constructor(plugin: ProtocolPlugin, setup: Setup, symmetric = true) {
+    this.plugin = plugin;
+    this.cluster = new Cluster(plugin, plugin.search, setup);
     this.steps = new Steps(this.cluster);
-    this.verdicts = new Verdicts(exhibit, this.cluster, this.steps);
+    this.verdicts = new Verdicts(plugin, this.cluster, this.steps);
     this.wires = new PacketBags(this.cluster);
     this.faults = new Faults(setup);
     this.shapes = new StateAbstraction(this.cluster, this.wires);
@@ -66,7 +66,7 @@ export class ExhibitSpace implements Space, Parts {
         scenario.servers.map((to) => this.steps.input({ type: 'request', node, command, to })),
       ),
     );
-    const sets = symmetric ? symmetricNodes(exhibit, setup).sets : [];
+    const sets = symmetric ? symmetricNodes(plugin, setup).sets : [];
     this.symmetry =
       sets.length === 0 ? null : new Symmetry(this.cluster, this.verdicts.observations, this.wires, this.faults, sets);
     this.pools = [this.cluster.records, this.verdicts.observations, this.cluster.packets, this.wires];
@@ -101,7 +101,7 @@ export class ExhibitSpace implements Space, Parts {
   booted(): { readonly world: World; readonly observed: unknown } {
     const { protocol, scenario, nodes } = this.cluster;
     let world = initialWorld(protocol, scenario);
-    let observed = this.exhibit.observer.initial(scenario);
+    let observed = this.plugin.observer.initial(scenario);
     for (const node of nodes) {
       const moment: Moment = apply(protocol, scenario, world, { type: 'restart', node }, 0);
       observed = this.verdicts.observe(observed, moment, world);
@@ -333,10 +333,10 @@ export class ExhibitSpace implements Space, Parts {
     return `${print(choice)} ${JSON.stringify(this.cluster.packets.value(packet).message)}`;
   }
 
-  breach(verdict: number): BrokenLaw {
+  breach(verdict: number): ViolatedProperty {
     return this.verdicts.breaches[verdict - 1]!;
   }
-  sightings(): ReadonlyMap<string, Terms> {
+  sightings(): ReadonlyMap<string, Params> {
     return this.verdicts.sightings;
   }
 
@@ -345,7 +345,7 @@ export class ExhibitSpace implements Space, Parts {
   }
 
   coverage(): ReadonlyMap<string, number> {
-    return new Map(Object.keys(this.exhibit.notes).map((note) => [note, this.steps.notes.get(note) ?? 0]));
+    return new Map(Object.keys(this.plugin.notes).map((note) => [note, this.steps.notes.get(note) ?? 0]));
   }
 
   show(states: Int32Array, at: number): Plain {
@@ -355,7 +355,7 @@ export class ExhibitSpace implements Space, Parts {
       .map((packet) => this.cluster.packets.value(packet) as unknown as Plain);
     return {
       nodes: Object.fromEntries(
-        this.cluster.setup.scenario.servers.map((id) => [id, this.exhibit.report(nodes[id]!, id)]),
+        this.cluster.setup.scenario.servers.map((id) => [id, this.plugin.report(nodes[id]!, id)]),
       ),
       packets,
       rest: this.faults.text(states[at + this.width - 1]!),

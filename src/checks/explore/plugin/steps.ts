@@ -226,7 +226,7 @@ export class Steps {
       choice,
       packet,
       effects: moment.effects,
-      beyond: now.state !== null && cluster.terms.epochOf(now.state) > this.epochs,
+      beyond: now.state !== null && cluster.searchConfig.epochOf(now.state) > this.epochs,
       quiet:
         after === before &&
         moment.effects.every(({ type }) => type === 'note' || type === 'setTimer' || type === 'cancelTimer'),

@@ -4,7 +4,7 @@
  * and where that leaves a choice, the least content hash decides.
  */
 import { withCapacity, hashText, mix } from '#checks/explore/pool.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
 import type { Cluster } from './cluster.ts';
@@ -20,7 +20,7 @@ const MOST_WAYS = 720;
  * two, but of whom there are more orders than can be tried; then there are no sets. 0: there are not.
  */
 export function symmetricNodes(
-  { search }: Exhibit,
+  { search }: ProtocolPlugin,
   setup: Setup,
 ): { readonly sets: readonly (readonly NodeId[])[]; readonly tooMany: number } {
   const sets = search.symmetric(setup).filter(({ length }) => length > 1);
@@ -78,7 +78,7 @@ export class Symmetry {
     this.observations = observations;
     this.wires = wires;
     this.faults = faults;
-    this.sets = new Set(cluster.terms.sets);
+    this.sets = new Set(cluster.searchConfig.sets);
     this.setOf = cluster.nodes.map((id, place) => {
       const set = sets.findIndex((members) => members.includes(id));
       return set < 0 ? sets.length + place : set;

@@ -1,10 +1,10 @@
 /** A search asks no law that speaks of time, and every other: which those are, is seen by whether they ever look at a clock. */
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit, Law } from '#model/plugin.ts';
+import type { ProtocolPlugin, Property } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { expect, test } from 'vitest';
 
 /** A time that tells when somebody counts with it, wherever it was kept in between. */
@@ -25,20 +25,20 @@ class Watched {
 const watched = (world: World): World => ({ ...world, now: new Watched(world.now) as unknown as number });
 
 /** The laws that count with time in that run. */
-function timely(exhibit: Exhibit, scenario: Scenario, events: number, found: Set<string>): void {
-  const { protocol, laws } = exhibit;
-  let observed = exhibit.observer.initial(scenario);
+function timely(plugin: ProtocolPlugin, scenario: Scenario, events: number, found: Set<string>): void {
+  const { protocol, properties } = plugin;
+  let observed = plugin.observer.initial(scenario);
   let was: World | null = null;
   for (const moment of play(protocol, scenario, scriptScheduler([], clockScheduler(scenario)), events)) {
     const world = watched(moment.world);
     const watchedMoment = { ...moment, world };
     if (was !== null) {
-      observed = exhibit.observer.observe(observed, watchedMoment, was);
-      for (const law of laws) {
-        if (found.has(law.name)) continue;
+      observed = plugin.observer.observe(observed, watchedMoment, was);
+      for (const property of properties) {
+        if (found.has(property.name)) continue;
         Watched.looked = false;
-        law.check(watchedMoment, was, observed);
-        if (Watched.looked) found.add(law.name);
+        property.check(watchedMoment, was, observed);
+        if (Watched.looked) found.add(property.name);
       }
     }
     was = world;
@@ -49,34 +49,34 @@ function timely(exhibit: Exhibit, scenario: Scenario, events: number, found: Set
 const EVENTS = 250;
 const LONG = 700;
 
-test.each(exhibits.map((source) => [source.name, source] as const))(
+test.each(plugins.map((source) => [source.name, source] as const))(
   '%s: the laws of time, and no others, look at a clock',
   { tags: 'slow' },
   async (_, { load }) => {
-    const exhibit = await load();
-    const marked = exhibit.laws.filter((law) => law.timed === true).map(({ name }) => name);
+    const plugin = await load();
+    const marked = plugin.properties.filter((property) => property.timed === true).map(({ name }) => name);
     // ResourceExclusive counts with time only at a stale holder's access, which comes late in the run of a lost update.
     const long = marked.includes('ResourceExclusive') ? [...marked, 'NoLostUpdate'] : marked;
     const found = new Set<string>();
-    for (const { scenario, breaks } of exhibit.lessons)
-      timely(exhibit, scenario, long.includes(breaks ?? '') ? LONG : EVENTS, found);
+    for (const { scenario, violates } of plugin.scenarios)
+      timely(plugin, scenario, long.includes(violates ?? '') ? LONG : EVENTS, found);
     expect([...found].toSorted()).toEqual(marked.toSorted());
   },
 );
 
 test('a law that looks at a clock is noticed, at that of the world and at one that was remembered', async () => {
-  const raft = await exhibits[0]!.load();
-  const law = (name: string, check: Law['check']): Law => ({ name, kind: 'always', source: '', check });
-  const laws = [
-    law('Now', ({ world }) => (world.now > 1e9 ? {} : null)),
-    law('Since', (_moment, _was, observed) => ((observed as { readonly began: number }).began > 1e9 ? {} : null)),
-    law('Still', ({ world }) => (world.seq > 1e9 ? {} : null)),
+  const raft = await plugins[0]!.load();
+  const property = (name: string, check: Property['check']): Property => ({ name, kind: 'always', source: '', check });
+  const properties = [
+    property('Now', ({ world }) => (world.now > 1e9 ? {} : null)),
+    property('Since', (_moment, _was, observed) => ((observed as { readonly began: number }).began > 1e9 ? {} : null)),
+    property('Still', ({ world }) => (world.seq > 1e9 ? {} : null)),
   ];
   const observer = {
     initial: () => ({ began: 0 }),
     observe: (_: unknown, { world }: Moment) => ({ began: world.now }),
   };
   const found = new Set<string>();
-  timely({ ...raft, laws, observer }, raft.lessons[0]!.scenario, 20, found);
+  timely({ ...raft, properties, observer }, raft.scenarios[0]!.scenario, 20, found);
   expect([...found]).toEqual(['Now', 'Since']);
 });

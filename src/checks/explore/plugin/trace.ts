@@ -1,14 +1,14 @@
 /** From a path of states to a run that anybody can replay: the same steps in a real world, judged by the usual judge. */
-import { judgeMoment, initialJudgement, type Verdict } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type Verdict } from '#checks/properties.ts';
 import { Successors } from '#checks/explore/space.ts';
 import { apply } from '#kernel/kernel.ts';
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
-import type { ExhibitSpace } from './space.ts';
+import type { PluginSpace } from './space.ts';
 import { choiceIn, decompose } from './worlds.ts';
 
 /** Between two choices, virtual ms: so that a person can follow. */
@@ -19,9 +19,9 @@ export class Replay {
   world: World;
   observed: unknown;
   readonly state: Int32Array;
-  private readonly space: ExhibitSpace;
+  private readonly space: PluginSpace;
 
-  constructor(space: ExhibitSpace) {
+  constructor(space: PluginSpace) {
     this.space = space;
     const { world, observed } = space.booted();
     this.world = world;
@@ -59,23 +59,23 @@ export interface Proof {
  * The proof that a law can be broken: the run through these states, replayed and judged by the usual judge.
  * null: there is no such run, or it does not break the law: then the search is wrong, and that must be said.
  */
-export function proveViolation(space: ExhibitSpace, path: readonly Int32Array[], law: string): Proof | null {
-  const choices = choicesThrough(space, path, law);
+export function proveViolation(space: PluginSpace, path: readonly Int32Array[], property: string): Proof | null {
+  const choices = choicesThrough(space, path, property);
   if (choices === null) return null;
   const {
-    exhibit,
+    plugin,
     cluster: { nodes, scenario },
   } = space;
   for (const pace of [CHOICE_INTERVAL, 0]) {
     const script = choices.map((choice, i): Scripted => [nodes.length + i, (i + 1) * pace, choice]);
     const trace: Trace = { version: 1, scenario, script, length: nodes.length + script.length };
-    const verdict = lawsBrokenBy(exhibit, trace).find((broken) => broken.law === law);
+    const verdict = propertiesViolatedBy(plugin, trace).find((violated) => violated.property === property);
     if (verdict !== undefined) return { trace, verdict };
   }
   return null;
 }
 
-function choicesThrough(space: ExhibitSpace, path: readonly Int32Array[], law: string): readonly Choice[] | null {
+function choicesThrough(space: PluginSpace, path: readonly Int32Array[], property: string): readonly Choice[] | null {
   const shadow = new Replay(space);
   const out = new Successors(space.width);
   const choices: Choice[] = [];
@@ -87,7 +87,7 @@ function choicesThrough(space: ExhibitSpace, path: readonly Int32Array[], law: s
     const breaking =
       i < path.length - 1
         ? undefined
-        : ways.find((way) => out.verdicts[way]! > 0 && space.breach(out.verdicts[way]!).law === law);
+        : ways.find((way) => out.verdicts[way]! > 0 && space.breach(out.verdicts[way]!).property === property);
     const way = breaking ?? ways[0];
     if (way === undefined) return null;
     choices.push(shadow.take(out.actions[way]!));
@@ -96,12 +96,12 @@ function choicesThrough(space: ExhibitSpace, path: readonly Int32Array[], law: s
 }
 
 /** Every law that a run breaks. */
-export function lawsBrokenBy(exhibit: Exhibit, { scenario, script, length }: Trace): readonly Verdict[] {
-  let verdict = initialJudgement(exhibit, scenario);
+export function propertiesViolatedBy(plugin: ProtocolPlugin, { scenario, script, length }: Trace): readonly Verdict[] {
+  let verdict = initialCheckState(plugin, scenario);
   let was: World | null = null;
-  for (const moment of play(exhibit.protocol, scenario, scriptScheduler(script, clockScheduler(scenario)), length)) {
-    if (was !== null) verdict = judgeMoment(exhibit, verdict, moment, was);
+  for (const moment of play(plugin.protocol, scenario, scriptScheduler(script, clockScheduler(scenario)), length)) {
+    if (was !== null) verdict = checkMoment(plugin, verdict, moment, was);
     was = moment.world;
   }
-  return verdict.broken;
+  return verdict.violated;
 }

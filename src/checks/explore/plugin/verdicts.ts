@@ -5,10 +5,10 @@
  */
 import { Memo } from '#checks/explore/memo.ts';
 import { withCapacity } from '#checks/explore/pool.ts';
-import type { BrokenLaw } from '#checks/explore/space.ts';
+import type { ViolatedProperty } from '#checks/explore/space.ts';
 import { changeKind, hasCase, isAffected } from '#checks/properties.ts';
-import type { Exhibit, Law } from '#model/plugin.ts';
-import type { Terms } from '#model/protocol.ts';
+import type { ProtocolPlugin, Property } from '#model/plugin.ts';
+import type { Params } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import type { Cluster } from './cluster.ts';
 import type { Steps } from './steps.ts';
@@ -32,18 +32,18 @@ const QUESTION = 3;
 export class Verdicts {
   readonly observations: ValueKind<object>;
   /** Laws of the kind `sometimes` that were seen. */
-  readonly sightings = new Map<string, Terms>();
+  readonly sightings = new Map<string, Params>();
   /** How often each law that must hold had something to judge, up to `MOST_CASES`: see `hasCase`. */
   readonly cases = new Map<string, number>();
   /** By the number of the breach - 1. */
-  readonly breaches: BrokenLaw[] = [];
-  private readonly exhibit: Exhibit;
+  readonly breaches: ViolatedProperty[] = [];
+  private readonly plugin: ProtocolPlugin;
   private readonly cluster: Cluster;
   private readonly steps: Steps;
-  private readonly always: readonly Law[];
-  private sometimes: readonly Law[];
+  private readonly always: readonly Property[];
+  private sometimes: readonly Property[];
   /** Those of `always` that are still counted. */
-  private rare: readonly Law[];
+  private rare: readonly Property[];
   /** (observed, transition) -> the first question; (question, record) -> the next. */
   private readonly roots = new Memo();
   private readonly branches = new Memo();
@@ -52,14 +52,14 @@ export class Verdicts {
   private written = 0;
   private readonly readNodes: ReadNodes;
 
-  constructor(exhibit: Exhibit, cluster: Cluster, steps: Steps) {
-    this.exhibit = exhibit;
+  constructor(plugin: ProtocolPlugin, cluster: Cluster, steps: Steps) {
+    this.plugin = plugin;
     this.cluster = cluster;
     this.steps = steps;
     this.observations = new ValueKind(cluster.values);
-    this.always = exhibit.laws.filter(({ kind, timed }) => kind === 'always' && timed !== true);
+    this.always = plugin.properties.filter(({ kind, timed }) => kind === 'always' && timed !== true);
     this.rare = this.always;
-    this.sometimes = exhibit.laws.filter(({ kind }) => kind === 'sometimes');
+    this.sometimes = plugin.properties.filter(({ kind }) => kind === 'sometimes');
     this.readNodes = new ReadNodes(cluster);
   }
 
@@ -74,7 +74,7 @@ export class Verdicts {
 
   /** The number of what was observed. */
   observed(observed: unknown): number {
-    return this.observations.id((this.cluster.terms.forget?.(observed) ?? observed ?? NOTHING) as object);
+    return this.observations.id((this.cluster.searchConfig.forget?.(observed) ?? observed ?? NOTHING) as object);
   }
 
   private remembered(observed: number): unknown {
@@ -84,10 +84,10 @@ export class Verdicts {
 
   /** What laws of safety remember of a moment. */
   observe(observed: unknown, moment: Moment, was: World): unknown {
-    const { terms } = this.cluster;
-    return terms.observe === undefined
-      ? this.exhibit.observer.observe(observed, moment, was)
-      : terms.observe(observed, moment, was);
+    const { searchConfig } = this.cluster;
+    return searchConfig.observe === undefined
+      ? this.plugin.observer.observe(observed, moment, was)
+      : searchConfig.observe(observed, moment, was);
   }
 
   /** The number of the answer to: what of this transition, among these records (in the order of the nodes) and with these observations? */
@@ -98,7 +98,7 @@ export class Verdicts {
       if (place === ANSWERED) return question;
       question = this.branches.get(question, records[at + place]!);
     }
-    return this.judged(observed, transition, records, at);
+    return this.checkTransition(observed, transition, records, at);
   }
 
   observedAfter(answer: number): number {
@@ -110,7 +110,7 @@ export class Verdicts {
     return this.questions[answer + VERDICT]!;
   }
 
-  private judged(observed: number, number: number, records: Int32Array, at: number): number {
+  private checkTransition(observed: number, number: number, records: Int32Array, at: number): number {
     const { cluster, readNodes } = this;
     const { place, after, choice, packet, effects } = this.steps.transitions[number]!;
     readNodes.gather(records, at, place, after);
@@ -118,7 +118,7 @@ export class Verdicts {
     const world: World = { ...was, seq: 1, nodes: readNodes.after };
     const moment: Moment = { choice, node: cluster.nodes[place]!, packet, effects, losses: [], refused: null, world };
     const next = this.observe(this.remembered(observed), moment, was);
-    const verdict = this.judge(moment, was, next);
+    const verdict = this.check(moment, was, next);
     const answer = this.path(observed, number, records, at);
     // What this looks at is no question that an answer depends on.
     this.count(moment, was, next);
@@ -129,11 +129,11 @@ export class Verdicts {
   }
 
   private count(moment: Moment, was: World, observed: unknown): void {
-    for (const law of this.rare) {
-      if (!hasCase(law, moment, was, observed)) continue;
-      const count = (this.cases.get(law.name) ?? 0) + 1;
-      this.cases.set(law.name, count);
-      if (count === MOST_CASES) this.rare = this.rare.filter((other) => other !== law);
+    for (const property of this.rare) {
+      if (!hasCase(property, moment, was, observed)) continue;
+      const count = (this.cases.get(property.name) ?? 0) + 1;
+      this.cases.set(property.name, count);
+      if (count === MOST_CASES) this.rare = this.rare.filter((other) => other !== property);
     }
   }
 
@@ -156,19 +156,19 @@ export class Verdicts {
   }
 
   /** The number of the breach of the first law that is broken, in the exhibit's order. */
-  private judge(moment: Moment, was: World, observed: unknown): number {
+  private check(moment: Moment, was: World, observed: unknown): number {
     const change = changeKind(moment, was);
-    for (const law of this.sometimes) {
-      if (!isAffected(law, change)) continue;
-      const terms = law.check(moment, was, observed);
-      if (terms === null) continue;
-      this.sightings.set(law.name, terms);
-      this.sometimes = this.sometimes.filter((other) => other !== law);
+    for (const property of this.sometimes) {
+      if (!isAffected(property, change)) continue;
+      const params = property.check(moment, was, observed);
+      if (params === null) continue;
+      this.sightings.set(property.name, params);
+      this.sometimes = this.sometimes.filter((other) => other !== property);
     }
-    for (const law of this.always) {
-      if (!isAffected(law, change)) continue;
-      const terms = law.check(moment, was, observed);
-      if (terms !== null) return this.breaches.push({ law: law.name, terms });
+    for (const property of this.always) {
+      if (!isAffected(property, change)) continue;
+      const params = property.check(moment, was, observed);
+      if (params !== null) return this.breaches.push({ property: property.name, params });
     }
     return 0;
   }

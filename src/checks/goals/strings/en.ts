@@ -1,5 +1,5 @@
-import type { GoalWords } from './types.ts';
+import type { GoalStrings } from './types.ts';
 
-export const en: GoalWords = {
+export const en: GoalStrings = {
   notAGoal: (goal, known) => `'${goal}' is not a goal; begin with one of: ${known.join(', ')}`,
 };

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { GoalWords } from './types.ts';
+import type { GoalStrings } from './types.ts';
 
-export const goalWords: { readonly [language in Language]: GoalWords } = { en };
+export const goalStrings: { readonly [language in Language]: GoalStrings } = { en };

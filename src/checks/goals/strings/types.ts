@@ -1,4 +1,4 @@
-export interface GoalWords {
+export interface GoalStrings {
   /** `goal`: what was read. */
   readonly notAGoal: (goal: string, known: readonly string[]) => string;
 }

@@ -1,11 +1,11 @@
 /** What is said of a goal that cannot be read. */
 import { nearestName } from '#base/names.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import type { NameKind, SyntaxWords } from './strings/types.ts';
-import { syntaxWords } from './strings/strings.ts';
+import type { NameKind, SyntaxStrings } from './strings/types.ts';
+import { syntaxStrings } from './strings/strings.ts';
 
-export function goalError(say: (words: SyntaxWords) => string): TextError {
-  return new TextError(sentence((language) => say(syntaxWords[language])));
+export function goalError(say: (strings: SyntaxStrings) => string): TextError {
+  return new TextError(sentence((language) => say(syntaxStrings[language])));
 }
 
 /** Throws unless the name is known. */
@@ -13,5 +13,7 @@ export function requireName(kind: NameKind, typed: string, known: readonly strin
   if (known.includes(typed)) return;
   // All names of nodes are one letter apart: the nearest would be a guess.
   const meant = kind === 'node' || kind === 'client' ? null : nearestName(typed, known);
-  throw goalError((words) => (meant === null ? words.unknown(kind, typed, known) : words.misspelt(kind, typed, meant)));
+  throw goalError((strings) =>
+    meant === null ? strings.unknown(kind, typed, known) : strings.misspelt(kind, typed, meant),
+  );
 }

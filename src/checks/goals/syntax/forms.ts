@@ -80,7 +80,7 @@ export function parseCondition(text: string): Condition {
   const kind = name as ConditionKind;
   const { pattern, examples } = FORMS[kind];
   const match = pattern.exec(text);
-  if (match === null) throw goalError((words) => words.malformed(text, examples));
+  if (match === null) throw goalError((strings) => strings.malformed(text, examples));
   return { ...match.groups, kind, text };
 }
 

@@ -1,7 +1,7 @@
 /** A goal that names what its run does not have would silently never come true. */
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Goal } from '#model/guide.ts';
 import { isVerb, parse } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -10,7 +10,7 @@ import { listedActions, type Condition } from './forms.ts';
 import { conditionsOf, parseGoal } from './parse.ts';
 
 interface Subject {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
 }
 
@@ -19,41 +19,41 @@ export function checkGoal(goal: Goal, subject: Subject): void {
   for (const condition of conditionsOf(parseGoal(goal))) checkCondition(condition, subject);
 }
 
-function checkCondition(condition: Condition, { exhibit, scenario }: Subject): void {
+function checkCondition(condition: Condition, { plugin, scenario }: Subject): void {
   const { kind, text, node, peer, client, choice, note, rule, outcome, servers } = condition;
-  if (kind === 'moved') throw goalError((words) => words.onlyPlacement);
+  if (kind === 'moved') throw goalError((strings) => strings.onlyPlacement);
   for (const id of choice === undefined ? [node, peer] : nodesOf(parse(choice)))
     if (id !== undefined) requireName('node', id, [...scenario.servers, ...scenario.clients]);
   if (client !== undefined) requireName('client', client, scenario.clients);
-  if (note !== undefined) requireName('note', note, Object.keys(exhibit.notes));
+  if (note !== undefined) requireName('note', note, Object.keys(plugin.notes));
   if (rule !== undefined)
     requireName(
       'rule',
       rule,
-      exhibit.rules.map(({ id }) => id),
+      plugin.rules.map(({ id }) => id),
     );
   if (outcome !== undefined)
     requireName('outcome', outcome, ['ok', 'fail', 'unknown', ...(kind === 'any' ? ['open'] : [])]);
   for (const action of listedActions(condition)) requireName('action', action, Object.keys(CATEGORY).filter(isVerb));
   if (Number(servers) > scenario.servers.length)
-    throw goalError((words) => words.tooManyServers(text, scenario.servers.length));
-  checkLaw(condition, exhibit);
-  checkSetting(condition, exhibit);
+    throw goalError((strings) => strings.tooManyServers(text, scenario.servers.length));
+  checkProperty(condition, plugin);
+  checkSetting(condition, plugin);
 }
 
-function checkLaw({ kind, text, law }: Condition, { laws }: Exhibit): void {
-  if (law === undefined) return;
+function checkProperty({ kind, text, law: property }: Condition, { properties }: ProtocolPlugin): void {
+  if (property === undefined) return;
   const [wanted, otherVerb] = kind === 'seen' ? ['sometimes', 'broken'] : ['always', 'seen'];
-  if (laws.some((one) => one.name === law && one.kind !== wanted))
-    throw goalError((words) => words.otherVerb(text, `${otherVerb} ${law}`));
+  if (properties.some((one) => one.name === property && one.kind !== wanted))
+    throw goalError((strings) => strings.otherVerb(text, `${otherVerb} ${property}`));
   requireName(
     'law',
-    law,
-    laws.filter((one) => one.kind === wanted).map(({ name }) => name),
+    property,
+    properties.filter((one) => one.kind === wanted).map(({ name }) => name),
   );
 }
 
-function checkSetting({ text, setting: key, value = '' }: Condition, { protocol: { settings } }: Exhibit): void {
+function checkSetting({ text, setting: key, value = '' }: Condition, { protocol: { settings } }: ProtocolPlugin): void {
   if (key === undefined) return;
   requireName(
     'setting',
@@ -64,5 +64,5 @@ function checkSetting({ text, setting: key, value = '' }: Condition, { protocol:
   if (setting.kind === 'choice') requireName('value', value, setting.options);
   if (setting.kind === 'switch') requireName('value', value, ['true', 'false']);
   if (setting.kind === 'number' && Number.isNaN(Number(value)))
-    throw goalError((words) => words.malformed(text, [`set ${key} ${setting.value}`]));
+    throw goalError((strings) => strings.malformed(text, [`set ${key} ${setting.value}`]));
 }

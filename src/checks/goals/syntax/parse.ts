@@ -20,10 +20,10 @@ export type Formula =
 
 /** Throws a TextError that says what is wrong and what would be right. */
 export function parseGoal(goal: Goal): Formula {
-  if (goal.length > LONGEST_GOAL) throw goalError((words) => words.tooLong(LONGEST_GOAL));
+  if (goal.length > LONGEST_GOAL) throw goalError((strings) => strings.tooLong(LONGEST_GOAL));
   const tokens: readonly string[] = goal.match(/(?:"(?:\\.|[^"\\])*"|[^\s()"])+|[()"]/g) ?? [];
-  if (tokens.length === 0) throw goalError((words) => words.empty);
-  if (tokens.includes('"')) throw goalError((words) => words.unclosed('"'));
+  if (tokens.length === 0) throw goalError((strings) => strings.empty);
+  if (tokens.includes('"')) throw goalError((strings) => strings.unclosed('"'));
   let next = 0;
 
   function take<T extends string>(wanted: readonly T[]): T | undefined {
@@ -44,7 +44,7 @@ export function parseGoal(goal: Goal): Formula {
     const type = take(POSTFIX);
     if (type === undefined) return inner;
     const amount = tokens[next++] ?? '';
-    if (!/^\d/.test(amount)) throw goalError((words) => words.missingTime(type));
+    if (!/^\d/.test(amount)) throw goalError((strings) => strings.missingTime(type));
     return timed({ type, inner, time: parseMillis(amount + (take(['ms', 's']) ?? '')) });
   }
 
@@ -53,20 +53,20 @@ export function parseGoal(goal: Goal): Formula {
     if (type !== undefined) return { type, inner: operand() };
     if (take(['(']) !== undefined) {
       const inner = joined(0);
-      if (take([')']) === undefined) throw goalError((words) => words.unclosed(')'));
+      if (take([')']) === undefined) throw goalError((strings) => strings.unclosed(')'));
       return inner;
     }
     const first = next;
     while (next < tokens.length && !ENDS_CONDITION.has(tokens[next]!.toLowerCase())) next += 1;
     if (next === first)
-      throw goalError((words) =>
-        first === 0 ? words.missingBefore(tokens[0]!) : words.missingAfter(tokens[first - 1]!),
+      throw goalError((strings) =>
+        first === 0 ? strings.missingBefore(tokens[0]!) : strings.missingAfter(tokens[first - 1]!),
       );
     return { type: 'condition', condition: parseCondition(tokens.slice(first, next).join(' ')) };
   }
 
   const formula = joined(0);
-  if (next < tokens.length) throw goalError((words) => words.unexpected(tokens[next]!));
+  if (next < tokens.length) throw goalError((strings) => strings.unexpected(tokens[next]!));
   return formula;
 }
 

@@ -1,10 +1,10 @@
-import type { HistoryComplaints } from './types.ts';
+import type { HistoryErrorStrings } from './types.ts';
 
 /** 1,000,000 */
 const grouped = (count: number): string => String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
 const EVENT = '{:process 0, :type :invoke, :f :read, :value nil}';
 
-export const historyComplaintsEnglish: HistoryComplaints = {
+export const historyErrorsEnglish: HistoryErrorStrings = {
   line: (line, why) => `line ${line}: ${why}`,
   empty: 'the history is empty; it needs one event per line, or a list of events',
   notAHistory: (formats) => `this is not a history in one of the known formats: ${formats.join(', ')}`,

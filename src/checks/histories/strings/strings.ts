@@ -1,18 +1,18 @@
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import { historyComplaintsEnglish } from './en.ts';
-import type { HistoryComplaints } from './types.ts';
+import { historyErrorsEnglish } from './en.ts';
+import type { HistoryErrorStrings } from './types.ts';
 
-export const historyComplaints: { readonly [language in Language]: HistoryComplaints } = {
-  en: historyComplaintsEnglish,
+export const historyErrorStrings: { readonly [language in Language]: HistoryErrorStrings } = {
+  en: historyErrorsEnglish,
 };
 
 /** The error that says so in every language; `line` null: of the whole text. */
-export function historyComplaint(line: number | null, say: (words: HistoryComplaints) => string): TextError {
+export function historyError(line: number | null, say: (strings: HistoryErrorStrings) => string): TextError {
   return new TextError(
     sentence((language) => {
-      const words = historyComplaints[language];
-      return line === null ? say(words) : words.line(line, say(words));
+      const strings = historyErrorStrings[language];
+      return line === null ? say(strings) : strings.line(line, say(strings));
     }),
   );
 }

@@ -1,7 +1,7 @@
 /** What is wrong with the text of a history, and what was expected: one sentence each, with its line, in one line and without a full stop. */
 
 /** Lines are counted from 1. */
-export interface HistoryComplaints {
+export interface HistoryErrorStrings {
   readonly line: (line: number, why: string) => string;
   readonly empty: string;
   readonly notAHistory: (formats: readonly string[]) => string;

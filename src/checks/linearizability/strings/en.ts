@@ -1,6 +1,6 @@
-import type { PairingComplaints } from './types.ts';
+import type { PairingErrorStrings } from './types.ts';
 
-export const pairingComplaintsEnglish: PairingComplaints = {
+export const pairingErrorsEnglish: PairingErrorStrings = {
   alreadyOpen: (index, process, since) =>
     `event ${index}: process ${process} invokes an operation, but its operation of event ${since} has not ended`,
   neverAsked: (index, process) => `event ${index}: process ${process} has a result, but has not invoked an operation`,

@@ -1,13 +1,13 @@
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import { pairingComplaintsEnglish } from './en.ts';
-import type { PairingComplaints } from './types.ts';
+import { pairingErrorsEnglish } from './en.ts';
+import type { PairingErrorStrings } from './types.ts';
 
-export const pairingComplaints: { readonly [language in Language]: PairingComplaints } = {
-  en: pairingComplaintsEnglish,
+export const pairingErrorStrings: { readonly [language in Language]: PairingErrorStrings } = {
+  en: pairingErrorsEnglish,
 };
 
 /** The error that says so in every language. */
-export function pairingComplaint(say: (words: PairingComplaints) => string): TextError {
-  return new TextError(sentence((language) => say(pairingComplaints[language])));
+export function pairingError(say: (strings: PairingErrorStrings) => string): TextError {
+  return new TextError(sentence((language) => say(pairingErrorStrings[language])));
 }

@@ -1,8 +1,8 @@
-import type { AnomalyWords, TransactionComplaints } from './types.ts';
+import type { AnomalyStrings, TransactionErrorStrings } from './types.ts';
 
 const EXAMPLES = { 'list-append': '[[:r x nil] [:append x 1]]', 'rw-register': '[[:r x nil] [:w x 1]]' } as const;
 
-export const transactionComplaintsEnglish: TransactionComplaints = {
+export const transactionErrorsEnglish: TransactionErrorStrings = {
   noTransaction: (event, workload) =>
     `event ${event}: the value is not a transaction; for ${workload} it is a list such as ${EXAMPLES[workload]}`,
   noPart: (event, part, workload) =>
@@ -12,7 +12,7 @@ export const transactionComplaintsEnglish: TransactionComplaints = {
     `event ${event} writes ${value} to ${key}, as event ${before} did; every value of a key must be written only once, because reads are matched to writes by value`,
 };
 
-type Steps = AnomalyWords['steps']['list-append'];
+type Steps = AnomalyStrings['steps']['list-append'];
 
 const ORDER: Pick<Steps, 'process' | 'realtime'> = {
   process: ([a, b]) => `${a} ended before ${b} began, in the same process`,
@@ -31,14 +31,14 @@ const names = {
 } as const;
 type Cycle = keyof typeof names;
 
-function withOrders(): AnomalyWords['titles'] {
+function withOrders(): AnomalyStrings['titles'] {
   const cycles = (Object.keys(names) as Cycle[]).flatMap((name) => [
     [name, names[name]],
     [`${name}-process`, `${names[name]}, with the order of a process`],
     [`${name}-realtime`, `${names[name]}, with the order in real time`],
   ]);
   return {
-    ...(Object.fromEntries(cycles) as AnomalyWords['titles']),
+    ...(Object.fromEntries(cycles) as AnomalyStrings['titles']),
     'duplicate-elements': 'an element stands twice in a list',
     'cyclic-versions': 'versions without an order',
     'garbage-read': 'read of a value that was never written',
@@ -54,7 +54,7 @@ function withOrders(): AnomalyWords['titles'] {
   };
 }
 
-export const anomaliesEnglish: AnomalyWords = {
+export const anomaliesEnglish: AnomalyStrings = {
   nil: 'nil',
   undecided: {
     unrelated: 'no transaction shows anything of another',

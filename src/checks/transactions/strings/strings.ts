@@ -1,17 +1,17 @@
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import { anomaliesEnglish, transactionComplaintsEnglish } from './en.ts';
-import type { AnomalyWords, TransactionComplaints } from './types.ts';
+import { anomaliesEnglish, transactionErrorsEnglish } from './en.ts';
+import type { AnomalyStrings, TransactionErrorStrings } from './types.ts';
 
-export const transactionComplaints: { readonly [language in Language]: TransactionComplaints } = {
-  en: transactionComplaintsEnglish,
+export const transactionErrorStrings: { readonly [language in Language]: TransactionErrorStrings } = {
+  en: transactionErrorsEnglish,
 };
 
-export const anomalyWords: { readonly [language in Language]: AnomalyWords } = {
+export const anomalyStrings: { readonly [language in Language]: AnomalyStrings } = {
   en: anomaliesEnglish,
 };
 
 /** The error that says so in every language. */
-export function transactionComplaint(say: (words: TransactionComplaints) => string): TextError {
-  return new TextError(sentence((language) => say(transactionComplaints[language])));
+export function transactionError(say: (strings: TransactionErrorStrings) => string): TextError {
+  return new TextError(sentence((language) => say(transactionErrorStrings[language])));
 }

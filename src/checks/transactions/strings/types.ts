@@ -4,7 +4,7 @@ import type { EdgeKind } from '#checks/transactions/dependency-graph.ts';
 import type { Workload } from '#checks/transactions/workload.ts';
 
 /** What is wrong with the text of a history: one sentence, in one line and without a full stop. Events by their index. */
-export interface TransactionComplaints {
+export interface TransactionErrorStrings {
   readonly noTransaction: (event: number, workload: Workload) => string;
   readonly noPart: (event: number, part: string, workload: Workload) => string;
   readonly noList: (event: number, key: string, value: string) => string;
@@ -15,7 +15,7 @@ export interface TransactionComplaints {
 /** `who`: T1, T2, in the order of the anomaly's transactions; values as text. */
 type Said = (who: readonly string[], key: string, values: readonly string[]) => string;
 
-export interface AnomalyWords {
+export interface AnomalyStrings {
   /** What the name stands for, in a word or two. */
   readonly titles: { readonly [name in AnomalyName]: string };
   /** Of what is no cycle. */

@@ -9,5 +9,5 @@ export const attach: Command = {
   about,
   options: Object.entries(options),
   // Fetched here: no other command needs it.
-  run: async (words, context) => (await import('./modes.ts')).runAttach(words, context),
+  run: async (args, context) => (await import('./modes.ts')).runAttach(args, context),
 };

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Context } from '#cli/command.ts';
-import { splitWords } from './flags.ts';
+import { splitArgs } from './flags.ts';
 import { setupOf } from './setup.ts';
 
-const split = (line: string) => splitWords(line.split(' '));
+const split = (line: string) => splitArgs(line.split(' '));
 
 test('the lab’s flags stand before or after the program, and its own stay with it', () => {
   expect(split('-w echo python3 -u node.py --verbose --test --RUNS=20')).toEqual({

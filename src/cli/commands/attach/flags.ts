@@ -1,7 +1,7 @@
 /** The words of `attach`: which are the lab's, and which the program's. */
 import { matchName } from '#base/names.ts';
 import { getOwn } from '#base/own.ts';
-import { parsed, type Parsed } from '#cli/arguments.ts';
+import { parseFlags, type Parsed } from '#cli/arguments.ts';
 
 const OPTIONS = {
   workload: { type: 'string' },
@@ -45,14 +45,14 @@ const ALIASES: { readonly [flag: string]: string } = {
 };
 
 /** The lab's flags may stand before and after the program; other words after its name, and all after `--`, are its own. */
-export function splitWords(words: readonly string[]): { readonly flags: Flags; readonly command: readonly string[] } {
+export function splitArgs(args: readonly string[]): { readonly flags: Flags; readonly command: readonly string[] } {
   const known = Object.keys(OPTIONS).map((name) => `--${name}`);
   const own: string[] = [];
   const command: string[] = [];
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at]!;
+  for (let at = 0; at < args.length; at += 1) {
+    const word = args[at]!;
     if (word === '--') {
-      command.push(...words.slice(at + 1));
+      command.push(...args.slice(at + 1));
       break;
     }
     const [typed = '', value] = word.split(/=(.*)/s);
@@ -63,9 +63,9 @@ export function splitWords(words: readonly string[]): { readonly flags: Flags; r
     }
     own.push(value === undefined ? flag : `${flag}=${value}`);
     const takesValue = getOwn(OPTIONS, flag.slice(2))?.type === 'string';
-    if (takesValue && value === undefined && at + 1 < words.length) own.push(words[(at += 1)]!);
+    if (takesValue && value === undefined && at + 1 < args.length) own.push(args[(at += 1)]!);
   }
-  const { values: flags } = parsed(own, OPTIONS);
+  const { values: flags } = parseFlags(own, OPTIONS);
   return { flags, command: flags.bin === undefined ? command : [asFile(flags.bin), ...command] };
 }
 

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { wholeNumber } from '#cli/arguments.ts';
 import { BadInput, EXIT, type Context } from '#cli/command.ts';
 import { cli } from '#cli/strings/strings.ts';
-import { splitWords, type Flags } from './flags.ts';
+import { splitArgs, type Flags } from './flags.ts';
 import { servePage } from './page/server.ts';
 import { verdictOf } from './report/verdict.ts';
 import { openSaved, requireWritable, saveRun } from './save.ts';
@@ -12,7 +12,7 @@ import { setupOf } from './setup.ts';
 import { rerunLines, Terminal } from './terminal.ts';
 import { runTests } from './test-runs/test-mode.ts';
 
-const words = cli.attach;
+const strings = cli.attach;
 
 type FlagTable = { readonly [flag in keyof Flags]?: readonly (keyof Flags)[] };
 
@@ -29,7 +29,7 @@ const NOT_WITH: FlagTable = {
 const ENDINGS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export async function runAttach(given: readonly string[], context: Context): Promise<number> {
-  const { flags, command } = splitWords(given);
+  const { flags, command } = splitArgs(given);
   requireFitting(flags);
   if (flags.save !== undefined) requireWritable(context, flags.save);
   const setup = await setupOf(flags, command, context);
@@ -51,7 +51,7 @@ export async function runAttach(given: readonly string[], context: Context): Pro
   const { branch } = session.live;
   const isSaved = flags.save !== undefined && saveRun(context, branch, flags.save) !== null;
   const { state, lines } = await verdictOf(branch);
-  context.write(['', ...lines, ...(isSaved ? [words.saved(flags.save!)] : []), ''].join('\n'));
+  context.write(['', ...lines, ...(isSaved ? [strings.saved(flags.save!)] : []), ''].join('\n'));
   return { pass: EXIT.ok, fail: EXIT.broken, undecided: EXIT.undecided }[state];
 }
 
@@ -59,23 +59,23 @@ function requireFitting(flags: Flags): void {
   const has = (flag: string) => flag in flags;
   for (const [needed, dependents] of Object.entries(ONLY_WITH)) {
     const flag = dependents.find(has);
-    if (flag !== undefined && !has(needed)) throw new BadInput(words.wrong.onlyWith(flag, needed));
+    if (flag !== undefined && !has(needed)) throw new BadInput(strings.wrong.onlyWith(flag, needed));
   }
   for (const [other, excluded] of Object.entries(NOT_WITH)) {
     const flag = excluded.find(has);
-    if (flag !== undefined && has(other)) throw new BadInput(words.wrong.notWith(flag, other));
+    if (flag !== undefined && has(other)) throw new BadInput(strings.wrong.notWith(flag, other));
   }
 }
 
 async function inPage(session: Session, flags: Flags, context: Context): Promise<void> {
   const page = await servePage(session, flags, context);
-  context.warn(words.untilInterrupt);
+  context.warn(strings.untilInterrupt);
   await untilInterrupt(new Promise(() => undefined));
   page.close();
 }
 
 async function inTerminal(session: Session, context: Context): Promise<void> {
-  context.warn(words.console.ready(session.live.nodes));
+  context.warn(strings.console.ready(session.live.nodes));
   const lines = createInterface({ input: process.stdin });
   try {
     await untilInterrupt(new Terminal(session, context).read(lines, !process.stdin.isTTY));

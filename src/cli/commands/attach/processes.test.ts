@@ -34,8 +34,8 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function command(...words: readonly string[]) {
-  const child = spawn(process.execPath, [lab, ...words], { cwd: folder });
+function command(...args: readonly string[]) {
+  const child = spawn(process.execPath, [lab, ...args], { cwd: folder });
   const output = { text: '' };
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (piece) => (output.text += piece));
   const ended = once(child, 'close').then(([code]) => ({ code, text: output.text }));
@@ -159,8 +159,8 @@ test.each([
   ],
   [['--save', 'no/run.json', 'x'], '--save no/run.json: there is no such directory'],
   [['--console', 'x'], '--console does not work with --test'],
-])('%j ends with code 2 and one sentence', async (words, sentence) => {
-  expect(await command('attach', '--test', '--nodes', '1', '--runs', '9', ...words).ended).toEqual({
+])('%j ends with code 2 and one sentence', async (args, sentence) => {
+  expect(await command('attach', '--test', '--nodes', '1', '--runs', '9', ...args).ended).toEqual({
     code: 2,
     text: `lab attach: ${sentence}\n`,
   });

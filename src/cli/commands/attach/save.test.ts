@@ -25,11 +25,11 @@ test('a saved run replays without programs, by the command and the library, and 
   vi.useRealTimers();
   let file = '';
   saveRun({ save: (_, text) => void (file = text) } as Context, session.live.branch, 'run.lab.json');
-  const run = async (...words: readonly string[]) => {
+  const run = async (...args: readonly string[]) => {
     let text = '';
     const write = (piece: string) => void (text += piece);
     return {
-      code: await lab(words, { exhibits: [], write, log: () => undefined, read: () => file, save: () => undefined }),
+      code: await lab(args, { plugins: [], write, log: () => undefined, read: () => file, save: () => undefined }),
       text,
     };
   };

@@ -11,7 +11,7 @@ import { BadInput, type Context } from '#cli/command.ts';
 import { fileProblem, openRun } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 
-const words = cli.attach.wrong;
+const strings = cli.attach.wrong;
 
 export type SavedRun = Pick<Branch, 'scenario' | 'moments' | 'script'>;
 
@@ -26,12 +26,12 @@ export function requireWritable(context: Context, path: string): void {
 
 /** It opens where something broke first. Returns the path, or warns and returns null. */
 export function saveRun(context: Context, branch: Branch, path: string): string | null {
-  const { exhibit, scenario, script, moments } = branch;
+  const { plugin, scenario, script, moments } = branch;
   const { world } = moments.at(-1)!;
   const trace = { version: 1, scenario, script, length: world.seq } as const;
   const position = firstViolation(branch, 0, world.seq) ?? world.seq;
   try {
-    context.save(path, writeFile(exhibit, { trace, position, checksum: signature(world) }));
+    context.save(path, writeFile(plugin, { trace, position, checksum: signature(world) }));
     return path;
   } catch (error) {
     context.warn(`${path}: ${fileProblem(error, cli.wrong.noFolder)}`);
@@ -41,10 +41,10 @@ export function saveRun(context: Context, branch: Branch, path: string): string 
 
 /** Of a file or a link. Throws BadInput. */
 export async function openSaved(context: Context, word: string): Promise<SavedRun> {
-  const { exhibit, shared } = await openRun(context, word);
+  const { plugin, shared } = await openRun(context, word);
   const { scenario, script } = shared.trace;
-  if (scenario.protocol !== attachedSource.name) throw new BadInput(words.notAttached(scenario.protocol));
-  const { moments, flaw } = replayWithMoments(exhibit, shared);
-  if (flaw !== null) throw badInputOf(flaw);
+  if (scenario.protocol !== attachedSource.name) throw new BadInput(strings.notAttached(scenario.protocol));
+  const { moments, loadError } = replayWithMoments(plugin, shared);
+  if (loadError !== null) throw badInputOf(loadError);
   return { scenario, moments: [...moments], script: [...script] };
 }

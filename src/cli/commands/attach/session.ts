@@ -1,6 +1,6 @@
 /** A live run in a person's hands, in the page or the terminal: its clients, its faults, and the commands that steer it. */
-import { IsolationJudge } from '#app/attach/isolation-checker.ts';
-import { breaksAt } from '#app/run/branch.ts';
+import { IsolationChecker } from '#app/attach/isolation-checker.ts';
+import { violatesAt } from '#app/run/branch.ts';
 import { readText } from '#library/input.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
@@ -17,7 +17,7 @@ import { start } from './live/start.ts';
 import type { Setup } from './setup.ts';
 import { finishWorkload, runClients } from './workloads/clients.ts';
 
-const words = cli.attach.commands;
+const strings = cli.attach.commands;
 
 /** idle: nobody asks but a hand; finishing: faults have ended, and the final reads are to come. */
 export type ClientPhase = 'idle' | 'running' | 'finishing' | 'finished';
@@ -36,7 +36,7 @@ export class Session {
   onRun: ((live: LiveRun) => void) | null = null;
   /** Called when a violation is found after its event, as those of transactions are. */
   onLateViolation: ((seq: number) => void) | null = null;
-  private readonly isolation = new IsolationJudge(({ seq }) => {
+  private readonly isolation = new IsolationChecker(({ seq }) => {
     this.live.stop();
     this.onLateViolation?.(seq);
   });
@@ -46,7 +46,7 @@ export class Session {
 
   constructor(setup: Setup) {
     this.setup = setup;
-    this.live = new LiveRun(setup.exhibit, setup.scenario, setup.launcher());
+    this.live = new LiveRun(setup.plugin, setup.scenario, setup.launcher());
     this.injector = this.steer(setup.faults);
   }
 
@@ -78,7 +78,7 @@ export class Session {
   async rerun(recording: Recording, until: number): Promise<void> {
     const hadClients = this.clients !== 'idle';
     this.close();
-    const live = new LiveRun(this.setup.exhibit, this.setup.scenario, this.setup.launcher());
+    const live = new LiveRun(this.setup.plugin, this.setup.scenario, this.setup.launcher());
     [this.live, this.clients, this.rerunningTo, this.divergence] = [live, 'idle', until, null];
     this.generation += 1;
     this.onRun?.(live);
@@ -96,10 +96,10 @@ export class Session {
 
   private async carryOut(line: string, whole: string): Promise<void> {
     const { live } = this;
-    if (this.rerunningTo !== null) throw new BadInput(words.rerunning);
+    if (this.rerunningTo !== null) throw new BadInput(strings.rerunning);
     const until = /^rerun (\d+)$/.exec(line)?.[1];
     if (until !== undefined) {
-      if (Number(until) > live.world.seq) throw new BadInput(words.noEvent(until, live.world.seq));
+      if (Number(until) > live.world.seq) throw new BadInput(strings.noEvent(until, live.world.seq));
       return this.rerun(live.branch, Number(until));
     }
     if (live.end !== null) throw new BadInput(cli.attach.ended[live.end]);
@@ -111,19 +111,19 @@ export class Session {
       this.work.abort();
       this.clients = 'idle';
     } else if (line !== 'step') this.act(line, whole);
-    else if (!(await live.step())) throw new BadInput(words.nothingDue);
+    else if (!(await live.step())) throw new BadInput(strings.nothingDue);
     await live.programs.settled();
   }
 
   /** `whole`: with its spaces, which in a request are data. */
   private act(line: string, whole: string): void {
-    const { scenario, exhibit } = this.live.branch;
+    const { scenario, plugin } = this.live.branch;
     const fault = parseFault(line.replace(/^release /, 'hold '), scenario);
     if (fault !== null) return line.startsWith('release') ? this.injector.release(fault.on) : this.injector.add(fault);
     const choice = readText(() => parse(whole));
     const impossible = whyImpossible(choice);
     if (impossible !== null) throw new BadInput(impossible);
-    if (choice.type === 'request') readText(() => exhibit.commands.parse(choice.command));
+    if (choice.type === 'request') readText(() => plugin.commands.parse(choice.command));
     // As it will be read from a saved run.
     const refusal = this.live.act(parse(print(choice)));
     if (refusal !== null) throw new BadInput(explainRefusal(refusal, LANGUAGE));
@@ -153,7 +153,7 @@ export class Session {
   private steer(faults: readonly Fault[]): Injector {
     const { live } = this;
     live.listen(({ world }) => {
-      if (breaksAt(live.branch, world.seq, null)) live.stop();
+      if (violatesAt(live.branch, world.seq, null)) live.stop();
       this.isolation.follow(live.branch);
     });
     return new Injector(live, faults);
@@ -162,9 +162,9 @@ export class Session {
 
 /** What the kernel could do, but not to a process. */
 function whyImpossible(choice: Choice): string | null {
-  if (choice.type === 'say' || choice.type === 'plan') return words.notByHand(choice.type);
-  if (nodesOf(choice).includes(LEADER)) return words.noLeader;
-  if ((choice.type === 'clock' || choice.type === 'fire') && isProgram(choice.node)) return words.ownClock;
+  if (choice.type === 'say' || choice.type === 'plan') return strings.notManual(choice.type);
+  if (nodesOf(choice).includes(LEADER)) return strings.noLeader;
+  if ((choice.type === 'clock' || choice.type === 'fire') && isProgram(choice.node)) return strings.ownClock;
   const isTorn = ('cut' in choice && choice.cut !== undefined) || ('lose' in choice && choice.lose !== undefined);
-  return isTorn ? words.ownDisk : null;
+  return isTorn ? strings.ownDisk : null;
 }

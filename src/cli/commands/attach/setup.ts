@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { assemble } from '#app/share/scenario.ts';
 import { badInputOf, readText } from '#library/input.ts';
-import { exhibitFor, type Exhibit } from '#model/plugin.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { parseMillis } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -20,10 +20,10 @@ import { systemLauncher } from './process/system-launcher.ts';
 import type { Load } from './workloads/clients.ts';
 import { percentAvailable, strongestModel } from './workloads/requirements.ts';
 
-const words = cli.attach.wrong;
+const strings = cli.attach.wrong;
 
 export interface Setup {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly scenario: Scenario;
   readonly load: Load;
   readonly faults: readonly Fault[];
@@ -41,12 +41,12 @@ const USUAL_NODES = 3;
 const USUAL_CLIENTS = 5;
 
 export async function setupOf(flags: Flags, command: readonly string[], context: Context): Promise<Setup> {
-  if (command[0] === undefined || command[0] === '') throw new BadInput(words.noProgram);
+  if (command[0] === undefined || command[0] === '') throw new BadInput(strings.noProgram);
   const usual = flags.test === true ? USUAL.tested : USUAL.watched;
-  const exhibit = await attachedSource.load();
-  const scenario = scenarioOf(exhibit, { ...usual, ...flags }, command);
+  const plugin = await attachedSource.load();
+  const scenario = scenarioOf(plugin, { ...usual, ...flags }, command);
   const rate = Number(flags.rate ?? usual.rate);
-  if (!(rate >= 0 && rate <= 10_000) || flags.rate?.trim() === '') throw new BadInput(words.rate(flags.rate!));
+  if (!(rate >= 0 && rate <= 10_000) || flags.rate?.trim() === '') throw new BadInput(strings.rate(flags.rate!));
   const load = {
     rate,
     timeLimit: duration('--time-limit', flags['time-limit'] ?? usual['time-limit']),
@@ -56,13 +56,13 @@ export async function setupOf(flags: Flags, command: readonly string[], context:
   const logs = flags.logs === undefined ? null : resolve(folder, flags.logs);
   if (logs !== null) logFolder(logs, flags.logs!);
   return {
-    exhibit: exhibitFor(exhibit, scenario),
+    plugin: pluginFor(plugin, scenario),
     scenario,
     load,
     faults: parseFaults(flags.faults ?? '', scenario),
     launcher: (run) =>
       systemLauncher({
-        words: command,
+        args: command,
         folder,
         logs: logs === null || run === undefined ? logs : logFolder(resolve(logs, `run-${run}`), flags.logs!),
       }),
@@ -70,7 +70,7 @@ export async function setupOf(flags: Flags, command: readonly string[], context:
 }
 
 function scenarioOf(
-  exhibit: Exhibit,
+  plugin: ProtocolPlugin,
   flags: Flags & { readonly latency: string },
   command: readonly string[],
 ): Scenario {
@@ -84,14 +84,14 @@ function scenarioOf(
     availability: percentAvailable(flags.availability),
     clientTimeout: flags.timeout === undefined ? undefined : duration('--timeout', flags.timeout),
   }).flatMap(([key, value]) => (value === undefined ? [] : [`${key}=${value}`]));
-  const { scenario, flaws } = assemble(exhibit, {
+  const { scenario, loadErrors } = assemble(plugin, {
     servers: [...Array.from({ length: nodes }, (_, index) => `n${index}`), ...SERVICE_IDS],
     clients: wholeNumber('--clients', clients, 1, MOST_CLIENTS) ?? Math.min(Math.max(nodes, 2), USUAL_CLIENTS),
     seed: wholeNumber('--seed', flags.seed) ?? 1,
     network: { latency: /\d$/.test(flags.latency) ? `${flags.latency}ms` : flags.latency },
-    settings: { ...settingsIn(exhibit.protocol.settings, chosen), program: programName(command) },
+    settings: { ...settingsIn(plugin.protocol.settings, chosen), program: programName(command) },
   });
-  if (flaws[0] !== undefined) throw badInputOf(flaws[0]);
+  if (loadErrors[0] !== undefined) throw badInputOf(loadErrors[0]);
   return scenario;
 }
 
@@ -112,6 +112,6 @@ function logFolder(path: string, typed: string): string {
     mkdirSync(path, { recursive: true });
     return path;
   } catch (error) {
-    throw new BadInput(`--logs ${typed}: ${fileProblem(error, words.noFolder)}`);
+    throw new BadInput(`--logs ${typed}: ${fileProblem(error, strings.noFolder)}`);
   }
 }

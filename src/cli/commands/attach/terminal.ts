@@ -1,5 +1,5 @@
 /** `attach --console`: a live run by hand, with commands from stdin and events on stdout. */
-import { breaksAt } from '#app/run/branch.ts';
+import { violatesAt } from '#app/run/branch.ts';
 import { readText } from '#library/input.ts';
 import { parseMillis, print } from '#model/text.ts';
 import type { Moment, Packet } from '#model/world.ts';
@@ -13,7 +13,7 @@ import type { Divergence } from './live/rerun.ts';
 import { violationLines } from './report/verdict.ts';
 import type { Session } from './session.ts';
 
-const words = cli.attach.console;
+const strings = cli.attach.console;
 
 const INDENT = ' '.repeat(8);
 /** `step reply` gives up after so many. */
@@ -42,7 +42,7 @@ export class Terminal {
         await this.carryOut(line.replace(/^\S+/, (verb) => verb.toLowerCase()));
       } catch (error) {
         if (!(error instanceof BadInput)) throw error;
-        this.write(INDENT + words.refused(error.message));
+        this.write(INDENT + strings.refused(error.message));
       }
     }
   }
@@ -51,7 +51,7 @@ export class Terminal {
     const [verb, argument] = line.split(/\s+/);
     const { session } = this;
     if (verb === 'help')
-      return this.context.write(table(Object.entries(words.help).map(([name, text]) => [`  ${name}`, text])));
+      return this.context.write(table(Object.entries(strings.help).map(([name, text]) => [`  ${name}`, text])));
     if (verb === 'wire') return this.listPackets();
     if (verb === 'wait') return sleep(readText(() => parseMillis(argument)));
     if (verb === 'step' && argument !== undefined) return this.steps(argument);
@@ -67,7 +67,7 @@ export class Terminal {
   }
 
   private async steps(argument: string): Promise<void> {
-    if (!/^(?:reply|\d{1,4})$/.test(argument)) throw new BadInput(words.noCount(argument));
+    if (!/^(?:reply|\d{1,4})$/.test(argument)) throw new BadInput(strings.noCount(argument));
     const { moments } = this.session.live.branch;
     for (let left = argument === 'reply' ? MOST_STEPS : Number(argument); left > 0; left--) {
       const from = moments.length;
@@ -79,17 +79,17 @@ export class Terminal {
 
   private listPackets(): void {
     const { packets } = this.session.live.world;
-    if (packets.length === 0) this.write(INDENT + words.noPackets);
+    if (packets.length === 0) this.write(INDENT + strings.noPackets);
     for (const packet of packets)
-      this.write(`${INDENT}${packetText(packet)}  ${packet.held ? words.held : words.due(packet.due)}`);
+      this.write(`${INDENT}${packetText(packet)}  ${packet.held ? strings.held : strings.due(packet.due)}`);
   }
 
   private follow(live: LiveRun): void {
     live.listen((moment) => {
       if (this.session.rerunningTo !== null) return;
       const { seq } = moment.world;
-      const broken = breaksAt(live.branch, seq, null) ? violationLines(live.branch, seq) : [];
-      for (const line of [...eventLines(live, moment), ...broken]) this.write(line);
+      const violated = violatesAt(live.branch, seq, null) ? violationLines(live.branch, seq) : [];
+      for (const line of [...eventLines(live, moment), ...violated]) this.write(line);
     });
   }
 
@@ -100,7 +100,7 @@ export class Terminal {
 
 function packetText({ id, message }: Packet): string {
   const { body, repeats } = message as Message;
-  return `${id}  ${printJson(body)}${repeats === undefined ? '' : `  ${words.repeats(repeats)}`}`;
+  return `${id}  ${printJson(body)}${repeats === undefined ? '' : `  ${strings.repeats(repeats)}`}`;
 }
 
 /** A message is shown when it arrives or is lost. */
@@ -111,18 +111,18 @@ function eventLines({ branch }: LiveRun, { choice, node, packet, effects, losses
   if (packet !== null && losses.every((loss) => loss.packet !== packet)) lines.push(head + packetText(packet));
   else if (choice !== null && packet === null && !isBoot && choice.type !== 'say' && choice.type !== 'fire')
     lines.push(head + print(choice));
-  for (const loss of losses) lines.push(`${head}${packetText(loss.packet)}  ${words.lost[loss.why]}`);
+  for (const loss of losses) lines.push(`${head}${packetText(loss.packet)}  ${strings.lost[loss.why]}`);
   for (const effect of effects) {
     if (effect.type === 'reply') lines.push(`${INDENT}${node}: ${effect.outcome} ${printJson(effect.result)}`);
     if (effect.type === 'note')
-      lines.push(`${INDENT}${node}: ${branch.exhibit.words[LANGUAGE].notes[effect.note]!(effect.with, node!).text}`);
+      lines.push(`${INDENT}${node}: ${branch.plugin.strings[LANGUAGE].notes[effect.note]!(effect.with, node!).text}`);
   }
   return lines;
 }
 
 /** How far a rerun has come. */
 export function rerunLines(until: number, divergence: Divergence | null): readonly string[] {
-  if (divergence === null) return [words.rerunReached(until)];
+  if (divergence === null) return [strings.rerunReached(until)];
   const { seq, node, recorded, instead } = divergence;
-  return words.diverged(seq, node, recorded, instead);
+  return strings.diverged(seq, node, recorded, instead);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 import type { CompareDocument } from './compare.ts';
 
@@ -11,17 +11,21 @@ const files: { [path: string]: string } = {
   'one.json': '{"consensusLab": 2, "protocol": "raft"}',
   'wrong.txt': '1s crash n17\n',
 };
-const call = (line: string) => commandLine(line, { exhibits, files });
+const call = (line: string) => commandLine(line, { plugins, files });
 const documentOf = async (line: string): Promise<CompareDocument> =>
   JSON.parse((await call(`compare ${line} --json`)).out);
 
 test('each of two protocols runs as it does alone, and the link gives the same comparison', async () => {
   const document = await documentOf('raft multi-paxos --plan faults.txt --until 1500ms');
   for (const run of document.runs) {
-    const { events, laws, messages, forcedWrites, operations } = JSON.parse(
-      (await call(`run ${run.protocol} --plan faults.txt --until 1500ms --json`)).out,
-    );
-    expect(run).toMatchObject({ events, laws, messages, forcedWrites, operations });
+    const {
+      events,
+      laws: properties,
+      messages,
+      forcedWrites,
+      operations,
+    } = JSON.parse((await call(`run ${run.protocol} --plan faults.txt --until 1500ms --json`)).out);
+    expect(run).toMatchObject({ events, laws: properties, messages, forcedWrites, operations });
     expect(run.withoutService).toBe(operations[1].returned - operations[1].invoked);
   }
   expect(await documentOf(document.link)).toEqual(document);

@@ -6,8 +6,8 @@ import { LETTERS, mapPair, SIDES, type Pair } from '#app/compare/pair.ts';
 import { summaryAt, type Position, type Summary } from '#app/compare/summary.ts';
 import { tableOf } from '#app/compare/table.ts';
 import { runTitles } from '#app/compare/titles.ts';
-import { comparisonWords } from '#app/compare/strings/strings.ts';
-import { parsed, time } from '#cli/arguments.ts';
+import { comparisonStrings } from '#app/compare/strings/strings.ts';
+import { parseFlags, time } from '#cli/arguments.ts';
 import { EXIT, table, writeJson, type Command, type Context } from '#cli/command.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { RunRecord } from '#library/record.ts';
@@ -34,28 +34,28 @@ export interface CompareDocument {
   readonly link: string;
 }
 
-const words = cli.compare;
+const strings = cli.compare;
 /** Differences that the text lists; the document has all. */
 const LISTED = 8;
 
 export const compare: Command = {
   usage:
     'compare <protocol> [<protocol>] [--plan FILE] [--b-off RULE]… [--b-set key=value]… | <link or file> [<link or file>]',
-  about: words.about,
+  about: strings.about,
   options: [
-    ['--plan FILE', words.options.plan],
-    ['--scenario NAME|FILE', words.options.scenario],
-    ['--off RULE', words.options.off],
-    ['--set key=value', words.options.set],
-    ['--b-off RULE', words.options.bOff],
-    ['--b-on RULE', words.options.bOn],
-    ['--b-set key=value', words.options.bSet],
-    ['--b-plan FILE', words.options.bPlan],
+    ['--plan FILE', strings.options.plan],
+    ['--scenario NAME|FILE', strings.options.scenario],
+    ['--off RULE', strings.options.off],
+    ['--set key=value', strings.options.set],
+    ['--b-off RULE', strings.options.bOff],
+    ['--b-on RULE', strings.options.bOn],
+    ['--b-set key=value', strings.options.bSet],
+    ['--b-plan FILE', strings.options.bPlan],
     ['--until TIME', cli.commands.run.options.until],
     ['--json', cli.commands.run.options.json],
   ],
   async run(typed, context) {
-    const { values: flags, positionals } = parsed(typed, OPTIONS);
+    const { values: flags, positionals } = parseFlags(typed, OPTIONS);
     const { branches, until: end, leftOut } = await runsOf(context, flags, positionals);
     const until = await computeBoth(
       context,
@@ -65,12 +65,12 @@ export const compare: Command = {
     const found: Difference[] = [];
     for await (const difference of differences(branches, until, LANGUAGE)) found.push(difference);
     const positions = mapPair(branches, (branch) => ({ branch, cursor: latestAt(branch, until) }));
-    const [a, b] = mapPair(runTitles(branches, LANGUAGE), (title, side) => judged(positions[side], until, title));
+    const [a, b] = mapPair(runTitles(branches, LANGUAGE), (title, side) => check(positions[side], until, title));
     const link = `#${(await encodePair(positions, until, true)).fragment}`;
     const document: CompareDocument = { until, runs: [a.run, b.run], differences: found, leftOut, link };
     if (flags.json === true) writeJson(context, document);
     else context.write(text(document, [a.summary, b.summary]));
-    return a.summary.broken.length + b.summary.broken.length > 0 ? EXIT.broken : EXIT.ok;
+    return a.summary.violated.length + b.summary.violated.length > 0 ? EXIT.broken : EXIT.ok;
   },
 };
 
@@ -86,18 +86,18 @@ async function computeBoth(context: Context, branches: Pair<Branch>, wanted: Mil
 }
 
 /** With the verdicts of `run`, which searches the whole history where the page asks a worker. */
-function judged(position: Position, until: Millis, title: string): { run: ComparedRun; summary: Summary } {
-  const { exhibit, scenario, moments } = position.branch;
-  const record = new RunRecord(exhibit, scenario);
+function check(position: Position, until: Millis, title: string): { run: ComparedRun; summary: Summary } {
+  const { plugin, scenario, moments } = position.branch;
+  const record = new RunRecord(plugin, scenario);
   for (const moment of moments.slice(0, position.cursor + 1)) record.add(moment);
-  const { broken, laws, linearizable, lostWrites } = record.verdicts();
-  const summary = { ...summaryAt(position, until), broken: broken.map(({ law }) => law), linearizable };
+  const { violated, laws: properties, linearizable, lostWrites } = record.verdicts();
+  const summary = { ...summaryAt(position, until), violated: violated.map(({ property }) => property), linearizable };
   const { roundTrips, responseTime, withoutService } = summary;
   const run = {
     title,
     protocol: scenario.protocol,
     events: position.cursor,
-    laws,
+    laws: properties,
     linearizable,
     lostWrites,
     roundTrips,
@@ -117,14 +117,14 @@ function text({ until, runs, differences: found, link }: CompareDocument, summar
   return [
     ...SIDES.flatMap((side) => [
       `${LETTERS[side]}  ${runs[side].title}`,
-      ...runs[side].withoutEffect.map(({ line, why }) => `   ${words.withoutEffect(line, why)}`),
+      ...runs[side].withoutEffect.map(({ line, why }) => `   ${strings.withoutEffect(line, why)}`),
     ]),
     '',
-    found.length === 0 ? comparisonWords[LANGUAGE].noDifference(until, true) : words.differences,
+    found.length === 0 ? comparisonStrings[LANGUAGE].noDifference(until, true) : strings.differences,
     ...found.slice(0, LISTED).map(({ sentence }) => `  ${sentence}`),
-    ...(found.length > LISTED ? [`  ${words.more(found.length - LISTED)}`] : []),
+    ...(found.length > LISTED ? [`  ${strings.more(found.length - LISTED)}`] : []),
     '',
-    table([[words.at(until), ...LETTERS], ...rows]).replace(/ +$/gm, ''),
+    table([[strings.at(until), ...LETTERS], ...rows]).replace(/ +$/gm, ''),
     `${cli.summary.heads.link}  ${link}\n`,
   ].join('\n');
 }

@@ -5,12 +5,12 @@ import { forProtocol, startProblem } from '#app/compare/other-protocol.ts';
 import { secondRunInFile } from '#app/compare/pair-file.ts';
 import { secondRunIn } from '#app/compare/pair-link.ts';
 import { LETTERS, type Pair } from '#app/compare/pair.ts';
-import { comparisonWords } from '#app/compare/strings/strings.ts';
+import { comparisonStrings } from '#app/compare/strings/strings.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
 import { rulesIn, settingsIn, type Parsed } from '#cli/arguments.ts';
-import { BadInput, exhibitOf, type Context } from '#cli/command.ts';
-import { flawless, isLink, openRun, openScenario, textOf, type Whole } from '#cli/input.ts';
+import { BadInput, pluginOf, type Context } from '#cli/command.ts';
+import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole } from '#cli/input.ts';
 import { baseOf, SCENARIO_OPTIONS, scenarioOf } from '#cli/commands/run.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
@@ -37,7 +37,7 @@ interface Runs {
   readonly leftOut: readonly string[];
 }
 
-const { problems } = comparisonWords[LANGUAGE];
+const { problems } = comparisonStrings[LANGUAGE];
 
 export function runsOf(context: Context, flags: Flags, positionals: readonly string[]): Promise<Runs> {
   const [first, second, extra] = positionals;
@@ -51,27 +51,27 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
   const base = await baseOf(context, flags, first === undefined ? [] : [first]);
   if (second === undefined && !Object.keys(flags).some((flag) => flag.startsWith('b-')))
     throw new BadInput(cli.compare.noSecond);
-  const a = { exhibit: base.exhibit, scenario: scenarioOf(context, flags, base) };
-  const translated = forProtocol(a, second === undefined ? a.exhibit : await exhibitOf(context, second));
+  const a = { plugin: base.plugin, scenario: scenarioOf(context, flags, base) };
+  const translated = forProtocol(a, second === undefined ? a.plugin : await pluginOf(context, second));
   const b = changed(context, flags, translated);
   const why = startProblem(b);
   if (why !== null) throw new BadInput(problems.cannotStart(why));
   const leftOut = flags['b-plan'] === undefined ? translated.leftOut : [];
   if (leftOut.length > 0) context.warn(problems.leftOut(LETTERS[1], leftOut));
-  if (a.exhibit !== b.exhibit && Object.keys(a.scenario.disks).length > 0) context.warn(problems.noDisks);
+  if (a.plugin !== b.plugin && Object.keys(a.scenario.disks).length > 0) context.warn(problems.noDisks);
   return {
-    branches: [firstBranch(a.exhibit, a.scenario), firstBranch(b.exhibit, b.scenario)],
+    branches: [firstBranch(a.plugin, a.scenario), firstBranch(b.plugin, b.scenario)],
     until: base.until,
     leftOut,
   };
 }
 
 /** B with the options that are its own. */
-function changed(context: Context, flags: Flags, { exhibit, scenario }: Setup): Setup {
-  const on = rulesIn(exhibit, flags['b-on']);
+function changed(context: Context, flags: Flags, { plugin, scenario }: Setup): Setup {
+  const on = rulesIn(plugin, flags['b-on']);
   const notOff = on.find((rule) => !scenario.off.includes(rule));
   if (notOff !== undefined) throw new BadInput(cli.compare.notOff(notOff, scenario.off));
-  const { settings } = exhibit.protocol;
+  const { settings } = plugin.protocol;
   const parts = partsOf({
     ...scenario,
     // Also where --set names what is the default in A's protocol.
@@ -80,7 +80,7 @@ function changed(context: Context, flags: Flags, { exhibit, scenario }: Setup): 
   });
   const { 'b-off': off = [], 'b-set': set = [], 'b-plan': plan } = flags;
   const own = { off, set, ...(plan === undefined ? {} : { plan }) };
-  return { exhibit, scenario: scenarioOf(context, own, { exhibit, parts }) };
+  return { plugin, scenario: scenarioOf(context, own, { plugin, parts }) };
 }
 
 async function savedRuns(context: Context, flags: Flags, first: string, second?: string): Promise<Runs> {
@@ -102,11 +102,11 @@ async function savedPair(context: Context, word: string): Promise<readonly [Whol
   const a = await openScenario({ ...context, read: () => text }, word);
   const paired = isLink(word) ? secondRunIn(word) : secondRunInFile(text);
   if (paired === null) throw new BadInput(cli.compare.oneRun);
-  return [a, flawless(word, await paired.open(context.exhibits)), paired.time ?? 0];
+  return [a, requireLoaded(word, await paired.open(context.plugins)), paired.time ?? 0];
 }
 
-async function replayed({ exhibit, shared }: Whole): Promise<Branch> {
-  const { branch, flaw } = await replayInSlices(exhibit, shared, () => undefined);
-  if (flaw !== null) throw badInputOf(flaw);
+async function replayed({ plugin, shared }: Whole): Promise<Branch> {
+  const { branch, loadError } = await replayInSlices(plugin, shared, () => undefined);
+  if (loadError !== null) throw badInputOf(loadError);
   return branch;
 }

@@ -3,32 +3,34 @@ import { symmetricNodes } from '#checks/explore/plugin/symmetry.ts';
 import type { Proof } from '#checks/explore/plugin/trace.ts';
 import type { ExploreResult } from '#hosts/explore/pool.ts';
 import type { Subject } from '#hosts/explore/wire.ts';
-import type { Exhibit, Law } from '#model/plugin.ts';
+import type { ProtocolPlugin, Property } from '#model/plugin.ts';
 import type { Setup } from '#model/search-config.ts';
 import type { ExploreDocument } from '#cli/documents.ts';
 import { linkOf } from '#library/run.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
-const words = cli.explore;
+const strings = cli.explore;
 
 /** `exhibit` null: the subject is a reference model. */
 export async function exploreDocument(
   name: string,
-  exhibit: Exhibit | null,
+  plugin: ProtocolPlugin | null,
   subject: Subject,
   result: ExploreResult,
 ): Promise<ExploreDocument> {
   const { distinct, generated, depth, complete, end, violations, sightings, coverage, cases } = result;
   const [first] = violations;
   const proof = (first?.proof ?? null) as unknown as Proof | null;
-  const setup = subject.type === 'exhibit' ? subject.setup : null;
+  const setup = subject.type === 'plugin' ? subject.setup : null;
   const within = setup === null ? null : withinOf(setup);
-  const broken = new Map(violations.map(({ law, terms }) => [law, terms]));
-  const named = (isWanted: (law: Law) => boolean) => exhibit?.laws.filter(isWanted).map((law) => law.name);
-  const always = named(({ kind, timed }) => kind === 'always' && timed !== true) ?? [...broken.keys()];
+  const violated = new Map(violations.map(({ property, params }) => [property, params]));
+  const named = (isWanted: (property: Property) => boolean) =>
+    plugin?.properties.filter(isWanted).map((property) => property.name);
+  const always = named(({ kind, timed }) => kind === 'always' && timed !== true) ?? [...violated.keys()];
   const sometimes = named(({ kind }) => kind === 'sometimes') ?? Object.keys(sightings);
-  const nothing = exhibit === null ? [] : always.filter((law) => cases[law] === undefined && !broken.has(law));
-  const isSymmetric = subject.type === 'exhibit' && subject.symmetric;
+  const nothing =
+    plugin === null ? [] : always.filter((property) => cases[property] === undefined && !violated.has(property));
+  const isSymmetric = subject.type === 'plugin' && subject.symmetric;
   return {
     subject: name,
     off: setup?.scenario.off ?? [],
@@ -38,22 +40,22 @@ export async function exploreDocument(
     depth,
     complete,
     end,
-    laws: Object.fromEntries(always.map((law) => [law, broken.get(law) ?? 'holds'])),
+    laws: Object.fromEntries(always.map((property) => [property, violated.get(property) ?? 'holds'])),
     cases,
     nothingToJudge: nothing,
-    toldApart: exhibit !== null && isSymmetric ? symmetricNodes(exhibit, subject.setup).tooMany : 0,
+    toldApart: plugin !== null && isSymmetric ? symmetricNodes(plugin, subject.setup).tooMany : 0,
     notTried: named(({ timed }) => timed === true) ?? [],
-    sometimes: Object.fromEntries(sometimes.map((law) => [law, sightings[law] !== undefined])),
+    sometimes: Object.fromEntries(sometimes.map((property) => [property, sightings[property] !== undefined])),
     coverage: {
       fired: Object.keys(coverage).filter((note) => coverage[note]! > 0),
       never: Object.keys(coverage).filter((note) => coverage[note] === 0),
     },
-    violation: exhibit === null || proof === null ? null : await linkOf(exhibit, proof.trace),
+    violation: plugin === null || proof === null ? null : await linkOf(plugin, proof.trace),
     steps: first?.stages.slice(1).map(({ action }) => action) ?? [],
     seconds: result.milliseconds / 1_000,
     statesPerSecond: Math.round(result.statesPerSecond),
     bytesPerState: Math.round(result.bytes / Math.max(1, distinct)),
-    answer: answerOf(name, exhibit, within, result, always.length - nothing.length),
+    answer: answerOf(name, plugin, within, result, always.length - nothing.length),
   };
 }
 
@@ -63,19 +65,29 @@ function withinOf({ scenario, bounds, commands, timers }: Setup): ExploreDocumen
 
 function answerOf(
   name: string,
-  exhibit: Exhibit | null,
+  plugin: ProtocolPlugin | null,
   within: ExploreDocument['within'],
   result: ExploreResult,
-  laws: number,
+  properties: number,
 ): string {
   const [first] = result.violations;
-  const law = first?.law ?? null;
-  if (exhibit === null) return words.answer(name, '', within, result, null, law, null);
-  const catalogue = exhibit.words[LANGUAGE];
+  const property = first?.property ?? null;
+  if (plugin === null) return strings.answer(name, '', within, result, null, property, null);
+  const protocolStrings = plugin.strings[LANGUAGE];
   const proof = (first?.proof ?? null) as unknown as Proof | null;
   const violation =
-    first === undefined ? null : catalogue.laws[first.law]?.violation(proof?.verdict.terms ?? first.terms);
-  return words.answer(catalogue.name, catalogue.epoch, within, result, laws, law, violation ?? null);
+    first === undefined
+      ? null
+      : protocolStrings.properties[first.property]?.violation(proof?.verdict.params ?? first.params);
+  return strings.answer(
+    protocolStrings.name,
+    protocolStrings.epoch,
+    within,
+    result,
+    properties,
+    property,
+    violation ?? null,
+  );
 }
 
 export function exploreSummary({
@@ -93,14 +105,14 @@ export function exploreSummary({
   bytesPerState,
   seconds,
 }: ExploreDocument): string {
-  const lines = [answer, words.figures(generated, depth, seconds, statesPerSecond, bytesPerState)];
-  const unseen = Object.keys(sometimes).filter((law) => sometimes[law] !== true);
-  if (unseen.length > 0) lines.push(words.unseen(unseen));
-  if (toldApart > 0) lines.push(words.toldApart(toldApart));
-  if (nothingToJudge.length > 0) lines.push(words.nothingToJudge(nothingToJudge));
-  if (notTried.length > 0) lines.push(words.notTried(notTried));
+  const lines = [answer, strings.figures(generated, depth, seconds, statesPerSecond, bytesPerState)];
+  const unseen = Object.keys(sometimes).filter((property) => sometimes[property] !== true);
+  if (unseen.length > 0) lines.push(strings.unseen(unseen));
+  if (toldApart > 0) lines.push(strings.toldApart(toldApart));
+  if (nothingToJudge.length > 0) lines.push(strings.nothingToJudge(nothingToJudge));
+  if (notTried.length > 0) lines.push(strings.notTried(notTried));
   if (violation === null && coverage.never.length > 0)
-    lines.push(words.coverage(coverage.fired.length, coverage.fired.length + coverage.never.length, coverage.never));
+    lines.push(strings.coverage(coverage.fired.length, coverage.fired.length + coverage.never.length, coverage.never));
   if (steps.length > 0) lines.push(...steps.map((step, i) => `${String(i + 1).padStart(4)}  ${step}`));
   if (violation !== null) lines.push(violation);
   return `${lines.join('\n')}\n`;

@@ -1,8 +1,8 @@
 /** `lab explore`: exit codes, the document, links that still violate, and a line for every kind of bad input. */
 import { spawnSync } from 'node:child_process';
 import { decodeLink } from '#app/share/codec.ts';
-import { lawsBrokenBy } from '#checks/explore/plugin/trace.ts';
-import { exhibits } from '#protocols/index.ts';
+import { propertiesViolatedBy } from '#checks/explore/plugin/trace.ts';
+import { plugins } from '#protocols/index.ts';
 import { commandLine, splitArguments } from '#testing/command-line.ts';
 import { LAB } from '#testing/lab-program.ts';
 import { expect, test } from 'vitest';
@@ -33,7 +33,7 @@ test('all schedules of a small cluster are looked at, and the answer says within
   });
   expect(new Set(Object.values(document.laws))).toEqual(new Set(['holds']));
   expect([
-    Object.keys(document.laws).filter((law) => document.notTried.includes(law)),
+    Object.keys(document.laws).filter((property) => document.notTried.includes(property)),
     document.notTried.length,
     document.toldApart,
   ]).toEqual([[], 6, 0]);
@@ -86,9 +86,11 @@ test(
       ],
     });
     expect(document.laws['VoteOnce']).toMatchObject({ term: 1 });
-    const opened = await decodeLink(exhibits, document.violation!);
-    expect(opened.flaw).toBe(null);
-    expect(lawsBrokenBy(opened.exhibit!, opened.shared!.trace).map(({ law }) => law)).toContain('VoteOnce');
+    const opened = await decodeLink(plugins, document.violation!);
+    expect(opened.loadError).toBe(null);
+    expect(propertiesViolatedBy(opened.plugin!, opened.shared!.trace).map(({ property }) => property)).toContain(
+      'VoteOnce',
+    );
   },
 );
 
@@ -129,8 +131,8 @@ test(
     expect(answer).toBe(
       'Paxos: a fair run repeats for ever without Chosen; timers fire only when nothing else can happen.',
     );
-    const opened = await decodeLink(exhibits, link!);
-    expect([opened.flaw, opened.shared!.trace.script.length]).toEqual([null, duel.stem.length + 2 * 4]);
+    const opened = await decodeLink(plugins, link!);
+    expect([opened.loadError, opened.shared!.trace.script.length]).toEqual([null, duel.stem.length + 2 * 4]);
   },
 );
 
@@ -160,7 +162,7 @@ test('bad input is a line', async () => {
   ];
   const said: string[] = [];
   for (const line of lines) {
-    const { code, err } = await commandLine(`explore ${line}`, { exhibits });
+    const { code, err } = await commandLine(`explore ${line}`, { plugins });
     expect(code).toBe(2);
     said.push(err.replace(/one of: .*/, 'one of: …'));
   }

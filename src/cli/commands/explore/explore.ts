@@ -6,16 +6,16 @@ import { Exploration, type ExploreResult } from '#hosts/explore/pool.ts';
 import type { Subject } from '#hosts/explore/wire.ts';
 import { setupOf as searchSetup } from '#library/explore.ts';
 import { readText } from '#library/input.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setup } from '#model/search-config.ts';
-import { splitList, parsed, rulesIn, settingsIn, wholeNumber, type Parsed } from '#cli/arguments.ts';
-import { BadInput, exhibitOf, EXIT, writeJson, type Command } from '#cli/command.ts';
+import { splitList, parseFlags, rulesIn, settingsIn, wholeNumber, type Parsed } from '#cli/arguments.ts';
+import { BadInput, pluginOf, EXIT, writeJson, type Command } from '#cli/command.ts';
 import { exploreDocument, exploreSummary } from './explore-document.ts';
 import { answerLiveness } from './liveness.ts';
 import { explorerThread } from '#cli/thread.ts';
 import { cli } from '#cli/strings/strings.ts';
 
-const words = cli.explore;
+const strings = cli.explore;
 
 const COUNTS = ['terms', 'timeouts', 'crashes', 'tears', 'drops', 'duplicates', 'partitions', 'inflight'] as const;
 
@@ -53,26 +53,26 @@ type Flags = Parsed<typeof OPTIONS>['values'];
 export const explore: Command = {
   usage:
     'explore <protocol|model> [--servers 3] [--terms 2] [--crashes 1] [--requests "put x 1"]… [--off RULE]… [--order breadth|depth|random] [--workers N] [--json]',
-  about: words.about(MODEL_NAMES),
+  about: strings.about(MODEL_NAMES),
   options: (Object.keys(OPTIONS) as (keyof typeof OPTIONS)[]).map(
-    (flag) => [`--${flag}`, words.options[flag]] as const,
+    (flag) => [`--${flag}`, strings.options[flag]] as const,
   ),
   async run(given, context) {
     const {
       values: flags,
       positionals: [name, extra],
-    } = parsed(given, OPTIONS);
+    } = parseFlags(given, OPTIONS);
     if (name === undefined)
-      throw new BadInput(cli.wrong.noProtocol([...context.exhibits.map((exhibit) => exhibit.name), ...MODEL_NAMES]));
+      throw new BadInput(cli.wrong.noProtocol([...context.plugins.map((plugin) => plugin.name), ...MODEL_NAMES]));
     if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'explore'));
     const model = MODEL_NAMES.find((one) => one === matchName(name, MODEL_NAMES));
-    const exhibit = model === undefined ? await exhibitOf(context, name, MODEL_NAMES) : null;
+    const plugin = model === undefined ? await pluginOf(context, name, MODEL_NAMES) : null;
     if (flags.liveness === true) {
-      if (exhibit === null) throw new BadInput(words.noLiveness(name));
+      if (plugin === null) throw new BadInput(strings.noLiveness(name));
       return answerLiveness(
         context,
-        exhibit,
-        setupOf(exhibit, flags, ({ bounds }) => bounds),
+        plugin,
+        setupOf(plugin, flags, ({ bounds }) => bounds),
         {
           goal: flags.goal,
           early: flags.early === true,
@@ -82,12 +82,12 @@ export const explore: Command = {
       );
     }
     const subject =
-      exhibit === null
+      plugin === null
         ? modelOf(model!, flags)
-        : { type: 'exhibit' as const, setup: setupOf(exhibit, flags), symmetric: flags['no-symmetry'] !== true };
+        : { type: 'plugin' as const, setup: setupOf(plugin, flags), symmetric: flags['no-symmetry'] !== true };
     const result = await searched(subject, flags);
     if (result.error !== null) context.warn(result.error);
-    const document = await exploreDocument(model ?? exhibit!.protocol.name, exhibit, subject, result);
+    const document = await exploreDocument(model ?? plugin!.protocol.name, plugin, subject, result);
     if (flags.json === true) writeJson(context, document);
     else context.write(exploreSummary(document));
     return result.end === 'failed' ? EXIT.failure : result.violations.length > 0 ? EXIT.broken : EXIT.ok;
@@ -107,21 +107,21 @@ function modelOf(name: ModelName, flags: Flags): Subject {
   };
 }
 
-function setupOf(exhibit: Exhibit, flags: Flags, startsWith?: (setup: Setup) => Setup['bounds']): Setup {
+function setupOf(plugin: ProtocolPlugin, flags: Flags, startsWith?: (setup: Setup) => Setup['bounds']): Setup {
   const options = {
-    off: rulesIn(exhibit, flags.off),
-    settings: settingsIn(exhibit.protocol.settings, flags.set),
+    off: rulesIn(plugin, flags.off),
+    settings: settingsIn(plugin.protocol.settings, flags.set),
     servers: wholeNumber('--servers', flags.servers, 1),
     clients: wholeNumber('--clients', flags.clients, 0),
-    requests: flags.requests?.flatMap((text) => commandsIn(exhibit, text)),
+    requests: flags.requests?.flatMap((text) => commandsIn(plugin, text)),
     timers: flags.timers === undefined ? undefined : splitList(flags.timers),
     ...Object.fromEntries(COUNTS.map((count) => [count, wholeNumber(`--${count}`, flags[count], 0)])),
   };
-  return searchSetup(exhibit, options, startsWith);
+  return searchSetup(plugin, options, startsWith);
 }
 
 /** One command, or several with semicolons in between; a transaction has semicolons of its own. */
-function commandsIn({ commands }: Exhibit, text: string): readonly string[] {
+function commandsIn({ commands }: ProtocolPlugin, text: string): readonly string[] {
   const list = isCommand(commands, text)
     ? [text]
     : text
@@ -132,7 +132,7 @@ function commandsIn({ commands }: Exhibit, text: string): readonly string[] {
   return list;
 }
 
-function isCommand(language: Exhibit['commands'], text: string): boolean {
+function isCommand(language: ProtocolPlugin['commands'], text: string): boolean {
   try {
     language.parse(text);
     return true;
@@ -146,7 +146,7 @@ const MEMORY = 1_500;
 
 function searched(subject: Subject, flags: Flags): Promise<ExploreResult> {
   const order = flags.order?.toLowerCase() ?? 'breadth';
-  if (order !== 'breadth' && order !== 'depth' && order !== 'random') throw new BadInput(words.noOrder(order));
+  if (order !== 'breadth' && order !== 'depth' && order !== 'random') throw new BadInput(strings.noOrder(order));
   const bounds: SearchBounds = {
     states: wholeNumber('--states', flags.states, 1) ?? NO_BOUNDS.states,
     depth: wholeNumber('--depth', flags.depth, 1) ?? (order === 'breadth' ? NO_BOUNDS.depth : LONG),

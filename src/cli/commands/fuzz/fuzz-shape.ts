@@ -2,8 +2,8 @@
 import { readShape } from '#app/explore/shape.ts';
 import { matchName } from '#base/names.ts';
 import { FAULT_KINDS, type FaultKind, type Shape } from '#checks/fuzz/shape.ts';
-import { throwFirstFlaw, withSuggestion } from '#library/input.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import { throwFirstLoadError, withSuggestion } from '#library/input.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { printPlan } from '#model/text.ts';
 import { splitList, settingsIn, time } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
@@ -25,18 +25,19 @@ interface Flags {
 }
 
 /** null: they are as their seeds make them. */
-export async function shapeOf(context: Context, exhibit: Exhibit, flags: Flags): Promise<Shape | null> {
+export async function shapeOf(context: Context, plugin: ProtocolPlugin, flags: Flags): Promise<Shape | null> {
   const every = flags.every === undefined ? undefined : time(context, '--every', flags.every);
   if (every === 0) throw new BadInput(cli.fuzz.wrong.positive('--every', flags.every!));
-  const { shape, flaws } = readShape(exhibit, await exhibit.randomTests(), {
+  const { shape, loadErrors } = readShape(plugin, await plugin.randomTests(), {
     faults: flags.faults?.flatMap(splitList).map(faultNamed),
     every,
-    settings: settingsIn(exhibit.protocol.settings, flags.set),
+    settings: settingsIn(plugin.protocol.settings, flags.set),
     plan: flags.plan === undefined ? undefined : planIn(context, flags.plan),
   });
-  const [flaw] = flaws;
-  if (flaw?.kind === 'bad-plan') throw new BadInput(`${flags.plan}:${flaw.line}: ${flaw.detail[LANGUAGE]}`);
-  throwFirstFlaw(flaws);
+  const [loadError] = loadErrors;
+  if (loadError?.kind === 'bad-plan')
+    throw new BadInput(`${flags.plan}:${loadError.line}: ${loadError.detail[LANGUAGE]}`);
+  throwFirstLoadError(loadErrors);
   return shape;
 }
 

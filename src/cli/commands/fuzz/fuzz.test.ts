@@ -1,23 +1,23 @@
 /** `fuzz` and `shrink` as people type them: documents, exit codes, and a line for what is wrong. */
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 import { expect, test } from 'vitest';
 import type { FuzzDocument, MergedDocument } from './fuzz-document.ts';
 import type { ShrinkDocument } from '#cli/commands/shrink.ts';
 
-const call = (line: string) => commandLine(line, { exhibits });
+const call = (line: string) => commandLine(line, { plugins });
 
-const BROKEN = 'fuzz paxos --off record-promise --workers 1 --seeds 5';
+const VIOLATING = 'fuzz paxos --off record-promise --workers 1 --seeds 5';
 
 test('fuzz: a rule that is off is missed, and the link replays to the law that breaks', { tags: 'slow' }, async () => {
-  const { code, out, err } = await call(`${BROKEN} --json`);
+  const { code, out, err } = await call(`${VIOLATING} --json`);
   const { violation, runs, events, off, coverage, ...rest } = JSON.parse(out) as FuzzDocument;
   expect([code, err, off, rest.failures]).toEqual([1, '', ['record-promise'], []]);
   expect(violation).toMatchObject({ law: 'MsgInv', seed: 1, events: expect.any(Number), choices: expect.any(Number) });
   expect(violation!.events).toBeLessThanOrEqual(violation!.found.events);
   expect([runs > 0, events > 0, rest.virtualHours > 0, coverage.fired.length > 0]).toEqual([true, true, true, true]);
   const replayed = JSON.parse((await call(`replay ${violation!.link} --json`)).out) as {
-    readonly laws: { readonly [law: string]: unknown };
+    readonly laws: { readonly [property: string]: unknown };
     readonly events: number;
   };
   expect([replayed.events, replayed.laws['MsgInv']]).toEqual([violation!.events, expect.not.stringMatching(/^holds$/)]);
@@ -34,8 +34,8 @@ test('fuzz: with all rules on so many runs hold, and it is said which rules fire
 });
 
 test('shrink: what fuzz found becomes smaller, and is the same as fuzz would have made of it', async () => {
-  const found = JSON.parse((await call(`${BROKEN} --no-shrink --json`)).out) as FuzzDocument;
-  const small = JSON.parse((await call(`${BROKEN} --json`)).out) as FuzzDocument;
+  const found = JSON.parse((await call(`${VIOLATING} --no-shrink --json`)).out) as FuzzDocument;
+  const small = JSON.parse((await call(`${VIOLATING} --json`)).out) as FuzzDocument;
   const { code, out } = await call(`shrink ${found.violation!.link} --law MsgInv --json`);
   const { law, events, choices, before } = JSON.parse(out) as ShrinkDocument;
   expect([code, law, before.events]).toEqual([0, 'MsgInv', found.violation!.events]);
@@ -51,7 +51,7 @@ async function shardsOf(line: string, count: number): Promise<{ [path: string]: 
 }
 
 const merge = async (files: { [path: string]: string }, paths = Object.keys(files)) => {
-  const { code, out, err } = await commandLine(`fuzz --merge --json ${paths.join(' ')}`, { exhibits, files });
+  const { code, out, err } = await commandLine(`fuzz --merge --json ${paths.join(' ')}`, { plugins, files });
   return { code, err, document: JSON.parse(out) as MergedDocument };
 };
 
@@ -74,7 +74,7 @@ test('shards share the seeds, and together come to what one machine comes to', {
     coverage: { fired: expect.arrayContaining([...whole.coverage.fired]), never: whole.coverage.never },
     shards: { count: 3, missing: [], doubled: [], refused: [] },
   });
-  expect((await commandLine('fuzz --merge 1.json 2.json 3.json', { exhibits, files })).out).toMatch(
+  expect((await commandLine('fuzz --merge 1.json 2.json 3.json', { plugins, files })).out).toMatch(
     /^Paxos: 7 runs, \d+ events, .*\nno violation was found\n/,
   );
 });
@@ -147,7 +147,7 @@ test('shrink: a run that breaks nothing, or not this law, is refused', async () 
     readonly link: string;
   };
   expect(await call(`shrink ${healthy.link}`)).toMatchObject({ code: 2, err: 'lab shrink: this run breaks no law' });
-  const { link } = (JSON.parse((await call(`${BROKEN} --json`)).out) as FuzzDocument).violation!;
+  const { link } = (JSON.parse((await call(`${VIOLATING} --json`)).out) as FuzzDocument).violation!;
   expect(await call(`shrink ${link} --law ReadSafety`)).toMatchObject({
     code: 2,
     err: "lab shrink: this run does not break 'ReadSafety'; it breaks MsgInv",
@@ -158,7 +158,7 @@ test('fuzz: random tests are shaped by flags, and the document says how', { tags
   const files = { 'begin.txt': '50ms crash n2\n200ms restart n2\n' };
   const shape = '--faults partition,Crash --every 200ms --set reads=lease --plan begin.txt';
   const line = `fuzz raft --seeds 2 --workers 1 --json`;
-  const { code, out, err } = await commandLine(`${line} ${shape}`, { exhibits, files });
+  const { code, out, err } = await commandLine(`${line} ${shape}`, { plugins, files });
   expect([code, err]).toEqual([0, '']);
   expect(JSON.parse(out)).toMatchObject({
     shape: "--faults crash,partition --every 200ms --set reads=lease --plan '50ms crash n2; 200ms restart n2'",
@@ -175,7 +175,7 @@ test.each([
   ['--every often', /--every: 'often' is not a time/],
 ])('fuzz %s: what is wrong is said at once', async (flags, expected) => {
   const files = { 'bad.txt': '50ms crash n2\n200ms restart n99\n' };
-  const { code, err } = await commandLine(`fuzz raft --seeds 1 --workers 1 ${flags}`, { exhibits, files });
+  const { code, err } = await commandLine(`fuzz raft --seeds 1 --workers 1 ${flags}`, { plugins, files });
   expect([code, err]).toEqual([2, expect.stringMatching(expected)]);
 });
 

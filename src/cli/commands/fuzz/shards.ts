@@ -4,35 +4,39 @@ import * as v from 'valibot';
 import { canonical } from '#base/fingerprint.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FuzzForm, type FuzzDocument, type MergedDocument, type Shard } from './fuzz-document.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { textOf } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 
-const { shards: words } = cli.fuzz;
+const { shards: strings } = cli.fuzz;
 
 /** `3/64` of the seeds, and which those are: neighbours, for some kinds of runs come at every second or fourth seed. */
 export function shardOf(text: string, all: Shard['all']): { readonly shard: Shard; readonly seeds: Shard['all'] } {
   const [index = 0, count = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).slice(1).map(Number);
-  if (index < 1 || index > count) throw new BadInput(words.noShard(text));
+  if (index < 1 || index > count) throw new BadInput(strings.noShard(text));
   const seeds = all.last - all.from + 1;
-  if (seeds < count) throw new BadInput(words.tooMany(count, seeds));
+  if (seeds < count) throw new BadInput(strings.tooMany(count, seeds));
   const begin = (shard: number) => all.from + Math.floor(((shard - 1) * seeds) / count);
   return { shard: { index, count, all }, seeds: { from: begin(index), last: begin(index + 1) - 1 } };
 }
 
 /** Of what seeds make and of what judges it: machines with different versions of the lab do not play the same runs. */
-export async function versionOf(exhibit: Exhibit): Promise<string> {
-  const randomTests = await exhibit.randomTests();
+export async function versionOf(plugin: ProtocolPlugin): Promise<string> {
+  const randomTests = await plugin.randomTests();
   const runs = Array.from({ length: VERSION_SEEDS }, (_, at) => {
     const { scenario, until, tears } = randomTests(at + 1, []);
-    const { world } = [...play(exhibit.protocol, scenario, clockScheduler(scenario), VERSION_EVENTS)].at(-1)!;
+    const { world } = [...play(plugin.protocol, scenario, clockScheduler(scenario), VERSION_EVENTS)].at(-1)!;
     return canonical({ scenario, until, tears, world });
   });
-  const judges = [exhibit.laws.map(({ name }) => name), exhibit.rules.map(({ id }) => id), Object.keys(exhibit.notes)];
+  const checkers = [
+    plugin.properties.map(({ name }) => name),
+    plugin.rules.map(({ id }) => id),
+    Object.keys(plugin.notes),
+  ];
   return createHash('sha256')
-    .update(JSON.stringify([runs, judges]))
+    .update(JSON.stringify([runs, checkers]))
     .digest('hex')
     .slice(0, 12);
 }
@@ -53,7 +57,7 @@ export function merged(context: Context, files: readonly string[]): MergedDocume
   const sizes = new Map<string, number>();
   for (const { fuzz } of read) sizes.set(fuzz, (sizes.get(fuzz) ?? 0) + 1);
   const [first] = read.toSorted((a, b) => sizes.get(b.fuzz)! - sizes.get(a.fuzz)!);
-  if (first === undefined) throw new BadInput(words.none(refused));
+  if (first === undefined) throw new BadInput(strings.none(refused));
   const shards = new Map<number, ShardDocument[]>();
   for (const { file, document, fuzz } of read) {
     const { index } = document.shard;
@@ -83,9 +87,9 @@ function documentIn(context: Context, file: string): ShardDocument | string {
     throw error;
   }
   const { success, output } = v.safeParse(FuzzForm, parsedJson(text));
-  if (!success) return words.noDocument;
+  if (!success) return strings.noDocument;
   const { shard } = output;
-  return shard === null ? words.whole : { ...output, shard };
+  return shard === null ? strings.whole : { ...output, shard };
 }
 
 function parsedJson(text: string): unknown {
@@ -102,11 +106,11 @@ function fuzzOf({ protocol, off, shape, version, shard: { count, all } }: ShardD
 }
 
 function difference(its: ShardDocument, wanted: ShardDocument): string {
-  if (its.protocol !== wanted.protocol) return words.otherProtocol(its.protocol, wanted.protocol);
-  if (its.off.toSorted().join() !== wanted.off.toSorted().join()) return words.otherRules(its.off, wanted.off);
-  if (its.shape !== wanted.shape) return words.otherShape(its.shape, wanted.shape);
-  if (its.version !== wanted.version) return words.otherVersion(its.version, wanted.version);
-  return words.otherSeeds(its.shard, wanted.shard);
+  if (its.protocol !== wanted.protocol) return strings.otherProtocol(its.protocol, wanted.protocol);
+  if (its.off.toSorted().join() !== wanted.off.toSorted().join()) return strings.otherRules(its.off, wanted.off);
+  if (its.shape !== wanted.shape) return strings.otherShape(its.shape, wanted.shape);
+  if (its.version !== wanted.version) return strings.otherVersion(its.version, wanted.version);
+  return strings.otherSeeds(its.shard, wanted.shard);
 }
 
 /** Of one shard played twice: the earlier violation, then the more runs. */

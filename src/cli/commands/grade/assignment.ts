@@ -6,13 +6,13 @@ import { answerKey, prepareLesson } from '#app/course/prepare.ts';
 import { watchAttempt } from '#app/exercises/attempt.ts';
 import { traceOf, type Exercise } from '#app/exercises/exercise.ts';
 import { answerIn, branchIn, exerciseIn, parametersOf } from '#app/exercises/link.ts';
-import { exerciseWords } from '#app/exercises/strings/strings.ts';
+import { exerciseStrings } from '#app/exercises/strings/strings.ts';
 import { parsePlace } from '#app/guide/place.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { nearestName } from '#base/names.ts';
 import { BadInput } from '#cli/command.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
-import type { ExhibitSource } from '#model/plugin.ts';
+import type { PluginSource } from '#model/plugin.ts';
 
 export const RESULTS = ['passed', 'failed', 'changed', 'unreadable', 'missing'] as const;
 
@@ -33,33 +33,33 @@ export interface Assignment {
   grade(link: string): Promise<Grade>;
 }
 
-const words = cli.grade;
+const strings = cli.grade;
 
 export function ungraded(result: Grade['result'], why: string): Grade {
   return { result, answer: null, chosen: null, solved: null, actions: null, why };
 }
 
 /** The one that a link names; null: none. */
-export async function assignmentIn(exhibits: readonly ExhibitSource[], link: string): Promise<Assignment | null> {
+export async function assignmentIn(plugins: readonly PluginSource[], link: string): Promise<Assignment | null> {
   const place = parametersOf(link).get('lesson');
-  if (place !== null) return lessonAssignment(exhibits, parsePlace(place).lesson);
-  const exercise = await exerciseIn(exhibits, link, LANGUAGE);
+  if (place !== null) return lessonAssignment(plugins, parsePlace(place).scenarioId);
+  const exercise = await exerciseIn(plugins, link, LANGUAGE);
   if (exercise === null) return null;
   const { challenge, title, question, goal } = exercise;
   return {
-    title: challenge === null ? title || question || goal : words.challenge(challenge.id),
-    grade: (handedIn) => gradeExercise(exhibits, exercise, handedIn),
+    title: challenge === null ? title || question || goal : strings.challenge(challenge.id),
+    grade: (handedIn) => gradeExercise(plugins, exercise, handedIn),
   };
 }
 
-async function gradeExercise(exhibits: readonly ExhibitSource[], exercise: Exercise, link: string): Promise<Grade> {
-  const { changes, obstacles } = exerciseWords[LANGUAGE];
+async function gradeExercise(plugins: readonly PluginSource[], exercise: Exercise, link: string): Promise<Grade> {
+  const { changes, obstacles } = exerciseStrings[LANGUAGE];
   const parameters = parametersOf(link);
-  const carried = link.split('&').includes(exercise.address) ? null : await exerciseIn(exhibits, link, LANGUAGE);
+  const carried = link.split('&').includes(exercise.address) ? null : await exerciseIn(plugins, link, LANGUAGE);
   const difference = carried === null ? null : differenceOf(carried, exercise);
   if (difference !== null) return ungraded('changed', difference);
-  if (!parameters.has('s')) return ungraded('failed', words.noRun);
-  const branch = await branchIn(exhibits, link);
+  if (!parameters.has('s')) return ungraded('failed', strings.noRun);
+  const branch = await branchIn(plugins, link);
   const { changed, reached, actions, obstacle } = watchAttempt(exercise, branch)();
   const { key, goal, options } = exercise;
   if (changed !== null) return ungraded('changed', changes[changed]);
@@ -80,28 +80,29 @@ async function gradeExercise(exhibits: readonly ExhibitSource[], exercise: Exerc
 function differenceOf(carried: Exercise, given: Exercise): string | null {
   const differs = (part: (of: Exercise) => unknown) => canonical(part(carried)) !== canonical(part(given));
   if (carried.challenge !== null && carried.challenge !== given.challenge)
-    return words.belongsTo(words.challenge(carried.challenge.id));
-  if (differs(({ goal }) => goal)) return words.otherGoal(carried.goal);
-  if (differs(({ options }) => options.map(({ comes }) => comes))) return words.otherOptions;
-  return differs(({ start }) => traceOf(start)) ? words.otherStart : null;
+    return strings.belongsTo(strings.challenge(carried.challenge.id));
+  if (differs(({ goal }) => goal)) return strings.otherGoal(carried.goal);
+  if (differs(({ options }) => options.map(({ comes }) => comes))) return strings.otherOptions;
+  return differs(({ start }) => traceOf(start)) ? strings.otherStart : null;
 }
 
-async function lessonAssignment(exhibits: readonly ExhibitSource[], name: string): Promise<Assignment> {
+async function lessonAssignment(plugins: readonly PluginSource[], name: string): Promise<Assignment> {
   const found = COURSE.find(({ id, number }) => id === name.toLowerCase() || String(number) === name);
   const known = COURSE.map(({ id }) => id);
-  if (found === undefined) throw new BadInput(words.noLesson(name, nearestName(name, known), known));
+  if (found === undefined) throw new BadInput(strings.noLesson(name, nearestName(name, known), known));
   if (found.opens === null) return placementAssignment(found.id);
-  const lesson = await prepareLesson(exhibits, found, LANGUAGE);
+  const lesson = await prepareLesson(plugins, found, LANGUAGE);
   const { options, right } = answerKey(lesson);
   return {
-    title: words.lesson(lesson.id),
+    title: strings.lesson(lesson.id),
     async grade(link) {
       const parameters = parametersOf(link);
       const place = parsePlace(parameters.get('lesson') ?? lesson.id);
-      if (!parameters.has('s')) return ungraded('failed', words.noRun);
-      if (place.lesson !== lesson.id) return ungraded('changed', words.belongsTo(words.lesson(place.lesson)));
-      const branch = await branchIn(exhibits, link);
-      if (!isRunOf(lesson, branch.scenario)) return ungraded('changed', words.otherStart);
+      if (!parameters.has('s')) return ungraded('failed', strings.noRun);
+      if (place.scenarioId !== lesson.id)
+        return ungraded('changed', strings.belongsTo(strings.lesson(place.scenarioId)));
+      const branch = await branchIn(plugins, link);
+      if (!isRunOf(lesson, branch.scenario)) return ungraded('changed', strings.otherStart);
       return graded({
         ...answered(options, right, place.answer),
         solved: reachesEnd(lesson, branch),
@@ -116,13 +117,13 @@ async function lessonAssignment(exhibits: readonly ExhibitSource[], name: string
 function placementAssignment(id: string): Assignment {
   const { options, right } = placementKey(LANGUAGE);
   return {
-    title: words.lesson(id),
+    title: strings.lesson(id),
     async grade(link) {
       const named = parametersOf(link).get('lesson');
-      if (named === null) return ungraded('changed', words.otherStart);
-      const { lesson, answer, task } = parsePlace(named);
-      if (lesson !== id) return ungraded('changed', words.belongsTo(words.lesson(lesson)));
-      if (answer === null && task < 0) return ungraded('failed', words.noRun);
+      if (named === null) return ungraded('changed', strings.otherStart);
+      const { scenarioId, answer, task } = parsePlace(named);
+      if (scenarioId !== id) return ungraded('changed', strings.belongsTo(strings.lesson(scenarioId)));
+      if (answer === null && task < 0) return ungraded('failed', strings.noRun);
       return graded({ ...answered(options, right, answer), solved: null, actions: null, why: null });
     },
   };

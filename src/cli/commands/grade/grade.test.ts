@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { firstBranch, type Branch } from '#app/run/branch.ts';
-import { courseLesson } from '#app/course/course.ts';
+import { lessonNamed } from '#app/course/course.ts';
 import { answerKey, prepareLesson } from '#app/course/prepare.ts';
 import { BLANK_FORM } from '#app/exercises/draft.ts';
 import { traceOf } from '#app/exercises/exercise.ts';
 import { challengeNamed, encodeExercise } from '#app/exercises/link.ts';
-import { playByHand, playOn } from '#app/exercises/play-on.ts';
+import { playManually, playOn } from '#app/exercises/play-on.ts';
 import { varied } from '#app/guide/variation.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 import type { GradeDocument } from './grade.ts';
 import { readList } from './list.ts';
 
-const { start } = await challengeNamed(exhibits, 'two-leaders', 'en');
+const { start } = await challengeNamed(plugins, 'two-leaders', 'en');
 const FORM = {
   ...BLANK_FORM,
   title: 'Week 3',
@@ -29,16 +29,16 @@ const FORM = {
 const EXERCISE = await encodeExercise(FORM, start, null);
 
 async function linkOf(branch: Branch): Promise<string> {
-  return `https://lab.example/#${(await encodeLink(branch.exhibit, { trace: traceOf(branch), position: 0, checksum: null })).fragment}`;
+  return `https://lab.example/#${(await encodeLink(branch.plugin, { trace: traceOf(branch), position: 0, checksum: null })).fragment}`;
 }
 
 const played = (plan: string, change: Partial<Scenario> = {}) =>
-  playOn(playByHand(firstBranch(start.exhibit, { ...start.scenario, ...change }), parsePlan(plan)), 600);
+  playOn(playManually(firstBranch(start.plugin, { ...start.scenario, ...change }), parsePlan(plan)), 600);
 const SOLVED = await linkOf(played('200 pause n1'));
 
 const grade = (flags: string, rows: readonly string[]) =>
   commandLine(`grade links.txt ${flags}`, {
-    exhibits,
+    plugins,
     files: { 'links.txt': rows.join('\r\n'), 'mine.txt': `#${EXERCISE}\n` },
   });
 
@@ -110,8 +110,8 @@ test('a challenge', async () => {
 });
 
 test('a lesson', async () => {
-  const lesson = await prepareLesson(exhibits, courseLesson('figure-8')!, 'en');
-  const run = (scenario: Scenario) => linkOf(playOn(firstBranch(lesson.exhibit, scenario), lesson.until));
+  const lesson = await prepareLesson(plugins, lessonNamed('figure-8')!, 'en');
+  const run = (scenario: Scenario) => linkOf(playOn(firstBranch(lesson.plugin, scenario), lesson.until));
   const place = `&lesson=figure-8.answer-${answerKey(lesson).right}`;
   const finished = await run(varied(lesson.scenario, 'rule current-term-commit off'));
   expect(

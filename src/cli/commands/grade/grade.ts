@@ -1,6 +1,6 @@
 /** `grade`: replays the links that students handed in. A link that cannot be read is one row of the result, never the end. */
 import { parametersOf } from '#app/exercises/link.ts';
-import { parsed, singleArgument } from '#cli/arguments.ts';
+import { parseFlags, singleArgument } from '#cli/arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command, type Context } from '#cli/command.ts';
 import { isLink, textOf } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
@@ -16,30 +16,30 @@ export interface GradeDocument {
   readonly submissions: readonly Row[];
 }
 
-const words = cli.grade;
+const strings = cli.grade;
 const KINDS = ['exercise', 'challenge', 'lesson'] as const;
 /** Characters of a name or a title in the table. */
 const WIDEST = 40;
 
 export const grade: Command = {
   usage: 'grade <file>',
-  about: words.about,
+  about: strings.about,
   options: [
-    ['--exercise <link|file>', words.options.exercise],
-    ['--challenge <name>', words.options.challenge],
-    ['--lesson <name>', words.options.lesson],
-    ['--json', words.options.json],
+    ['--exercise <link|file>', strings.options.exercise],
+    ['--challenge <name>', strings.options.challenge],
+    ['--lesson <name>', strings.options.lesson],
+    ['--json', strings.options.json],
   ],
   async run(line, context) {
-    const { values: flags, positionals } = parsed(line, {
+    const { values: flags, positionals } = parseFlags(line, {
       exercise: { type: 'string' },
       challenge: { type: 'string' },
       lesson: { type: 'string' },
       json: { type: 'boolean' },
     });
-    const source = singleArgument(positionals, words.list);
+    const source = singleArgument(positionals, strings.list);
     const [kind, other] = KINDS.filter((one) => flags[one] !== undefined);
-    if (other !== undefined) throw new BadInput(words.oneAssignment);
+    if (other !== undefined) throw new BadInput(strings.oneAssignment);
     const given = kind === undefined ? null : await givenAssignment(context, kind, flags[kind]!);
     const list = listIn(context, source);
     const submissions: Row[] = [];
@@ -50,7 +50,7 @@ export const grade: Command = {
     if (flags.json === true) writeJson(context, { totals, submissions } satisfies GradeDocument);
     else context.write(report({ totals, submissions }));
     if (given === null && list.some(({ link }) => parametersOf(link ?? '').has('exercise')))
-      context.warn(words.unchecked);
+      context.warn(strings.unchecked);
     return submissions.every(({ result }) => result === 'passed') ? EXIT.ok : EXIT.broken;
   },
 };
@@ -60,7 +60,7 @@ function listIn(context: Context, source: string): readonly Submission[] {
   const isInline = isLink(source) || /(?:^|#)(?:exercise|challenge|lesson)=/.test(source);
   const list = readList(isInline ? source : textOf(context, source));
   if (list.every(({ link }) => link === null))
-    throw new BadInput(`${isInline ? cli.wrong.theLink : source}: ${words.noLinks}`);
+    throw new BadInput(`${isInline ? cli.wrong.theLink : source}: ${strings.noLinks}`);
   return list;
 }
 
@@ -70,31 +70,31 @@ async function givenAssignment(context: Context, kind: (typeof KINDS)[number], v
       kind === 'exercise'
         ? listIn(context, value).flatMap((one) => one.link ?? [])
         : [`${kind}=${encodeURIComponent(value)}`];
-    const assignment = await assignmentIn(context.exhibits, link);
-    if (assignment === null) throw new BadInput(words.noExercise);
+    const assignment = await assignmentIn(context.plugins, link);
+    if (assignment === null) throw new BadInput(strings.noExercise);
     return assignment;
   } catch (error) {
-    throw new BadInput(`--${kind}: ${complaintIn(error)}`);
+    throw new BadInput(`--${kind}: ${errorMessageOf(error)}`);
   }
 }
 
 async function gradeLink(
-  { exhibits }: Context,
+  { plugins }: Context,
   given: Assignment | null,
   link: string | null,
 ): Promise<Omit<Row, 'line' | 'name'>> {
-  if (link === null) return { assignment: null, ...ungraded('missing', words.noLink) };
+  if (link === null) return { assignment: null, ...ungraded('missing', strings.noLink) };
   try {
-    const assignment = given ?? (await assignmentIn(exhibits, link));
-    if (assignment === null) throw new BadInput(words.noAssignment);
+    const assignment = given ?? (await assignmentIn(plugins, link));
+    if (assignment === null) throw new BadInput(strings.noAssignment);
     return { assignment: assignment.title, ...(await assignment.grade(link)) };
   } catch (error) {
-    return { assignment: null, ...ungraded('unreadable', complaintIn(error)) };
+    return { assignment: null, ...ungraded('unreadable', errorMessageOf(error)) };
   }
 }
 
 /** Rethrows what is not the input's fault. */
-function complaintIn(error: unknown): string {
+function errorMessageOf(error: unknown): string {
   if (error instanceof TextError || error instanceof BadInput) return error.message;
   throw error;
 }
@@ -108,13 +108,13 @@ function report({ totals, submissions }: GradeDocument): string {
     details(row),
   ]);
   const counts = Object.entries(totals).flatMap(([result, count]) => (count === 0 ? [] : `${count} ${result}`));
-  return `${table([words.columns, ...rows].map((row) => row.map((cell) => cell.replace(/\s+/g, ' '))))}\n${counts.join(', ')}\n`;
+  return `${table([strings.columns, ...rows].map((row) => row.map((cell) => cell.replace(/\s+/g, ' '))))}\n${counts.join(', ')}\n`;
 }
 
 function details({ answer, chosen, solved, actions, why }: Grade): string {
   const parts = [
-    answer === null ? null : words.answers[answer](chosen ?? ''),
-    solved === null ? null : solved ? words.solved(actions) : words.unsolved,
+    answer === null ? null : strings.answers[answer](chosen ?? ''),
+    solved === null ? null : solved ? strings.solved(actions) : strings.unsolved,
     why,
   ];
   return parts.filter((part) => part !== null).join('; ');

@@ -3,7 +3,7 @@ import { asBadInput } from '#library/place.ts';
 import { modMoved } from '#placement/closed-forms.ts';
 import { built } from '#placement/build.ts';
 import { disruptionOf, movedKeys, type Assigned } from '#placement/measures.ts';
-import { parsed } from '#cli/arguments.ts';
+import { parseFlags } from '#cli/arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command } from '#cli/command.ts';
 import { memberLists } from './nodes.ts';
 import { printableKey } from './place.ts';
@@ -11,7 +11,7 @@ import { withFailures, keysOf, withFailureDomains, PLACING, schemeOf, settingsOf
 import { cli } from '#cli/strings/strings.ts';
 import type { MoveDocument } from '#cli/documents.ts';
 
-const words = cli.place;
+const strings = cli.place;
 const SHOWN = 20;
 
 const OPTIONS = { ...PLACING, from: { type: 'string' }, to: { type: 'string' } } as const;
@@ -19,23 +19,23 @@ const OPTIONS = { ...PLACING, from: { type: 'string' }, to: { type: 'string' } }
 export const move: Command = {
   usage:
     'move <scheme> --from a,b,… [--to a,b,c,…] [--down a,…] --keys FILE|- [--hash NAME] [--set key=value]… [--json]',
-  about: words.move.about,
+  about: strings.move.about,
   options: [
-    ['--from LIST', words.move.options.from],
-    ['--to LIST', words.move.options.to],
-    ['--down a,…', words.move.options.down],
-    ['--keys FILE|-', words.options.keys],
-    ['--racks a=r1,…', words.options.racks],
-    ['--zones a=z1,…', words.options.zones],
-    ['--hash NAME', words.options.hash],
-    ['--set key=value', words.options.set],
-    ['--json', words.move.options.json],
+    ['--from LIST', strings.move.options.from],
+    ['--to LIST', strings.move.options.to],
+    ['--down a,…', strings.move.options.down],
+    ['--keys FILE|-', strings.options.keys],
+    ['--racks a=r1,…', strings.options.racks],
+    ['--zones a=z1,…', strings.options.zones],
+    ['--hash NAME', strings.options.hash],
+    ['--set key=value', strings.options.set],
+    ['--json', strings.move.options.json],
   ],
   async run(given, context) {
-    const { values: flags, positionals } = parsed(given, OPTIONS);
+    const { values: flags, positionals } = parseFlags(given, OPTIONS);
     const scheme = schemeOf(positionals);
     if (flags.from === undefined) throw new BadInput(cli.wrong.missing('--from'));
-    if (flags.to === undefined && flags.down === undefined) throw new BadInput(words.wrong.noChange);
+    if (flags.to === undefined && flags.down === undefined) throw new BadInput(strings.wrong.noChange);
     const settings = settingsOf(scheme, flags);
     const lists = memberLists([
       ['--from', flags.from],
@@ -90,12 +90,12 @@ function report(
 ): string {
   const shown = Object.entries(keys);
   return [
-    table(shown.slice(0, SHOWN).map(([key, [from, to]]) => [printableKey(key), words.move.step(from, to)])),
-    shown.length > SHOWN ? `${words.hidden(shown.length - SHOWN)}\n` : '',
+    table(shown.slice(0, SHOWN).map(([key, [from, to]]) => [printableKey(key), strings.move.step(from, to)])),
+    shown.length > SHOWN ? `${strings.hidden(shown.length - SHOWN)}\n` : '',
     shown.length > 0 ? '\n' : '',
-    table(pairs.slice(0, SHOWN).map(({ from, to, keys: of }) => [words.move.step(from, to), String(of)])),
-    pairs.length > SHOWN ? `${words.hidden(pairs.length - SHOWN)}\n` : '',
+    table(pairs.slice(0, SHOWN).map(({ from, to, keys: of }) => [strings.move.step(from, to), String(of)])),
+    pairs.length > SHOWN ? `${strings.hidden(pairs.length - SHOWN)}\n` : '',
     pairs.length > 0 ? '\n' : '',
-    `${words.move.answer(scheme, moved, count, share, least, modulo, fromSurvivors)}\n`,
+    `${strings.move.answer(scheme, moved, count, share, least, modulo, fromSurvivors)}\n`,
   ].join('');
 }

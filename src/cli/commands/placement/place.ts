@@ -3,15 +3,15 @@ import { apartOf, asBadInput, resultOf } from '#library/place.ts';
 import { built } from '#placement/build.ts';
 import type { Placement } from '#placement/placement.ts';
 import type { ReplicaSeparation } from '#placement/replicas.ts';
-import { placementWords } from '#placement/strings/strings.ts';
-import { parsed, wholeNumber } from '#cli/arguments.ts';
+import { placementStrings } from '#placement/strings/strings.ts';
+import { parseFlags, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command } from '#cli/command.ts';
 import type { PlaceDocument, Points } from '#cli/documents.ts';
 import { memberLists } from './nodes.ts';
 import { withFailures, keysOf, withFailureDomains, PLACING, schemeOf, settingsOf, warnAbout } from './placing.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
-const words = cli.place;
+const strings = cli.place;
 const APARTS: readonly ReplicaSeparation[] = ['nothing', 'rack', 'zone', 'hdfs'];
 /** Of the lists for people. */
 const SHOWN = 20;
@@ -27,22 +27,22 @@ const OPTIONS = {
 export const place: Command = {
   usage:
     'place <scheme> --nodes a:weight,b,… --keys FILE|- [--replicas N] [--racks a=r1,…] [--hash NAME] [--set key=value]… [--points] [--json]',
-  about: words.about,
+  about: strings.about,
   options: [
-    ['--nodes LIST', words.options.nodes],
-    ['--keys FILE|-', words.options.keys],
-    ['--replicas N', words.options.replicas],
-    ['--racks a=r1,…', words.options.racks],
-    ['--zones a=z1,…', words.options.zones],
-    ['--apart NAME', words.options.apart(APARTS)],
-    ['--down a,…', words.options.down],
-    ['--hash NAME', words.options.hash],
-    ['--set key=value', words.options.set],
-    ['--points', words.options.points],
-    ['--json', words.options.json],
+    ['--nodes LIST', strings.options.nodes],
+    ['--keys FILE|-', strings.options.keys],
+    ['--replicas N', strings.options.replicas],
+    ['--racks a=r1,…', strings.options.racks],
+    ['--zones a=z1,…', strings.options.zones],
+    ['--apart NAME', strings.options.apart(APARTS)],
+    ['--down a,…', strings.options.down],
+    ['--hash NAME', strings.options.hash],
+    ['--set key=value', strings.options.set],
+    ['--points', strings.options.points],
+    ['--json', strings.options.json],
   ],
   async run(given, context) {
-    const { values: flags, positionals } = parsed(given, OPTIONS);
+    const { values: flags, positionals } = parseFlags(given, OPTIONS);
     const scheme = schemeOf(positionals);
     if (flags.nodes === undefined) throw new BadInput(cli.wrong.missing('--nodes'));
     const settings = settingsOf(scheme, flags);
@@ -72,7 +72,7 @@ export const place: Command = {
 
 function apartNamed(name: string): ReplicaSeparation {
   const found = APARTS.find((apart) => apart === name.toLowerCase());
-  if (found === undefined) throw new BadInput(words.wrong.noApart(name, APARTS));
+  if (found === undefined) throw new BadInput(strings.wrong.noApart(name, APARTS));
   return found;
 }
 
@@ -89,16 +89,16 @@ function pointsOf(placement: Placement): Points {
 /** For people: the first keys, every node, the four numbers. */
 function report({ scheme, settings, owners, replicas, points, measures, loads }: PlaceDocument): string {
   const keys = Object.keys(owners);
-  const { name, text } = placementWords[LANGUAGE].schemes[scheme]!;
+  const { name, text } = placementStrings[LANGUAGE].schemes[scheme]!;
   const chosen = Object.entries(settings).map(([key, value]) => `${key}=${String(value)}`);
   const total = Object.values(loads).reduce((sum, load) => sum + load, 0);
   return [
     `${name}: ${text}${chosen.length === 0 ? '' : ` (${chosen.join(', ')})`}\n\n`,
-    shortened(keys, (key) => [printableKey(key), (replicas?.[key] ?? [owners[key] ?? words.nobody]).join(' ')]),
+    shortened(keys, (key) => [printableKey(key), (replicas?.[key] ?? [owners[key] ?? strings.nobody]).join(' ')]),
     points == null ? '' : `\n${shortened(points, ([position, node]) => [position, node])}`,
     '\n',
-    table(Object.entries(loads).map(([node, load]) => [node, words.load(load, total === 0 ? 0 : load / total)])),
-    `\n${words.measures(measures)}\n`,
+    table(Object.entries(loads).map(([node, load]) => [node, strings.load(load, total === 0 ? 0 : load / total)])),
+    `\n${strings.measures(measures)}\n`,
   ].join('');
 }
 
@@ -109,5 +109,5 @@ export function printableKey(key: string): string {
 
 function shortened<T>(items: readonly T[], row: (item: T) => readonly string[]): string {
   const hidden = items.length - SHOWN;
-  return `${table(items.slice(0, SHOWN).map(row))}${hidden > 0 ? `${words.hidden(hidden)}\n` : ''}`;
+  return `${table(items.slice(0, SHOWN).map(row))}${hidden > 0 ? `${strings.hidden(hidden)}\n` : ''}`;
 }

@@ -1,8 +1,8 @@
 /** `schemes`: the ways to place keys that the lab knows, each with its settings. */
 import type { Setting } from '#model/protocol.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
-import { placementWords } from '#placement/strings/strings.ts';
-import { parsed } from '#cli/arguments.ts';
+import { placementStrings } from '#placement/strings/strings.ts';
+import { parseFlags } from '#cli/arguments.ts';
 import { BadInput, EXIT, table, writeJson, type Command } from '#cli/command.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
@@ -14,9 +14,9 @@ export const schemes: Command = {
     const {
       values: flags,
       positionals: [extra],
-    } = parsed(given, { json: { type: 'boolean' } });
+    } = parseFlags(given, { json: { type: 'boolean' } });
     if (extra !== undefined) throw new BadInput(cli.wrong.tooMuch(extra, '--json'));
-    const said = placementWords[LANGUAGE];
+    const said = placementStrings[LANGUAGE];
     const listed = SCHEMES.map(({ id, source, weights, leaves, settings }) => ({
       id,
       ...said.schemes[id]!,

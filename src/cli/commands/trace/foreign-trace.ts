@@ -1,6 +1,6 @@
 /** `trace` of a file that another tool has written: read as the page reads it. */
 import { eventObjects, foreignFormats } from '#app/exports/foreign.ts';
-import { traceWords } from '#app/traces/strings/strings.ts';
+import { traceStrings } from '#app/traces/strings/strings.ts';
 import { matchName } from '#base/names.ts';
 import { EXECUTION_DELIMITER } from '#checks/traces/expressions.ts';
 import { readTrace } from '#checks/traces/read.ts';
@@ -41,6 +41,6 @@ function traceIn(path: string, text: string, expression: string | undefined): Fo
   const executions = new RegExp(EXECUTION_DELIMITER, 'm').test(text) ? EXECUTION_DELIMITER : '';
   const reading = readTrace(text, expression === undefined ? null : { lines: expression, executions });
   if ('trace' in reading) return reading.trace;
-  const why = traceWords[LANGUAGE].wrong(reading.wrong).replace(/\.$/, '');
+  const why = traceStrings[LANGUAGE].wrong(reading.wrong).replace(/\.$/, '');
   throw new BadInput(`${path}: ${reading.wrong.kind === 'no-expression' ? cli.wrong.noExpression(why) : why}`);
 }

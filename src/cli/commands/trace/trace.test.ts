@@ -1,6 +1,6 @@
 /** `lab trace` of files that other tools have written. */
 import { expect, test } from 'vitest';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { commandLine } from '#testing/command-line.ts';
 
 const FILES = {
@@ -9,7 +9,7 @@ const FILES = {
   'two.log': '=== one ===\nx\na {"a":1}\n=== two ===\ny\na {"a":1}\n',
   'diary.txt': 'Dear diary',
 };
-const call = (line: string) => commandLine(line, { exhibits, files: { ...FILES } });
+const call = (line: string) => commandLine(line, { plugins, files: { ...FILES } });
 
 test('a log with clocks: as text, as lines of JSON, as one document and as a diagram', async () => {
   expect(await call('trace talk.log')).toMatchObject({
@@ -62,7 +62,7 @@ test.each([
 
 test('what a format cannot hold of a run is said', async () => {
   const files: { [path: string]: string } = { 'plan.txt': '200ms request c1 put x 1\n' };
-  const on = (line: string) => commandLine(line, { exhibits, files });
+  const on = (line: string) => commandLine(line, { plugins, files });
   await on('run ring --plan plan.txt --until 500ms --save run.json');
   expect(await on('trace run.json --format edn')).toMatchObject({
     code: 0,

@@ -8,10 +8,10 @@ import { explain } from '#app/share/strings/strings.ts';
 import { matchName } from '#base/names.ts';
 import { badInputOf, withSuggestion } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import { singleArgument, parsed } from '#cli/arguments.ts';
+import { singleArgument, parseFlags } from '#cli/arguments.ts';
 import { BadInput, EXIT, writeJson, writeJsonList, type Command, type Context } from '#cli/command.ts';
 import { printForeignTrace } from './foreign-trace.ts';
 import { isLink, openRun, textOf } from '#cli/input.ts';
@@ -29,8 +29,8 @@ export const trace: Command = {
     ['--expression REGEX', cli.commands.trace.options.expression],
     ['--json', cli.commands.trace.options.json],
   ],
-  async run(words, context) {
-    const { values: flags, positionals } = parsed(words, OPTIONS);
+  async run(args, context) {
+    const { values: flags, positionals } = parseFlags(args, OPTIONS);
     const word = singleArgument(positionals, cli.wrong.runOrFile);
     const text = isLink(word) ? null : textOf(context, word);
     if (text !== null && (flags.expression !== undefined || isForeign(text)))
@@ -39,30 +39,34 @@ export const trace: Command = {
         expression: flags.expression,
         json: flags.json === true,
       });
-    const { exhibit, shared } = await openRun({ ...context, read: () => text ?? '' }, word);
+    const { plugin, shared } = await openRun({ ...context, read: () => text ?? '' }, word);
     const { scenario } = shared.trace;
     const [name, format] = await formatOf(context, scenario.protocol, flags.format ?? 'text');
-    const { moments, flaw } = replayWithMoments(exhibit, shared);
-    const differed = flaw?.kind === 'differs' || flaw?.kind === 'ended-early';
-    if (flaw !== null && !differed) throw badInputOf(flaw);
-    const run = runOf(exhibit, scenario, moments, LANGUAGE);
+    const { moments, loadError } = replayWithMoments(plugin, shared);
+    const differed = loadError?.kind === 'differs' || loadError?.kind === 'ended-early';
+    if (loadError !== null && !differed) throw badInputOf(loadError);
+    const run = runOf(plugin, scenario, moments, LANGUAGE);
     if (flags.json !== true) {
       for (const line of format(run)) context.write(`${line}\n`);
     } else if (flags.format === undefined || name === 'ndjson') {
-      const nothingToJudge = nothingToJudgeIn(exhibit, scenario, moments);
+      const nothingToJudge = propertiesWithoutCaseIn(plugin, scenario, moments);
       writeJsonList(context, { protocol: scenario.protocol, nothingToJudge }, 'events', eventObjects(run));
     } else {
       writeJson(context, { protocol: scenario.protocol, format: name, text: [...format(run)].join('\n') });
     }
     for (const lack of lacksOf(name, run)) context.warn(lack);
-    if (flaw !== null) context.warn(explain(flaw, LANGUAGE));
-    return differed || run.events.some(({ broken }) => broken.length > 0) ? EXIT.broken : EXIT.ok;
+    if (loadError !== null) context.warn(explain(loadError, LANGUAGE));
+    return differed || run.events.some(({ violated }) => violated.length > 0) ? EXIT.broken : EXIT.ok;
   },
 };
 
 /** Laws that hold only because nothing happened that they could judge. */
-function nothingToJudgeIn(exhibit: Exhibit, scenario: Scenario, moments: readonly Moment[]): readonly string[] {
-  const record = new RunRecord(exhibit, scenario);
+function propertiesWithoutCaseIn(
+  plugin: ProtocolPlugin,
+  scenario: Scenario,
+  moments: readonly Moment[],
+): readonly string[] {
+  const record = new RunRecord(plugin, scenario);
   for (const moment of moments) record.add(moment);
   return record.nothingToJudge();
 }
@@ -82,7 +86,7 @@ async function formatOf(
   protocol: string,
   typed: string,
 ): Promise<readonly [name: string, format: Format]> {
-  const source = context.exhibits.find((other) => other.name === protocol) ?? {};
+  const source = context.plugins.find((other) => other.name === protocol) ?? {};
   const known = formatNames(source);
   const name = matchName(typed, known);
   const found = await formatNamed(source, name);

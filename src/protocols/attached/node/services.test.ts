@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Body } from './json.ts';
 import type { ServiceId } from './names.ts';
@@ -25,11 +25,11 @@ test.for(['linkv', 'seqkv', 'lwwkv'] as const)('%s names what is missing or unkn
 });
 
 test('lin-kv answers every request from the latest state', () => {
-  const [ask, dice] = [started('linkv'), new Dice(1)];
+  const [ask, rng] = [started('linkv'), new Rng(1)];
   const store = new Map<Plain, number>();
   for (let count = 0; count < 2_000; count++) {
-    const [from, key, value] = [dice.pick(NODES), dice.pick([1, '1', 'x']), dice.below(3)];
-    const type = dice.pick(['read', 'write', 'cas']);
+    const [from, key, value] = [rng.pick(NODES), rng.pick([1, '1', 'x']), rng.below(3)];
+    const type = rng.pick(['read', 'write', 'cas']);
     const reply = ask(from, { type, key, value, from: 0, to: value });
     const code = type === 'write' ? null : !store.has(key) ? 20 : type === 'cas' && store.get(key) !== 0 ? 22 : null;
     if (code !== null) expect(reply).toMatchObject({ type: 'error', code });
@@ -40,14 +40,14 @@ test('lin-kv answers every request from the latest state', () => {
 });
 
 test('seq-kv is stale at times, but each client sees the writes to all keys in one order, its own included', () => {
-  const [ask, dice] = [started('seqkv'), new Dice(2)];
+  const [ask, rng] = [started('seqkv'), new Rng(2)];
   /** The nth write, from 1, puts n into this key. */
   const keys: string[] = [];
   const seen = new Map<string, number>();
   let stale = 0;
   for (let count = 0; count < 3_000; count++) {
-    const [from, key] = [dice.pick(NODES), dice.pick(['x', 'y', 'z'])];
-    if (dice.once(3)) {
+    const [from, key] = [rng.pick(NODES), rng.pick(['x', 'y', 'z'])];
+    if (rng.once(3)) {
       ask(from, { type: 'write', key, value: keys.push(key) });
       seen.set(from, keys.length);
       continue;
@@ -63,10 +63,10 @@ test('seq-kv is stale at times, but each client sees the writes to all keys in o
 });
 
 test('seq-kv compares and sets on the latest state only, so that no addition is lost', () => {
-  const [ask, dice] = [started('seqkv'), new Dice(3)];
+  const [ask, rng] = [started('seqkv'), new Rng(3)];
   let added = 0;
   for (let count = 0; count < 500; count++) {
-    const node = dice.pick(NODES);
+    const node = rng.pick(NODES);
     const from = (ask(node, { type: 'read', key: 'sum' })['value'] ?? 0) as number;
     const { type } = ask(node, { type: 'cas', key: 'sum', from, to: from + 1, create_if_not_exists: true });
     if (type === 'cas_ok') expect(from).toBe(added++);

@@ -50,7 +50,7 @@ export type Durable = Pick<ServiceState, 'kind' | 'data'> | Pick<ClientState, 'k
 /** What a reply lacks: the `expected` type, or a field of the `expected` shape. */
 export type Defect = { readonly field: string; readonly expected: string };
 
-export type NoteTerms = { readonly [kind in Notice | 'log']: { readonly text: string } } & {
+export type NoteParams = { readonly [kind in Notice | 'log']: { readonly text: string } } & {
   readonly 'unknown-destination': { readonly dest: string };
   readonly 'late-reply': { readonly from: NodeId; readonly op: OpId };
   readonly 'not-a-reply': { readonly from: NodeId };
@@ -59,7 +59,7 @@ export type NoteTerms = { readonly [kind in Notice | 'log']: { readonly text: st
   readonly 'timed-out': { readonly op: OpId; readonly to: NodeId; readonly outcome: 'fail' | 'unknown' };
 };
 
-export type AttachedTurn<S extends State> = NamedTurn<S, Message, Durable, NoteTerms, `timeout:${OpId}`>;
+export type AttachedTurn<S extends State> = NamedTurn<S, Message, Durable, NoteParams, `timeout:${OpId}`>;
 
 export const WORKLOADS = [
   'echo',

@@ -1,7 +1,7 @@
 /** English for the picture of attached programs. */
-import type { ViewWords } from './view-types.ts';
+import type { ViewStrings } from './view-types.ts';
 
-export const viewEnglish: ViewWords = {
+export const viewEnglish: ViewStrings = {
   roles: { program: 'program', service: 'service', client: 'client' },
   fields: {
     received: 'messages in',

@@ -1,17 +1,17 @@
 /** English for workloads. */
 import type { Plain } from '#model/protocol.ts';
-import type { LawTerms } from '#protocols/attached/verify/calls.ts';
+import type { PropertyParams } from '#protocols/attached/verify/calls.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Shape } from '#protocols/attached/node/replies.ts';
 import type { FieldKind } from '#protocols/attached/node/requests.ts';
-import type { NoteTerms } from '#protocols/attached/node/state.ts';
+import type { NoteParams } from '#protocols/attached/node/state.ts';
 import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
-import { lawTexts } from '#protocols/kit/strings/texts.ts';
-import type { WorkloadWords } from './workload-types.ts';
+import { propertyTexts } from '#protocols/kit/strings/texts.ts';
+import type { WorkloadStrings } from './workload-types.ts';
 
 const LONGEST = 200;
-const shortened = (text: string) => (text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text);
-const shown = (value: Plain) => shortened(printJson(value));
+const shrunk = (text: string) => (text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text);
+const shown = (value: Plain) => shrunk(printJson(value));
 
 const FIELDS: { readonly [kind in FieldKind]: string } = {
   any: 'any value',
@@ -33,10 +33,10 @@ const SHAPES: { readonly [shape in Shape]: string } = {
   transaction: ' that repeats the steps of the request, with what was read filled in',
 };
 
-export const malformedReply = ({ from, op, field, expected, reply }: NoteTerms['malformed-reply']) =>
+export const malformedReply = ({ from, op, field, expected, reply }: NoteParams['malformed-reply']) =>
   `The reply of ${from} to ${op} needs ${field === 'type' ? `the type “${expected}”` : `a field “${field}”${SHAPES[expected as Shape]}`}: ${reply}`;
 
-export const workloadLaws = lawTexts<LawTerms>(
+export const workloadProperties = propertyTexts<PropertyParams>(
   {
     EchoMatches: `The same comes back
       The reply to an echo holds what the client has sent.`,
@@ -103,11 +103,11 @@ export const workloadLaws = lawTexts<LawTerms>(
         ? `${op}, a request to ${server}, did not succeed; all must.`
         : `${ok} of ${quantity(of, 'operation')} succeeded; ${required} % must. The first that did not is ${op}, a request to ${server}.`,
     KeepsRunning: ({ node, how, lastLines }) =>
-      `The process of ${node} ended by itself, with ${how}.${lastLines.length === 0 ? '' : ` Its last lines: ${lastLines.map(shortened).join(' | ')}`}`,
+      `The process of ${node} ended by itself, with ${how}.${lastLines.length === 0 ? '' : ` Its last lines: ${lastLines.map(shrunk).join(' | ')}`}`,
   },
 );
 
-export const workloadEnglish: WorkloadWords = {
+export const workloadEnglish: WorkloadStrings = {
   requests: {
     unknown: (type, workload, examples) =>
       `${type === '' ? 'the request is missing' : `the workload ${workload} has no request "${type}"`}; write one such as ${examples.map((example) => `"${example}"`).join(', ')}, or a message body as JSON`,
@@ -115,7 +115,7 @@ export const workloadEnglish: WorkloadWords = {
       fields.length === 0
         ? `${type} takes nothing after it`
         : `${type} takes ${list(fields.map(([field, kind]) => `${field} (${FIELDS[kind]})`))}, as in "${example}"`,
-    notJson: (word) => `${shortened(word)} is not valid JSON`,
+    notJson: (word) => `${shrunk(word)} is not valid JSON`,
     notABody: (example) => `a message body is a JSON object with a "type", as in ${example}`,
   },
   isolation: (model) => `Isolation: ${model}`,
@@ -145,7 +145,7 @@ export const workloadEnglish: WorkloadWords = {
     notRead: 'none yet',
     read: (op, at) => `${op} at ${at} ms`,
     nothing: 'nothing',
-    values: (values, more) => `${values.map(shortened).join(', ')}${more === 0 ? '' : ` and ${more} more`}`,
+    values: (values, more) => `${values.map(shrunk).join(', ')}${more === 0 ? '' : ` and ${more} more`}`,
     record: (key, offset) => `key ${key} up to offset ${offset}`,
     counter: (value, sum) => `it read ${value}; the sum was ${sum}`,
   },

@@ -1,11 +1,11 @@
 /** English for attached programs. */
-import { CONSISTENCY_MODELS, TOPOLOGIES, WORKLOADS, type NoteTerms } from '#protocols/attached/node/state.ts';
+import { CONSISTENCY_MODELS, TOPOLOGIES, WORKLOADS, type NoteParams } from '#protocols/attached/node/state.ts';
 import { asTyped, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { viewEnglish } from './en-view.ts';
-import { malformedReply, workloadEnglish, workloadLaws } from './en-workloads.ts';
-import type { AttachedWords } from './types.ts';
+import { malformedReply, workloadEnglish, workloadProperties } from './en-workloads.ts';
+import type { AttachedStrings } from './types.ts';
 
-export const attachedEnglish: AttachedWords = {
+export const attachedEnglish: AttachedStrings = {
   name: 'Attached programs',
   epoch: 'epoch',
   epochText: String,
@@ -17,9 +17,9 @@ export const attachedEnglish: AttachedWords = {
   noRandomTests: 'attached programs are tested by `lab attach --test`',
   view: viewEnglish,
   rules: {},
-  laws: workloadLaws,
-  lessons: {},
-  notes: noteTexts<NoteTerms>({
+  properties: workloadProperties,
+  scenarios: {},
+  notes: noteTexts<NoteParams>({
     log: ({ text }, node) => `${node} writes to standard error
       ${text}`,
     exit: ({ text }, node) => `The process of ${node} has ended
@@ -40,8 +40,8 @@ export const attachedEnglish: AttachedWords = {
       ${from} answers ${op}, which has already ended.`,
     'not-a-reply': ({ from }, node) => `${node} ignores a message
       The message of ${from} has no “in_reply_to” that names a request of ${node}.`,
-    'malformed-reply': (terms, node) => `${node} gets a malformed reply
-      ${malformedReply(terms)}`,
+    'malformed-reply': (params, node) => `${node} gets a malformed reply
+      ${malformedReply(params)}`,
     'timed-out': ({ op, to, outcome }, node) => `${node} stops waiting
       No reply to ${op} has come from ${to}. ${outcome === 'fail' ? 'It only reads, so it counts as failed.' : 'It may have taken effect, or may still do so.'}`,
   }),

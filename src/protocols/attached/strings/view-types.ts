@@ -5,7 +5,7 @@ import type { Notice } from '#protocols/attached/node/output.ts';
 
 type Texts<K extends string> = { readonly [key in K]: string };
 
-export interface ViewWords {
+export interface ViewStrings {
   readonly roles: Texts<'program' | 'service' | 'client'>;
   readonly fields: Texts<'received' | 'sent' | 'requests'> & { readonly waitsFor: (op: OpId, to: NodeId) => string };
   readonly repetitionOf: string;

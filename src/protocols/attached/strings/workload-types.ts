@@ -1,7 +1,7 @@
 /** What must be said of workloads: their requests, their laws and their panels. */
 import type { FieldKind } from '#protocols/attached/node/requests.ts';
 
-export interface WorkloadWords {
+export interface WorkloadStrings {
   /** What is wrong with a command. */
   readonly requests: {
     readonly unknown: (type: string, workload: string, examples: readonly string[]) => string;

@@ -14,7 +14,7 @@ import {
   type Request,
 } from '#protocols/attached/node/requests.ts';
 import { WORKLOADS, type WorkloadName } from '#protocols/attached/node/state.ts';
-import { attachedComplaint } from '#protocols/attached/strings/strings.ts';
+import { attachedError } from '#protocols/attached/strings/strings.ts';
 
 /** One of each type at least. The request dialog counts up the number at the end of the first. */
 const EXAMPLES: { readonly [workload in WorkloadName]: readonly string[] } = {
@@ -42,15 +42,14 @@ export function parseRequest(text: string, workload: WorkloadName): Request {
 function wholeBody(text: string, workload: WorkloadName): Body {
   const body = valueOf(text);
   if (isRecord(body) && typeof body['type'] === 'string') return body;
-  throw attachedComplaint(({ requests }) =>
+  throw attachedError(({ requests }) =>
     requests.notABody(printJson(typedBody(wordsOf(EXAMPLES[workload][0]!), workload))),
   );
 }
 
 function typedBody([type = '', ...words]: readonly string[], workload: WorkloadName): Body {
   const form = formOf(workload, { type });
-  if (form === undefined)
-    throw attachedComplaint(({ requests }) => requests.unknown(type, workload, EXAMPLES[workload]));
+  if (form === undefined) throw attachedError(({ requests }) => requests.unknown(type, workload, EXAMPLES[workload]));
   const body = bodyOf(type, form, words);
   if (body === null) throw misuse(type, form, workload);
   return body;
@@ -66,7 +65,7 @@ function bodyOf(type: string, form: Form, words: readonly string[]): Body | null
 
 function misuse(type: string, form: Form, workload: WorkloadName): Error {
   const example = EXAMPLES[workload].find((one) => one.startsWith(type))!;
-  return attachedComplaint(({ requests }) => requests.misused(type, Object.entries(form), example));
+  return attachedError(({ requests }) => requests.misused(type, Object.entries(form), example));
 }
 
 /** Takes the words of one field from the front. undefined: some are missing. */
@@ -103,7 +102,7 @@ function valueOf(word: string): Plain {
   try {
     return parseJson(word);
   } catch {
-    if (/^["[{]/.test(word)) throw attachedComplaint(({ requests }) => requests.notJson(word));
+    if (/^["[{]/.test(word)) throw attachedError(({ requests }) => requests.notJson(word));
     return word;
   }
 }
@@ -161,15 +160,15 @@ export function commandsOf(workload: WorkloadName): CommandLanguage {
 export const anyCommands: CommandLanguage = {
   parse(text) {
     const type = wordsOf(text).find((word) => word !== 'final' && word !== 'probe') ?? '';
-    let complaint: unknown = null;
+    let inputError: unknown = null;
     for (const workload of WORKLOADS.filter((one) => Object.hasOwn(FORMS[one], type))) {
       try {
         return parseRequest(text, workload);
       } catch (error) {
-        complaint ??= error;
+        inputError ??= error;
       }
     }
-    if (complaint !== null) throw complaint;
+    if (inputError !== null) throw inputError;
     return parseRequest(text, 'broadcast');
   },
   print(command) {

@@ -25,7 +25,7 @@ type Wrong = { readonly op: OpId; readonly server: NodeId };
 type OfRecord = { readonly key: string; readonly offset: number; readonly value: Plain; readonly by: OpId };
 
 /** The terms of each law's violation. */
-export interface LawTerms {
+export interface PropertyParams {
   readonly EchoMatches: Wrong & { readonly sent: Plain; readonly returned: Plain };
   readonly UniqueIds: Wrong & { readonly id: Plain; readonly first: OpId; readonly firstServer: NodeId };
   /** `value`: the oldest that is missing, added `by` that operation; `more`: how many others are. */
@@ -66,12 +66,12 @@ export interface LawTerms {
   readonly KeepsRunning: { readonly node: NodeId; readonly how: string; readonly lastLines: readonly string[] };
 }
 
-export type LawName = keyof LawTerms;
+export type PropertyName = keyof PropertyParams;
 
-export type Report = <L extends LawName>(law: L, terms: LawTerms[L]) => void;
+export type Report = <L extends PropertyName>(property: L, params: PropertyParams[L]) => void;
 
 /** What is remembered of one kind of workload. It sees only the requests that the workload has. */
-export interface WorkloadJudge<T> {
+export interface WorkloadChecker<T> {
   readonly initial: T;
   begin(memory: T, call: Call): T;
   end(memory: T, call: Call, end: Return, report: Report): T;

@@ -1,6 +1,6 @@
 /** g-counter and pn-counter: in the end every server reads the sum, with or without each addition of unknown outcome. */
 import { withKey, withoutKey, type Table } from '#base/table.ts';
-import { linksOf, type Call, type Chain, type WorkloadJudge } from './calls.ts';
+import { linksOf, type Call, type Chain, type WorkloadChecker } from './calls.ts';
 
 /** `sum`: of what was acknowledged before it began. */
 interface CounterRead {
@@ -23,7 +23,7 @@ export interface CounterMemory {
   readonly lastReads: Table<CounterRead>;
 }
 
-export const counterJudge: WorkloadJudge<CounterMemory> = {
+export const counterChecker: WorkloadChecker<CounterMemory> = {
   initial: { sum: 0, acknowledged: null, open: {}, unknown: null, changed: 0, lastReads: {} },
   begin(counter, { op, body, seq }) {
     if (body['type'] === 'read') return counter;

@@ -9,7 +9,7 @@ import { withKey, type Table } from '#base/table.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { Records } from '#protocols/attached/node/replies.ts';
 import type { Offsets } from '#protocols/attached/node/requests.ts';
-import type { Call, Report, Return, WorkloadJudge } from './calls.ts';
+import type { Call, Report, Return, WorkloadChecker } from './calls.ts';
 
 /** `by`: the send that was acknowledged with this offset, or else the first poll that returned it. */
 interface LogRecord {
@@ -56,7 +56,7 @@ const NO_LOG: Log = {
   ends: {},
 };
 
-export function kafkaJudge(servers: readonly NodeId[]): WorkloadJudge<Logs> {
+export function kafkaChecker(servers: readonly NodeId[]): WorkloadChecker<Logs> {
   return {
     initial: EMPTY_MAP,
     begin(logs, { op, body }) {
@@ -77,8 +77,8 @@ export function kafkaJudge(servers: readonly NodeId[]): WorkloadJudge<Logs> {
         return changed(logs, [sentTo as string], (log, key) => sent(log, { key, call, end, report }));
       if (end.outcome !== 'ok' || type === 'commit_offsets') return logs;
       const keys = [...new Set([...Object.keys(end.result as object), ...Object.keys(offsets ?? {})])];
-      const judge = type === 'poll' ? polled : listed;
-      return changed(logs, keys, (log, key) => judge(log, { key, call, end, report }, servers));
+      const check = type === 'poll' ? polled : listed;
+      return changed(logs, keys, (log, key) => check(log, { key, call, end, report }, servers));
     },
     isRead: (logs, server) => unreadKeys(logs, server).length === 0,
   };
@@ -154,18 +154,18 @@ function withRecord(log: Log, record: LogRecord, ended: Ended): Log {
   const other = known ?? (copies.length >= possible ? copies[0] : undefined);
   if (other !== undefined) {
     const { op, server } = call;
-    report('UniqueOffsets', { op, server, ...termsOf(key, other), newOffset: record.offset, newValue: record.value });
+    report('UniqueOffsets', { op, server, ...paramsOf(key, other), newOffset: record.offset, newValue: record.value });
     return log;
   }
   for (const gap of log.gaps) checkGap(gap, record, ended);
   return { ...log, records: [...log.records, record] };
 }
 
-const termsOf = (key: string, { offset, value, by }: LogRecord) => ({ key, offset, value, by });
+const paramsOf = (key: string, { offset, value, by }: LogRecord) => ({ key, offset, value, by });
 
 function checkGap({ from, next, poll }: Gap, record: LogRecord, { key, report }: Ended): void {
   if (record.offset >= from && record.offset < next)
-    report('NoRecordSkipped', { op: poll.op, server: poll.server, ...termsOf(key, record), next });
+    report('NoRecordSkipped', { op: poll.op, server: poll.server, ...paramsOf(key, record), next });
 }
 
 function polled(was: Log, ended: Ended, servers: readonly NodeId[]): Log {
@@ -201,7 +201,7 @@ function atItsEnd(log: Log, from: number, { key, call, report }: Ended, servers:
   const endsBefore = ({ offset, seq }: LogRecord, server: NodeId) =>
     ends[server] !== undefined && ends[server].from <= offset && ends[server].seq > seq;
   const lost = log.records.find((one) => one.isAcknowledged && servers.every((server) => endsBefore(one, server)));
-  if (lost !== undefined) report('NoRecordLost', { op: call.op, server: call.server, ...termsOf(key, lost) });
+  if (lost !== undefined) report('NoRecordLost', { op: call.op, server: call.server, ...paramsOf(key, lost) });
   return { ...log, ends };
 }
 

@@ -5,7 +5,7 @@ import type { Scenario } from '#model/trace.ts';
 import type { WorkloadName } from '#protocols/attached/node/state.ts';
 import { parseRequest } from '#protocols/attached/text/commands.ts';
 import { workloadPanels } from '#protocols/attached/view/workload-panels.ts';
-import { attachedWords } from '#protocols/attached/strings/strings.ts';
+import { attachedStrings } from '#protocols/attached/strings/strings.ts';
 import { attachedObserver, figuresOf, unreadPrograms, type Observed } from './observer.ts';
 
 /**
@@ -32,13 +32,16 @@ function observe(workload: WorkloadName, ...lines: readonly string[]): Observed 
 }
 
 /** The law that breaks, or '', and a history whose lines are parted by semicolons. */
-function expectLaws(workload: WorkloadName, cases: readonly (readonly [law: string, history: string])[]): void {
-  for (const [law, history] of cases)
-    expect.soft(Object.keys(observe(workload, ...history.split('; ')).violations).join(), history).toBe(law);
+function expectProperties(
+  workload: WorkloadName,
+  cases: readonly (readonly [property: string, history: string])[],
+): void {
+  for (const [property, history] of cases)
+    expect.soft(Object.keys(observe(workload, ...history.split('; ')).violations).join(), history).toBe(property);
 }
 
 test('a set must have in the end what was acknowledged before the read, and may have whatever was sent', () => {
-  expectLaws('g-set', [
+  expectProperties('g-set', [
     ['', 'n0 add 1 = null; n1 read = []; n1 probe read = []; n1 final read = [1,1]'],
     ['', 'n0 add 1 = unknown; n0 add 2; n0 final read = [1,2]; n1 final read = []'],
     ['', 'n0 add 1; n1 final read; #1 = null; #2 = []'],
@@ -50,7 +53,7 @@ test('a set must have in the end what was acknowledged before the read, and may 
 
 test('a counter may count each addition of unknown outcome once, or not at all', () => {
   const added = 'n0 add 5 = null; n0 add 3 = unknown; n0 add -7; n0 add 100 = fail';
-  expectLaws('pn-counter', [
+  expectProperties('pn-counter', [
     ...[5, 8, -2, 1].map((value) => ['', `${added}; n1 final read = ${value}`] as const),
     ...[0, 6, 11, 105].map((value) => ['CounterAddsUp', `${added}; n1 final read = ${value}`] as const),
     ['', `${added}; n1 read = 0; n1 probe read = 0`],
@@ -61,7 +64,7 @@ test('a counter may count each addition of unknown outcome once, or not at all',
 
 test('logs may be sparse, late and of unknown outcome, but not contradictory', () => {
   const sent = 'n0 send k 7 = 2; n0 send k 8 = 5';
-  expectLaws('kafka', [
+  expectProperties('kafka', [
     ['', `${sent}; n1 poll k 0 = {}; n1 poll k 0 = {"k":[[2,7]]}; n1 poll k 3 = {"k":[[5,8]]}`],
     ['', 'n0 send k 7 = unknown; n0 send k 8; n1 poll k 0 = {"k":[[1,7],[2,8]]}; #2 = 2'],
     ['', 'n0 send k 7 = 1; n0 send k 7 = 2; n0 send j 7 = 1'],
@@ -153,7 +156,7 @@ test('a run of 20,000 operations keeps all its values', { tags: 'slow' }, () => 
 });
 
 function panelsOf(observed: Observed): readonly (readonly string[])[] {
-  return workloadPanels(observed, attachedWords.en).map((panel) => [
+  return workloadPanels(observed, attachedStrings.en).map((panel) => [
     panel.title,
     ...(panel.type === 'table' ? panel.rows : []).map(({ cells }) =>
       cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)).join(' | '),

@@ -1,7 +1,7 @@
 /** What is remembered of a run of attached programs. The judge of its workload finds violations; the laws report them. */
 import { withKey, withoutKey, type Table } from '#base/table.ts';
 import type { Observer } from '#model/plugin.ts';
-import type { NodeId, Terms } from '#model/protocol.ts';
+import type { NodeId, Params } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { isProgram } from '#protocols/attached/node/names.ts';
 import { formOf, type Request } from '#protocols/attached/node/requests.ts';
@@ -9,16 +9,16 @@ import {
   workloadOf,
   type Durable,
   type Message,
-  type NoteTerms,
+  type NoteParams,
   type State,
   type WorkloadName,
 } from '#protocols/attached/node/state.ts';
-import type { Call, LawName, Report, Return, WorkloadJudge } from './calls.ts';
-import { counterJudge } from './counter.ts';
+import type { Call, PropertyName, Report, Return, WorkloadChecker } from './calls.ts';
+import { counterChecker } from './counter.ts';
 import { latencyOf, NO_TALLY, spreadOf, tallied, type Counts, type Spread, type Tally } from './figures.ts';
-import { kafkaJudge } from './kafka.ts';
-import { setJudge, stableLatencies, type SetMemory } from './set.ts';
-import { echoJudge, idJudge } from './single-replies.ts';
+import { kafkaChecker } from './kafka.ts';
+import { setChecker, stableLatencies, type SetMemory } from './set.ts';
+import { echoChecker, idChecker } from './single-replies.ts';
 
 export interface Observed {
   readonly workload: WorkloadName;
@@ -27,7 +27,7 @@ export interface Observed {
   /** The share of operations that must succeed, per cent. */
   readonly availability: number;
   /** null: the monitor or the judge of transactions decides. */
-  readonly judge: WorkloadJudge<unknown> | null;
+  readonly checker: WorkloadChecker<unknown> | null;
   /** The judge's. */
   readonly memory: unknown;
   /** By operation. */
@@ -36,27 +36,27 @@ export interface Observed {
   /** By program, what its process has written last that was no message. */
   readonly lastLines: Table<readonly string[]>;
   /** How many replies were malformed, and the first of them. */
-  readonly malformed: { readonly count: number; readonly first: NoteTerms['malformed-reply'] } | null;
+  readonly malformed: { readonly count: number; readonly first: NoteParams['malformed-reply'] } | null;
   /** The first of each law. */
-  readonly violations: { readonly [law in LawName]?: Terms };
+  readonly violations: { readonly [property in PropertyName]?: Params };
 }
 
 const LAST_LINES = 5;
 
-function judgeOf(workload: WorkloadName, programs: readonly NodeId[]): Observed['judge'] {
+function checkerOf(workload: WorkloadName, programs: readonly NodeId[]): Observed['checker'] {
   switch (workload) {
     case 'echo':
-      return echoJudge;
+      return echoChecker;
     case 'unique-ids':
-      return idJudge;
+      return idChecker;
     case 'broadcast':
     case 'g-set':
-      return setJudge;
+      return setChecker;
     case 'g-counter':
     case 'pn-counter':
-      return counterJudge;
+      return counterChecker;
     case 'kafka':
-      return kafkaJudge(programs);
+      return kafkaChecker(programs);
     default:
       return null;
   }
@@ -68,14 +68,14 @@ export const attachedObserver: Observer<State, Message, Durable, Observed> = {
   initial({ config, servers, clients }) {
     const workload = workloadOf(config);
     const programs = servers.filter(isProgram);
-    const judge = judgeOf(workload, programs);
+    const checker = checkerOf(workload, programs);
     return {
       workload,
       programs,
       clients,
       availability: Number(config['availability'] ?? 0),
-      judge,
-      memory: judge?.initial ?? null,
+      checker,
+      memory: checker?.initial ?? null,
       open: {},
       tally: NO_TALLY,
       lastLines: {},
@@ -85,7 +85,7 @@ export const attachedObserver: Observer<State, Message, Durable, Observed> = {
   },
   observe(was, moment) {
     let [observed, { violations }] = [was, was];
-    const report: Report = (law, terms) => void (violations = { [law]: terms, ...violations });
+    const report: Report = (property, params) => void (violations = { [property]: params, ...violations });
     const { seq, now: at } = moment.world;
     if (moment.choice?.type === 'crash')
       observed = { ...was, lastLines: withoutKey(was.lastLines, moment.choice.node) };
@@ -105,11 +105,11 @@ export const attachedObserver: Observer<State, Message, Durable, Observed> = {
 
 function begun(observed: Observed, call: Call, report: Report): Observed {
   if (formOf(observed.workload, call.body) === undefined) return observed;
-  const { judge, memory, open, tally } = observed;
+  const { checker, memory, open, tally } = observed;
   if (call.closing !== undefined) checkAvailability(observed, report);
   return {
     ...observed,
-    memory: judge?.begin(memory, call) ?? null,
+    memory: checker?.begin(memory, call) ?? null,
     open: withKey(open, call.op, call),
     tally: tallied(tally, call, null),
   };
@@ -118,7 +118,7 @@ function begun(observed: Observed, call: Call, report: Report): Observed {
 function ended(was: Observed, call: Call, end: Return, report: Report): Observed {
   const observed = {
     ...was,
-    memory: was.judge?.end(was.memory, call, end, report) ?? null,
+    memory: was.checker?.end(was.memory, call, end, report) ?? null,
     open: withoutKey(was.open, call.op),
     tally: tallied(was.tally, call, end),
   };
@@ -134,16 +134,16 @@ function checkAvailability({ availability: required, tally }: Observed, report: 
     report('Availability', { op: unsuccessful.op, server: unsuccessful.server, ok, of, required });
 }
 
-function noted(observed: Observed, node: NodeId, note: string, terms: Terms, report: Report): Observed {
+function noted(observed: Observed, node: NodeId, note: string, params: Params, report: Report): Observed {
   const { malformed, lastLines } = observed;
   if (note === 'malformed-reply') {
-    const first = malformed?.first ?? (terms as NoteTerms['malformed-reply']);
+    const first = malformed?.first ?? (params as NoteParams['malformed-reply']);
     return { ...observed, malformed: { count: (malformed?.count ?? 0) + 1, first } };
   }
   const lines = lastLines[node] ?? [];
-  if (note === 'exit') report('KeepsRunning', { node, how: terms['text'] as string, lastLines: lines });
+  if (note === 'exit') report('KeepsRunning', { node, how: params['text'] as string, lastLines: lines });
   if (note !== 'log' && note !== 'not-a-message') return observed;
-  return { ...observed, lastLines: withKey(lastLines, node, [...lines, terms['text'] as string].slice(-LAST_LINES)) };
+  return { ...observed, lastLines: withKey(lastLines, node, [...lines, params['text'] as string].slice(-LAST_LINES)) };
 }
 
 /** Not what a server sends while it works on a probe or a final read, nor the replies to that. */
@@ -155,8 +155,8 @@ function isCounted({ clients, open }: Observed, { node }: AttachedMoment, to: No
 }
 
 /** The programs whose probes and final reads have not yet shown all that the laws need. */
-export function unreadPrograms({ judge, memory, programs }: Observed): readonly NodeId[] {
-  return programs.filter((program) => judge?.isRead?.(memory, program) === false);
+export function unreadPrograms({ checker, memory, programs }: Observed): readonly NodeId[] {
+  return programs.filter((program) => checker?.isRead?.(memory, program) === false);
 }
 
 export interface Figures {
@@ -171,9 +171,9 @@ export interface Figures {
   readonly stableLatency: Spread | null;
 }
 
-export function figuresOf({ tally, judge, memory }: Observed): Figures {
+export function figuresOf({ tally, checker, memory }: Observed): Figures {
   const { begun: all, ok, fail, unknown, messages } = tally;
-  const stable = judge === setJudge ? stableLatencies(memory as SetMemory) : [];
+  const stable = checker === setChecker ? stableLatencies(memory as SetMemory) : [];
   return {
     operations: { begun: all, ok, fail, unknown },
     messages,

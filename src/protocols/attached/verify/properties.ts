@@ -1,18 +1,19 @@
 /** The laws of all workloads, and which of them a run has. */
-import type { Law } from '#model/plugin.ts';
+import type { Property } from '#model/plugin.ts';
 import type { Moment } from '#model/world.ts';
 import { isRead, type Request } from '#protocols/attached/node/requests.ts';
 import type { Durable, Message, State, WorkloadName } from '#protocols/attached/node/state.ts';
-import type { LawName } from './calls.ts';
+import type { PropertyName } from './calls.ts';
 import type { Observed } from './observer.ts';
 
-export type AttachedLaw = Law<State, Message, Durable, Observed>;
+export type AttachedProperty = Property<State, Message, Durable, Observed>;
 
-type Judges = (moment: Moment) => boolean;
+type AppliesTo = (moment: Moment) => boolean;
 
-const succeeds: Judges = ({ effects }) => effects.some((effect) => effect.type === 'reply' && effect.outcome === 'ok');
+const succeeds: AppliesTo = ({ effects }) =>
+  effects.some((effect) => effect.type === 'reply' && effect.outcome === 'ok');
 
-const readsAtTheEnd: Judges = ({ effects }) =>
+const readsAtTheEnd: AppliesTo = ({ effects }) =>
   effects.some((effect) => {
     const request = effect.type === 'invoke' ? (effect.command as Request) : null;
     return request?.closing !== undefined && isRead(request.body);
@@ -20,7 +21,7 @@ const readsAtTheEnd: Judges = ({ effects }) =>
 
 const SETS = ['NothingLost', 'NothingInvented'] as const;
 
-const LAWS_OF: { readonly [workload in WorkloadName]: readonly LawName[] } = {
+const PROPERTIES_OF: { readonly [workload in WorkloadName]: readonly PropertyName[] } = {
   echo: ['EchoMatches'],
   'unique-ids': ['UniqueIds'],
   broadcast: SETS,
@@ -33,28 +34,35 @@ const LAWS_OF: { readonly [workload in WorkloadName]: readonly LawName[] } = {
   kafka: ['UniqueOffsets', 'OffsetsRise', 'NoRecordSkipped', 'NoRecordLost', 'NoRecordInvented', 'CommittedOffsets'],
 };
 
-const EVENTUAL: readonly LawName[] = ['NothingLost', 'CounterAddsUp', 'NoRecordLost'];
+const EVENTUAL: readonly PropertyName[] = ['NothingLost', 'CounterAddsUp', 'NoRecordLost'];
 
-function lawNamed(name: LawName, source: string): AttachedLaw {
+function propertyNamed(name: PropertyName, source: string): AttachedProperty {
   return {
     name,
     kind: 'always',
     source,
-    judges: name === 'KeepsRunning' ? () => true : EVENTUAL.includes(name) ? readsAtTheEnd : succeeds,
+    appliesTo: name === 'KeepsRunning' ? () => true : EVENTUAL.includes(name) ? readsAtTheEnd : succeeds,
     check: (_moment, _was, { violations }) => violations[name] ?? null,
   };
 }
 
 /** `model`: what transactions must keep; `mustBeAvailable`: a share of the operations must succeed. */
-export function lawsOf(workload: WorkloadName, model: string, mustBeAvailable: boolean): readonly AttachedLaw[] {
-  const own = LAWS_OF[workload].map((name): AttachedLaw => {
-    const law = lawNamed(name, `Maelstrom, ${workload}`);
-    if (name !== 'Isolation') return law;
-    return { ...law, isolation: { workload: workload === 'txn-list-append' ? 'list-append' : 'rw-register', model } };
+export function propertiesOf(
+  workload: WorkloadName,
+  model: string,
+  mustBeAvailable: boolean,
+): readonly AttachedProperty[] {
+  const own = PROPERTIES_OF[workload].map((name): AttachedProperty => {
+    const property = propertyNamed(name, `Maelstrom, ${workload}`);
+    if (name !== 'Isolation') return property;
+    return {
+      ...property,
+      isolation: { workload: workload === 'txn-list-append' ? 'list-append' : 'rw-register', model },
+    };
   });
   return [
     ...own,
-    ...(mustBeAvailable ? [lawNamed('Availability', 'Maelstrom, availability')] : []),
-    lawNamed('KeepsRunning', 'Maelstrom, protocol'),
+    ...(mustBeAvailable ? [propertyNamed('Availability', 'Maelstrom, availability')] : []),
+    propertyNamed('KeepsRunning', 'Maelstrom, protocol'),
   ];
 }

@@ -4,7 +4,7 @@ import { EMPTY_MAP, lookUp, withEntry, type PersistentMap } from '#base/persiste
 import { withKey, type Table } from '#base/table.ts';
 import type { Millis, OpId, Plain } from '#model/protocol.ts';
 import { addedBy } from '#protocols/attached/node/requests.ts';
-import { linksOf, type Call, type Chain, type Report, type WorkloadJudge } from './calls.ts';
+import { linksOf, type Call, type Chain, type Report, type WorkloadChecker } from './calls.ts';
 
 /** A value, and when it was first acknowledged. */
 interface Acknowledged {
@@ -32,7 +32,7 @@ export interface SetMemory {
   readonly staleReads: Chain<SetRead>;
 }
 
-export const setJudge: WorkloadJudge<SetMemory> = {
+export const setChecker: WorkloadChecker<SetMemory> = {
   initial: { sent: EMPTY_MAP, acknowledged: null, changed: 0, lastReads: {}, staleReads: null },
   begin(set, { body, seq }) {
     if (body['type'] === 'read') return set;

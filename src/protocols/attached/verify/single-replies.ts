@@ -1,9 +1,9 @@
 /** echo and unique-ids: a reply is wrong as soon as it comes. */
 import { canonical } from '#base/fingerprint.ts';
 import { EMPTY_MAP, lookUp, withEntry, type PersistentMap } from '#base/persistent-map.ts';
-import type { Call, WorkloadJudge } from './calls.ts';
+import type { Call, WorkloadChecker } from './calls.ts';
 
-export const echoJudge: WorkloadJudge<null> = {
+export const echoChecker: WorkloadChecker<null> = {
   initial: null,
   begin: () => null,
   end(_, { op, server, body }, { outcome, result }, report) {
@@ -14,7 +14,7 @@ export const echoJudge: WorkloadJudge<null> = {
 };
 
 /** Who got each id. */
-export const idJudge: WorkloadJudge<PersistentMap<Call>> = {
+export const idChecker: WorkloadChecker<PersistentMap<Call>> = {
   initial: EMPTY_MAP,
   begin: (ids) => ids,
   end(ids, call, { outcome, result: id }, report) {

@@ -2,7 +2,7 @@
 import type { MessageView } from '#model/view.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Message } from '#protocols/attached/node/state.ts';
-import type { ViewWords } from '#protocols/attached/strings/view-types.ts';
+import type { ViewStrings } from '#protocols/attached/strings/view-types.ts';
 import { clip } from './clip.ts';
 
 /** Characters. */
@@ -20,7 +20,7 @@ function colourOf(type: string): number {
   return 1 + (sum % COLOURS);
 }
 
-export function messageView({ type, body, repeats }: Message, words: ViewWords): MessageView {
+export function messageView({ type, body, repeats }: Message, strings: ViewStrings): MessageView {
   const all = Object.entries(body);
   const fields = all
     .slice(0, MOST_FIELDS)
@@ -28,13 +28,13 @@ export function messageView({ type, body, repeats }: Message, words: ViewWords):
   const values = fields.filter(({ name }) => !ENVELOPE.includes(name)).map(({ value }) => clip(value, LONGEST.label));
   const label = clip([type, ...values].join(' '), LONGEST.label);
   const added = [
-    ...(all.length > MOST_FIELDS ? [{ name: '…', value: words.moreFields(all.length - MOST_FIELDS) }] : []),
-    ...(repeats === undefined ? [] : [{ name: words.repetitionOf, value: clip(repeats, LONGEST.name) }]),
+    ...(all.length > MOST_FIELDS ? [{ name: '…', value: strings.moreFields(all.length - MOST_FIELDS) }] : []),
+    ...(repeats === undefined ? [] : [{ name: strings.repetitionOf, value: clip(repeats, LONGEST.name) }]),
   ];
   return {
     type: clip(type, LONGEST.type),
     letter: /[\p{L}\p{N}]/u.exec(type)?.[0].toUpperCase() ?? '',
-    label: repeats === undefined ? label : words.repeated(label),
+    label: repeats === undefined ? label : strings.repeated(label),
     kind: body['in_reply_to'] === undefined && !type.endsWith('_ok') ? 'request' : 'reply',
     answer: type === 'error' ? 'no' : null,
     epoch: colourOf(type),

@@ -6,13 +6,17 @@ import type { NodeRecord } from '#model/world.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import { addressOf, isProgram, isService } from '#protocols/attached/node/names.ts';
 import type { Durable, State } from '#protocols/attached/node/state.ts';
-import type { ViewWords } from '#protocols/attached/strings/view-types.ts';
+import type { ViewStrings } from '#protocols/attached/strings/view-types.ts';
 import { clip } from './clip.ts';
 
 const PLAIN = { epoch: null, timer: null, votes: [], badges: [] } as const;
 
-export function nodeView({ state, durable: disk }: NodeRecord<State, Durable>, id: NodeId, words: ViewWords): NodeView {
-  const { roles, fields: names } = words;
+export function nodeView(
+  { state, durable: disk }: NodeRecord<State, Durable>,
+  id: NodeId,
+  strings: ViewStrings,
+): NodeView {
+  const { roles, fields: names } = strings;
   const field = (name: string, value: number | string, on: Field['on']): Field => ({ name, value: String(value), on });
   if (isProgram(id)) {
     const fields =

@@ -5,7 +5,7 @@ import type { Panel, TableCell, TablePanel } from '#model/panels.ts';
 import type { World } from '#model/world.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
-import type { ViewWords } from '#protocols/attached/strings/view-types.ts';
+import type { ViewStrings } from '#protocols/attached/strings/view-types.ts';
 import { clip } from './clip.ts';
 import type { Line, Process, Processes } from './processes.ts';
 
@@ -16,7 +16,7 @@ const LONGEST = { name: 30, value: 120 } as const;
 type ByNode = Processes['byNode'];
 
 export function programPanels(
-  words: ViewWords,
+  strings: ViewStrings,
 ): (world: World<State, Message, Durable>, processes: Processes) => readonly Panel[] {
   // Asked for with every picture, and seldom different.
   const panels = new WeakMap<ByNode, readonly Panel[]>();
@@ -26,17 +26,18 @@ export function programPanels(
     shown
       .set(
         lines,
-        lines.map((line) => outputLine(line, words)),
+        lines.map((line) => outputLine(line, strings)),
       )
       .get(lines)!;
   return (world, { byNode }) => {
-    if (!panels.has(byNode)) panels.set(byNode, [...statePanels(byNode, words), outputPanel(byNode, linesOf, words)]);
-    return [processPanel(world, byNode, words), ...panels.get(byNode)!];
+    if (!panels.has(byNode))
+      panels.set(byNode, [...statePanels(byNode, strings), outputPanel(byNode, linesOf, strings)]);
+    return [processPanel(world, byNode, strings), ...panels.get(byNode)!];
   };
 }
 
-function processPanel(world: World<State, Message, Durable>, byNode: ByNode, words: ViewWords): TablePanel {
-  const { tab, processes } = words.programs;
+function processPanel(world: World<State, Message, Durable>, byNode: ByNode, strings: ViewStrings): TablePanel {
+  const { tab, processes } = strings.programs;
   const rows = Object.entries(byNode).map(([node, { received, sent, lines }]) => {
     const { state, status, boots } = world.nodes[node]!;
     const now = state?.kind === 'program' ? state : { received: 0, sent: 0 };
@@ -56,25 +57,25 @@ function processPanel(world: World<State, Message, Durable>, byNode: ByNode, wor
   return { type: 'table', id: 'processes', tab, title: processes.title, columns: processes.columns, rows, empty: '' };
 }
 
-function statePanels(byNode: ByNode, { programs: { tab, state: words } }: ViewWords): readonly TablePanel[] {
+function statePanels(byNode: ByNode, { programs: { tab, state: strings } }: ViewStrings): readonly TablePanel[] {
   const reporting = Object.entries(byNode).filter(([, { state }]) => state !== null);
   if (reporting.length === 0) return [];
   const all = [...new Set(reporting.flatMap(([, { state }]) => Object.keys(state!)))];
   const names = all.slice(0, MOST_FIELDS);
   const cell = ({ state, stateBefore }: Process, name: string): string => {
     const [now, was] = [state!, stateBefore ?? state!].map((fields) => getOwn(fields, name));
-    const [text, old] = [now, was].map((value) => (value === undefined ? words.absent : printJson(value)));
+    const [text, old] = [now, was].map((value) => (value === undefined ? strings.absent : printJson(value)));
     return text === old
       ? clip(text!, LONGEST.value)
-      : words.changed(clip(text!, LONGEST.value), clip(old!, LONGEST.value));
+      : strings.changed(clip(text!, LONGEST.value), clip(old!, LONGEST.value));
   };
   return [
     {
       type: 'table',
       id: 'state',
       tab,
-      title: words.title(names.length, all.length),
-      columns: [words.program, ...names.map((name) => clip(name, LONGEST.name))],
+      title: strings.title(names.length, all.length),
+      columns: [strings.program, ...names.map((name) => clip(name, LONGEST.name))],
       rows: reporting.map(([node, process]) => ({ node, cells: [node, ...names.map((name) => cell(process, name))] })),
       empty: '',
     },
@@ -84,7 +85,7 @@ function statePanels(byNode: ByNode, { programs: { tab, state: words } }: ViewWo
 function outputPanel(
   byNode: ByNode,
   linesOf: (lines: readonly Line[]) => readonly OutputLine[],
-  { programs: { tab, output } }: ViewWords,
+  { programs: { tab, output } }: ViewStrings,
 ): OutputPanel {
   const sources = Object.entries(byNode)
     .filter(([, { lines }]) => lines.length > 0)
@@ -92,7 +93,7 @@ function outputPanel(
   return { type: 'output', id: 'output', tab, title: output.title, sources, empty: output.empty };
 }
 
-function outputLine({ seq, kind, text }: Line, { programs: { output } }: ViewWords): OutputLine {
+function outputLine({ seq, kind, text }: Line, { programs: { output } }: ViewStrings): OutputLine {
   if (kind === 'log') return { seq, text, mood: 'plain' };
   const mood = kind === 'exit' || kind === 'crash' ? 'bad' : kind === 'restart' ? 'muted' : 'warn';
   return { seq, text: output.notices[kind](clip(text, 200)), mood };

@@ -2,7 +2,7 @@
 import type { View } from '#model/view.ts';
 import type { Observed } from '#protocols/attached/verify/observer.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
-import type { AttachedWords } from '#protocols/attached/strings/types.ts';
+import type { AttachedStrings } from '#protocols/attached/strings/types.ts';
 import { eventText } from './events.ts';
 import { messageView } from './messages.ts';
 import { nodeView } from './nodes.ts';
@@ -13,19 +13,19 @@ import { workloadPanels } from './workload-panels.ts';
 const MARKS = ['following', 'store', 'request', 'reply', 'repeated'] as const;
 
 export function attachedView(
-  all: AttachedWords,
+  all: AttachedStrings,
 ): View<State, Message, Durable, Observed & { readonly processes: Processes }> {
-  const words = all.view;
-  const programs = programPanels(words);
+  const strings = all.view;
+  const programs = programPanels(strings);
   return {
-    node: (record, id) => nodeView(record, id, words),
-    message: (message) => messageView(message, words),
-    event: (moment, was) => eventText(moment, was, words),
+    node: (record, id) => nodeView(record, id, strings),
+    message: (message) => messageView(message, strings),
+    event: (moment, was) => eventText(moment, was, strings),
     cluster: ({ processes }) => processes.cluster,
     panels: ({ world }, observed) => [
       ...programs(world, observed.processes),
-      ...workloadPanels(observed, all).map((panel) => ({ ...panel, tab: words.workloadTab })),
+      ...workloadPanels(observed, all).map((panel) => ({ ...panel, tab: strings.workloadTab })),
     ],
-    legend: MARKS.map((mark) => ({ mark, text: words.legend[mark] })),
+    legend: MARKS.map((mark) => ({ mark, text: strings.legend[mark] })),
   };
 }

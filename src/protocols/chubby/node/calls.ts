@@ -7,7 +7,7 @@ import { metadataOf, NO_FILE, refusalOf, rightsOf } from './files.ts';
 import { closeHandle, isUnused, keepHandle, recreateHandle } from './handles.ts';
 import { acquires, modifies } from './messages.ts';
 import type { Acquisition, Answer, Call, CallOf, Modification, Refusal } from './messages.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import { invalidate, livingSession, propose, updateSession } from './sessions.ts';
 import type { MasterTurn, OpenCall } from './state.ts';
 import type { Lock, Metadata } from './tables.ts';
@@ -43,7 +43,7 @@ function block(turn: MasterTurn, call: Call): boolean {
   return true;
 }
 
-function blockFor(turn: MasterTurn, call: Call, why: NoteTerms['call-blocked']['why']): void {
+function blockFor(turn: MasterTurn, call: Call, why: NoteParams['call-blocked']['why']): void {
   if (block(turn, call)) turn.note('call-blocked', { ...askerOf(turn, call), why });
 }
 

@@ -2,9 +2,9 @@
 import { ruleOn } from '#model/protocol.ts';
 import { millisIn } from '#model/time-text.ts';
 import type { LockCommand } from '#protocols/locks/node/commands.ts';
-import { amount as cycleAmount } from '#protocols/locks/node/settings.ts';
+import { numberSetting as cycleNumberSetting } from '#protocols/locks/node/settings.ts';
 import { acquires, type Answer, type Call, type Right } from './messages.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import type { LibraryTurn } from './state.ts';
 
 /** What the current operation asks of the master; null: nothing, or it cannot ask now. An operation makes two calls at most. */
@@ -16,15 +16,15 @@ export function currentCall({ state: { current }, library, wanted, releasing }: 
   const handle = library.handles[file];
   if (wanted !== null) {
     const lockDelay = millisIn(options.at(-1) ?? '');
-    const terms = { mode: wanted.mode, attempt: wanted.id, ...(lockDelay !== null && { lockDelay }) };
-    return { type: options.includes('try') ? 'TryAcquire' : 'Acquire', ...call, ...terms, ...(handle && { handle }) };
+    const params = { mode: wanted.mode, attempt: wanted.id, ...(lockDelay !== null && { lockDelay }) };
+    return { type: options.includes('try') ? 'TryAcquire' : 'Acquire', ...call, ...params, ...(handle && { handle }) };
   }
   if (releasing !== null) return { type: 'Release', ...call, seq: call.seq + 1, attempt: releasing.id };
-  const terms = current.phase === 'calling' ? termsOf(current.command) : null;
-  return terms && { ...terms, ...call, ...(handle && { handle }) };
+  const params = current.phase === 'calling' ? rangeOf(current.command) : null;
+  return params && { ...params, ...call, ...(handle && { handle }) };
 }
 
-function termsOf({ op, value, options = [] }: LockCommand) {
+function rangeOf({ op, value, options = [] }: LockCommand) {
   const [first, second] = options;
   if (op === 'get') return { type: 'GetContents' } as const;
   if (op === 'set') return { type: 'SetContents', contents: value! } as const;
@@ -56,7 +56,7 @@ export function sendCall(turn: LibraryTurn): void {
   const call = currentCall(turn);
   if (call === null) return;
   turn.send(turn.library.master!, call);
-  turn.setTimer('call', cycleAmount(turn.env, 'retryAfter'));
+  turn.setTimer('call', cycleNumberSetting(turn.env, 'retryAfter'));
 }
 
 export function dropFromCache(turn: LibraryTurn, file: string | null): void {
@@ -91,7 +91,7 @@ export function onDeadline(turn: LibraryTurn): void {
   if ((op !== 'open' && op !== 'close') || turn.library.session === null) abandonFileCall(turn, 'timeout');
 }
 
-export function abandonFileCall(turn: LibraryTurn, why: NoteTerms['call-abandoned']['why']): void {
+export function abandonFileCall(turn: LibraryTurn, why: NoteParams['call-abandoned']['why']): void {
   const { op, lock: file } = turn.state.current!.command;
   // The handle has gone with the session.
   if (op === 'close') return turn.answered('ok', null);

@@ -3,7 +3,7 @@ import { ruleOn } from '#model/protocol.ts';
 import { ephemeralFiles, isLocked, metadataOf } from './files.ts';
 import type { Handle, SessionId } from './messages.ts';
 import { invalidate, propose, updateSession } from './sessions.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { MasterTurn } from './state.ts';
 
 export function keepHandle(turn: MasterTurn, id: SessionId, handle: Handle): void {
@@ -32,7 +32,7 @@ export function closeHandle(turn: MasterTurn, id: SessionId, { file, epoch, numb
 export function inheritEphemerals(turn: MasterTurn): void {
   const inherited = ephemeralFiles(turn.machine);
   if (inherited.length === 0) return;
-  const delay = amount(turn.env, 'refreshTime');
+  const delay = numberSetting(turn.env, 'refreshTime');
   turn.note('keeps-ephemerals', { files: inherited, delay });
   turn.update({ inherited });
   turn.setTimer('refresh', delay);

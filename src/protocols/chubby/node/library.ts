@@ -2,7 +2,7 @@
 import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import type { ClientLibrary } from '#protocols/locks/node/client-turn.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
-import { amount as cycleAmount } from '#protocols/locks/node/settings.ts';
+import { numberSetting as cycleNumberSetting } from '#protocols/locks/node/settings.ts';
 import {
   abandonFileCall,
   beginFileCall,
@@ -14,8 +14,8 @@ import {
 } from './client-calls.ts';
 import { DIRECTORY } from './files.ts';
 import type { Answer, Event, EventKind, KeepAliveReply } from './messages.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount, MARGIN } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting, MARGIN } from './settings.ts';
 import { LIBRARY_TIMERS, type ChubbyTypes, type LibraryState, type LibraryTurn } from './state.ts';
 
 const NO_SESSION = {
@@ -77,7 +77,11 @@ function onOverdue(turn: LibraryTurn): void {
 }
 
 /** `expected`: when its answer is overdue. */
-function sendKeepAlive(turn: LibraryTurn, urgent: boolean, expected = cycleAmount(turn.env, 'retryAfter')): void {
+function sendKeepAlive(
+  turn: LibraryTurn,
+  urgent: boolean,
+  expected = cycleNumberSetting(turn.env, 'retryAfter'),
+): void {
   const { master, epoch, session, asked, heard } = turn.library;
   turn.setTimer('overdue', expected);
   if (master === null) return;
@@ -103,7 +107,7 @@ function sendKeepAlive(turn: LibraryTurn, urgent: boolean, expected = cycleAmoun
 /** The client cannot know how long the reply travelled, so it counts from its own KeepAlive, and allows for a faster clock at the master. */
 function localLease({ env, clock }: LibraryTurn, { lease, held, sent }: KeepAliveReply): Millis {
   if (!ruleOn(env, 'client-lease-shorter')) return lease;
-  const bound = amount(env, 'clockBound');
+  const bound = numberSetting(env, 'clockBound');
   return Math.floor(Math.min(lease / bound, (held + lease) / bound - (clock - sent)));
 }
 
@@ -161,7 +165,7 @@ function renew(turn: LibraryTurn, { events }: KeepAliveReply, left: Millis): voi
 /** The master may have ended the session, or may have failed: the client relies on nothing, and gives up nothing yet. */
 function enterJeopardy(turn: LibraryTurn): void {
   if (!ruleOn(turn.env, 'jeopardy')) return turn.note('ignores-lease-end', {});
-  const grace = amount(turn.env, 'grace');
+  const grace = numberSetting(turn.env, 'grace');
   turn.note('in-jeopardy', { grace });
   turn.update({ jeopardy: true, cache: {} });
   turn.doubts(true);
@@ -169,7 +173,7 @@ function enterJeopardy(turn: LibraryTurn): void {
 }
 
 /** All that belonged to the session fails. The application starts anew, with another session. */
-function expire(turn: LibraryTurn, why: NoteTerms['session-expired']['why']): void {
+function expire(turn: LibraryTurn, why: NoteParams['session-expired']['why']): void {
   turn.note('session-expired', { why });
   tellAll(turn, 'handle-invalid');
   turn.update({ ...NO_SESSION, opened: turn.library.opened + 1 });

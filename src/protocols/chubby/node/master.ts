@@ -9,7 +9,7 @@ import { announce } from './events.ts';
 import { deleteUnused, inheritEphemerals, recreateHandle } from './handles.ts';
 import { SESSIONLESS, type Call, type KeepAlive, type Message } from './messages.ts';
 import * as sessions from './sessions.ts';
-import { amount, lockDelayOf, longestLease, MARGIN } from './settings.ts';
+import { numberSetting, lockDelayOf, longestLease, MARGIN } from './settings.ts';
 import { MASTER_TIMERS, NOT_MASTER, type MasterState, type MasterTurn } from './state.ts';
 
 export const master: ReplicaRules<MasterState, Message, DatabaseEvent, MasterTurn> = {
@@ -151,7 +151,7 @@ function failOver(turn: MasterTurn, epoch: number): void {
   const { env, machine } = turn;
   const known = Object.entries(machine.sessions);
   const waits = ruleOn(env, 'conservative-fail-over');
-  const lease = waits ? longestLease(env) : Math.round(amount(env, 'sessionLease') * MARGIN);
+  const lease = waits ? longestLease(env) : Math.round(numberSetting(env, 'sessionLease') * MARGIN);
   turn.note('becomes-master', { sessions: known.length, lease, waits });
   turn.update({ epoch, failingOver: waits && known.length > 0 });
   for (const [id, { client }] of known) {

@@ -1,6 +1,6 @@
 /** What the master and the clients' library say of their steps. */
 import type { NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { EventKind, Refusal, Right } from './messages.ts';
 
 export const CELL = 'Chubby paper §2.2';
@@ -94,4 +94,4 @@ export const CHUBBY_NOTES = {
   'event-received': notable(note<File & { kind: EventKind }>(EVENTS)),
 };
 
-export type NoteTerms = TermsOf<typeof CHUBBY_NOTES>;
+export type NoteParams = ParamsOf<typeof CHUBBY_NOTES>;

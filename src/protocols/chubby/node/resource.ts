@@ -12,9 +12,9 @@ import {
   type ResourceRequest,
   type ResourceState,
 } from '#protocols/locks/node/resource.ts';
-import { amount } from '#protocols/locks/node/settings.ts';
+import { numberSetting } from '#protocols/locks/node/settings.ts';
 import { SESSIONLESS, type Message } from './messages.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import type { ChubbyTypes, RESOURCE_TIMERS } from './state.ts';
 
 interface CheckingState extends ResourceState {
@@ -25,7 +25,7 @@ interface CheckingState extends ResourceState {
   readonly master?: NodeId;
 }
 
-type Turn = NamedTurn<CheckingState, Message, ResourceDisk, NoteTerms, (typeof RESOURCE_TIMERS)[number]>;
+type Turn = NamedTurn<CheckingState, Message, ResourceDisk, NoteParams, (typeof RESOURCE_TIMERS)[number]>;
 type Result = Step<CheckingState, Message | ResourceMessage, ResourceDisk>;
 
 /** More requests are dropped, and their clients send them again. */
@@ -71,7 +71,7 @@ function ask(turn: Turn, again: boolean): void {
     mode: 'exclusive',
     generation,
   });
-  turn.setTimer('check', amount(env, 'retryAfter'));
+  turn.setTimer('check', numberSetting(env, 'retryAfter'));
 }
 
 function serve(turn: Turn, master: NodeId, valid: boolean): Result {
@@ -81,7 +81,7 @@ function serve(turn: Turn, master: NodeId, valid: boolean): Result {
   const [state, before] = turn.end();
   const { clock } = turn;
   const [served, effects] = stepResource(state, { type: 'message', from, message: request, clock }, valid);
-  const next: Turn = new NamedTurn<CheckingState, Message, ResourceDisk, NoteTerms, 'check'>(
+  const next: Turn = new NamedTurn<CheckingState, Message, ResourceDisk, NoteParams, 'check'>(
     { ...state, ...served, waiting: rest, master },
     clock,
   );

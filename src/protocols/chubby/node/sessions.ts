@@ -3,7 +3,7 @@ import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import { changed } from '#protocols/locks/node/claims.ts';
 import { holderIn, sessionNamed, type Change } from './database.ts';
 import type { EventKind, KeepAlive, SessionId } from './messages.ts';
-import { amount, BUSY_FROM, longestLease, MARGIN } from './settings.ts';
+import { numberSetting, BUSY_FROM, longestLease, MARGIN } from './settings.ts';
 import type { MasterTurn, Session } from './state.ts';
 
 export function propose(turn: MasterTurn, change: Change): void {
@@ -102,7 +102,7 @@ export function answerKeepAlives(turn: MasterTurn): void {
 
 /** §3: a busy master gives longer leases, and so gets fewer KeepAlives. */
 export function usualLease({ env, local }: MasterTurn): Millis {
-  return Object.keys(local.sessions).length >= BUSY_FROM ? longestLease(env) : amount(env, 'sessionLease');
+  return Object.keys(local.sessions).length >= BUSY_FROM ? longestLease(env) : numberSetting(env, 'sessionLease');
 }
 
 function answer(turn: MasterTurn, id: SessionId, { client, until, held, events: all }: Session): void {

@@ -15,7 +15,7 @@ export const CHUBBY_SETTINGS = [
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version'];
 
-export const { amount, switchedOn } = settingsOf(CHUBBY_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(CHUBBY_SETTINGS);
 
 /** A master with so many sessions counts as busy. */
 export const BUSY_FROM = 3;
@@ -25,10 +25,10 @@ export const MARGIN = 1 / 4;
 
 /** §2.4: a client chooses its lock-delay up to the cell's bound, which is also what it gets if it does not choose. */
 export function lockDelayOf(env: Pick<Env, 'config'>, chosen: Millis = Infinity): Millis {
-  return Math.min(chosen, amount(env, 'lockDelay'));
+  return Math.min(chosen, numberSetting(env, 'lockDelay'));
 }
 
 /** What a busy master gives. */
 export function longestLease(env: Pick<Env, 'config'>): Millis {
-  return Math.round(amount(env, 'sessionLease') * amount(env, 'busyFactor'));
+  return Math.round(numberSetting(env, 'sessionLease') * numberSetting(env, 'busyFactor'));
 }

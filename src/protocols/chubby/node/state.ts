@@ -4,7 +4,7 @@ import type { ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import type { LogMessage, ReplicaDisk, ReplicaState, ReplicaTurn } from '#protocols/locks/node/replicated.ts';
 import type { Answer, Call, Event, EventKind, File, Handle, KeepAlive, Message, SessionId } from './messages.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import type { Database } from './tables.ts';
 
 export interface Session {
@@ -100,7 +100,7 @@ export type MasterTurn = ReplicaTurn<
   Database,
   MasterState,
   Message,
-  NoteTerms & OperatorNotes,
+  NoteParams & OperatorNotes,
   `${(typeof MASTER_TIMERS)[number]}:${string}` | 'refresh'
 >;
-export type LibraryTurn = ClientTurn<LibraryState, Message, NoteTerms, (typeof LIBRARY_TIMERS)[number]>;
+export type LibraryTurn = ClientTurn<LibraryState, Message, NoteParams, (typeof LIBRARY_TIMERS)[number]>;

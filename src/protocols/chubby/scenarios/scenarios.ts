@@ -1,7 +1,7 @@
 /** Runs of Chubby that are worth showing. With this seed n1 is the first master. */
-import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { commonLessons } from '#protocols/locks/scenarios/scenarios.ts';
+import { FIXED_LATENCY, preset, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonScenarios } from '#protocols/locks/scenarios/scenarios.ts';
 
 const THREE = { clients: ['c1', 'c2', 'c3'] };
 
@@ -22,7 +22,7 @@ const outage = (back: number, until: number) => ({
     ${back}ms restart n2`,
 });
 
-const sleepingCache = lesson(2_800)`
+const sleepingCache = preset(2_800)`
   500ms request c1 set x a
   600ms request c2 get x
   700ms request c2 get x
@@ -32,8 +32,8 @@ const sleepingCache = lesson(2_800)`
   2500ms request c2 get x`;
 
 const SPECS = {
-  ...commonLessons(3_200, true),
-  'primary-election': lesson(1_500, THREE)`
+  ...commonScenarios(3_200, true),
+  'primary-election': preset(1_500, THREE)`
     500ms request c1 lock x
     500ms request c1 set x c1
     520ms request c2 lock x
@@ -42,32 +42,32 @@ const SPECS = {
     900ms request c1 unlock x
     900ms request c2 set x c2
     1300ms request c3 get x`,
-  'readers-together': lesson(1_400, THREE)`
+  'readers-together': preset(1_400, THREE)`
     500ms request c1 rlock x
     600ms request c2 rlock x
     700ms request c3 lock x
     900ms request c1 unlock x
     1100ms request c2 unlock x`,
-  'try-acquire': lesson(900)`
+  'try-acquire': preset(900)`
     400ms request c1 open x events
     450ms request c2 open x events
     500ms request c1 lock x try
     560ms request c2 lock x try
     620ms request c1 set x c1
     750ms request c2 get x`,
-  'ephemeral-file': lesson(3_000)`
+  'ephemeral-file': preset(3_000)`
     500ms request c2 open / events
     600ms request c1 open e ephemeral
     700ms request c1 set e c1
     900ms crash c1`,
-  'handles-after-fail-over': lesson(7_600)`
+  'handles-after-fail-over': preset(7_600)`
     500ms request c1 open e ephemeral
     500ms request c1 open x
     600ms request c2 open f ephemeral
     800ms crash n1
     800ms crash c2
     2800ms request c1 set x 1`,
-  'access-control': lesson(1_300)`
+  'access-control': preset(1_300)`
     500ms request c2 open x
     600ms request c1 acl x write c1
     700ms request c2 set x a
@@ -75,7 +75,7 @@ const SPECS = {
     900ms request c2 set x b
     1000ms request c2 lock x
     1100ms request c2 get x`,
-  'deleted-file': lesson(1_400)`
+  'deleted-file': preset(1_400)`
     500ms request c1 set x a
     600ms request c2 open x events
     700ms request c1 delete x
@@ -84,12 +84,12 @@ const SPECS = {
     1000ms request c2 close x
     1100ms request c2 open x
     1200ms request c2 get x`,
-  'check-sequencer': lesson(3_400, { config: { checkSequencers: true } })`
+  'check-sequencer': preset(3_400, { config: { checkSequencers: true } })`
     500ms request c1 cycle x
     650ms hold c1>n6
     950ms crash c1
     3100ms release c1>n6`,
-  'own-lock-delay': lesson(3_900, THREE)`
+  'own-lock-delay': preset(3_900, THREE)`
     500ms request c1 lock x 200ms
     500ms request c1 lock y
     700ms request c2 lock x
@@ -97,7 +97,7 @@ const SPECS = {
     900ms crash c1`,
   'jeopardy-and-back': outage(5_000, 6_000),
   'jeopardy-and-expired': outage(7_500, 9_600),
-  'delayed-request': lesson(4_600)`
+  'delayed-request': preset(4_600)`
     500ms request c1 cycle x
     600ms hold c1>n6
     700ms request c2 cycle x
@@ -107,7 +107,7 @@ const SPECS = {
   'write-does-not-wait': without(
     'invalidate-before-write',
     'CacheTrue',
-    lesson(1_500)`
+    preset(1_500)`
     600ms request c2 get x
     800ms ${cutOff('c2')}
     900ms request c1 set x b
@@ -116,7 +116,7 @@ const SPECS = {
   'no-lock-delay': without(
     'lock-delay',
     'DelayHeld',
-    lesson(4_200)`
+    preset(4_200)`
     500ms request c1 cycle x
     650ms pause c1
     700ms request c2 cycle x
@@ -125,7 +125,7 @@ const SPECS = {
   'no-jeopardy': without(
     'jeopardy',
     'BeliefInside',
-    lesson(4_000)`
+    preset(4_000)`
     500ms request c1 lock x
     650ms ${cutOff('c1')}
     700ms request c2 lock x`,
@@ -133,20 +133,20 @@ const SPECS = {
   'late-invalidation': without(
     'keepalive-waits',
     'PromptInvalidation',
-    lesson(1_400)`
+    preset(1_400)`
     500ms request c2 get x
     600ms request c1 set x b`,
   ),
   'lease-from-arrival': without(
     'client-lease-shorter',
     'LeaseInside',
-    lesson(1_000)`
+    preset(1_000)`
     500ms request c1 lock x`,
   ),
   'lease-moves-back': without(
     'lease-forward-only',
     'LeaseInside',
-    lesson(2_000, { ...THREE, config: { busyFactor: 3 } })`
+    preset(2_000, { ...THREE, config: { busyFactor: 3 } })`
     500ms request c1 lock x
     600ms request c1 get x
     1400ms crash c3
@@ -156,7 +156,7 @@ const SPECS = {
   'hasty-fail-over': without(
     'conservative-fail-over',
     'CacheTrue',
-    lesson(2_000)`
+    preset(2_000)`
     500ms request c2 get x
     600ms crash n1
     700ms request c1 set x b
@@ -165,7 +165,7 @@ const SPECS = {
   'old-master': without(
     'master-lease',
     'OneMaster',
-    lesson(4_000)`
+    preset(4_000)`
     500ms request c1 set x a
     700ms pause n1
     700ms partition n1,c2 | n2,n3,n4,n5,n6,c1
@@ -177,7 +177,7 @@ const SPECS = {
   'two-masters': without(
     'lease-holds-promises',
     'OneMaster',
-    lesson(4_400, { config: { sessionLease: 600, electionTimeout: 1_000, heartbeat: 100 } })`
+    preset(4_400, { config: { sessionLease: 600, electionTimeout: 1_000, heartbeat: 100 } })`
     1600ms request c1 set x a
     1800ms cut n1>n2
     3280ms partition n1,c2 | n2,n3,n4,n5,n6,c1
@@ -188,7 +188,7 @@ const SPECS = {
   'old-packet': without(
     'epoch',
     'EndsRightly',
-    lesson(3_000, { servers: servers(2) })`
+    preset(3_000, { servers: servers(2) })`
     500ms request c1 lock x
     600ms slow c1>n1 2000ms
     610ms request c1 unlock x
@@ -199,9 +199,9 @@ const SPECS = {
   ),
 };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const CHUBBY_LESSONS = lessonsOf(
+export const CHUBBY_SCENARIOS = defineScenarios(
   { protocol: 'chubby', servers: servers(6), clients: ['c1', 'c2'], network: FIXED_LATENCY, seed: 12 },
   SPECS,
 );

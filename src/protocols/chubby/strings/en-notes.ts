@@ -1,6 +1,6 @@
 /** English for what the master and the clients' library did, and why. */
 import type { EventKind, Refusal, Right } from '#protocols/chubby/node/messages.ts';
-import type { ChubbyRule, NoteTerms } from '#protocols/chubby/node/notes.ts';
+import type { ChubbyRule, NoteParams } from '#protocols/chubby/node/notes.ts';
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 
@@ -51,7 +51,7 @@ const IMPOSSIBLE = {
 const sequencer = (file: string, shared: boolean, generation: number) =>
   `${file}, ${shared ? 'shared' : 'exclusive'}, generation ${generation}`;
 
-export const englishNotes = noteTexts<NoteTerms, ChubbyRule>({
+export const englishNotes = noteTexts<NoteParams, ChubbyRule>({
   'becomes-master': ({ sessions, lease, waits }, node) => `${node} becomes the master
     ${sessions === 0 ? 'Its epoch is in the database, which has no session.' : `It takes ${sessions === 1 ? 'one session' : `${sessions} sessions`} from the database, with a lease of ${lease} ms: ${waits ? 'the longest that the former master may have given' : 'the former master may have promised more'}.`}
     ${sessions === 0 ? '' : waits ? 'It serves no call until each session has acknowledged the fail-over event or expired.' : 'It serves calls at once, although it does not know what clients have cached.'}`,
@@ -73,8 +73,8 @@ export const englishNotes = noteTexts<NoteTerms, ChubbyRule>({
     ${session} is in the database, so a later master knows it too.`,
   'keepalive-held': ({ client }, node) => `${node} holds the KeepAlive of ${client}
     It answers when the lease is nearly over, or as soon as it has an event for ${client}.`,
-  'lease-extended': ({ client, lease, events, shortened }, node) => `${node} answers the KeepAlive of ${client}
-    The lease now ends in ${lease} ms${shortened ? `, earlier than ${node} had promised` : ''}.${events === 0 ? '' : ` The reply carries ${events === 1 ? 'an event' : `${events} events`}.`}`,
+  'lease-extended': ({ client, lease, events, shortened: shrunk }, node) => `${node} answers the KeepAlive of ${client}
+    The lease now ends in ${lease} ms${shrunk ? `, earlier than ${node} had promised` : ''}.${events === 0 ? '' : ` The reply carries ${events === 1 ? 'an event' : `${events} events`}.`}`,
   'ends-session': ({ client, why }, node) => `${node} proposes to end the session of ${client}
     ${why === 'expired' ? 'Its lease has run out.' : 'An operator asks for it.'} Its locks go when the cell has decided that.`,
   'session-is-over': ({ client }, node) => `${node} refuses a request of ${client}

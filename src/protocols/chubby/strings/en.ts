@@ -1,12 +1,12 @@
 /** English for Chubby. */
-import type { LawTerms } from '#protocols/chubby/verify/properties.ts';
-import { lawTexts, lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import { commonLessonsEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import type { PropertyParams } from '#protocols/chubby/verify/properties.ts';
+import { propertyTexts, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
 import { englishNotes, RIGHT_TO, shown } from './en-notes.ts';
 import { englishView } from './en-view.ts';
-import type { ChubbyWords } from './types.ts';
+import type { ChubbyStrings } from './types.ts';
 
-const laws = lawTexts<LawTerms>(
+const properties = propertyTexts<PropertyParams>(
   {
     CacheTrue: `Caches are true
       A client that would answer from its cache has the contents that the cell has stored. Not promised with wrong clocks, nor after an operator has ended a session.`,
@@ -59,7 +59,7 @@ const laws = lawTexts<LawTerms>(
   },
 );
 
-export const english: ChubbyWords = {
+export const english: ChubbyStrings = {
   name: 'Chubby',
   promise:
     'Locks and small files in a cell of replicas on Multi-Paxos. A session’s lease covers its locks and its cache, and outlives the master.',
@@ -99,11 +99,11 @@ export const english: ChubbyWords = {
     'fence-writes': `Check the sequencer
       A sequencer is a lock’s name, mode and generation; the generation is the fencing token. The resource refuses a write with a lower one than it has seen. In use with the protection “token”.`,
   }),
-  laws,
+  properties,
   notes: englishNotes,
-  lessons: {
-    ...commonLessonsEnglish,
-    ...lessonTexts({
+  scenarios: {
+    ...commonScenariosEnglish,
+    ...scenarioTexts({
       'primary-election': `Electing a primary
         c1 and c2 ask for the lock, and the winner writes its name into the file. c3 reads and caches the name, and is told when it changes.`,
       'readers-together': `Readers together, a writer alone

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { ChubbyWords } from './types.ts';
+import type { ChubbyStrings } from './types.ts';
 
-export const chubbyWords: { readonly [language in Language]: ChubbyWords } = { en: english };
+export const chubbyStrings: { readonly [language in Language]: ChubbyStrings } = { en: english };

@@ -5,7 +5,7 @@ import { DIRECTORY } from '#protocols/chubby/node/files.ts';
 import { RIGHTS } from '#protocols/chubby/node/messages.ts';
 import type { LockCommand } from '#protocols/locks/node/commands.ts';
 import { fileCommands, WITH_FILES } from '#protocols/locks/text/commands.ts';
-import { complaint } from '#protocols/locks/strings/errors.ts';
+import { inputError } from '#protocols/locks/strings/errors.ts';
 
 /** The options as they are printed; null: they are not these. */
 type Reader = (words: readonly string[], file: string) => readonly string[] | null;
@@ -53,12 +53,12 @@ const KNOWN = [...new Set([...Object.keys(WITH_FILES), ...OWN.keys(), 'workload'
 
 function parse(text: string) {
   const [op = '', lock, ...words] = text.trim().split(/\s+/);
-  if (!KNOWN.includes(op)) throw complaint((says) => says.notACommand(op, KNOWN));
+  if (!KNOWN.includes(op)) throw inputError((says) => says.notACommand(op, KNOWN));
   const own = OWN.get(op);
   if (own === undefined) return fileCommands.parse(text);
   const [usage, read] = own;
   const options = lock === undefined ? null : read(words, lock);
-  if (lock === undefined || options === null) throw complaint((says) => says.usage(op, usage));
+  if (lock === undefined || options === null) throw inputError((says) => says.usage(op, usage));
   // It throws unless that is the name of a lock.
   if (lock !== DIRECTORY || (op !== 'open' && op !== 'close')) fileCommands.parse(`lock ${lock}`);
   return { op: op as LockCommand['op'], lock, ...(options.length > 0 && { options }) };

@@ -1,19 +1,19 @@
 /** What the observer must know of Chubby: when a session's lease ends, and what it promises. */
 import { FREE } from '#protocols/chubby/node/database.ts';
-import { amount, longestLease, MARGIN } from '#protocols/chubby/node/settings.ts';
+import { numberSetting, longestLease, MARGIN } from '#protocols/chubby/node/settings.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
 import { MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
-import type { ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import { dueOf } from '#protocols/locks/verify/records.ts';
 import { masterIn, NOTHING_OBSERVED, observeCell, type CellObserved } from './observer.ts';
 
-export const chubbyJudge: ServiceJudge<ChubbyTypes, CellObserved> = {
+export const chubbyChecker: ServiceChecker<ChubbyTypes, CellObserved> = {
   without: ['OneEntry', 'InLine'],
   // The master lease, and the time that a KeepAlive takes, are read from clocks that can be set.
   assumes: { BeliefInside: ['clock-jump'], LeaseInside: ['clock-jump'], HandedOn: ['clock-jump'] },
   // The master still answers the KeepAlive that it holds of a dead client, and so gives it one more lease.
   handOver: (cluster) =>
-    Math.round(longestLease(cluster) * (2 - MARGIN)) + amount(cluster, 'lockDelay') + 4 * MOST_LATENCY,
+    Math.round(longestLease(cluster) * (2 - MARGIN)) + numberSetting(cluster, 'lockDelay') + 4 * MOST_LATENCY,
   deadline(world, { id, lock }, observed) {
     const holder = (observed.own.database.locks[lock] ?? FREE).holders.find(({ grant }) => grant === id);
     const master = masterIn(world, observed);

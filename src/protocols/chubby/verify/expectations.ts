@@ -3,7 +3,7 @@ import { shallowEqual, type Millis, type NodeId, type OpId } from '#model/protoc
 import { millisIn } from '#model/time-text.ts';
 import { ephemeralFiles, isLocked, metadataOf } from '#protocols/chubby/node/files.ts';
 import { RIGHTS, type Handle, type Right } from '#protocols/chubby/node/messages.ts';
-import type { NoteTerms } from '#protocols/chubby/node/notes.ts';
+import type { NoteParams } from '#protocols/chubby/node/notes.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
 import type { Database } from '#protocols/chubby/node/tables.ts';
 import type { GrantRecord } from '#protocols/locks/verify/ledger.ts';
@@ -32,8 +32,8 @@ export interface Expectations {
 
 export const NO_EXPECTATIONS: Expectations = { delays: [], denied: [], untold: [], unused: [] };
 
-export function notesOf<N extends keyof NoteTerms>({ effects }: Moment, note: N): readonly NoteTerms[N][] {
-  return effects.flatMap((one) => (one.type === 'note' && one.note === note ? [one.with as NoteTerms[N]] : []));
+export function notesOf<N extends keyof NoteParams>({ effects }: Moment, note: N): readonly NoteParams[N][] {
+  return effects.flatMap((one) => (one.type === 'note' && one.note === note ? [one.with as NoteParams[N]] : []));
 }
 
 /** The handle that a client has on a file and is not closing. */

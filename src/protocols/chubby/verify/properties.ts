@@ -7,17 +7,17 @@ import type { Right } from '#protocols/chubby/node/messages.ts';
 import { CACHING, CELL, EVENTS, FAIL_OVERS, FILES, LOCKS, SESSIONS } from '#protocols/chubby/node/notes.ts';
 import { lockDelayOf, longestLease } from '#protocols/chubby/node/settings.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
-import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { begunGrants, endedGrants } from '#protocols/locks/verify/breaches.ts';
 import { DISTURBANCES, MOST_DRIFT, MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
-import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { servicePropertyMakers } from '#protocols/locks/verify/properties.ts';
 import { clientOf, dueOf, serverOf, trueTimeOf, type LockMoment } from '#protocols/locks/verify/records.ts';
 import { handleOf, isGrantOf, notesOf } from './expectations.ts';
 import { masterIn, type CellObserved, type Observed, type World } from './observer.ts';
 
 type Moment = LockMoment<ChubbyTypes>;
 
-const { always, timed, sometimes, where } = serviceLawMakers<ChubbyTypes, CellObserved>();
+const { always, timed, sometimes, where } = servicePropertyMakers<ChubbyTypes, CellObserved>();
 
 const CLOCKS: readonly DisturbanceKind[] = ['clock-rate', 'clock-jump'];
 const BESIDE_THE_CELL = DISTURBANCES.filter((kind) => !kind.startsWith('server-') && kind !== 'lost-write');
@@ -58,7 +58,7 @@ function sinceFailOver({ world }: Moment, { own }: Observed): number {
   return world.now - (began?.from ?? world.now);
 }
 
-const LAWS = {
+const PROPERTIES = {
   CacheTrue: where(
     caches,
     timed(CACHING, ({ world }, _was, observed) =>
@@ -212,6 +212,6 @@ const LAWS = {
   ),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 
-export const CHUBBY_LAWS = lawsFromTable(LAWS);
+export const CHUBBY_PROPERTIES = propertiesFromTable(PROPERTIES);

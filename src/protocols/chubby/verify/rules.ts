@@ -1,10 +1,10 @@
 /** The rules of Chubby that a scenario can switch off, with the laws that guard them. */
 import { CACHING, CELL, FAIL_OVERS, LOCKS, SESSIONS, type ChubbyRule } from '#protocols/chubby/node/notes.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { LockLaw } from '#protocols/locks/verify/observed.ts';
-import type { LawTerms } from './properties.ts';
+import type { LockProperty } from '#protocols/locks/verify/observed.ts';
+import type { PropertyParams } from './properties.ts';
 
-const RULES: RuleTable<ChubbyRule, LockLaw | keyof LawTerms> = {
+const RULES: RuleTable<ChubbyRule, LockProperty | keyof PropertyParams> = {
   'keepalive-waits': guarded(SESSIONS, 'PromptInvalidation', 'PromptEvents'),
   'lease-forward-only': guarded(SESSIONS, 'LeaseInside'),
   'client-lease-shorter': guarded(SESSIONS, 'LeaseInside'),

@@ -2,7 +2,7 @@
 import type { LockLine } from '#model/lock-chart.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { CellObserved } from '#protocols/chubby/verify/observer.ts';
-import type { ChubbyWords } from '#protocols/chubby/strings/types.ts';
+import type { ChubbyStrings } from '#protocols/chubby/strings/types.ts';
 
 export function masterOf(own: CellObserved, epoch: number): LockLine['master'] {
   return epoch === own.epoch ? 'latest-master' : 'earlier-master';
@@ -12,7 +12,7 @@ export function masterOf(own: CellObserved, epoch: number): LockLine['master'] {
 export function keepAliveLines(
   own: CellObserved,
   client: NodeId,
-  { lines, time }: ChubbyWords['view'],
+  { lines, time }: ChubbyStrings['view'],
 ): readonly LockLine[] {
   return (own.keepAlives[client] ?? []).flatMap(
     ({ master, epoch, sent, over, reply, received }): readonly LockLine[] => {

@@ -1,11 +1,11 @@
 /** How the messages between clients and the master look. */
 import type { Event, Message } from '#protocols/chubby/node/messages.ts';
-import type { ChubbyWords } from '#protocols/chubby/strings/types.ts';
+import type { ChubbyStrings } from '#protocols/chubby/strings/types.ts';
 import type { MessageLooks } from '#protocols/locks/view/service-view.ts';
 
 const [yes, no] = [() => 'yes' as const, () => 'no' as const];
 
-export function messageLooks({ labels, contents, event }: ChubbyWords['view']): MessageLooks<Message> {
+export function messageLooks({ labels, contents, event }: ChubbyStrings['view']): MessageLooks<Message> {
   const eventLabel = ({ kind, file }: Event) => (kind === undefined ? labels.event(file) : event(kind, file!));
   return {
     FindMaster: { letter: '?', label: () => labels.findMaster },

@@ -5,56 +5,56 @@ import { masterIn, type Observed, type Span, type World } from '#protocols/chubb
 import { FREE } from '#protocols/chubby/node/database.ts';
 import { metadataOf, NO_FILE } from '#protocols/chubby/node/files.ts';
 import type { LibraryState } from '#protocols/chubby/node/state.ts';
-import type { ChubbyWords } from '#protocols/chubby/strings/types.ts';
+import type { ChubbyStrings } from '#protocols/chubby/strings/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { clientOf, dueOf } from '#protocols/locks/verify/records.ts';
 import type { ServiceRow } from '#protocols/locks/view/service-view.ts';
 import { masterOf } from './keep-alives.ts';
 
-type Words = ChubbyWords['view'];
+type Strings = ChubbyStrings['view'];
 
 export const standingOf = ({ session, jeopardy }: LibraryState) =>
   session === null ? 'none' : jeopardy ? 'jeopardy' : 'safe';
 
-export function cacheText({ cache, dropped, jeopardy }: LibraryState, words: Words): string {
-  const files = Object.entries(cache).map(([file, { contents }]) => words.contents(file, contents));
-  return jeopardy ? words.cacheOff : [...files, ...dropped.map(words.dropped)].join(', ') || words.none;
+export function cacheText({ cache, dropped, jeopardy }: LibraryState, strings: Strings): string {
+  const files = Object.entries(cache).map(([file, { contents }]) => strings.contents(file, contents));
+  return jeopardy ? strings.cacheOff : [...files, ...dropped.map(strings.dropped)].join(', ') || strings.none;
 }
 
-export function sessionsPanel(world: World, observed: Observed, words: Words): Panel {
+export function sessionsPanel(world: World, observed: Observed, strings: Strings): Panel {
   const { sessions, files } = observed.own.database;
   const master = masterIn(world, observed);
   const end = (node: NodeId | undefined, timer: string) => {
     const due = node === undefined ? null : dueOf(world, node, timer);
-    return due === null ? words.none : words.time(due);
+    return due === null ? strings.none : strings.time(due);
   };
   const rows = Object.entries(sessions).map(([id, { client }]) => {
     const library = clientOf(world.nodes[client])?.library;
     const known = master?.local.sessions[id];
     const atMaster = [
       end(master?.env.self, `session:${id}`),
-      known === undefined ? words.none : words.keepAlive(known.held !== null, known.events.length),
+      known === undefined ? strings.none : strings.keepAlive(known.held !== null, known.events.length),
     ];
     if (library?.session !== id)
-      return { node: client, cells: [`${client} ${id}`, words.notInUse, words.none, ...atMaster, words.none] };
+      return { node: client, cells: [`${client} ${id}`, strings.notInUse, strings.none, ...atMaster, strings.none] };
     const stale = Object.entries(library.cache).some(
       ([file, one]) => one.generation < (files[file] ?? NO_FILE).generation,
     );
     const standing: TableCell = library.jeopardy
-      ? { text: words.graceUntil(end(client, 'grace')), mood: 'warn' }
-      : { text: words.standings.safe };
-    const cache: TableCell = { text: cacheText(library, words), ...(stale && { mood: 'warn' }) };
+      ? { text: strings.graceUntil(end(client, 'grace')), mood: 'warn' }
+      : { text: strings.standings.safe };
+    const cache: TableCell = { text: cacheText(library, strings), ...(stale && { mood: 'warn' }) };
     return { node: client, cells: [`${client} ${id}`, standing, end(client, 'local-lease'), ...atMaster, cache] };
   });
-  return tablePanel(words, 'sessions', ['session', 'standing', 'localLease', 'lease', 'keepAlive', 'cache'], rows);
+  return tablePanel(strings, 'sessions', ['session', 'standing', 'localLease', 'lease', 'keepAlive', 'cache'], rows);
 }
 
-export function filesPanel({ own: { database } }: Observed, words: Words): Panel {
+export function filesPanel({ own: { database } }: Observed, strings: Strings): Panel {
   const rows = Object.keys({ ...database.locks, ...database.files, ...database.metadata }).flatMap((file) => {
     const found = metadataOf(database, file);
     if (found === null) return [];
     const { holders, mode, generation, closed } = database.locks[file] ?? FREE;
-    const lock = words.lock(
+    const lock = strings.lock(
       holders.map(({ client }) => client),
       mode === 'shared',
       closed !== null,
@@ -62,19 +62,19 @@ export function filesPanel({ own: { database } }: Observed, words: Words): Panel
     return {
       node: null,
       cells: [
-        words.file(file, found.ephemeral),
-        database.files[file]?.contents ?? words.none,
+        strings.file(file, found.ephemeral),
+        database.files[file]?.contents ?? strings.none,
         lock,
         String(generation),
-        words.acl(found.acl),
+        strings.acl(found.acl),
       ],
     };
   });
-  return tablePanel(words, 'files', ['file', 'contents', 'lock', 'generation', 'acl'], rows);
+  return tablePanel(strings, 'files', ['file', 'contents', 'lock', 'generation', 'acl'], rows);
 }
 
 /** None while no client has a handle. */
-export function handlesPanels(world: World, observed: Observed, words: Words): readonly Panel[] {
+export function handlesPanels(world: World, observed: Observed, strings: Strings): readonly Panel[] {
   const master = masterIn(world, observed);
   const rows = observed.cluster.clients.flatMap((client) => {
     const library = clientOf(world.nodes[client])?.library;
@@ -82,16 +82,16 @@ export function handlesPanels(world: World, observed: Observed, words: Words): r
       const isKnown = master?.local.sessions[library!.session!]?.handles[file]?.number === number;
       const isValid = metadataOf(observed.own.database, file)?.instance === instance;
       const standing: TableCell = isValid
-        ? { text: words.handle[master === null ? 'noMaster' : isKnown ? 'known' : 'unknown'] }
-        : { text: words.handle.invalid, mood: 'warn' };
+        ? { text: strings.handle[master === null ? 'noMaster' : isKnown ? 'known' : 'unknown'] }
+        : { text: strings.handle.invalid, mood: 'warn' };
       const latest = library!.notified[file];
-      const event = latest ? words.event(latest.kind, latest.file) : events ? words.none : words.handle.noEvents;
+      const event = latest ? strings.event(latest.kind, latest.file) : events ? strings.none : strings.handle.noEvents;
       return { node: client, cells: [client, file, rights.join(', '), standing, event] };
     });
   });
   return rows.length === 0
     ? []
-    : [tablePanel(words, 'handles', ['client', 'file', 'rights', 'atMaster', 'event'], rows)];
+    : [tablePanel(strings, 'handles', ['client', 'file', 'rights', 'atMaster', 'event'], rows)];
 }
 
 /** How each kind looks, and the timer at which it is set to end. */
@@ -108,12 +108,12 @@ const BARS: {
 };
 
 /** Spans with the same label share a row. */
-export function spanRows(world: World, { own, cluster }: Observed, words: Words): readonly ServiceRow[] {
+export function spanRows(world: World, { own, cluster }: Observed, strings: Strings): readonly ServiceRow[] {
   const rows = new Map<string, ServiceRow>();
   for (const { kind, about, contents = null, node, from, to } of own.spans) {
     const [usual, timer] = BARS[kind];
     const look = kind === 'master' ? masterOf(own, Number(about)) : usual;
-    const { row: label, ...said } = words.spans[kind](node, about, words.contents(about, contents));
+    const { row: label, ...said } = strings.spans[kind](node, about, strings.contents(about, contents));
     const due = timer === undefined ? null : dueOf(world, node, timer(about));
     const end = to ?? (due !== null && (kind === 'cache' || due > world.now) ? Math.max(due, from) : null);
     const bar = { from, to: end, kind: look, client: cluster.clients.includes(node) ? node : null, ...said };

@@ -2,7 +2,7 @@
 import { masterIn, type CellObserved } from '#protocols/chubby/verify/observer.ts';
 import { cell } from '#protocols/chubby/node/database.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
-import type { ChubbyWords } from '#protocols/chubby/strings/types.ts';
+import type { ChubbyStrings } from '#protocols/chubby/strings/types.ts';
 import { titled } from '#protocols/kit/view/view.ts';
 import { serverOf, type LockRecord } from '#protocols/locks/verify/records.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';
@@ -12,38 +12,38 @@ import { keepAliveLines } from './keep-alives.ts';
 import { messageLooks } from './messages.ts';
 import { cacheText, filesPanel, handlesPanels, sessionsPanel, spanRows, standingOf } from './panels.ts';
 
-export function chubbyView({ view: words }: ChubbyWords): ServiceView<ChubbyTypes, CellObserved> {
+export function chubbyView({ view: strings }: ChubbyStrings): ServiceView<ChubbyTypes, CellObserved> {
   return {
     server(record) {
       const local = serverOf(record)?.local;
       if (local?.epoch == null) return {};
       const sessions = Object.entries(local.sessions);
-      const listed = sessions.map(([id, { client, cached }]) => words.session(id, client, cached));
+      const listed = sessions.map(([id, { client, cached }]) => strings.session(id, client, cached));
       return {
-        role: words.master,
-        badges: local.lapsed ? [words.lapsed] : local.failingOver ? [words.failingOver] : [],
-        fields: titled(words.fields, 'memory', { sessions: listed.join('; ') || words.none }),
+        role: strings.master,
+        badges: local.lapsed ? [strings.lapsed] : local.failingOver ? [strings.failingOver] : [],
+        fields: titled(strings.fields, 'memory', { sessions: listed.join('; ') || strings.none }),
         acts: endSessionActs([...new Set(sessions.map(([, { client }]) => client))]),
       };
     },
     client({ library }) {
       const { session, master, jeopardy, cache, dropped } = library;
       const open = Object.keys(library.handles);
-      const [standing, cached] = [words.standings[standingOf(library)], cacheText(library, words)];
+      const [standing, cached] = [strings.standings[standingOf(library)], cacheText(library, strings)];
       return {
         ...((jeopardy || Object.keys(cache).length + dropped.length > 0) && {
-          chip: { label: words.caches(cached), timer: jeopardy ? 'grace' : null },
+          chip: { label: strings.caches(cached), timer: jeopardy ? 'grace' : null },
         }),
         acts: open.length > 0 ? open.map((file) => `close ${file}`) : ['open x events'],
-        fields: titled(words.fields, 'memory', {
+        fields: titled(strings.fields, 'memory', {
           session: session === null ? standing : `${session}, ${standing}`,
-          master: master ?? words.none,
+          master: master ?? strings.none,
           cache: cached,
-          handles: open.join(', ') || words.none,
+          handles: open.join(', ') || strings.none,
         }),
       };
     },
-    messages: messageLooks(words),
+    messages: messageLooks(strings),
     watches(world, observed) {
       const master = masterIn(world, observed);
       return (master?.local.calls ?? []).flatMap(({ call, stage }) => {
@@ -54,14 +54,14 @@ export function chubbyView({ view: words }: ChubbyWords): ServiceView<ChubbyType
         return others.map((holder) => ({ lock: call.file, client, on: holder.client, at: master!.env.self }));
       });
     },
-    rows: ({ world }, observed) => spanRows(world, observed, words),
-    keepAlives: ({ own }, client) => keepAliveLines(own, client, words),
+    rows: ({ world }, observed) => spanRows(world, observed, strings),
+    keepAlives: ({ own }, client) => keepAliveLines(own, client, strings),
     panels: ({ world }, observed) => [
-      sessionsPanel(world, observed, words),
-      filesPanel(observed, words),
-      ...handlesPanels(world, observed, words),
+      sessionsPanel(world, observed, strings),
+      filesPanel(observed, strings),
+      ...handlesPanels(world, observed, strings),
     ],
-    legend: [{ mark: 'leading', text: words.leading }],
+    legend: [{ mark: 'leading', text: strings.leading }],
   };
 }
 

@@ -4,7 +4,7 @@
  * server that speaks `wire.ts` will do, and a service defines the commands.
  */
 import { withLast } from '#base/copies.ts';
-import type { Env, Input, Millis, NodeId, Outcome, Plain, Step, Terms } from '#model/protocol.ts';
+import type { Env, Input, Millis, NodeId, Outcome, Plain, Step, Params } from '#model/protocol.ts';
 import { errorSentence, type Sentence } from '#model/sentence.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import { settingsOf } from '#protocols/kit/node/settings.ts';
@@ -51,7 +51,7 @@ export interface ClientState {
 export const CLIENT_TIMERS = ['retry', 'deadline', 'workload'] as const;
 export type ClientTimer = (typeof CLIENT_TIMERS)[number];
 
-export interface ClientNoteTerms {
+export interface ClientNoteParams {
   'client-not-understood': { text: string; why: Sentence };
   'client-registers': { to: NodeId };
   'client-has-session': { session: number };
@@ -63,14 +63,14 @@ export interface ClientNoteTerms {
   'client-gives-up': { seq: number; attempts: number; outcome: Outcome };
   'client-ignores': { from: NodeId; seq: number };
 }
-export type ClientNote = keyof ClientNoteTerms;
+export type ClientNote = keyof ClientNoteParams;
 
 type Result<M, S = ClientState> = Step<S, M, ClientDurable>;
 /** `M`: what it may send; `N`: its notes. */
 export type ClientTurn<
   S extends ClientState,
   M,
-  N extends { readonly [K in keyof N]: Terms } = ClientNoteTerms,
+  N extends { readonly [K in keyof N]: Params } = ClientNoteParams,
 > = NamedTurn<S, M, ClientDurable, N, ClientTimer>;
 type AnyTurn = ClientTurn<ClientState, unknown>;
 type LeaderTurn = ClientTurn<ClientState, ClientCall>;
@@ -93,8 +93,8 @@ export interface RoutedService extends Service {
   knows?(state: ClientState): { readonly first: NodeId | null; readonly more: object };
 }
 
-const { amount, switchedOn } = settingsOf(CLIENT_SETTINGS);
-const sessionsOn = (env: Env) => switchedOn(env, 'sessions');
+const { numberSetting, booleanSetting } = settingsOf(CLIENT_SETTINGS);
+const sessionsOn = (env: Env) => booleanSetting(env, 'sessions');
 
 const QUEUE_LIMIT = 100;
 /** A steady load waits rather than pile up. */
@@ -184,7 +184,7 @@ function beginNext(turn: AnyTurn, service: RoutedService): void {
   turn.state.hops = 0;
   turn.persist({ kind: 'client', operations: seq });
   turn.invoke(`${env.self}.${seq}`, next.command);
-  turn.setTimer('deadline', amount(env, 'giveUpAfter'));
+  turn.setTimer('deadline', numberSetting(env, 'giveUpAfter'));
   (service.route ?? LEADER_ROUTING).send(turn, service);
 }
 
@@ -251,7 +251,7 @@ function send(turn: LeaderTurn, service: RoutedService): void {
   const to = requestedServer(current, 0) ?? turn.state.server;
   if (to === null) return;
   turn.state.waits = 'answer';
-  turn.setTimer('retry', amount(env, 'retryAfter'));
+  turn.setTimer('retry', numberSetting(env, 'retryAfter'));
   if (session === null && sessionsOn(env) && (current === null || service.effect(current.command, env) === 'changes')) {
     turn.note('client-registers', { to });
     return turn.send(to, { type: 'RegisterClient', client: env.self });
@@ -318,7 +318,7 @@ function pause(turn: LeaderTurn, from: NodeId, seq: number, status: string): voi
 }
 
 export function retryLater(turn: AnyTurn): void {
-  const retryAfter = amount(turn.state.env, 'retryAfter');
+  const retryAfter = numberSetting(turn.state.env, 'retryAfter');
   turn.state.waits = 'pause';
   turn.setTimer('retry', Math.ceil(retryAfter / 2), retryAfter);
 }

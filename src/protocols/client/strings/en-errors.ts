@@ -8,7 +8,7 @@ const usage = (op: string, names: readonly Argument[], mayRead: boolean) =>
 
 const serverUsage = (op: string, several: boolean) => (several ? `write ${op} n1,n2,n3` : `write ${op} n3`);
 
-export const clientComplaintsEnglish = {
+export const clientErrorsEnglish = {
   noCommand: (known: Known) => `a command is missing; one of: ${known.join(', ')}`,
   notACommand: (word: string, known: Known) => `'${word}' is not a command; one of: ${known.join(', ')}`,
   lacks: (op: string, name: Argument, names: readonly Argument[], mayRead: boolean) =>

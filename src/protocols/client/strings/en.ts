@@ -1,7 +1,7 @@
 /** English for clients: what they did and why, in a sentence or two. */
 import type { RuleId } from '#model/protocol.ts';
 import { noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import type { ClientNoteTerms, ClientTimer } from '#protocols/client/node/client.ts';
+import type { ClientNoteParams, ClientTimer } from '#protocols/client/node/client.ts';
 
 const OUTCOMES = {
   ok: 'It was executed.',
@@ -13,7 +13,7 @@ const OUTCOMES = {
 const executesOnce = (off: readonly RuleId[]) => !off.includes('session-table');
 
 /** Every language has what English has. */
-export type ClientWords = typeof clientEnglish;
+export type ClientStrings = typeof clientEnglish;
 
 export const clientEnglish = {
   role: 'client',
@@ -41,7 +41,7 @@ export const clientEnglish = {
     giveUpAfter: `Client gives up after
       How long a client tries an operation before it gives up.`,
   }),
-  notes: noteTexts<ClientNoteTerms>({
+  notes: noteTexts<ClientNoteParams>({
     'client-not-understood': ({ text, why }, node) => `${node} cannot send this command
       “${text.replaceAll('\n', ' ')}”: ${why.en}.`,
     'client-registers': ({ to }, node) => `${node} asks ${to} for a session

@@ -1,10 +1,10 @@
 /** Errors about a client's command, in every language: they stand apart from what the view says. */
 import type { Language } from '#model/language.ts';
-import { complaintMaker } from '#protocols/kit/strings/errors.ts';
-import { clientComplaintsEnglish } from './en-errors.ts';
+import { errorMaker } from '#protocols/kit/strings/errors.ts';
+import { clientErrorsEnglish } from './en-errors.ts';
 
-type ClientComplaints = typeof clientComplaintsEnglish;
+type ClientErrorStrings = typeof clientErrorsEnglish;
 
-export const clientComplaints: { readonly [language in Language]: ClientComplaints } = { en: clientComplaintsEnglish };
+export const clientErrorStrings: { readonly [language in Language]: ClientErrorStrings } = { en: clientErrorsEnglish };
 
-export const clientComplaint = complaintMaker(clientComplaints);
+export const clientError = errorMaker(clientErrorStrings);

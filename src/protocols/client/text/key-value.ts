@@ -3,7 +3,7 @@ import type { CommandLanguage } from '#model/plugin.ts';
 import type { KeyValueCommand, ReadMode } from '#protocols/client/node/key-value.ts';
 import { KEY_VALUE_OPS, keyValueText, READ_MODES } from '#protocols/client/node/key-value.ts';
 import type { Argument } from '#protocols/client/strings/en-errors.ts';
-import { clientComplaint } from '#protocols/client/strings/errors.ts';
+import { clientError } from '#protocols/client/strings/errors.ts';
 
 /** What follows the first word; a get may also say how it wants to be read. */
 const ARGUMENTS: { readonly [op in KeyValueCommand['op']]: readonly Argument[] } = {
@@ -21,16 +21,16 @@ export function keyValueLanguage(modes: readonly ReadMode[]): CommandLanguage {
   return {
     parse(text) {
       const [op = '', ...words] = text.trim().split(/\s+/);
-      if (op === '') throw clientComplaint((says) => says.noCommand(KEY_VALUE_OPS));
-      if (!KEY_VALUE_OPS.includes(op)) throw clientComplaint((says) => says.notACommand(op, KEY_VALUE_OPS));
+      if (op === '') throw clientError((says) => says.noCommand(KEY_VALUE_OPS));
+      if (!KEY_VALUE_OPS.includes(op)) throw clientError((says) => says.notACommand(op, KEY_VALUE_OPS));
       const names = ARGUMENTS[op as KeyValueCommand['op']];
       const reads = op === 'get';
       const [missing, mode] = [names[words.length], words[names.length]];
-      if (missing !== undefined) throw clientComplaint((says) => says.lacks(op, missing, names, reads));
+      if (missing !== undefined) throw clientError((says) => says.lacks(op, missing, names, reads));
       if (words.length > names.length + (reads ? 1 : 0))
-        throw clientComplaint((says) => says.tooMuch(words.at(-1)!, op, names, reads));
+        throw clientError((says) => says.tooMuch(words.at(-1)!, op, names, reads));
       if (mode !== undefined && !modes.includes(mode as ReadMode))
-        throw clientComplaint((says) => says.notAReadMode(mode, modes));
+        throw clientError((says) => says.notAReadMode(mode, modes));
       const given = Object.fromEntries(names.map((name, at) => [name, words[at]!]));
       return { op, ...given, ...(mode === undefined ? {} : { read: mode }) };
     },

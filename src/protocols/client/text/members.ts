@@ -4,7 +4,7 @@ import type { Plain } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
 import { KEY_VALUE_OPS } from '#protocols/client/node/key-value.ts';
 import { commandText, type AdminCommand } from '#protocols/client/node/members.ts';
-import { clientComplaint } from '#protocols/client/strings/errors.ts';
+import { clientError } from '#protocols/client/strings/errors.ts';
 import { keyValueCommands } from './key-value.ts';
 import { withWorkload } from './workload.ts';
 
@@ -22,13 +22,13 @@ function parseAdmin(text: string, ops: readonly AdminCommand['op'][]): AdminComm
   const op = ops.find((known) => known === first);
   if (op === undefined) return null;
   const several = op === 'members';
-  if (argument === undefined) throw clientComplaint((words) => words.lacksServer(op, several));
-  if (more !== undefined) throw clientComplaint((words) => words.tooManyWords(more, op, several));
+  if (argument === undefined) throw clientError((strings) => strings.lacksServer(op, several));
+  if (more !== undefined) throw clientError((strings) => strings.tooManyWords(more, op, several));
   const nodes = argument.split(',');
   const odd = nodes.find((node) => !/^[A-Za-z]\w*$/.test(node));
   if (odd !== undefined || (!several && nodes.length > 1))
-    throw clientComplaint((words) => words.notAServer(odd ?? argument, op, several));
-  if (new Set(nodes).size < nodes.length) throw clientComplaint((words) => words.serverTwice(argument, op, several));
+    throw clientError((strings) => strings.notAServer(odd ?? argument, op, several));
+  if (new Set(nodes).size < nodes.length) throw clientError((strings) => strings.serverTwice(argument, op, several));
   return several ? { op, nodes } : { op, node: nodes[0]! };
 }
 
@@ -39,6 +39,6 @@ function parseStore(text: string, ops: readonly string[]): Plain {
     const op = text.trim().split(/\s+/)[0]!;
     if (op === '' || KEY_VALUE_OPS.includes(op)) throw error;
     const said = errorSentence(error);
-    throw clientComplaint((words, language) => words.orAdmin(said[language], ops));
+    throw clientError((strings, language) => strings.orAdmin(said[language], ops));
   }
 }

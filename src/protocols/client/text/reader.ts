@@ -1,8 +1,8 @@
 /** Reads the words of a language for clients. */
 import type { CommandLanguage } from '#model/plugin.ts';
 import type { CommandReader } from '#protocols/client/node/service.ts';
-import { clientComplaint } from '#protocols/client/strings/errors.ts';
+import { clientError } from '#protocols/client/strings/errors.ts';
 
 export function commandReader(language: CommandLanguage): CommandReader {
-  return { language, queueFull: (limit) => clientComplaint((words) => words.queueFull(limit)).said };
+  return { language, queueFull: (limit) => clientError((strings) => strings.queueFull(limit)).said };
 }

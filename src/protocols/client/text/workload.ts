@@ -2,7 +2,7 @@
 import type { CommandLanguage } from '#model/plugin.ts';
 import { millisIn } from '#model/time-text.ts';
 import { isWorkload, type WorkloadCommand } from '#protocols/client/node/service.ts';
-import { clientComplaint } from '#protocols/client/strings/errors.ts';
+import { clientError } from '#protocols/client/strings/errors.ts';
 
 /** The same language, with the words that start and stop a client's steady load. */
 export function withWorkload(language: CommandLanguage): CommandLanguage {
@@ -20,10 +20,10 @@ export function withWorkload(language: CommandLanguage): CommandLanguage {
 function parseWorkload(text: string): WorkloadCommand | null {
   const [op, every, more] = text.trim().split(/\s+/);
   if (op !== 'workload') return null;
-  if (every === undefined || more !== undefined) throw clientComplaint((words) => words.workloadUsage);
+  if (every === undefined || more !== undefined) throw clientError((strings) => strings.workloadUsage);
   if (every === 'off') return { op, every: null };
   const millis = millisIn(every);
-  if (millis === null) throw clientComplaint((words) => words.notATime(every));
-  if (millis < 1) throw clientComplaint((words) => words.workloadTooFast);
+  if (millis === null) throw clientError((strings) => strings.notATime(every));
+  if (millis < 1) throw clientError((strings) => strings.workloadTooFast);
   return { op, every: millis };
 }

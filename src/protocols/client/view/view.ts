@@ -6,25 +6,25 @@ import type { Field } from '#model/panels.ts';
 import type { MessageView, NodeView } from '#model/view.ts';
 import type { ClientState } from '#protocols/client/node/client.ts';
 import type { ClientMessage } from '#protocols/client/node/wire.ts';
-import type { ClientWords } from '#protocols/client/strings/en.ts';
+import type { ClientStrings } from '#protocols/client/strings/en.ts';
 
 /** null: down. */
-export function clientView(state: ClientState | null, language: CommandLanguage, words: ClientWords): NodeView {
+export function clientView(state: ClientState | null, language: CommandLanguage, strings: ClientStrings): NodeView {
   const command = state?.current == null ? null : language.print(state.current.command);
   return {
-    role: words.role,
+    role: strings.role,
     tone: command === null ? 'idle' : 'blocked',
     epoch: null,
     timer: command === null ? null : 'deadline',
     votes: [],
-    badges: command === null ? [] : [words.waiting(command)],
-    fields: state === null ? [] : fieldsOf(state, language, words),
+    badges: command === null ? [] : [strings.waiting(command)],
+    fields: state === null ? [] : fieldsOf(state, language, strings),
     queue: queueOf(state, language),
   };
 }
 
-function fieldsOf(state: ClientState, language: CommandLanguage, words: ClientWords): readonly Field[] {
-  const { fields: names, every, nothing } = words;
+function fieldsOf(state: ClientState, language: CommandLanguage, strings: ClientStrings): readonly Field[] {
+  const { fields: names, every, nothing } = strings;
   const memory = (name: string, value: string): Field => ({ name, value, on: 'memory' });
   return [
     { name: names.operations, value: String(state.operations), on: 'disk' },
@@ -40,12 +40,15 @@ function queueOf(state: ClientState | null, language: CommandLanguage): readonly
   return (state?.queue ?? []).map(({ command }) => language.print(command));
 }
 
-type Look<M> = readonly [letter: string, label: (message: M, words: ClientWords, language: CommandLanguage) => string];
+type Look<M> = readonly [
+  letter: string,
+  label: (message: M, strings: ClientStrings, language: CommandLanguage) => string,
+];
 
 const LOOKS: { readonly [T in ClientMessage['type']]: Look<Extract<ClientMessage, { readonly type: T }>> } = {
   RegisterClient: ['C', (_message, { labels }) => labels.register],
   ClientRegistered: ['c', ({ session }, { labels }) => labels.session(session)],
-  ClientRequest: ['Q', ({ command }, _words, language) => language.print(command)],
+  ClientRequest: ['Q', ({ command }, _strings, language) => language.print(command)],
   ClientReply: [
     'q',
     (reply, { statuses }) =>
@@ -53,14 +56,18 @@ const LOOKS: { readonly [T in ClientMessage['type']]: Look<Extract<ClientMessage
   ],
 };
 
-export function clientMessageView(message: ClientMessage, language: CommandLanguage, words: ClientWords): MessageView {
+export function clientMessageView(
+  message: ClientMessage,
+  language: CommandLanguage,
+  strings: ClientStrings,
+): MessageView {
   const { type } = message;
   const [letter, label] = LOOKS[type] as Look<ClientMessage>;
   const answer = type !== 'ClientReply' ? null : message.status === 'ok' ? 'yes' : 'no';
   const fields = Object.entries(message)
     .filter(([name]) => name !== 'type')
     .map(([name, value]): Field => ({ name, value: valueOf(name, value as Plain, language), on: 'memory' }));
-  return { type, letter, label: label(message, words, language), kind: 'client', answer, epoch: null, fields };
+  return { type, letter, label: label(message, strings, language), kind: 'client', answer, epoch: null, fields };
 }
 
 function valueOf(name: string, value: Plain, language: CommandLanguage): string {

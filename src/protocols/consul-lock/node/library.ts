@@ -2,11 +2,11 @@
 import { ruleOn, type NodeId } from '#model/protocol.ts';
 import type { ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import { call, dropCall, isInSession, leaderLibrary, type Calls } from '#protocols/locks/node/leader-client.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount, switchedOn } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting, booleanSetting } from './settings.ts';
 import { grantOf, tokenOf, type Answer, type Key, type Message, type Request } from './state.ts';
 
-type Turn = ClientTurn<Calls<Request>, Message, NoteTerms, 'acquire'>;
+type Turn = ClientTurn<Calls<Request>, Message, NoteParams, 'acquire'>;
 
 const recipe = leaderLibrary<Request, Answer, Turn>({
   open: { type: 'SessionCreate' },
@@ -36,8 +36,8 @@ export const library = {
 };
 
 function read(turn: Turn, purpose: string, lock: string, seen: Key | null): void {
-  const blocks = seen === null ? 0 : amount(turn.env, 'blockFor');
-  const consistent = purpose !== 'lock' && switchedOn(turn.env, 'consistentReads');
+  const blocks = seen === null ? 0 : numberSetting(turn.env, 'blockFor');
+  const consistent = purpose !== 'lock' && booleanSetting(turn.env, 'consistentReads');
   call<Request>(turn, purpose, { type: 'KeyRead', lock, seen, ...(consistent && { consistent }) }, blocks);
 }
 
@@ -64,7 +64,7 @@ function onAcquireResult(turn: Turn, lock: string, acquired: boolean, key: Key |
   } else if (key.session !== null && key.session !== calls.session) waitForChange(turn, lock, key);
   else {
     // The end of a lock-delay changes no key, so no read would return.
-    const millis = amount(env, 'acquireAgain');
+    const millis = numberSetting(env, 'acquireAgain');
     turn.waits();
     turn.note('acquires-later', { lock, millis });
     turn.setTimer('acquire', millis);
@@ -74,7 +74,7 @@ function onAcquireResult(turn: Turn, lock: string, acquired: boolean, key: Key |
 /** An older state comes from a deposed leader, and only without `consistentReads`. */
 function onOwnKey(turn: Turn, lock: string, seen: Key | null, key: Key): void {
   if (turn.state.beliefs[lock] === undefined) return;
-  const stale = key.modifyIndex < seen!.modifyIndex && !switchedOn(turn.env, 'consistentReads');
+  const stale = key.modifyIndex < seen!.modifyIndex && !booleanSetting(turn.env, 'consistentReads');
   if (stale || key.modifyIndex === seen!.modifyIndex) return read(turn, `key-${lock}`, lock, seen);
   turn.note('sees-loss', { lock });
   turn.lost(lock);

@@ -1,6 +1,6 @@
 /** What Consul's servers and clients say of their steps. */
 import type { NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import { callNotes } from '#protocols/locks/node/leader-client.ts';
 import type { SessionEnd } from '#protocols/locks/node/raft-leader.ts';
 import type { Removed } from './state.ts';
@@ -50,4 +50,4 @@ const OWN_NOTES = {
 
 export const CONSUL_NOTES = { ...callNotes(CLIENT, SERVER), ...OWN_NOTES };
 
-export type NoteTerms = TermsOf<typeof OWN_NOTES>;
+export type NoteParams = ParamsOf<typeof OWN_NOTES>;

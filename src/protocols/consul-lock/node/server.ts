@@ -16,8 +16,8 @@ import {
   type SessionEnd,
 } from '#protocols/locks/node/raft-leader.ts';
 import { replicatedServer, type ReplicaRules, type ReplicaTurn } from '#protocols/locks/node/replicated.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount, FAILS_AFTER, PROBE_EVERY, switchedOn, TTL_MULTIPLIER } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting, FAILS_AFTER, PROBE_EVERY, booleanSetting, TTL_MULTIPLIER } from './settings.ts';
 import {
   grantOf,
   SERVER_TIMERS,
@@ -31,10 +31,10 @@ import {
 } from './state.ts';
 import { consulLog, hasDelay, heldBy, keyOf, type Event } from './store.ts';
 
-type Turn = ReplicaTurn<Store, Memory, Message, NoteTerms & CallNotes & OperatorNotes, ServerTimer>;
+type Turn = ReplicaTurn<Store, Memory, Message, NoteParams & CallNotes & OperatorNotes, ServerTimer>;
 
 const destruction = (session: number, why: SessionEnd): Command => ({ type: 'SessionDestroy', session, why });
-const lifeOf = ({ env }: Turn) => TTL_MULTIPLIER * amount(env, 'ttl');
+const lifeOf = ({ env }: Turn) => TTL_MULTIPLIER * numberSetting(env, 'ttl');
 
 const rules: ReplicaRules<Memory, Message, Event, Turn> = {
   timers: SERVER_TIMERS,
@@ -92,7 +92,7 @@ function follow(turn: Turn, event: Event): void {
 
 function startTimers(turn: Turn, session: number): void {
   turn.setTimer(`ttl:${session}`, lifeOf(turn));
-  if (switchedOn(turn.env, 'nodeCheck')) turn.setTimer(`health:${session}`, FAILS_AFTER);
+  if (booleanSetting(turn.env, 'nodeCheck')) turn.setTimer(`health:${session}`, FAILS_AFTER);
 }
 
 function stopTimers(turn: Turn, session: number): void {
@@ -105,7 +105,7 @@ function takeOver(turn: Turn): void {
   const sessions = sessionsIn(turn.machine.sessions);
   if (sessions.length > 0) turn.note('sessions-taken-over', { sessions: sessions.length, millis: lifeOf(turn) });
   for (const session of sessions) startTimers(turn, session);
-  if (switchedOn(turn.env, 'nodeCheck')) probe(turn);
+  if (booleanSetting(turn.env, 'nodeCheck')) probe(turn);
 }
 
 function stepDown(turn: Turn): void {
@@ -131,7 +131,7 @@ function renew(turn: Turn, asked: Called<{ readonly session: number }> & Origin)
     claimRenewal(turn, session, client, grants);
     turn.setTimer(`ttl:${session}`, lifeOf(turn));
   }
-  answerTo(turn, asked, { type: 'Session', call, session, ttl: exists ? amount(turn.env, 'ttl') : 0 });
+  answerTo(turn, asked, { type: 'Session', call, session, ttl: exists ? numberSetting(turn.env, 'ttl') : 0 });
 }
 
 function expire(turn: Turn, session: number, failed: boolean): void {
@@ -159,7 +159,7 @@ function onProbeAck(turn: Turn, client: NodeId): void {
 
 /** On every server, and again when it replays the entry after a restart. No snapshot has it. */
 function beginDelay(turn: Turn, lock: string): void {
-  const millis = amount(turn.env, 'lockDelay');
+  const millis = numberSetting(turn.env, 'lockDelay');
   turn.note('delay-begins', { lock, millis });
   turn.update({ delays: { ...turn.local.delays, [lock]: turn.clock + millis } });
   turn.setTimer(`delay:${lock}`, millis);
@@ -194,7 +194,7 @@ function read(turn: Turn, request: OpenRead): void {
   if (seen === null || key.modifyIndex > seen.modifyIndex) return answer(turn, reader, request, key);
   if (isRepeated(request, turn.local.blocked[reader])) return;
   turn.update({ blocked: { ...turn.local.blocked, [reader]: request } });
-  turn.setTimer(`block:${reader}`, amount(turn.env, 'blockFor'));
+  turn.setTimer(`block:${reader}`, numberSetting(turn.env, 'blockFor'));
 }
 
 /** There is no queue: all are answered. */

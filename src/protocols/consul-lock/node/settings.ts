@@ -17,7 +17,7 @@ export const CONSUL_SETTINGS = [
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version'];
 
-export const { amount, switchedOn } = settingsOf(CONSUL_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(CONSUL_SETTINGS);
 
 export const deletesKeys = ({ config }: Pick<Env, 'config'>) => config['behavior'] === 'delete';
 

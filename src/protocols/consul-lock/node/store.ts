@@ -2,12 +2,12 @@
 import type { Application, Transition } from '#model/application.ts';
 import { ruleOn, type Env, type NodeId, type Plain } from '#model/protocol.ts';
 import { omit, onRaft, sessionsIn, type EntryEvent, type SessionEnd } from '#protocols/locks/node/raft-leader.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount, deletesKeys, switchedOn, TTL_MULTIPLIER } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting, deletesKeys, booleanSetting, TTL_MULTIPLIER } from './settings.ts';
 import { grantOf, NO_KEY, tokenOf, type Command, type Key, type Removed, type Store } from './state.ts';
 
 export type Event =
-  | EntryEvent<NoteTerms>
+  | EntryEvent<NoteParams>
   /** `invalidated`: by the end of its holder's session. */
   | { readonly type: 'key'; readonly lock: string; readonly key: Key; readonly invalidated: boolean }
   | { readonly type: 'refused'; readonly lock: string; readonly client: NodeId };
@@ -15,8 +15,8 @@ export type Event =
 type Result = Transition<Store, Event>;
 type Of<T extends Command['type']> = Extract<Command, { readonly type: T }>;
 
-const said = <K extends keyof NoteTerms>(note: K, terms: NoteTerms[K]) =>
-  ({ type: 'said', note, with: terms }) as Event;
+const said = <K extends keyof NoteParams>(note: K, params: NoteParams[K]) =>
+  ({ type: 'said', note, with: params }) as Event;
 
 const application: Application<Store, Event> = {
   initial: () => ({ keys: {}, sessions: {}, closed: [] }),
@@ -46,10 +46,10 @@ export const keyOf = ({ keys }: Store, lock: string): Key => (Object.hasOwn(keys
 export const heldBy = ({ keys }: Store, session: number) =>
   Object.entries(keys).filter(([, key]) => key.session === session);
 
-export const hasDelay = (env: Env) => ruleOn(env, 'lock-delay') && amount(env, 'lockDelay') > 0;
+export const hasDelay = (env: Env) => ruleOn(env, 'lock-delay') && numberSetting(env, 'lockDelay') > 0;
 
 function create(store: Store, { client, call }: Of<'SessionCreate'>, session: number, env: Env): Result {
-  const ttl = amount(env, 'ttl');
+  const ttl = numberSetting(env, 'ttl');
   return {
     state: { ...store, sessions: { ...store.sessions, [session]: { client, latest: 0 } } },
     result: { type: 'Session', call, session, ttl },
@@ -62,7 +62,7 @@ function create(store: Store, { client, call }: Of<'SessionCreate'>, session: nu
 
 /** One entry ends all sessions that depend on the node or its check. Without `nodeCheck` none depends on the check. */
 function deregister(store: Store, { client, what }: Of<'Deregister'>, index: number, env: Env): Result {
-  const depends = what === 'node' || switchedOn(env, 'nodeCheck');
+  const depends = what === 'node' || booleanSetting(env, 'nodeCheck');
   const sessions = sessionsIn(store.sessions).filter(
     (session) => depends && store.sessions[session]!.client === client,
   );

@@ -1,24 +1,24 @@
 /** Runs of Consul's lock that are worth showing. */
-import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { commonLessons, holderGone, leaderOutOfReach } from '#protocols/locks/scenarios/scenarios.ts';
+import { FIXED_LATENCY, preset, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonScenarios, holderGone, leaderOutOfReach } from '#protocols/locks/scenarios/scenarios.ts';
 
 /** The holder's last renewal comes 300 ms before it is gone. */
-const common = commonLessons(4_200, true);
+const common = commonScenarios(4_200, true);
 
-const operatorEnds = (at: string) => lesson(3_000)`
+const operatorEnds = (at: string) => preset(3_000)`
   500ms request c1 lock x
   600ms request c2 lock x
   ${at} request n1 end-session c1`;
 
-const falseAlarm = lesson(4_200, { config: { nodeCheck: true, work: 900 } })`
+const falseAlarm = preset(4_200, { config: { nodeCheck: true, work: 900 } })`
   500ms request c1 cycle x
   650ms cut c1-n1,c1-n2,c1-n3
   700ms request c2 cycle x`;
 
 const SPECS = {
   ...common,
-  'all-wake': lesson(1_500, { clients: ['c1', 'c2', 'c3', 'c4'] })`
+  'all-wake': preset(1_500, { clients: ['c1', 'c2', 'c3', 'c4'] })`
     500ms request c1 lock x
     600ms request c2 lock x
     700ms request c3 lock x
@@ -29,13 +29,13 @@ const SPECS = {
   'acquire-overwrites': without(
     'acquire-if-free',
     'OneHolder',
-    lesson(900)`
+    preset(900)`
       500ms request c1 lock x
       503ms request c2 lock x`,
   ),
   'short-pause': { plan: `${holderGone('pause c1')}\n2650ms resume c1`, until: 3_400 },
   'operator-ends-session': operatorEnds('800ms'),
-  'check-removed': lesson(3_000, { config: { nodeCheck: true } })`
+  'check-removed': preset(3_000, { config: { nodeCheck: true } })`
     500ms request c1 lock x blue
     600ms request c2 lock x green
     800ms request n1 remove-check c1`,
@@ -43,7 +43,7 @@ const SPECS = {
   'dead-session-holds': without('invalidate-releases', 'HolderExists', common['holder-crashes']),
   'false-alarm': falseAlarm,
   'no-lock-delay': without('lock-delay', 'DelayHeld', falseAlarm),
-  'delay-forgotten': lesson(2_600, { config: { snapshotEvery: 1 } })`
+  'delay-forgotten': preset(2_600, { config: { snapshotEvery: 1 } })`
     500ms request c1 lock x
     600ms request c2 lock x
     800ms request n1 end-session c1
@@ -55,7 +55,7 @@ const SPECS = {
   'delay-in-the-log': without(
     'delay-at-the-leader',
     'SameKeys',
-    lesson(3_200)`
+    preset(3_200)`
       500ms request c1 lock x
       600ms request c2 lock x
       750ms crash n3
@@ -64,9 +64,9 @@ const SPECS = {
   ),
 };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const CONSUL_LESSONS = lessonsOf(
+export const CONSUL_SCENARIOS = defineScenarios(
   { protocol: 'consul-lock', servers: servers(4), clients: ['c1', 'c2'], network: FIXED_LATENCY, seed: 3 },
   SPECS,
 );

@@ -1,5 +1,5 @@
 /** English for what Consul's servers and clients did, and why. */
-import type { ConsulRule, NoteTerms } from '#protocols/consul-lock/node/notes.ts';
+import type { ConsulRule, NoteParams } from '#protocols/consul-lock/node/notes.ts';
 import { isOrAre, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 
@@ -13,7 +13,7 @@ const REASONS = {
 
 const DONE = { release: 'released', delete: 'deleted', keep: 'still held in its name' };
 
-export const englishNotes = noteTexts<NoteTerms, ConsulRule>({
+export const englishNotes = noteTexts<NoteParams, ConsulRule>({
   'session-created': ({ session, client, millis }, node) => `${node} creates session ${session} for ${client}
     The leader ends it after ${millis} ms without a renewal: twice its TTL.`,
   'session-renewed': ({ session, client, millis }, node) => `${node} answers the renewal of session ${session}

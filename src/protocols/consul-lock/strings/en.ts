@@ -1,13 +1,13 @@
 /** English for Consul's lock. */
-import type { LawTerms } from '#protocols/consul-lock/verify/properties.ts';
-import { asTyped, lawTexts, lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/consul-lock/verify/properties.ts';
+import { asTyped, propertyTexts, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { callNotesEnglish, callTimersEnglish } from '#protocols/locks/strings/en-calls.ts';
-import { commonLessonsEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishView } from './en-view.ts';
-import type { ConsulWords } from './types.ts';
+import type { ConsulStrings } from './types.ts';
 
-export const english: ConsulWords = {
+export const english: ConsulStrings = {
   name: 'Consul lock',
   promise:
     'A session acquires a key in a store on Raft. If the session is invalidated, the key stays closed for a lock-delay, so that its holder can stop.',
@@ -35,7 +35,7 @@ export const english: ConsulWords = {
     'watch-own-lock': `The holder reads its own key
       A blocking read tells the holder when the key is taken from it. Without the rule it learns that at its next renewal.`,
   }),
-  laws: lawTexts<LawTerms>(
+  properties: propertyTexts<PropertyParams>(
     {
       HolderExists: `A key’s session exists
         On every server, the session that holds a key exists.`,
@@ -58,9 +58,9 @@ export const english: ConsulWords = {
     },
   ),
   notes: { ...callNotesEnglish, ...englishNotes },
-  lessons: {
-    ...commonLessonsEnglish,
-    ...lessonTexts({
+  scenarios: {
+    ...commonScenariosEnglish,
+    ...scenarioTexts({
       'all-wake': `All wake, and one wins
         There is no queue. c2 has waited longest, but its messages take a little longer.`,
       'through-a-follower': `Through a follower

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { ConsulWords } from './types.ts';
+import type { ConsulStrings } from './types.ts';
 
-export const consulWords: { readonly [language in Language]: ConsulWords } = { en: english };
+export const consulStrings: { readonly [language in Language]: ConsulStrings } = { en: english };

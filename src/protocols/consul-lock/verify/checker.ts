@@ -1,11 +1,11 @@
 /** What the observer must know of Consul's lock: when a session ends, when a lock-delay runs, and what Consul promises. */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { amount, switchedOn, TTL_MULTIPLIER } from '#protocols/consul-lock/node/settings.ts';
+import { numberSetting, booleanSetting, TTL_MULTIPLIER } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes } from '#protocols/consul-lock/node/state.ts';
 import { consulLog } from '#protocols/consul-lock/node/store.ts';
 import { endedGrants } from '#protocols/locks/verify/breaches.ts';
 import { MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
-import type { LockObserved, ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { LockObserved, ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import { dueOf, remember, serverOf, trueTimeOf, type LockMoment } from '#protocols/locks/verify/records.ts';
 import {
   expiredWithin,
@@ -32,22 +32,29 @@ export interface ConsulObserved extends Sessions {
 /** The answer to a renewal may be old, or come from a leader that was deposed while it was paused. */
 const LATE_ANSWERS: readonly DisturbanceKind[] = ['delay', 'server-pause'];
 
-export const consulJudge: ServiceJudge<ConsulTypes, ConsulObserved> = {
+export const consulChecker: ServiceChecker<ConsulTypes, ConsulObserved> = {
   without: ['OneEntry', 'OneWake', 'InLine'],
   assumes: {
     // A failed check ends a session at once, and tells its client nothing.
-    BeliefInside: (cluster) => [...LATE_ANSWERS, ...(switchedOn(cluster, 'nodeCheck') ? ['client-cut' as const] : [])],
+    BeliefInside: (cluster) => [
+      ...LATE_ANSWERS,
+      ...(booleanSetting(cluster, 'nodeCheck') ? ['client-cut' as const] : []),
+    ],
     LeaseInside: LATE_ANSWERS,
     EndsRightly: ['clock-rate'],
   },
   handOver: (cluster) =>
-    Math.max(TTL_MULTIPLIER * amount(cluster, 'ttl') + amount(cluster, 'lockDelay'), amount(cluster, 'blockFor')) +
-    amount(cluster, 'acquireAgain') +
+    Math.max(
+      TTL_MULTIPLIER * numberSetting(cluster, 'ttl') + numberSetting(cluster, 'lockDelay'),
+      numberSetting(cluster, 'blockFor'),
+    ) +
+    numberSetting(cluster, 'acquireAgain') +
     8 * MOST_LATENCY,
   deadline: (world, { id }, { own }) => sessionDeadline(world, own, sessionOfPlace(id)),
   willWake: (world, client) => (dueOf(world, client, 'call:lock') ?? dueOf(world, client, 'acquire')) !== null,
   /** Consul promises one TTL, although it waits for two. */
-  expiredEarly: (grant, _moment, { own, cluster }) => expiredWithin(sessionOf(own, grant), amount(cluster, 'ttl')),
+  expiredEarly: (grant, _moment, { own, cluster }) =>
+    expiredWithin(sessionOf(own, grant), numberSetting(cluster, 'ttl')),
   observer: {
     initial: () => ({ ...NO_SESSIONS, delays: [], invalidations: {} }),
     observe: (observed, moment) =>

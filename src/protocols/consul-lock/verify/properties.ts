@@ -1,28 +1,28 @@
 /** The laws that Consul has beside those of all locks. */
 import { CLIENT, SERVER, SESSIONS } from '#protocols/consul-lock/node/notes.ts';
-import { amount, switchedOn } from '#protocols/consul-lock/node/settings.ts';
+import { numberSetting, booleanSetting } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes } from '#protocols/consul-lock/node/state.ts';
 import { consulLog, keyOf } from '#protocols/consul-lock/node/store.ts';
-import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { isSure } from '#protocols/locks/verify/beliefs.ts';
 import { begunGrants } from '#protocols/locks/verify/breaches.ts';
 import { DISTURBANCES, MOST_DRIFT, MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
-import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { servicePropertyMakers } from '#protocols/locks/verify/properties.ts';
 import { grantNamed } from '#protocols/locks/verify/ledger.ts';
 import type { Cluster } from '#protocols/locks/verify/records.ts';
 import { forwards } from '#protocols/locks/node/forwarding.ts';
 import { allCopies, changedCopy, copyAt, wentThrough } from '#protocols/locks/verify/sessions.ts';
 import type { ConsulObserved } from './checker.ts';
 
-const { always, timed } = serviceLawMakers<ConsulTypes, ConsulObserved>();
+const { always, timed } = servicePropertyMakers<ConsulTypes, ConsulObserved>();
 
 /** At worst the answer to an acquire, the holder's read and its answer follow one another; through a follower each takes two messages, and a round of heartbeats two more. */
 const toldWithin = (cluster: Cluster) =>
-  ((forwards(cluster) ? 8 : 4) + (switchedOn(cluster, 'consistentReads') ? 2 : 0)) * MOST_LATENCY;
+  ((forwards(cluster) ? 8 : 4) + (booleanSetting(cluster, 'consistentReads') ? 2 : 0)) * MOST_LATENCY;
 
 const FAULTS = DISTURBANCES.filter((kind) => kind !== 'operator');
 
-const LAWS = {
+const PROPERTIES = {
   HolderExists: always(SESSIONS, (moment, was) => {
     const copy = changedCopy(consulLog, moment, was);
     return firstViolation(Object.entries(copy?.store.keys ?? {}), ([lock, { session }]) =>
@@ -48,7 +48,7 @@ const LAWS = {
       const { own, ledger, cluster } = observed;
       const last = own.invalidations[lock];
       if (last === undefined || last.epoch !== copyAt(consulLog, world, node)?.status.epoch) return null;
-      const [after, delay] = [world.now - last.at, amount(cluster, 'lockDelay')];
+      const [after, delay] = [world.now - last.at, numberSetting(cluster, 'lockDelay')];
       const early = after < delay * (1 - 2 * MOST_DRIFT) && ledger.index > last.proposed;
       return early && !wentThrough(observed, 'clock-rate', 'clock-jump') ? { client, lock, after, delay } : null;
     }),
@@ -64,5 +64,5 @@ const LAWS = {
   ),
 };
 
-export const CONSUL_LAWS = lawsFromTable(LAWS);
-export type LawTerms = LawTermsOf<typeof LAWS>;
+export const CONSUL_PROPERTIES = propertiesFromTable(PROPERTIES);
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;

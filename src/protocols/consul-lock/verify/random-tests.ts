@@ -8,18 +8,18 @@ export const randomConsulLock = withoutTornSnapshots(
   lockTests({
     protocol: 'consul-lock',
     protections: PROTECTIONS,
-    cluster(dice, off) {
-      const { servers, config } = raftCluster(dice);
-      const ttl = dice.pick([1_000, 1_000, 1_500]);
+    cluster(rng, off) {
+      const { servers, config } = raftCluster(rng);
+      const ttl = rng.pick([1_000, 1_000, 1_500]);
       const own = {
         ttl,
-        lockDelay: dice.pick(off.length > 0 ? [300, 1_500] : [0, 300, 1_500]),
-        behavior: dice.once(4) ? 'delete' : 'release',
-        nodeCheck: dice.once(4),
-        consistentReads: !dice.once(4),
-        forwarding: !dice.once(4),
-        blockFor: dice.pick([400, 1_500]),
-        acquireAgain: 50 + dice.below(500),
+        lockDelay: rng.pick(off.length > 0 ? [300, 1_500] : [0, 300, 1_500]),
+        behavior: rng.once(4) ? 'delete' : 'release',
+        nodeCheck: rng.once(4),
+        consistentReads: !rng.once(4),
+        forwarding: !rng.once(4),
+        blockFor: rng.pick([400, 1_500]),
+        acquireAgain: 50 + rng.below(500),
       };
       // A pause lasts up to four terms. The resource's rules matter only if it outlasts the session and the lock-delay.
       const term = protectionFor(off) === undefined ? ttl : TTL_MULTIPLIER * ttl + own.lockDelay;
@@ -27,8 +27,8 @@ export const randomConsulLock = withoutTornSnapshots(
     },
     faults: {
       pauseUntilRestart,
-      deregister: ({ dice, clients }) => [
-        [`request leader ${dice.pick(['remove-check', 'remove-node'])} ${dice.pick(clients)}`],
+      deregister: ({ rng, clients }) => [
+        [`request leader ${rng.pick(['remove-check', 'remove-node'])} ${rng.pick(clients)}`],
         [],
       ],
     },

@@ -1,10 +1,10 @@
 /** The rules of Consul's lock that a scenario can switch off, with the laws that guard them. */
 import { CLIENT, SERVER, SESSIONS, type ConsulRule } from '#protocols/consul-lock/node/notes.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { LockLaw } from '#protocols/locks/verify/observed.ts';
-import type { LawTerms } from './properties.ts';
+import type { LockProperty } from '#protocols/locks/verify/observed.ts';
+import type { PropertyParams } from './properties.ts';
 
-const RULES: RuleTable<ConsulRule, LockLaw | keyof LawTerms> = {
+const RULES: RuleTable<ConsulRule, LockProperty | keyof PropertyParams> = {
   'acquire-if-free': guarded(SESSIONS, 'OneHolder'),
   'lock-delay': guarded(SESSIONS, 'DelayHeld'),
   'delay-at-the-leader': guarded(SERVER, 'SameKeys'),

@@ -1,10 +1,10 @@
 /** What Consul adds to the picture: keys, sessions, lock-delays, and who woke at a release. */
 import type { Panel } from '#model/panels.ts';
 import type { ConsulObserved } from '#protocols/consul-lock/verify/checker.ts';
-import { switchedOn } from '#protocols/consul-lock/node/settings.ts';
+import { booleanSetting } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes, Key } from '#protocols/consul-lock/node/state.ts';
 import { consulLog } from '#protocols/consul-lock/node/store.ts';
-import type { ConsulWords } from '#protocols/consul-lock/strings/types.ts';
+import type { ConsulStrings } from '#protocols/consul-lock/strings/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
 import { grantNamed, type Ledger } from '#protocols/locks/verify/ledger.ts';
@@ -15,13 +15,13 @@ import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceRow, ServiceView } from '#protocols/locks/view/service-view.ts';
 import { callFields, callLooks, sessionCells, sessionRows } from '#protocols/locks/view/sessions.ts';
 
-type Words = ConsulWords['view'];
+type Strings = ConsulStrings['view'];
 
 /** Of so many releases the table says who woke. */
 const RELEASES_SHOWN = 5;
 
-export function consulView({ view: words }: ConsulWords): ServiceView<ConsulTypes, ConsulObserved> {
-  const { labels, none } = words;
+export function consulView({ view: strings }: ConsulStrings): ServiceView<ConsulTypes, ConsulObserved> {
+  const { labels, none } = strings;
   const listed = <T>(record: { readonly [name: string]: T }, text: (name: string, value: T) => string) =>
     Object.entries(record)
       .map(([name, value]) => text(name, value))
@@ -31,22 +31,22 @@ export function consulView({ view: words }: ConsulWords): ServiceView<ConsulType
       const state = serverOf(record);
       if (state === null) return {};
       const { keys, sessions } = consulLog.machine(state.log);
-      const fields = titled(words.fields, 'memory', {
+      const fields = titled(strings.fields, 'memory', {
         keys: listed(keys, (lock, { session }) => `${lock}: ${labels.holder(session)}`),
         sessions: listed(sessions, (session, { client }) => `${session} (${client})`),
-        delays: listed(state.local.delays, words.until),
+        delays: listed(state.local.delays, strings.until),
         blocked: listed(state.local.blocked, (_, { client, lock }) => `${client} → ${lock}`),
       });
       const clients = [...new Set(Object.values(sessions).map(({ client }) => client))];
-      const removals = switchedOn(state.env, 'nodeCheck') ? ['remove-check', 'remove-node'] : ['remove-node'];
+      const removals = booleanSetting(state.env, 'nodeCheck') ? ['remove-check', 'remove-node'] : ['remove-node'];
       const acts = [
         ...endSessionActs(clients),
         ...removals.flatMap((op) => clients.map((client) => `${op} ${client}`)),
       ];
       return { fields, acts: consulLog.status(state.log).ready ? acts : [] };
     },
-    client: ({ library }) => ({ fields: callFields(library, words.calls, none) }),
-    messages: callLooks<ConsulTypes['message']>(words.calls, {
+    client: ({ library }) => ({ fields: callFields(library, strings.calls, none) }),
+    messages: callLooks<ConsulTypes['message']>(strings.calls, {
       SessionCreate: { letter: 'S', label: () => labels.create },
       SessionRenew: { letter: 'K', label: ({ session }) => labels.renew(session), kind: 'heartbeat' },
       KeyRead: {
@@ -75,18 +75,18 @@ export function consulView({ view: words }: ConsulWords): ServiceView<ConsulType
         }),
       ),
     rows: ({ world }, { own, cluster }) => [
-      ...delayRows(own, words),
-      ...sessionRows(world, own, cluster, words.sessionBar),
+      ...delayRows(own, strings),
+      ...sessionRows(world, own, cluster, strings.sessionBar),
     ],
     panels: ({ world }, { own, ledger }) => [
-      keysPanel(world, words),
-      tablePanel(words, 'sessions', ['session', 'client', 'renewed', 'ends'], sessionCells(world, own, words)),
-      wakeupsPanel(ledger, words),
+      keysPanel(world, strings),
+      tablePanel(strings, 'sessions', ['session', 'client', 'renewed', 'ends'], sessionCells(world, own, strings)),
+      wakeupsPanel(ledger, strings),
     ],
   };
 }
 
-function delayRows({ delays }: ConsulObserved, { delayBar }: Words): readonly ServiceRow[] {
+function delayRows({ delays }: ConsulObserved, { delayBar }: Strings): readonly ServiceRow[] {
   return [...new Set(delays.map(({ lock }) => lock))].map((lock) => ({
     node: null,
     label: delayBar.row(lock),
@@ -98,24 +98,24 @@ function delayRows({ delays }: ConsulObserved, { delayBar }: Words): readonly Se
   }));
 }
 
-function keysPanel(world: LockWorld, words: Words): Panel {
+function keysPanel(world: LockWorld, strings: Strings): Panel {
   const store = newestCopy(consulLog, world)?.store;
   const rows = Object.entries<Key>(store?.keys ?? {}).map(([lock, { session, lockIndex, modifyIndex, value }]) => ({
     node: session === null ? null : (store!.sessions[session]?.client ?? null),
-    cells: [lock, value ?? words.none, String(session ?? words.none), String(lockIndex), String(modifyIndex)],
+    cells: [lock, value ?? strings.none, String(session ?? strings.none), String(lockIndex), String(modifyIndex)],
   }));
-  return tablePanel(words, 'keys', ['key', 'value', 'session', 'lockIndex', 'modifyIndex'], rows);
+  return tablePanel(strings, 'keys', ['key', 'value', 'session', 'lockIndex', 'modifyIndex'], rows);
 }
 
-function wakeupsPanel(ledger: Ledger, words: Words): Panel {
+function wakeupsPanel(ledger: Ledger, strings: Strings): Panel {
   const rows = ledger.wakeups.slice(-RELEASES_SHOWN).flatMap(({ lock, by, clients }) => {
     const ended = grantNamed(ledger, by);
     if (ended === undefined) return [];
     const winner = ledger.grants.find((grant) => grant.lock === lock && grant.serial > ended.serial)?.client ?? null;
     const woken = clients.map(({ client }) => client).join(', ');
-    return [{ node: winner, cells: [lock, ended.client, woken, winner ?? words.none] }];
+    return [{ node: winner, cells: [lock, ended.client, woken, winner ?? strings.none] }];
   });
-  return tablePanel(words, 'wakeups', ['key', 'holder', 'woken', 'next'], rows);
+  return tablePanel(strings, 'wakeups', ['key', 'holder', 'woken', 'next'], rows);
 }
 
 export function consulReport(record: LockRecord<ConsulTypes>): Report {

@@ -3,11 +3,11 @@ import { ruleOn } from '#model/protocol.ts';
 import type { ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import { call, isInSession, leaderLibrary, type Calls } from '#protocols/locks/node/leader-client.ts';
 import type { ResourceRequest } from '#protocols/locks/node/resource.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import { ttlOf, usesHeader } from './settings.ts';
 import { nameOf, placeOf, type Answer, type Key, type Message, type Request } from './state.ts';
 
-type Turn = ClientTurn<Calls<Request>, Message, NoteTerms, never>;
+type Turn = ClientTurn<Calls<Request>, Message, NoteParams, never>;
 
 export const library = {
   ...leaderLibrary<Request, Answer, Turn>({

@@ -1,6 +1,6 @@
 /** What etcd's servers and clients say of their steps. */
 import type { NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import { callNotes } from '#protocols/locks/node/leader-client.ts';
 
 export const MUTEX = 'etcd concurrency';
@@ -57,4 +57,4 @@ export const OWN_NOTES = {
 
 export const ETCD_NOTES = { ...callNotes(MUTEX, SERVER), ...OWN_NOTES };
 
-export type NoteTerms = TermsOf<typeof OWN_NOTES>;
+export type NoteParams = ParamsOf<typeof OWN_NOTES>;

@@ -14,7 +14,7 @@ export const ETCD_SETTINGS = [
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version', 'transaction'];
 
-const { amount, switchedOn } = settingsOf(ETCD_SETTINGS);
+const { numberSetting, booleanSetting } = settingsOf(ETCD_SETTINGS);
 
 type Config = Pick<Env, 'config'>;
 
@@ -22,16 +22,17 @@ export const electionTimeout = ({ config }: Config) => config['electionTimeout']
 export const diskLatency = ({ config }: Config) => config['diskLatency'] as Millis;
 
 /** etcd grants no lease that is shorter than one and a half election timeouts. */
-export const ttlOf = (env: Config): Millis => Math.max(amount(env, 'ttl'), Math.ceil(1.5 * electionTimeout(env)));
+export const ttlOf = (env: Config): Millis =>
+  Math.max(numberSetting(env, 'ttl'), Math.ceil(1.5 * electionTimeout(env)));
 
-export const checkpointEvery = (env: Config): Millis => amount(env, 'checkpointEvery');
+export const checkpointEvery = (env: Config): Millis => numberSetting(env, 'checkpointEvery');
 
 /** This client's token is the store's revision when it got the lock, not its key's create revision. */
 export const usesHeader = ({ config }: Config, client: NodeId) =>
   (config['headerTokens'] as string).split(/[\s,]+/).includes(client);
 
 export const confirmsRevocations = (env: Env) =>
-  switchedOn(env, 'confirmRevocations') && ruleOn(env, 'revoke-only-as-leader');
+  booleanSetting(env, 'confirmRevocations') && ruleOn(env, 'revoke-only-as-leader');
 
 /** How soon the revocation of an expired lease is proposed again: 3 s in etcd. */
 export const REVOKE_AGAIN = 300;

@@ -13,7 +13,7 @@ import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import { placeName, type SessionRecord } from '#protocols/locks/node/raft-leader.ts';
 import type { LogMessage, ReplicaDisk, ReplicaState, ReplicaTurn } from '#protocols/locks/node/replicated.ts';
 import type { ResourceDisk, ResourceRequest } from '#protocols/locks/node/resource.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 
 /** The key `x/7`: the place of lease 7 in the queue for x. Without a `value` it is empty. */
 export type Key = {
@@ -115,6 +115,6 @@ export interface EtcdTypes {
 export const SERVER_TIMERS = ['ttl', 'revoke', 'checkpoint', 'demote'] as const;
 type ServerTimer = `${'ttl' | 'revoke' | 'checkpoint'}:${number}` | 'demote';
 
-export type Turn = ReplicaTurn<Store, Lessor, Message, NoteTerms & CallNotes & OperatorNotes, ServerTimer>;
+export type Turn = ReplicaTurn<Store, Lessor, Message, NoteParams & CallNotes & OperatorNotes, ServerTimer>;
 
 export const ETCD_TIMERS = [...SERVER_TIMERS, ...CALL_TIMERS] as const;

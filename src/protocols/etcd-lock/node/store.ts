@@ -4,17 +4,17 @@ import { ruleOn, type Env, type Plain } from '#model/protocol.ts';
 import type { Ending } from '#protocols/locks/node/claims.ts';
 import { omit, onRaft, type EntryEvent } from '#protocols/locks/node/raft-leader.ts';
 import { NO_LISTS, serveInService } from '#protocols/locks/node/resource.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import { ttlOf, usesHeader } from './settings.ts';
 import { nameOf, placeOf, type Command, type Key, type Revoke, type Store } from './state.ts';
 
-export type Event = EntryEvent<NoteTerms> | { readonly type: 'deleted'; readonly key: Key; readonly revision: number };
+export type Event = EntryEvent<NoteParams> | { readonly type: 'deleted'; readonly key: Key; readonly revision: number };
 
 type Result = Transition<Store, Event>;
 type Of<T extends Command['type']> = Extract<Command, { readonly type: T }>;
 
-const said = <K extends keyof NoteTerms>(note: K, terms: NoteTerms[K]) =>
-  ({ type: 'said', note, with: terms }) as Event;
+const said = <K extends keyof NoteParams>(note: K, params: NoteParams[K]) =>
+  ({ type: 'said', note, with: params }) as Event;
 
 const application: Application<Store, Event> = {
   initial: () => ({ revision: 1, keys: [], leases: {}, lists: NO_LISTS }),
@@ -94,11 +94,11 @@ export function revoke(store: Store, { lease, why }: Revoke, env: Env): Result {
   if (client === undefined) return { state: store, result: null, events: [] };
   const keys = store.keys.filter((key) => key.lease === lease);
   const { state, events } = remove(store, keys, why, env);
-  const terms = { lease, client, keys: keys.map(nameOf), revision: state.revision, operator: why === 'operator' };
+  const params = { lease, client, keys: keys.map(nameOf), revision: state.revision, operator: why === 'operator' };
   return {
     state: { ...state, leases: omit(state.leases, lease) },
     result: null,
-    events: [{ type: 'session', what: why, session: lease, client }, said('lease-revoked', terms), ...events],
+    events: [{ type: 'session', what: why, session: lease, client }, said('lease-revoked', params), ...events],
   };
 }
 
@@ -194,8 +194,8 @@ function deleteKey(store: Store, command: Of<'Delete'>, env: Env): Result {
   const { client, call } = command;
   const key = keyNamed(store, command);
   const { state, events } = remove(store, key === null ? [] : [key], 'released', env);
-  const terms = { client, key: nameOf(command), revision: key === null ? null : state.revision };
-  return { state, result: { type: 'Deleted', call }, events: [said('key-deleted', terms), ...events] };
+  const params = { client, key: nameOf(command), revision: key === null ? null : state.revision };
+  return { state, result: { type: 'Deleted', call }, events: [said('key-deleted', params), ...events] };
 }
 
 function get(store: Store, { call, which, mine }: Of<'Get'>, env: Env): Result {
@@ -214,7 +214,7 @@ function guarded(store: Store, { client, request }: Of<'GuardedTxn'>, env: Env):
     result: answer,
     events: [
       ...(unchecked ? [said('guard-skipped', { client, lock: request.lock })] : []),
-      ...notes.map(({ note, with: terms }) => said(note as never, terms as never)),
+      ...notes.map(({ note, with: params }) => said(note as never, params as never)),
       ...changes,
     ],
   };

@@ -1,12 +1,12 @@
 /** Runs of etcd's lock that are worth showing. */
-import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { commonLessons, leaderOutOfReach } from '#protocols/locks/scenarios/scenarios.ts';
+import { FIXED_LATENCY, preset, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonScenarios, leaderOutOfReach } from '#protocols/locks/scenarios/scenarios.ts';
 
-const common = commonLessons(1_200, true);
+const common = commonScenarios(1_200, true);
 const THREE = { clients: ['c1', 'c2', 'c3'] };
 
-const queue = lesson(1_900, { clients: ['c1', 'c2', 'c3', 'c4'] })`
+const queue = preset(1_900, { clients: ['c1', 'c2', 'c3', 'c4'] })`
   500ms request c1 lock x
   600ms request c2 lock x
   700ms request c3 lock x
@@ -14,7 +14,7 @@ const queue = lesson(1_900, { clients: ['c1', 'c2', 'c3', 'c4'] })`
   1100ms request c1 unlock x
   1500ms request c2 unlock x`;
 
-const leaderCrashes = lesson(2_800)`
+const leaderCrashes = preset(2_800)`
   500ms request c1 lock x
   700ms request c2 lock x
   1500ms crash leader`;
@@ -34,14 +34,14 @@ const SPECS = {
   'first-by-name': without(
     'oldest-owns',
     'OneHolder',
-    lesson(1_100)`
+    preset(1_100)`
       500ms request c2 lock x
       700ms request c1 lock x`,
   ),
   'missed-deletion': without(
     'watch-from-revision',
     'Watched',
-    lesson(1_300)`
+    preset(1_300)`
       500ms request c1 lock x
       700ms request c2 lock x
       750ms request c1 unlock x`,
@@ -49,7 +49,7 @@ const SPECS = {
   'waits-for-itself': without(
     'create-once',
     'HandedOn',
-    lesson(4_200)`
+    preset(4_200)`
       500ms request c1 lock x
       520ms cut n1>c1
       560ms mend n1>c1`,
@@ -57,7 +57,7 @@ const SPECS = {
   'expired-while-waiting': without(
     'check-key-after-wait',
     'TakenWithKey',
-    lesson(3_400, THREE)`
+    preset(3_400, THREE)`
       500ms request c1 lock x
       600ms request c2 lock x
       700ms request c3 lock x
@@ -71,7 +71,7 @@ const SPECS = {
   }),
   'leader-crashes': leaderCrashes,
   'no-extension': without('extend-on-promotion', 'EndsRightly', leaderCrashes),
-  'renewed-for-ever': lesson(5_400)`
+  'renewed-for-ever': preset(5_400)`
     ${TWO_LEADERS_CRASH}
     2600ms crash n3
     3100ms restart n3
@@ -79,7 +79,7 @@ const SPECS = {
     3900ms restart n1`,
   'lease-checkpoints': { plan: TWO_LEADERS_CRASH, config: { checkpointEvery: 200 }, until: 2_900 },
   'through-a-follower': leaderOutOfReach(2_600),
-  'mixed-tokens': lesson(1_900, { ...THREE, config: { headerTokens: 'c2' } })`
+  'mixed-tokens': preset(1_900, { ...THREE, config: { headerTokens: 'c2' } })`
     500ms request c1 lock x
     600ms request c2 cycle x
     700ms request c3 cycle x
@@ -88,7 +88,7 @@ const SPECS = {
   'late-keep-alive': without(
     'expired-is-expired',
     'KeptAliveLives',
-    lesson(2_200)`
+    preset(2_200)`
       500ms request c1 lock x
       700ms request c2 lock x
       800ms hold c1>n1,c1>n2,c1>n3
@@ -97,16 +97,16 @@ const SPECS = {
   'old-leader-revokes': without(
     'revoke-only-as-leader',
     'EndsRightly',
-    lesson(3_000)`
+    preset(3_000)`
       500ms request c1 lock x
       700ms pause n1
       2300ms resume n1`,
   ),
 };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const ETCD_LESSONS = lessonsOf(
+export const ETCD_SCENARIOS = defineScenarios(
   { protocol: 'etcd-lock', servers: servers(4), clients: ['c1', 'c2'], network: FIXED_LATENCY, seed: 3 },
   SPECS,
 );

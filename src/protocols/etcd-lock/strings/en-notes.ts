@@ -1,9 +1,9 @@
 /** English for what etcd's servers and clients did, and why. */
-import type { EtcdRule, NoteTerms } from '#protocols/etcd-lock/node/notes.ts';
+import type { EtcdRule, NoteParams } from '#protocols/etcd-lock/node/notes.ts';
 import { isOrAre, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 
-export const englishNotes = noteTexts<NoteTerms, EtcdRule>({
+export const englishNotes = noteTexts<NoteParams, EtcdRule>({
   'lease-granted': ({ lease, client, ttl }, node) => `${node} grants lease ${lease} to ${client}
     It runs out after ${ttl} ms without a keep-alive. The lease is in the log; its deadline is the leader’s alone.`,
   'lease-renewed': ({ lease, client, ttl, expired, cleared }, node) => `${node} renews lease ${lease} of ${client}

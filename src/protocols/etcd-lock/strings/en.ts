@@ -1,13 +1,13 @@
 /** English for etcd's lock. */
-import type { LawTerms } from '#protocols/etcd-lock/verify/properties.ts';
-import { lawTexts, lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/etcd-lock/verify/properties.ts';
+import { propertyTexts, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { callNotesEnglish, callTimersEnglish } from '#protocols/locks/strings/en-calls.ts';
-import { commonLessonsEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishView } from './en-view.ts';
-import type { EtcdWords } from './types.ts';
+import type { EtcdStrings } from './types.ts';
 
-export const english: EtcdWords = {
+export const english: EtcdStrings = {
   name: 'etcd lock',
   promise:
     'Each client puts a key with a lease into a store on Raft. The oldest key owns the lock, and its revision is the fencing token.',
@@ -46,7 +46,7 @@ export const english: EtcdWords = {
     'guard-writes': `Compare the key in each transaction
       A transaction on data in etcd succeeds only if the client’s key still has the create revision with which it got the lock. In use with the protection “transaction”.`,
   }),
-  laws: lawTexts<LawTerms>(
+  properties: propertyTexts<PropertyParams>(
     {
       LeaseKeys: `No key outlives its lease
         On every server, the lease of each key exists.`,
@@ -68,9 +68,9 @@ export const english: EtcdWords = {
     },
   ),
   notes: { ...callNotesEnglish, ...englishNotes },
-  lessons: {
-    ...commonLessonsEnglish,
-    ...lessonTexts({
+  scenarios: {
+    ...commonScenariosEnglish,
+    ...scenarioTexts({
       queue: `A queue of keys
         Four clients ask for one lock. Each waiting client watches the key before its own, so a release wakes one of them.`,
       'all-watch-the-holder': `All watch the holder

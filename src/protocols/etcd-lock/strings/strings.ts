@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { EtcdWords } from './types.ts';
+import type { EtcdStrings } from './types.ts';
 
-export const etcdWords: { readonly [language in Language]: EtcdWords } = { en: english };
+export const etcdStrings: { readonly [language in Language]: EtcdStrings } = { en: english };

@@ -3,7 +3,7 @@ import { ttlOf, electionTimeout } from '#protocols/etcd-lock/node/settings.ts';
 import { placeOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
 import { etcdLog } from '#protocols/etcd-lock/node/store.ts';
 import { MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
-import type { ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import { clientOf, remember } from '#protocols/locks/verify/records.ts';
 import {
   expiredWithin,
@@ -20,7 +20,7 @@ export interface EtcdObserved extends Sessions {
   readonly passedOver: readonly string[];
 }
 
-export const etcdJudge: ServiceJudge<EtcdTypes, EtcdObserved> = {
+export const etcdChecker: ServiceChecker<EtcdTypes, EtcdObserved> = {
   // The client counts the TTL from the arrival of an answer, so its lease always ends later than the leader's.
   without: ['LeaseInside'],
   assumes: {

@@ -3,16 +3,16 @@ import { API, LESSOR, MUTEX } from '#protocols/etcd-lock/node/notes.ts';
 import { ttlOf } from '#protocols/etcd-lock/node/settings.ts';
 import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
 import { etcdLog } from '#protocols/etcd-lock/node/store.ts';
-import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
-import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
+import { servicePropertyMakers } from '#protocols/locks/verify/properties.ts';
 import { allCopies, changedCopy, copyAt, expiredWithin, wentThrough } from '#protocols/locks/verify/sessions.ts';
 import { clientOf } from '#protocols/locks/verify/records.ts';
 import { sessionOfPlace } from '#protocols/locks/node/raft-leader.ts';
 import type { EtcdObserved } from './checker.ts';
 
-const { always, timed } = serviceLawMakers<EtcdTypes, EtcdObserved>();
+const { always, timed } = servicePropertyMakers<EtcdTypes, EtcdObserved>();
 
-const LAWS = {
+const PROPERTIES = {
   LeaseKeys: always(API, (moment, was) => {
     const copy = changedCopy(etcdLog, moment, was);
     const orphan = copy?.store.keys.find(({ lease }) => !(lease in copy.store.leases));
@@ -62,5 +62,5 @@ const LAWS = {
   }),
 };
 
-export const ETCD_LAWS = lawsFromTable(LAWS);
-export type LawTerms = LawTermsOf<typeof LAWS>;
+export const ETCD_PROPERTIES = propertiesFromTable(PROPERTIES);
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;

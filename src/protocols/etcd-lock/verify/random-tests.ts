@@ -7,26 +7,26 @@ export const randomEtcdLock = withoutTornSnapshots(
   lockTests({
     protocol: 'etcd-lock',
     protections: PROTECTIONS,
-    cluster(dice, off) {
-      const { servers, config } = raftCluster(dice);
-      const ttl = dice.pick([600, 1_000, 1_500]);
+    cluster(rng, off) {
+      const { servers, config } = raftCluster(rng);
+      const ttl = rng.pick([600, 1_000, 1_500]);
       const protection = off.includes('guard-writes') ? { protection: 'transaction' } : {};
       const own = {
         ttl,
-        confirmRevocations: !dice.once(4),
-        forwarding: !dice.once(4),
-        checkpointEvery: dice.pick([0, 0, ttl / 4, ttl / 2]),
-        headerTokens: dice.once(4) ? 'c1 c2 c3 c4' : '',
+        confirmRevocations: !rng.once(4),
+        forwarding: !rng.once(4),
+        checkpointEvery: rng.pick([0, 0, ttl / 4, ttl / 2]),
+        headerTokens: rng.once(4) ? 'c1 c2 c3 c4' : '',
       };
       return { servers, config: { ...config, ...own, ...protection }, term: ttl };
     },
     faults: {
       pauseUntilRestart,
       /** Keep-alives that arrive about when their lease runs out. */
-      lateKeepAlives({ dice, clients, lockServers, term }) {
-        const client = dice.pick(clients);
+      lateKeepAlives({ rng, clients, lockServers, term }) {
+        const client = rng.pick(clients);
         const links = lockServers.map((server) => `${client}>${server}`).join();
-        return [[`slow ${links} ${Math.round(term * 0.6) + dice.below(term / 5)}ms`], [`slow ${links} off`]];
+        return [[`slow ${links} ${Math.round(term * 0.6) + rng.below(term / 5)}ms`], [`slow ${links} off`]];
       },
     },
     byRule: {

@@ -1,10 +1,10 @@
 /** The rules of etcd's lock that a scenario can switch off, with the laws that guard them. */
 import { API, LESSOR, MUTEX, type EtcdRule } from '#protocols/etcd-lock/node/notes.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { LockLaw } from '#protocols/locks/verify/observed.ts';
-import type { LawTerms } from './properties.ts';
+import type { LockProperty } from '#protocols/locks/verify/observed.ts';
+import type { PropertyParams } from './properties.ts';
 
-const RULES: RuleTable<EtcdRule, LockLaw | keyof LawTerms> = {
+const RULES: RuleTable<EtcdRule, LockProperty | keyof PropertyParams> = {
   'revoke-by-log': guarded(LESSOR, 'RevisionRises'),
   'revoke-only-as-leader': guarded(`${LESSOR}; etcd#15247`, 'EndsRightly', 'KeptAliveLives'),
   'extend-on-promotion': guarded(LESSOR, 'EndsRightly', 'KeptAliveLives', 'BeliefInside'),

@@ -3,34 +3,34 @@ import type { RulerPanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { nameOf, type Store } from '#protocols/etcd-lock/node/state.ts';
 import { queueOf } from '#protocols/etcd-lock/node/store.ts';
-import type { EtcdWords } from '#protocols/etcd-lock/strings/types.ts';
+import type { EtcdStrings } from '#protocols/etcd-lock/strings/types.ts';
 import type { Copy } from '#protocols/locks/verify/sessions.ts';
 
-type Words = EtcdWords['view']['ruler'];
+type Strings = EtcdStrings['view']['ruler'];
 
 /** More revisions in a row without a key are left out. */
 const LONGEST_GAP = 2;
 
-export function rulerPanel(copy: Copy<Store> | undefined, clients: readonly NodeId[], words: Words): RulerPanel {
-  const panel = { type: 'ruler', id: 'keys', title: words.title, unit: words.unit } as const;
-  if (copy === undefined) return { ...panel, ticks: [], rows: [], caption: words.empty };
+export function rulerPanel(copy: Copy<Store> | undefined, clients: readonly NodeId[], strings: Strings): RulerPanel {
+  const panel = { type: 'ruler', id: 'keys', title: strings.title, unit: strings.unit } as const;
+  if (copy === undefined) return { ...panel, ticks: [], rows: [], caption: strings.empty };
   const { store } = copy;
   const revisions = revisionsShown(store);
   const ticks = revisions.map((revision): RulerPanel['ticks'][number] =>
     revision === null
-      ? { label: words.skipped, kind: 'skipped' }
+      ? { label: strings.skipped, kind: 'skipped' }
       : { label: String(revision), kind: revision === store.revision ? 'latest' : 'plain' },
   );
   const rows = [...new Set(store.keys.map(({ lock }) => lock))].toSorted().map((lock) => ({
-    label: words.prefix(lock),
+    label: strings.prefix(lock),
     items: queueOf(store, lock).map((key, older) => {
       const node = store.leases[key.lease]!.client;
       const [label, tick] = [nameOf(key), revisions.indexOf(key.createRevision)];
-      const text = words.key(label, node, key.createRevision, older);
+      const text = strings.key(label, node, key.createRevision, older);
       return { tick, node, client: clients.indexOf(node), label, crowned: older === 0, text };
     }),
   }));
-  return { ...panel, ticks, rows, caption: words.store(copy.node, store.revision, store.keys.length) };
+  return { ...panel, ticks, rows, caption: strings.store(copy.node, store.revision, store.keys.length) };
 }
 
 /** From the first revision to the store's. null: some are left out. */

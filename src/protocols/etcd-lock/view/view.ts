@@ -3,7 +3,7 @@ import type { EtcdObserved } from '#protocols/etcd-lock/verify/checker.ts';
 import { checkpointEvery } from '#protocols/etcd-lock/node/settings.ts';
 import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
 import { etcdLog, modRevisionOf } from '#protocols/etcd-lock/node/store.ts';
-import type { EtcdWords } from '#protocols/etcd-lock/strings/types.ts';
+import type { EtcdStrings } from '#protocols/etcd-lock/strings/types.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
 import type { LockObserved } from '#protocols/locks/verify/observed.ts';
@@ -18,22 +18,22 @@ import { rulerPanel } from './ruler.ts';
 const KEY_COLUMNS = ['key', 'value', 'createRevision', 'modRevision'] as const;
 const COLUMNS = ['lease', 'client', 'renewed', 'ends'] as const;
 
-export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, EtcdObserved> {
-  const { labels, none } = words;
+export function etcdView({ view: strings }: EtcdStrings): ServiceView<EtcdTypes, EtcdObserved> {
+  const { labels, none } = strings;
   return {
     server(record) {
       const state = serverOf(record);
       if (state === null) return {};
       const { revision, keys, leases } = etcdLog.machine(state.log);
       const { primary, watches } = state.local;
-      const fields = titled(words.fields, 'memory', {
+      const fields = titled(strings.fields, 'memory', {
         revision: String(revision),
-        keys: keys.map((key) => words.key(nameOf(key), key.createRevision)).join(', ') || none,
+        keys: keys.map((key) => strings.key(nameOf(key), key.createRevision)).join(', ') || none,
         leases:
           Object.entries(leases)
             .map(([lease, { client }]) => `${lease} (${client})`)
             .join(', ') || none,
-        lessor: primary ? words.primary : words.secondary,
+        lessor: primary ? strings.primary : strings.secondary,
         watches:
           Object.entries(watches)
             .map(([client, { key }]) => `${client} → ${nameOf(key)}`)
@@ -42,8 +42,8 @@ export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, Etc
       const clients = new Set(Object.values(leases).map(({ client }) => client));
       return { fields, acts: primary ? endSessionActs([...clients]) : [] };
     },
-    client: ({ library }) => ({ fields: callFields(library, words.calls, none) }),
-    messages: callLooks<EtcdTypes['message']>(words.calls, {
+    client: ({ library }) => ({ fields: callFields(library, strings.calls, none) }),
+    messages: callLooks<EtcdTypes['message']>(strings.calls, {
       LeaseGrant: { letter: 'L', label: () => labels.grant },
       LeaseKeepAlive: { letter: 'K', label: ({ lease }) => labels.keepAlive(lease), kind: 'heartbeat' },
       LeaseRevoke: { letter: 'V', label: ({ lease }) => labels.revoke(lease) },
@@ -64,7 +64,7 @@ export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, Etc
         label: ({ request }) => labels.guarded(request.type === 'ResourceWrite', request.lock),
       },
     }),
-    placeLabel: (id) => words.key(id.slice(0, id.lastIndexOf('@')), Number(id.slice(id.lastIndexOf('@') + 1))),
+    placeLabel: (id) => strings.key(id.slice(0, id.lastIndexOf('@')), Number(id.slice(id.lastIndexOf('@') + 1))),
     watches: (world, { cluster, own }) =>
       cluster.servers.flatMap((at) =>
         Object.entries(serverOf(world.nodes[at])?.local.watches ?? {}).flatMap(([client, { key, call }]) => {
@@ -73,27 +73,32 @@ export function etcdView({ view: words }: EtcdWords): ServiceView<EtcdTypes, Etc
           return on !== undefined && waits ? [{ lock: key.lock, client, on, at }] : [];
         }),
       ),
-    rows: ({ world }, { own, cluster }) => sessionRows(world, own, cluster, words.leaseBar),
-    panels: ({ world }, observed) => panelsOf(world, observed, words),
+    rows: ({ world }, { own, cluster }) => sessionRows(world, own, cluster, strings.leaseBar),
+    panels: ({ world }, observed) => panelsOf(world, observed, strings),
   };
 }
 
-function panelsOf(world: LockWorld, { own, cluster }: LockObserved<EtcdObserved>, words: EtcdWords['view']) {
+function panelsOf(world: LockWorld, { own, cluster }: LockObserved<EtcdObserved>, strings: EtcdStrings['view']) {
   const copy = newestCopy(etcdLog, world);
-  const leases = sessionCells(world, own, words).map(({ node, cells }) => {
+  const leases = sessionCells(world, own, strings).map(({ node, cells }) => {
     const remaining = copy?.store.leases[Number(cells[0])]?.remaining;
-    const checkpoint = remaining === undefined ? words.none : words.left(remaining);
+    const checkpoint = remaining === undefined ? strings.none : strings.left(remaining);
     return { node, cells: checkpointEvery(cluster) > 0 ? [...cells, checkpoint] : cells };
   });
   const columns = checkpointEvery(cluster) > 0 ? ([...COLUMNS, 'checkpoint'] as const) : COLUMNS;
   const keys = (copy?.store.keys ?? []).map((key) => ({
     node: copy!.store.leases[key.lease]!.client,
-    cells: [nameOf(key), key.value ?? words.none, String(key.createRevision), String(modRevisionOf(copy!.store, key))],
+    cells: [
+      nameOf(key),
+      key.value ?? strings.none,
+      String(key.createRevision),
+      String(modRevisionOf(copy!.store, key)),
+    ],
   }));
   return [
-    { ...rulerPanel(copy, cluster.clients, words.ruler), tab: words.tab },
-    { ...tablePanel(words, 'values', KEY_COLUMNS, keys), tab: words.tab },
-    { ...tablePanel(words, 'leases', columns, leases), tab: words.tab },
+    { ...rulerPanel(copy, cluster.clients, strings.ruler), tab: strings.tab },
+    { ...tablePanel(strings, 'values', KEY_COLUMNS, keys), tab: strings.tab },
+    { ...tablePanel(strings, 'leases', columns, leases), tab: strings.tab },
   ];
 }
 

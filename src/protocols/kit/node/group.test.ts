@@ -6,18 +6,18 @@ import type { Env, Protocol } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import { claims } from '#protocols/kit/verify/properties.ts';
-import { lawsOfGroup, projectionOf, type GroupJudge } from '#protocols/kit/verify/group.ts';
+import { propertiesOfGroup, projectionOf, type GroupChecker } from '#protocols/kit/verify/group.ts';
 import type { CommandTexts, GroupView } from '#protocols/kit/view/group.ts';
-import type { GroupWords } from '#protocols/kit/strings/group.ts';
-import { multiPaxosGroupJudge } from '#protocols/multi-paxos/verify/group.ts';
+import type { GroupStrings } from '#protocols/kit/strings/group.ts';
+import { multiPaxosGroupChecker } from '#protocols/multi-paxos/verify/group.ts';
 import { multiPaxosGroupView } from '#protocols/multi-paxos/view/group.ts';
-import { multiPaxosGroupWords } from '#protocols/multi-paxos/strings/group.ts';
-import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { multiPaxosGroupStrings } from '#protocols/multi-paxos/strings/group.ts';
+import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { raftGroupView } from '#protocols/raft/view/group.ts';
-import { raftGroupWords } from '#protocols/raft/strings/group.ts';
-import { zabGroupJudge } from '#protocols/zab/verify/group.ts';
+import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
+import { zabGroupChecker } from '#protocols/zab/verify/group.ts';
 import { zabGroupView } from '#protocols/zab/view/group.ts';
-import { zabGroupWords } from '#protocols/zab/strings/group.ts';
+import { zabGroupStrings } from '#protocols/zab/strings/group.ts';
 import { multiPaxosGroup } from '#protocols/multi-paxos/node/group.ts';
 import { raftGroup } from '#protocols/raft/node/group.ts';
 import { zabGroup } from '#protocols/zab/node/group.ts';
@@ -43,32 +43,32 @@ const COMMANDS: CommandTexts = { text: bank.text!, label: (command) => `$${opOf(
 /** The four entry points of a log fit together, whichever it is. */
 function partsOf<G, M, D, O, V>(
   group: Group<G, M, D, Bank, BankEvent>,
-  judge: GroupJudge<G, M, D, O>,
-  words: GroupWords<V>,
-  view: (words: GroupWords<V>, commands: CommandTexts) => GroupView<G, M, D, O>,
+  checker: GroupChecker<G, M, D, O>,
+  strings: GroupStrings<V>,
+  view: (strings: GroupStrings<V>, commands: CommandTexts) => GroupView<G, M, D, O>,
 ) {
   return {
-    name: words.name,
+    name: strings.name,
     group: group as AnyGroup,
-    judge: judge as GroupJudge<unknown, unknown, unknown, unknown>,
-    words: words as GroupWords<unknown>,
-    view: view(words, COMMANDS) as GroupView<unknown, unknown, unknown, unknown>,
+    checker: checker as GroupChecker<unknown, unknown, unknown, unknown>,
+    strings: strings as GroupStrings<unknown>,
+    view: view(strings, COMMANDS) as GroupView<unknown, unknown, unknown, unknown>,
   };
 }
 
 const LOGS = [
   {
-    ...partsOf(raftGroup(bank), raftGroupJudge, raftGroupWords.en, raftGroupView),
+    ...partsOf(raftGroup(bank), raftGroupChecker, raftGroupStrings.en, raftGroupView),
     config: {},
     installs: 'snapshot-installed',
   },
   {
-    ...partsOf(multiPaxosGroup(bank), multiPaxosGroupJudge, multiPaxosGroupWords.en, multiPaxosGroupView),
+    ...partsOf(multiPaxosGroup(bank), multiPaxosGroupChecker, multiPaxosGroupStrings.en, multiPaxosGroupView),
     config: {},
     installs: 'snapshot-installed',
   },
   {
-    ...partsOf(zabGroup(bank), zabGroupJudge, zabGroupWords.en, zabGroupView),
+    ...partsOf(zabGroup(bank), zabGroupChecker, zabGroupStrings.en, zabGroupView),
     config: { tickTime: 60, finalizeWait: 40, committedLogLimit: 2 },
     installs: 'snap-received',
   },
@@ -251,21 +251,21 @@ const projection = projectionOf<BankState<unknown>, BankMessage<unknown>, BankDi
   },
 );
 
-describe.each(PLAYED)('$name as the bank shows and judges it', ({ group, config, judge, words, view, runs }) => {
+describe.each(PLAYED)('$name as the bank shows and judges it', ({ group, config, checker, strings, view, runs }) => {
   function* observedIn(moments: readonly BankMoment[]) {
-    let observed = judge.initial(SERVERS);
+    let observed = checker.initial(SERVERS);
     for (const [at, moment] of moments.slice(1).entries()) {
       const was = moments[at]!.world;
-      observed = judge.observe(observed, projection.moment(moment), projection.world(was));
+      observed = checker.observe(observed, projection.moment(moment), projection.world(was));
       yield [moment, was, observed] as const;
     }
   }
-  const laws = lawsOfGroup(judge, projection, (observed) => observed);
+  const properties = propertiesOfGroup(checker, projection, (observed) => observed);
   const violationsIn = (moments: readonly BankMoment[]) =>
     [...observedIn(moments)].flatMap((whole) =>
-      laws.flatMap((law) => {
-        const terms = law.check(...whole);
-        return terms === null ? [] : [words.laws[law.name]!.violation(terms)];
+      properties.flatMap((property) => {
+        const params = property.check(...whole);
+        return params === null ? [] : [strings.properties[property.name]!.violation(params)];
       }),
     );
 
@@ -285,13 +285,13 @@ describe.each(PLAYED)('$name as the bank shows and judges it', ({ group, config,
     const effects = runs.flatMap((run) => run()).flatMap((moment) => moment.effects);
     const notes = effects.flatMap((one) => (one.type === 'note' ? [one] : []));
     const timers = new Set(effects.flatMap((one) => (one.type === 'setTimer' ? [one.timer] : [])));
-    expect(notes.filter(({ note }) => !(note in judge.notes))).toEqual([]);
-    const said = notes.map((one) => JSON.stringify(words.notes[one.note]!(one.with, 'n1')));
+    expect(notes.filter(({ note }) => !(note in checker.notes))).toEqual([]);
+    const said = notes.map((one) => JSON.stringify(strings.notes[one.note]!(one.with, 'n1')));
     expect(said.filter((text) => UNREADABLE.test(text))).toEqual([]);
     expect(said.some((text) => text.includes('bank remove a'))).toBe(true);
-    expect([...timers].filter((timer) => !judge.timers.includes(timer))).toEqual(['propose']);
-    expect(Object.keys(words.timers).toSorted()).toEqual(judge.timers.toSorted());
-    expect(Object.keys(words.settings).toSorted()).toEqual(group.settings.map(({ key }) => key).toSorted());
+    expect([...timers].filter((timer) => !checker.timers.includes(timer))).toEqual(['propose']);
+    expect(Object.keys(strings.timers).toSorted()).toEqual(checker.timers.toSorted());
+    expect(Object.keys(strings.settings).toSorted()).toEqual(group.settings.map(({ key }) => key).toSorted());
   });
 
   test('nodes, messages and logs show the commands of the bank', () => {

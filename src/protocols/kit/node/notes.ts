@@ -6,7 +6,7 @@ export interface NoteSource<T> {
   readonly source: string;
   readonly rule: RuleId | null;
   readonly notable?: true;
-  readonly terms?: T;
+  readonly params?: T;
 }
 
 /** What this note says is worth a stop, and neither a role nor a reply nor a decision shows it: who waits, gives up or is bound, and why. */
@@ -31,4 +31,4 @@ export function noteTable<N, R extends RuleId = RuleId>() {
 }
 
 /** The terms of each note by its name. */
-export type TermsOf<N> = { readonly [K in keyof N]: N[K] extends NoteSource<infer T> ? T : never };
+export type ParamsOf<N> = { readonly [K in keyof N]: N[K] extends NoteSource<infer T> ? T : never };

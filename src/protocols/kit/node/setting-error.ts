@@ -2,12 +2,12 @@
 export class SettingError extends Error {
   override readonly name = 'SettingError';
   readonly problem: string;
-  readonly terms: readonly unknown[];
+  readonly params: readonly unknown[];
 
-  constructor(problem: string, terms: readonly unknown[]) {
-    super(`${problem}: ${terms.join(', ')}`);
+  constructor(problem: string, params: readonly unknown[]) {
+    super(`${problem}: ${params.join(', ')}`);
     this.problem = problem;
-    this.terms = terms;
+    this.params = params;
   }
 }
 
@@ -15,6 +15,6 @@ export class SettingError extends Error {
 export function settingErrors<P>() {
   return <K extends keyof P & string>(
     problem: K,
-    ...terms: P[K] extends (...terms: infer T) => string ? T : never
-  ): SettingError => new SettingError(problem, terms);
+    ...params: P[K] extends (...params: infer T) => string ? T : never
+  ): SettingError => new SettingError(problem, params);
 }

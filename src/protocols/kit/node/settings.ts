@@ -7,9 +7,9 @@ export function settingsOf<const L extends readonly Setting[]>(_list: L) {
   type Named<K extends Setting['kind']> = Extract<L[number], { readonly kind: K }>['key'];
   return {
     /** A setting that is a number. */
-    amount: ({ config }: Config, key: Named<'number'>): number => config[key] as number,
+    numberSetting: ({ config }: Config, key: Named<'number'>): number => config[key] as number,
     /** A setting that is a switch. */
-    switchedOn: ({ config }: Config, key: Named<'switch'>): boolean => config[key] === true,
+    booleanSetting: ({ config }: Config, key: Named<'switch'>): boolean => config[key] === true,
   };
 }
 

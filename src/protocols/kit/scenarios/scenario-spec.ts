@@ -1,17 +1,17 @@
 /** How a lesson is written: a plan as text, and whatever differs from the cluster that the exhibit usually shows. */
-import type { Lesson } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/plugin.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { Network } from '#model/world.ts';
 
-export interface LessonSpec<R extends RuleId, L extends string> extends Partial<
+export interface PresetSpec<R extends RuleId, L extends string> extends Partial<
   Omit<Scenario, 'plan' | 'off' | 'protocol'>
 > {
   readonly plan: string;
   readonly until: number;
   readonly off?: readonly R[];
-  readonly breaks?: L;
+  readonly violates?: L;
   /** Names of earlier scenarios that showed the same (`Lesson.also`). */
   readonly also?: readonly string[];
 }
@@ -25,24 +25,24 @@ export function servers(count: number): readonly NodeId[] {
 }
 
 /** Makes lessons of specs, on the exhibit's usual cluster. */
-export function lessonMaker<Id extends string, R extends RuleId, L extends string>(
+export function presetMaker<Id extends string, R extends RuleId, L extends string>(
   usual: Pick<Scenario, 'protocol' | 'servers' | 'clients' | 'network'>,
 ) {
-  return (id: Id, { plan, until, breaks, also = [], ...scenario }: LessonSpec<R, L>): Lesson => ({
+  return (id: Id, { plan, until, violates, also = [], ...scenario }: PresetSpec<R, L>): ScenarioPreset => ({
     id,
     scenario: { config: {}, off: [], seed: 1, disks: {}, ...usual, ...scenario, plan: parsePlan(plan) },
     until,
-    breaks: breaks ?? null,
+    violates: violates ?? null,
     also,
   });
 }
 
 /** A lesson by its plan: `lesson(500, { clients: ['c1'] })` and, as a template, what happens until 500 ms, line by line. */
-export function lesson<R extends RuleId = never, L extends string = never>(
+export function preset<R extends RuleId = never, L extends string = never>(
   until: Millis,
-  parts: Omit<LessonSpec<R, L>, 'plan' | 'until'> = {},
+  parts: Omit<PresetSpec<R, L>, 'plan' | 'until'> = {},
 ) {
-  return (lines: TemplateStringsArray, ...terms: readonly string[]): LessonSpec<R, L> => ({
+  return (lines: TemplateStringsArray, ...terms: readonly string[]): PresetSpec<R, L> => ({
     ...parts,
     until,
     plan: String.raw({ raw: lines }, ...terms),

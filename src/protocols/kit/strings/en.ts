@@ -2,7 +2,7 @@
 import { clientEnglish } from '#protocols/client/strings/en.ts';
 
 /** Every language has what English has. */
-export type DefaultWords = typeof defaultEnglish;
+export type DefaultStrings = typeof defaultEnglish;
 
 export const defaultEnglish = {
   client: clientEnglish,

@@ -1,41 +1,41 @@
 /** The words of a log inside another protocol: the part of its catalogue that is about a group. */
-import type { Catalogue } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/plugin.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
 import type { Setting } from '#model/protocol.ts';
-import type { ClientWords } from '#protocols/client/strings/en.ts';
-import type { GroupJudge } from '#protocols/kit/verify/group.ts';
-import type { CatalogueTerms, WordsOf } from './protocol-strings.ts';
+import type { ClientStrings } from '#protocols/client/strings/en.ts';
+import type { GroupChecker } from '#protocols/kit/verify/group.ts';
+import type { ProtocolVocabulary, StringsOf } from './protocol-strings.ts';
 
 /** The embedder spreads the tables into its own. `view` and `client` are for the log's `GroupView`. */
-export interface GroupWords<V> extends Pick<
-  Catalogue,
-  'name' | 'epoch' | 'epochText' | 'slotText' | 'notes' | 'laws' | 'timers' | 'settings' | 'values'
+export interface GroupStrings<V> extends Pick<
+  ProtocolStrings,
+  'name' | 'epoch' | 'epochText' | 'slotText' | 'notes' | 'properties' | 'timers' | 'settings' | 'values'
 > {
   readonly view: V;
-  readonly client: ClientWords;
+  readonly client: ClientStrings;
 }
 
-export function groupWordsOf<A extends CatalogueTerms>(
-  words: { readonly [language in Language]: WordsOf<A> },
-  { notes, laws, timers }: Pick<GroupJudge<never, never, never, never>, 'notes' | 'timers'> & Named,
+export function groupStringsOf<A extends ProtocolVocabulary>(
+  strings: { readonly [language in Language]: StringsOf<A> },
+  { notes, properties, timers }: Pick<GroupChecker<never, never, never, never>, 'notes' | 'timers'> & Named,
   settings: readonly Setting[],
-): { readonly [language in Language]: GroupWords<A['view']> } {
+): { readonly [language in Language]: GroupStrings<A['view']> } {
   const values = settings.flatMap((one) => ('options' in one ? one.options : 'unit' in one ? [one.unit] : []));
   return inEachLanguage((language) => {
-    const { view, client, ...rest } = words[language];
-    const all = rest as unknown as Catalogue;
-    const { rules: _, lessons: _lessons, promise: _promise, survives: _survives, fails: _fails, ...names } = all;
+    const { view, client, ...rest } = strings[language];
+    const all = rest as unknown as ProtocolStrings;
+    const { rules: _, scenarios: _scenarios, promise: _promise, survives: _survives, fails: _fails, ...names } = all;
     // The rules that are off are the embedder's, whatever they are called.
-    const said = Object.keys(notes).map((note): [string, Catalogue['notes'][string]] => [
+    const said = Object.keys(notes).map((note): [string, ProtocolStrings['notes'][string]] => [
       note,
-      (terms, node) => all.notes[note]!(terms, node),
+      (params, node) => all.notes[note]!(params, node),
     ]);
     return {
       ...names,
       notes: Object.fromEntries(said),
-      laws: only(
-        all.laws,
-        laws.map(({ name }) => name),
+      properties: only(
+        all.properties,
+        properties.map(({ name }) => name),
       ),
       timers: only(all.timers, timers),
       settings: only(
@@ -49,7 +49,7 @@ export function groupWordsOf<A extends CatalogueTerms>(
   });
 }
 
-type Named = { readonly laws: readonly { readonly name: string }[] };
+type Named = { readonly properties: readonly { readonly name: string }[] };
 
 function only<T>(table: { readonly [name: string]: T }, names: readonly string[]) {
   return Object.fromEntries(Object.entries(table).filter(([name]) => names.includes(name)));

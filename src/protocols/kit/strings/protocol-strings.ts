@@ -2,10 +2,10 @@
  * All that must be said about an exhibit, in every language. The keys are unions taken from its code, so a rule, law, note,
  * lesson or setting without words does not compile, and neither do words that ask a note for a term that it has not.
  */
-import type { Catalogue, Exhibit, Explanation } from '#model/plugin.ts';
+import type { ProtocolStrings, ProtocolPlugin, Explanation } from '#model/plugin.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
-import type { RuleId, Setting, Terms } from '#model/protocol.ts';
-import type { ClientWords } from '#protocols/client/strings/en.ts';
+import type { RuleId, Setting, Params } from '#model/protocol.ts';
+import type { ClientStrings } from '#protocols/client/strings/en.ts';
 
 export interface Titled {
   readonly title: string;
@@ -13,11 +13,11 @@ export interface Titled {
 }
 
 /** What an exhibit's words are about. `laws`, `notes`: their terms by name; `view`: what stands beside nodes and in panels. */
-export interface CatalogueTerms {
+export interface ProtocolVocabulary {
   readonly rules: RuleId;
-  readonly laws: object;
+  readonly properties: object;
   readonly notes: object;
-  readonly lessons: string;
+  readonly scenarios: string;
   readonly settings: string;
   readonly values: string;
   readonly timers: string;
@@ -29,7 +29,7 @@ export type ValueOf<L extends readonly Setting[]> = Chosen<L[number]> | Exclude<
 type Chosen<S> = S extends { readonly options: readonly (infer O extends string)[] } ? O : never;
 type Unit<S> = S extends { readonly unit: infer U extends string } ? U : never;
 
-export interface WordsOf<A extends CatalogueTerms> {
+export interface StringsOf<A extends ProtocolVocabulary> {
   readonly name: string;
   readonly epoch: string;
   epochText(epoch: number): string;
@@ -38,32 +38,38 @@ export interface WordsOf<A extends CatalogueTerms> {
   readonly survives: readonly string[];
   readonly fails: readonly string[];
   readonly rules: { readonly [R in A['rules']]: Titled };
-  readonly laws: { readonly [L in keyof A['laws']]: Titled & { violation(terms: A['laws'][L]): string } };
+  readonly properties: {
+    readonly [L in keyof A['properties']]: Titled & { violation(params: A['properties'][L]): string };
+  };
   readonly notes: { readonly [N in keyof A['notes']]: Explanation<A['notes'][N]>['say'] };
-  readonly lessons: { readonly [L in A['lessons']]: { readonly title: string; readonly watch: string } };
+  readonly scenarios: { readonly [L in A['scenarios']]: { readonly title: string; readonly watch: string } };
   readonly settings: { readonly [S in A['settings']]: Titled };
   readonly values: { readonly [V in A['values']]: string };
   readonly timers: { readonly [T in A['timers']]: string };
-  readonly client: ClientWords;
+  readonly client: ClientStrings;
   readonly view: A['view'];
 }
 
 /** An exhibit's looks and words in each language. */
-export function wordsAndViews<A extends CatalogueTerms, V>(
-  words: { readonly [language in Language]: WordsOf<A> },
-  view: (words: WordsOf<A>) => V,
-): { readonly views: { readonly [language in Language]: V }; readonly words: Exhibit['words'] } {
+export function stringsAndViews<A extends ProtocolVocabulary, V>(
+  strings: { readonly [language in Language]: StringsOf<A> },
+  view: (strings: StringsOf<A>) => V,
+): { readonly views: { readonly [language in Language]: V }; readonly strings: ProtocolPlugin['strings'] } {
   return {
-    views: inEachLanguage((language) => view(words[language])),
-    words: inEachLanguage((language) => catalogueOf(words[language])),
+    views: inEachLanguage((language) => view(strings[language])),
+    strings: inEachLanguage((language) => withDefaultStrings(strings[language])),
   };
 }
 
 /** The words that the lab asks every exhibit for: those of its servers together with those of the clients. */
-function catalogueOf<A extends CatalogueTerms>({ client, view: _, ...words }: WordsOf<A>): Catalogue {
+function withDefaultStrings<A extends ProtocolVocabulary>({
+  client,
+  view: _,
+  ...strings
+}: StringsOf<A>): ProtocolStrings {
   return {
-    ...words,
-    notes: { ...(words.notes as { [note: string]: Explanation<Terms>['say'] }), ...client.notes },
-    timers: { ...words.timers, ...client.timers },
-  } as unknown as Catalogue;
+    ...strings,
+    notes: { ...(strings.notes as { [note: string]: Explanation<Params>['say'] }), ...client.notes },
+    timers: { ...strings.timers, ...client.timers },
+  } as unknown as ProtocolStrings;
 }

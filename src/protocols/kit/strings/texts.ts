@@ -21,13 +21,13 @@ export function titledTexts<K extends string>(texts: Texts<K>) {
 }
 
 /** Of lessons: what to watch for. */
-export function lessonTexts<K extends string>(texts: Texts<K>) {
+export function scenarioTexts<K extends string>(texts: Texts<K>) {
   return parted(texts, (title, watch) => ({ title, watch }));
 }
 
 /** `N`: the terms of each note by its name. `off`: the rules that are switched off in this run, of the protocol's rules `R`. */
 export type NoteTexts<N, R extends RuleId = RuleId> = {
-  readonly [note in keyof N]: (terms: N[note], node: NodeId, off: readonly R[]) => string;
+  readonly [note in keyof N]: (params: N[note], node: NodeId, off: readonly R[]) => string;
 };
 
 /** What a sentence promises may hold only while all of these rules are on. */
@@ -37,8 +37,8 @@ export const allOn = <R extends RuleId>(off: readonly R[], ...rules: readonly R[
 /** Notes: a title on the first line, below it what there is to say, and on the third, if there is one, what comes of it. */
 export function noteTexts<N extends object, R extends RuleId = RuleId>(texts: NoteTexts<N, R>) {
   const entries = Object.entries<NoteTexts<Record<string, never>, R>[string]>(texts).map(([note, textOf]) => {
-    const say = (terms: never, node: NodeId, off: readonly R[] = []) => {
-      const [title = '', text = '', then = ''] = textOf(terms, node, off).trimStart().split(/\n\s*/);
+    const say = (params: never, node: NodeId, off: readonly R[] = []) => {
+      const [title = '', text = '', then = ''] = textOf(params, node, off).trimStart().split(/\n\s*/);
       return then === '' ? { title, text } : { title, text, then };
     };
     return [note, say] as const;
@@ -47,16 +47,20 @@ export function noteTexts<N extends object, R extends RuleId = RuleId>(texts: No
 }
 
 /** Laws: a title and below it what each promises; then how its violation reads. `L`: the terms of each by its name. */
-export function lawTexts<L extends object>(
-  promises: { readonly [law in keyof L & string]: string },
-  violations: { readonly [law in keyof L]: (terms: L[law]) => string },
+export function propertyTexts<L extends object>(
+  promises: { readonly [property in keyof L & string]: string },
+  violations: { readonly [property in keyof L]: (params: L[property]) => string },
 ) {
-  const entries = Object.entries(titledTexts(promises)).map(([law, text]) => [
-    law,
-    { ...(text as object), violation: violations[law as keyof L] },
+  const entries = Object.entries(titledTexts(promises)).map(([property, text]) => [
+    property,
+    { ...(text as object), violation: violations[property as keyof L] },
   ]);
   return Object.fromEntries(entries) as {
-    readonly [law in keyof L]: { readonly title: string; readonly text: string; violation(terms: L[law]): string };
+    readonly [property in keyof L]: {
+      readonly title: string;
+      readonly text: string;
+      violation(params: L[property]): string;
+    };
   };
 }
 

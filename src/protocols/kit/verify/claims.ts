@@ -1,7 +1,7 @@
 /** Claims of a protocol's servers with the terms that each has, and laws about them. */
-import type { NodeId, Terms } from '#model/protocol.ts';
+import type { NodeId, Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
-import { claims, firstViolation, type LawEntry } from './properties.ts';
+import { claims, firstViolation, type PropertyEntry } from './properties.ts';
 
 /** Makes the function that finds those of a moment by their name. `C`: their terms. */
 export function claimsOf<C extends object>() {
@@ -10,17 +10,17 @@ export function claimsOf<C extends object>() {
 }
 
 /** Makes laws that must hold for every claim of a name; the first violation is reported. */
-export function lawsOnClaims<S, M, D, G, C extends object>() {
-  return <N extends keyof C & string, const T extends Terms>(
+export function propertiesOnClaims<S, M, D, G, C extends object>() {
+  return <N extends keyof C & string, const T extends Params>(
     source: string,
     claim: N,
-    check: (terms: C[N], node: NodeId, observed: G, world: World<S, M, D>) => T | null,
-  ): LawEntry<S, M, D, G, T> => ({
+    check: (params: C[N], node: NodeId, observed: G, world: World<S, M, D>) => T | null,
+  ): PropertyEntry<S, M, D, G, T> => ({
     kind: 'always',
     source,
     of: 'facts',
-    judges: (moment) => claims(moment, claim).length > 0,
+    appliesTo: (moment) => claims(moment, claim).length > 0,
     check: (moment, _was, observed) =>
-      firstViolation(claims(moment, claim), (terms) => check(terms as C[N], moment.node!, observed, moment.world)),
+      firstViolation(claims(moment, claim), (params) => check(params as C[N], moment.node!, observed, moment.world)),
   });
 }

@@ -1,26 +1,26 @@
 /** Laws that ask the same of each of several things in a moment (claims, votes, proposals): the law is what it asks of one. */
-import type { NodeId, OpId, Terms } from '#model/protocol.ts';
+import type { NodeId, OpId, Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
-import { lawMakers, type LawEntry } from './properties.ts';
+import { propertyMakers, type PropertyEntry } from './properties.ts';
 
 /**
  * `const onVote = lawsOfEach<State, Message, Durable, Observed>()((moment) => votesIn(moment))` makes laws for a table:
  * `OneVote: onVote.always('Voting.tla', (vote, node, observed) => …terms of the violation, or null…)`. `node`: who acted.
  */
-export function lawsOfEach<S, M, D, G>() {
+export function propertiesOfEach<S, M, D, G>() {
   type On = Moment<S, M, D>;
-  const { always, sometimes, where } = lawMakers<S, M, D, G>();
+  const { always, sometimes, where } = propertyMakers<S, M, D, G>();
   return <E>(list: (moment: On, was: World<S, M, D>) => readonly E[]) => {
     const written =
-      (law: typeof always) =>
-      <const T extends Terms>(
+      (property: typeof always) =>
+      <const T extends Params>(
         source: string,
         ask: (one: E, node: NodeId, observed: G, moment: On) => T | null,
-      ): LawEntry<S, M, D, G, T> =>
+      ): PropertyEntry<S, M, D, G, T> =>
         where(
           (moment, was) => list(moment, was).length > 0,
           // A loop, for laws run at every moment.
-          law(source, (moment, was, observed) => {
+          property(source, (moment, was, observed) => {
             for (const one of list(moment, was)) {
               const said = ask(one, moment.node!, observed, moment);
               if (said !== null) return said;

@@ -2,7 +2,7 @@
  * Random faults by the seed: a scenario whose plan is faults, a different mixture each time (swarm testing: runs that lack
  * some kinds of fault reach what runs with all of them do not; Groce et al., "Swarm testing", ISSTA 2012).
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
@@ -26,46 +26,46 @@ export function testsInTurn<R extends RuleId>(
   return ((rule === undefined ? undefined : byRule[rule as R]) ?? usual)(seed, off);
 }
 
-type Fault = (dice: Dice, scenario: Scenario) => readonly Choice[];
+type Fault = (rng: Rng, scenario: Scenario) => readonly Choice[];
 
 /** Each fault and, with luck, its end a little later: choices in the order in which they are made. */
 const FAULTS = {
-  crash: (dice, { servers }) => {
-    const node = dice.pick(servers);
+  crash: (rng, { servers }) => {
+    const node = rng.pick(servers);
     return [
-      dice.once(2) ? { type: 'crash', node } : { type: 'crash', node, lose: dice.below(4) },
+      rng.once(2) ? { type: 'crash', node } : { type: 'crash', node, lose: rng.below(4) },
       { type: 'restart', node },
     ];
   },
-  crashLeader: (dice, { servers }) => [
-    { type: 'crash', node: 'leader', lose: dice.below(3) },
+  crashLeader: (rng, { servers }) => [
+    { type: 'crash', node: 'leader', lose: rng.below(3) },
     ...servers.map((node): Choice => ({ type: 'restart', node })),
   ],
-  pause: (dice, { servers }) => {
-    const node = dice.once(2) ? 'leader' : dice.pick(servers);
+  pause: (rng, { servers }) => {
+    const node = rng.once(2) ? 'leader' : rng.pick(servers);
     return [{ type: 'pause', node }, ...servers.map((id): Choice => ({ type: 'resume', node: id }))];
   },
-  partition: (dice, { servers, clients }) => {
+  partition: (rng, { servers, clients }) => {
     const groups: NodeId[][] = [[], []];
-    for (const id of [...servers, ...clients]) groups[dice.below(2)]!.push(id);
+    for (const id of [...servers, ...clients]) groups[rng.below(2)]!.push(id);
     return groups.some((group) => group.length === 0) ? [] : [{ type: 'partition', groups }, { type: 'heal' }];
   },
-  isolateLeader: (_dice, { servers, clients }) => [
+  isolateLeader: (_rng, { servers, clients }) => [
     { type: 'partition', groups: [['leader', ...clients.slice(1)], servers] },
     { type: 'heal' },
   ],
-  oneWay: (dice, { servers, network }) => {
-    const links = Array.from({ length: 1 + dice.below(4) }, () =>
-      linkId(dice.pick(servers), dice.pick(servers)),
-    ).filter((id) => endsOf(id)[0] !== endsOf(id)[1]);
+  oneWay: (rng, { servers, network }) => {
+    const links = Array.from({ length: 1 + rng.below(4) }, () => linkId(rng.pick(servers), rng.pick(servers))).filter(
+      (id) => endsOf(id)[0] !== endsOf(id)[1],
+    );
     // A cut without a link cannot be written down. In its place stands an event that changes nothing: with one less, other
     // steps would be torn. Links are once each and in the order in which they are written.
     const begins: Choice =
       links.length === 0 ? { type: 'reorder', on: network.reorder } : parse(print({ type: 'cut', links }));
     return [begins, { type: 'heal' }];
   },
-  holdLink: (dice, { servers }) => {
-    const [from, to] = [dice.pick(servers), dice.pick(servers)];
+  holdLink: (rng, { servers }) => {
+    const [from, to] = [rng.pick(servers), rng.pick(servers)];
     return from === to
       ? []
       : [
@@ -73,31 +73,31 @@ const FAULTS = {
           { type: 'releaseLink', links: [linkId(from, to)] },
         ];
   },
-  slow: (dice) => [
-    { type: 'latency', latency: [1, 20 + dice.below(400)] },
+  slow: (rng) => [
+    { type: 'latency', latency: [1, 20 + rng.below(400)] },
     { type: 'latency', latency: [8, 20] },
   ],
-  loss: (dice) => [
-    { type: 'loss', probability: (1 + dice.below(30)) / 100 },
+  loss: (rng) => [
+    { type: 'loss', probability: (1 + rng.below(30)) / 100 },
     { type: 'loss', probability: 0 },
   ],
-  duplication: (dice) => [{ type: 'duplication', probability: (5 + dice.below(40)) / 100 }],
-  clock: (dice, { servers }) => [{ type: 'clock', node: dice.pick(servers), rate: 0.96 + dice.below(9) / 100 }],
-  timer: (dice, { servers }) => [{ type: 'fire', node: dice.pick(servers), timer: 'election' }],
+  duplication: (rng) => [{ type: 'duplication', probability: (5 + rng.below(40)) / 100 }],
+  clock: (rng, { servers }) => [{ type: 'clock', node: rng.pick(servers), rate: 0.96 + rng.below(9) / 100 }],
+  timer: (rng, { servers }) => [{ type: 'fire', node: rng.pick(servers), timer: 'election' }],
   /** The connections of a server with another one, or with a client. */
-  reset: (dice, { servers, clients }) => {
-    const [server, other] = [dice.pick(servers), dice.pick([...servers, ...clients])];
+  reset: (rng, { servers, clients }) => {
+    const [server, other] = [rng.pick(servers), rng.pick([...servers, ...clients])];
     return server === other ? [] : [{ type: 'reset', links: [linkId(server, other), linkId(other, server)] }];
   },
   /** Two servers that are far from each other for a while, in one direction or both. */
-  slowLink: (dice, { servers }) => {
-    const [from, to] = [dice.pick(servers), dice.pick(servers)];
-    const links = [linkId(from, to), ...(dice.once(2) ? [linkId(to, from)] : [])];
-    const least = 20 + dice.below(400);
+  slowLink: (rng, { servers }) => {
+    const [from, to] = [rng.pick(servers), rng.pick(servers)];
+    const links = [linkId(from, to), ...(rng.once(2) ? [linkId(to, from)] : [])];
+    const least = 20 + rng.below(400);
     return from === to
       ? []
       : [
-          { type: 'slow', links, latency: [least, least + dice.below(50)] },
+          { type: 'slow', links, latency: [least, least + rng.below(50)] },
           { type: 'slow', links, latency: null },
         ];
   },
@@ -154,21 +154,21 @@ export interface FaultMix {
 
 /** The scenario with a plan of faults and requests until the time is over. */
 export function withFaults(scenario: Scenario, seed: number, { faults, every, until, commands }: FaultMix): Scenario {
-  const dice = new Dice(seed);
-  const chosen = faults.filter(() => !dice.once(3));
+  const rng = new Rng(seed);
+  const chosen = faults.filter(() => !rng.once(3));
   const plan: Planned[] = [...scenario.plan];
-  for (let at = dice.below(every); at < until; at += 1 + dice.below(2 * every)) {
-    if (chosen.length > 0) plan.push(...timedFault(dice, scenario, dice.pick(chosen), at, every));
-    if (commands.length > 0 && dice.once(2))
-      plan.push([at, { type: 'request', node: dice.pick(scenario.clients), command: dice.pick(commands) }]);
+  for (let at = rng.below(every); at < until; at += 1 + rng.below(2 * every)) {
+    if (chosen.length > 0) plan.push(...timedFault(rng, scenario, rng.pick(chosen), at, every));
+    if (commands.length > 0 && rng.once(2))
+      plan.push([at, { type: 'request', node: rng.pick(scenario.clients), command: rng.pick(commands) }]);
   }
   return { ...scenario, seed, plan: plan.toSorted(([a], [b]) => a - b) };
 }
 
-function timedFault(dice: Dice, scenario: Scenario, name: FaultName, start: Millis, every: Millis): readonly Planned[] {
+function timedFault(rng: Rng, scenario: Scenario, name: FaultName, start: Millis, every: Millis): readonly Planned[] {
   let at = start;
-  return (FAULTS[name] as Fault)(dice, scenario).map((choice, index): Planned => {
-    if (index === 1) at += 1 + dice.below(4 * every);
+  return (FAULTS[name] as Fault)(rng, scenario).map((choice, index): Planned => {
+    if (index === 1) at += 1 + rng.below(4 * every);
     return [at, choice];
   });
 }

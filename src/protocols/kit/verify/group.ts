@@ -2,13 +2,13 @@
  * A log inside another protocol, for observers: its notes, timers and safety laws, and the projection that shows them a run
  * of the embedder as if the group ran alone. `G`, `GM`, `GD`: the group's state, messages and disk; `O`: what is observed of it.
  */
-import type { Exhibit, Law } from '#model/plugin.ts';
+import type { ProtocolPlugin, Property } from '#model/plugin.ts';
 import type { Effect, NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 
-export interface GroupJudge<G, GM, GD, O> {
+export interface GroupChecker<G, GM, GD, O> {
   /** Those that a group can leave. None has a rule: the log's rules cannot be switched off from outside. */
-  readonly notes: Exhibit['notes'];
+  readonly notes: ProtocolPlugin['notes'];
   readonly timers: readonly string[];
   /** See `SearchTerms.epochOf`. */
   epochOf(group: G): number;
@@ -16,17 +16,23 @@ export interface GroupJudge<G, GM, GD, O> {
   /** Of projected moments. The laws and the panel of the logs read it. */
   observe(observed: O, moment: Moment<G, GM, GD>, was: World<G, GM, GD>): O;
   /** Of safety. */
-  readonly laws: readonly Law<G, GM, GD, O>[];
+  readonly properties: readonly Property<G, GM, GD, O>[];
 }
 
 /** A protocol's notes without those that a group never leaves. */
-export function notesOfGroup<N extends Exhibit['notes']>(notes: N, never: readonly (keyof N)[] = []): Exhibit['notes'] {
+export function notesOfGroup<N extends ProtocolPlugin['notes']>(
+  notes: N,
+  never: readonly (keyof N)[] = [],
+): ProtocolPlugin['notes'] {
   const left = Object.entries(notes).filter(([name]) => !never.includes(name));
   return Object.fromEntries(left.map(([name, note]) => [name, { ...note, rule: null }]));
 }
 
-export function lawsNamed<L extends { readonly name: string }>(laws: readonly L[], names: readonly L['name'][]) {
-  return names.map((name) => laws.find((law) => law.name === name)!);
+export function propertiesNamed<L extends { readonly name: string }>(
+  properties: readonly L[],
+  names: readonly L['name'][],
+) {
+  return names.map((name) => properties.find((property) => property.name === name)!);
 }
 
 /** Where an embedder (`S`, `M`, `D`) keeps what belongs to the group. undefined: this has none of it. */
@@ -94,19 +100,20 @@ function lastTwo<A extends object, R>(make: (from: A) => R): (from: A) => R {
 }
 
 /** The log's laws as laws of an embedder with one group. `observedOf`: where its observer keeps what `judge.observe` made. */
-export function lawsOfGroup<S, M, D, E, G, GM, GD, O>(
-  { laws }: GroupJudge<G, GM, GD, O>,
+export function propertiesOfGroup<S, M, D, E, G, GM, GD, O>(
+  { properties }: GroupChecker<G, GM, GD, O>,
   projection: Projection<S, M, D, G, GM, GD>,
   observedOf: (observed: E) => O,
-): readonly Law<S, M, D, E>[] {
+): readonly Property<S, M, D, E>[] {
   const projected = (moment: Moment<S, M, D>, was: World<S, M, D>, observed: E) =>
     [projection.moment(moment), projection.world(was), observedOf(observed)] as const;
-  return laws.map((law) => ({
-    name: law.name,
-    kind: law.kind,
-    source: law.source,
-    of: law.of ?? 'moments',
-    judges: (...whole) => law.judges?.(...projected(...whole)) ?? projection.moment(whole[0]).effects.length > 0,
-    check: (...whole) => law.check(...projected(...whole)),
+  return properties.map((property) => ({
+    name: property.name,
+    kind: property.kind,
+    source: property.source,
+    of: property.of ?? 'moments',
+    appliesTo: (...whole) =>
+      property.appliesTo?.(...projected(...whole)) ?? projection.moment(whole[0]).effects.length > 0,
+    check: (...whole) => property.check(...projected(...whole)),
   }));
 }

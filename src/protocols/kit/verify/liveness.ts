@@ -2,10 +2,10 @@
  * Liveness, said so that a moment can break it: what ought to pass does so before long, once nothing disturbs those whom
  * it is promised to. Observers remember since when, laws ask whether that is too long.
  */
-import type { Millis, NodeId, Terms } from '#model/protocol.ts';
+import type { Millis, NodeId, Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import { isInterference } from '#protocols/kit/interference.ts';
-import type { LawEntry } from './properties.ts';
+import type { PropertyEntry } from './properties.ts';
 import { memoryOf, type ServerOrClient } from './records.ts';
 
 type Time = Millis | null | undefined;
@@ -29,15 +29,15 @@ function lastedSince(now: Millis, since: readonly Time[]): Millis | null {
  * Makes laws that are asked of the server that acts: `waits`: true if there is anything that ought to pass; `since`: when
  * that began, and whatever else must have been so all the time; `limit`: how long that may last; `violation`: its terms, or null if it is none after all.
  */
-export function timedLaws<S extends ServerOrClient, M, D extends ServerOrClient, G>() {
+export function timedProperties<S extends ServerOrClient, M, D extends ServerOrClient, G>() {
   type State = NonNullable<ReturnType<typeof memoryOf<S, D>>>;
-  return <const T extends Terms>(
+  return <const T extends Params>(
     source: string,
     waits: (observed: G) => boolean,
     since: (observed: G, node: NodeId) => Time | readonly Time[],
     limit: (state: State) => Millis,
     violation: (state: State, lasted: Millis, observed: G, world: World<S, M, D>) => T | null,
-  ): LawEntry<S, M, D, G, T> => ({
+  ): PropertyEntry<S, M, D, G, T> => ({
     kind: 'always',
     timed: true,
     source,

@@ -5,61 +5,67 @@
  *     export const LAWS = { ElectionSafety: always('Raft §3.4', (moment) => …terms of the violation, or null…) };
  *     export type LawTerms = LawTermsOf<typeof LAWS>;
  */
-import type { Law } from '#model/plugin.ts';
-import type { Terms } from '#model/protocol.ts';
+import type { Property } from '#model/plugin.ts';
+import type { Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 
-type Of = NonNullable<Law['of']>;
+type Of = NonNullable<Property['of']>;
 type Check<S, M, D, G, T> = (moment: Moment<S, M, D>, was: World<S, M, D>, observed: G) => T | null;
 
 /** A law whose name stands before it in its table. `T`: the terms of its violation. */
-export interface LawEntry<S, M, D, G, T> extends Omit<Law<S, M, D, G>, 'name' | 'check'> {
+export interface PropertyEntry<S, M, D, G, T> extends Omit<Property<S, M, D, G>, 'name' | 'check'> {
   readonly check: Check<S, M, D, G, T>;
 }
 
-type Judges<S, M, D, G> = NonNullable<LawEntry<S, M, D, G, Terms>['judges']>;
+type AppliesTo<S, M, D, G> = NonNullable<PropertyEntry<S, M, D, G, Params>['appliesTo']>;
 
 /** `of`: the moments of which it is asked, see `Law`; all of them if it is not said. */
-export interface LawMaker<S, M, D, G> {
-  <const T extends Terms>(source: string, check: Check<S, M, D, G, T>): LawEntry<S, M, D, G, T>;
-  <const T extends Terms>(source: string, of: Of, check: Check<S, M, D, G, T>): LawEntry<S, M, D, G, T>;
+export interface PropertyMaker<S, M, D, G> {
+  <const T extends Params>(source: string, check: Check<S, M, D, G, T>): PropertyEntry<S, M, D, G, T>;
+  <const T extends Params>(source: string, of: Of, check: Check<S, M, D, G, T>): PropertyEntry<S, M, D, G, T>;
 }
 
 /**
  * `always`: must hold at every moment; `timed`: the same, and says something of time; `converges`: the same, and judges the
  * promise that copies become equal; `sometimes`: should be seen in a run that is meant to show something.
  */
-export function lawMakers<S, M, D, G>() {
-  const written = (nature: Pick<Law, 'kind' | 'timed' | 'promise'>) =>
+export function propertyMakers<S, M, D, G>() {
+  const written = (nature: Pick<Property, 'kind' | 'timed' | 'promise'>) =>
     ((source: string, ...rest: readonly unknown[]) => ({
       ...nature,
       source,
       of: rest.length === 1 ? 'moments' : rest[0],
       check: rest.at(-1),
-    })) as LawMaker<S, M, D, G>;
+    })) as PropertyMaker<S, M, D, G>;
   return {
     always: written({ kind: 'always' }),
     timed: written({ kind: 'always', timed: true }),
     converges: written({ kind: 'always', timed: true, promise: 'convergent' }),
     sometimes: written({ kind: 'sometimes' }),
     /** A law that has something to judge only in such moments. */
-    where: <T>(judges: Judges<S, M, D, G>, law: LawEntry<S, M, D, G, T>): LawEntry<S, M, D, G, T> => ({
-      ...law,
-      judges,
+    where: <T>(
+      appliesTo: AppliesTo<S, M, D, G>,
+      property: PropertyEntry<S, M, D, G, T>,
+    ): PropertyEntry<S, M, D, G, T> => ({
+      ...property,
+      appliesTo,
     }),
   };
 }
 
 /** The laws in the order of their table. */
-export function lawsFromTable<S, M, D, G, N extends string>(table: {
-  readonly [name in N]: LawEntry<S, M, D, G, Terms>;
-}): readonly (Law<S, M, D, G> & { readonly name: N })[] {
-  return Object.entries<LawEntry<S, M, D, G, Terms>>(table).map(([name, law]) => ({ name: name as N, ...law }));
+export function propertiesFromTable<S, M, D, G, N extends string>(table: {
+  readonly [name in N]: PropertyEntry<S, M, D, G, Params>;
+}): readonly (Property<S, M, D, G> & { readonly name: N })[] {
+  return Object.entries<PropertyEntry<S, M, D, G, Params>>(table).map(([name, property]) => ({
+    name: name as N,
+    ...property,
+  }));
 }
 
 /** The terms of each law's violation by its name: what the words may say. */
-export type LawTermsOf<L extends object> = {
-  readonly [N in keyof L]: L[N] extends LawEntry<never, never, never, never, infer T> ? T : never;
+export type PropertyParamsOf<L extends object> = {
+  readonly [N in keyof L]: L[N] extends PropertyEntry<never, never, never, never, infer T> ? T : never;
 };
 
 /** The first answer that says something: most laws ask the same of several things. */
@@ -74,7 +80,7 @@ export function firstViolation<I, const T>(items: Iterable<I>, ask: (item: I) =>
 const NONE: readonly never[] = [];
 
 /** The terms of every claim of that name in a moment, in order. A loop, for laws run at every moment. */
-export function claims<T extends Terms = Terms>({ effects }: Pick<Moment, 'effects'>, claim: string): readonly T[] {
+export function claims<T extends Params = Params>({ effects }: Pick<Moment, 'effects'>, claim: string): readonly T[] {
   let found: T[] | null = null;
   for (const effect of effects) {
     if (effect.type === 'fact' && effect.fact.type === 'claims' && effect.fact.claim === claim)

@@ -2,7 +2,7 @@
  * What random tests have in common. Each function draws from the dice in an order of its own, and always the same number of
  * times: what a seed makes depends on it.
  */
-import type { Dice } from '#base/rng.ts';
+import type { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
@@ -10,25 +10,25 @@ import type { Network } from '#model/world.ts';
 import { FAULT_NAMES, withFaults, type FaultMix } from './faults.ts';
 
 /** One, two or three clients. */
-export function someClients(dice: Dice): readonly NodeId[] {
-  return ['c1', 'c2', 'c3'].slice(0, 1 + dice.below(3));
+export function someClients(rng: Rng): readonly NodeId[] {
+  return ['c1', 'c2', 'c3'].slice(0, 1 + rng.below(3));
 }
 
 /** A message takes up to 10 ms and `slowest` more; in every other network some are lost, in every other some come twice. */
-export function roughNetwork(dice: Dice, slowest: Millis, loss: number, duplicate: number): Network {
+export function roughNetwork(rng: Rng, slowest: Millis, loss: number, duplicate: number): Network {
   return {
-    latency: [1, 10 + dice.below(slowest)],
-    loss: dice.once(2) ? loss : 0,
-    duplicate: dice.once(2) ? duplicate : 0,
-    reorder: !dice.once(4),
+    latency: [1, 10 + rng.below(slowest)],
+    loss: rng.once(2) ? loss : 0,
+    duplicate: rng.once(2) ? duplicate : 0,
+    reorder: !rng.once(4),
   };
 }
 
 /** Every client asks again and again, after `least` ms and up to `more` besides. */
-export function steadyLoads(dice: Dice, clients: readonly NodeId[], least = 20, more = 100): readonly Planned[] {
+export function steadyLoads(rng: Rng, clients: readonly NodeId[], least = 20, more = 100): readonly Planned[] {
   return clients.map((node, i) => [
     10 + i,
-    { type: 'request', node, command: `workload ${least + dice.below(more)}ms` },
+    { type: 'request', node, command: `workload ${least + rng.below(more)}ms` },
   ]);
 }
 

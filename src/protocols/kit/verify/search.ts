@@ -1,6 +1,6 @@
 /** What terms of search have in common. */
 import type { RuleId } from '#model/protocol.ts';
-import { NO_FAULTS, type Bounds, type SearchTerms, type Setup } from '#model/search-config.ts';
+import { NO_FAULTS, type Bounds, type SearchConfig, type Setup } from '#model/search-config.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 
 /** What of a setup differs; of the settings and bounds, only what differs in them. */
@@ -72,7 +72,7 @@ export function setupsOf(
   specials: SetupsByRule<RuleId> = {},
   sized: (servers: number) => SetupChange = () => ({}),
   variants: readonly (SetupChange & Pick<Scenario, 'config'>)[] = [],
-): Pick<SearchTerms, 'usual' | 'setup' | 'variants'> {
+): Pick<SearchConfig, 'usual' | 'setup' | 'variants'> {
   const chosen = (variant?: number) => ({ ...usual, ...merged(usual, variants[variant ?? -1] ?? {}) });
   return {
     variants: variants.map(({ config }) => config),

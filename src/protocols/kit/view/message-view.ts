@@ -3,7 +3,7 @@ import type { CommandLanguage } from '#model/plugin.ts';
 import type { MessageView } from '#model/view.ts';
 import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/client/node/wire.ts';
 import { clientMessageView } from '#protocols/client/view/view.ts';
-import type { ClientWords } from '#protocols/client/strings/en.ts';
+import type { ClientStrings } from '#protocols/client/strings/en.ts';
 import { fieldsOfMessage } from './view.ts';
 
 type Typed = { readonly type: string };
@@ -17,7 +17,7 @@ interface Look<M, W> {
   /** Absent: it neither agrees nor refuses. */
   readonly answer?: Said<M, MessageView['answer']>;
   /** `name`: as the words call it; without a label the name alone. */
-  readonly label?: (message: M, name: string, words: W) => string;
+  readonly label?: (message: M, name: string, strings: W) => string;
 }
 
 interface Parts<M extends Typed, W> {
@@ -26,24 +26,24 @@ interface Parts<M extends Typed, W> {
     readonly [T in Exclude<M, ClientMessage>['type']]: Look<Extract<M, { readonly type: T }>, W>;
   };
   /** How values are written, by the names of their fields; the others stand as they are, and null is `words.none`. */
-  readonly fields: { readonly [field: string]: (value: never, words: W) => string };
+  readonly fields: { readonly [field: string]: (value: never, strings: W) => string };
   /** The epoch of the message, null: none. Absent: its ballot. */
   readonly epoch?: (message: Exclude<M, ClientMessage>) => number | null;
 }
 
 /** What the words of a view must say of messages; a label may need more than the name. */
-interface Words {
+interface Strings {
   readonly none: string;
   readonly labels: { readonly [type: string]: string | ((message: never) => string) };
 }
 
-export function messageViews<M extends Typed, W extends Words>({
+export function messageViews<M extends Typed, W extends Strings>({
   commands,
   looks,
   fields,
   epoch = ballotIn,
 }: Parts<M, W>) {
-  return (message: M, { client, view }: { readonly client: ClientWords; readonly view: W }): MessageView => {
+  return (message: M, { client, view }: { readonly client: ClientStrings; readonly view: W }): MessageView => {
     if (isClientCall(message) || isClientAnswer(message)) return clientMessageView(message, commands, client);
     const type = message.type as keyof typeof looks;
     const { letter, kind = 'request', answer = null, label } = looks[type] as unknown as Look<M, W>;

@@ -6,7 +6,7 @@ import type { World } from '#model/world.ts';
 import { clientMessageView } from '#protocols/client/view/view.ts';
 import { isClientAnswer, isClientCall } from '#protocols/client/node/wire.ts';
 import { latestOf, memoryOf } from '#protocols/kit/verify/records.ts';
-import type { DefaultWords } from '#protocols/kit/strings/en.ts';
+import type { DefaultStrings } from '#protocols/kit/strings/en.ts';
 import { downNode, fieldsOfMessage, viewOf } from './view.ts';
 
 type Kind = { readonly kind: 'server' | 'client' };
@@ -22,27 +22,27 @@ export function ownFields(state: object | null): { readonly [field: string]: Pla
 export function plainView<S extends Kind, M extends { readonly type: string }, D extends Kind>(
   { leads }: Pick<Protocol<S, M, D>, 'leads'>,
   commands: CommandLanguage,
-  words: DefaultWords,
+  strings: DefaultStrings,
 ): View<S, M, D, unknown> {
   return viewOf<S, M, D, unknown>({
-    words: { client: words.client, view: words },
+    strings: { client: strings.client, view: strings },
     commands,
     server(record) {
       const state = memoryOf(record);
       const fields = Object.entries(ownFields(latestOf(record))).map(
         ([name, value]) => ({ name, value: textOf(value), on: state === null ? 'disk' : 'memory' }) as const,
       );
-      if (state === null) return downNode(words.down, fields);
+      if (state === null) return downNode(strings.down, fields);
       const epoch = leads(state);
       const [role, tone] =
-        epoch === null ? ([words.server, 'following'] as const) : ([words.leader, 'leading'] as const);
+        epoch === null ? ([strings.server, 'following'] as const) : ([strings.leader, 'leading'] as const);
       return { role, tone, epoch, timer: Object.keys(record.timers)[0] ?? null, votes: [], badges: [], fields };
     },
     message: (message) =>
       isClientCall(message) || isClientAnswer(message)
-        ? clientMessageView(message, commands, words.client)
+        ? clientMessageView(message, commands, strings.client)
         : plainMessage(message),
-    panels: ({ world }) => [{ type: 'table', id: 'state', ...words.panel, ...tableOf(world) }],
+    panels: ({ world }) => [{ type: 'table', id: 'state', ...strings.panel, ...tableOf(world) }],
   });
 }
 

@@ -6,14 +6,14 @@ import type { LegendMark, NodeView, View, Vote } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
 import type { ClientState } from '#protocols/client/node/client.ts';
 import { clientView } from '#protocols/client/view/view.ts';
-import type { ClientWords } from '#protocols/client/strings/en.ts';
+import type { ClientStrings } from '#protocols/client/strings/en.ts';
 import { diskOf, memoryOf } from '#protocols/kit/verify/records.ts';
 
 type Kind = { readonly kind: 'server' | 'client' };
 
 interface Parts<S, M, D, G> extends Pick<View<S, M, D, G>, 'message' | 'panels' | 'decision' | 'epochsRise'> {
-  readonly words: {
-    readonly client: ClientWords;
+  readonly strings: {
+    readonly client: ClientStrings;
     readonly view: { readonly legend: { readonly [M in LegendMark]?: string } };
   };
   readonly commands: CommandLanguage;
@@ -23,10 +23,10 @@ interface Parts<S, M, D, G> extends Pick<View<S, M, D, G>, 'message' | 'panels' 
 }
 
 export function viewOf<S extends Kind, M, D extends Kind, G>({
-  words,
+  strings,
   commands,
   server,
-  client = (state) => clientView(state as ClientState | null, commands, words.client),
+  client = (state) => clientView(state as ClientState | null, commands, strings.client),
   ...rest
 }: Parts<S, M, D, G>): View<S, M, D, G> {
   return {
@@ -36,7 +36,7 @@ export function viewOf<S extends Kind, M, D extends Kind, G>({
       if (state?.kind !== 'client' && durable?.kind !== 'client') return server(record, id);
       return client(state?.kind === 'client' ? (state as Extract<S, { readonly kind: 'client' }>) : null);
     },
-    legend: Object.entries(words.view.legend).map(([mark, text]) => ({
+    legend: Object.entries(strings.view.legend).map(([mark, text]) => ({
       mark: mark as LegendMark,
       text: text as string,
     })),

@@ -1,5 +1,5 @@
 /** A client of a lock service: what it believes and does, and what the service's own client library may tell it. */
-import type { Env, Millis, NodeId, OpId, Outcome, Plain, Terms } from '#model/protocol.ts';
+import type { Env, Millis, NodeId, OpId, Outcome, Plain, Params } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { LockClaims } from './claims.ts';
 import type { LockCommand, Mode } from './commands.ts';
@@ -75,7 +75,7 @@ export interface ClientState<C = unknown> extends ClientDisk {
 
 export const CYCLE_TIMERS = ['work', 'write', 'resend', 'deadline', 'workload'] as const;
 
-export type Notes<N> = { readonly [K in keyof N]: Terms };
+export type Notes<N> = { readonly [K in keyof N]: Params };
 
 /** `M`: the messages of the service; `N`: the terms of its notes; `T`: its timers. */
 export class ClientTurn<C, M, N extends Notes<N>, T extends string> extends NamedTurn<
@@ -185,8 +185,8 @@ export class ClientTurn<C, M, N extends Notes<N>, T extends string> extends Name
     return belief !== undefined;
   }
 
-  private cycleNote<K extends keyof CycleNotes>(note: K, terms: CycleNotes[K]): void {
-    this.note(note as never, terms as never);
+  private cycleNote<K extends keyof CycleNotes>(note: K, params: CycleNotes[K]): void {
+    this.note(note as never, params as never);
   }
 }
 

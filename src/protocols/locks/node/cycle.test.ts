@@ -2,14 +2,14 @@
 import { parsePlan } from '#model/text.ts';
 import { lockCommands } from '#protocols/locks/text/commands.ts';
 import rowLock from '#protocols/row-lock/index.ts';
-import { answersTo, notesIn, replayLesson } from '#testing/scenario-run.ts';
+import { answersTo, notesIn, replayScenario } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { CycleNotes } from './notes.ts';
 
 const notes = notesIn<CycleNotes>();
 
 function run(plan: string, changes = {}) {
-  return replayLesson(rowLock, 'paused-holder', { plan: parsePlan(plan), ...changes });
+  return replayScenario(rowLock, 'paused-holder', { plan: parsePlan(plan), ...changes });
 }
 
 test('a cycle uses a lock that the client holds, and keeps it', () => {
@@ -62,7 +62,7 @@ test('an operator ends a session at a server; a client says that it cannot', () 
   const played = run('100 request c1 lock x\n150 request c2 end-session c1\n200 request n1 end-session c1');
   expect(notes(played, 'command-refused')[0]!.with.why.en).toContain('request n1 end-session c1');
   expect(notes(played, 'lost-lock')).toMatchObject([{ node: 'c1' }]);
-  expect(played.broken).toEqual([]);
+  expect(played.violated).toEqual([]);
 });
 
 test.each([

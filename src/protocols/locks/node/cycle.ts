@@ -8,7 +8,7 @@ import { resourceOf } from './cluster.ts';
 import { LOCK_OPS } from './commands.ts';
 import type { CycleNotes } from './notes.ts';
 import type { ResourceMessage, ResourceRequest } from './resource.ts';
-import { amount, protectionOf } from './settings.ts';
+import { numberSetting, protectionOf } from './settings.ts';
 
 export type CycleTimer = (typeof CYCLE_TIMERS)[number];
 export type CycleTurn = ClientTurn<unknown, ResourceMessage, CycleNotes, CycleTimer>;
@@ -51,7 +51,7 @@ function begin(turn: CycleTurn, library: Library): void {
   state.current = { seq, command, attempt, to, phase: 'asking', grant: belief?.grant ?? null, read: null };
   turn.persist({ kind: 'client', operations: seq, boots: state.boots });
   turn.invoke(id, op === 'cycle' ? { ...command, value: id } : command);
-  turn.setTimer('deadline', amount(env, 'giveUpAfter'));
+  turn.setTimer('deadline', numberSetting(env, 'giveUpAfter'));
   const why = obstacle(turn, state.current);
   if (why !== null) {
     turn.note('cannot-begin', { lock, why });
@@ -90,7 +90,7 @@ function enter({ state }: CycleTurn, phase: Phase): Operation {
 function toResource(turn: CycleTurn, library: Library, request: ResourceRequest): void {
   if (protectionOf(turn.env) === 'transaction') library.access!(turn, request);
   else turn.send(resourceOf(turn.env)!, request);
-  turn.setTimer('resend', amount(turn.env, 'retryAfter'));
+  turn.setTimer('resend', numberSetting(turn.env, 'retryAfter'));
 }
 
 function read(turn: CycleTurn, library: Library, again: boolean): void {
@@ -106,7 +106,7 @@ function check(turn: CycleTurn, { attempt: { lock } }: Operation): void {
     enter(turn, 'blocked');
     return turn.note('holds-back-write', { lock });
   }
-  const millis = amount(turn.env, 'writeAfter');
+  const millis = numberSetting(turn.env, 'writeAfter');
   enter(turn, 'checked');
   turn.note('checks-lock', { lock, millis });
   turn.setTimer('write', millis);
@@ -131,7 +131,7 @@ export function onResourceAnswer(turn: CycleTurn, library: Library, message: Res
   else if (message.type === 'ResourceWritten') conclude(turn, library, 'ok', current.read!.value || null);
   else if (message.type === 'ResourceValue' && current.phase === 'reading') {
     const { value, version } = message;
-    const millis = amount(turn.env, 'work');
+    const millis = numberSetting(turn.env, 'work');
     turn.state.current = { ...current, phase: 'working', read: { value, version } };
     turn.note('works', { lock: current.attempt.lock, value, millis });
     turn.cancelTimer('resend');
@@ -147,7 +147,7 @@ export function onCycleTimer(turn: CycleTurn, library: Library, timer: CycleTime
   if (timer === 'deadline') return giveUp(turn, library, current);
   const belief = beliefs[current.attempt.lock];
   if (belief === undefined) endCycle(turn, library, 'lost');
-  else if (belief.doubt) turn.setTimer('resend', amount(turn.env, 'retryAfter'));
+  else if (belief.doubt) turn.setTimer('resend', numberSetting(turn.env, 'retryAfter'));
   else if (current.phase === 'reading') read(turn, library, true);
   else write(turn, library, true);
 }

@@ -25,7 +25,7 @@ export type Asked<M> = Exclude<M, Forwarding> & Origin;
 interface Sender<M> {
   readonly env: Env;
   send(to: NodeId, message: M): void;
-  note(note: 'relays-answer', terms: { client: NodeId; leader: NodeId }): void;
+  note(note: 'relays-answer', params: { client: NodeId; leader: NodeId }): void;
 }
 
 /** null: it was an answer, and is on its way to its client. */

@@ -3,11 +3,11 @@
  * answered, and keeps a session alive. What it asks for a lock is the service's recipe.
  */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { Attempt, ClientLibrary, ClientTurn } from './client-turn.ts';
 import { lockServers, nextServer } from './cluster.ts';
 import { forwards } from './forwarding.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 
 type Typed = { readonly type: string };
 
@@ -51,7 +51,7 @@ export function callNotes(source: string, server: string) {
   };
 }
 
-export type CallNotes = TermsOf<ReturnType<typeof callNotes>>;
+export type CallNotes = ParamsOf<ReturnType<typeof callNotes>>;
 
 type Turn = ClientTurn<Calls, Typed, CallNotes, CallTimer>;
 type Caller<R> = Pick<ClientTurn<Calls<R>, never, never, never>, 'library'>;
@@ -140,7 +140,7 @@ function send(turn: Turn, purpose: string): void {
   const { request, blocks, again } = turn.library.calls[purpose]!;
   if (again) setAgain(turn, purpose, false);
   turn.send(turn.library.server, request);
-  turn.setTimer(`call:${purpose}`, blocks + amount(turn.env, 'retryAfter'));
+  turn.setTimer(`call:${purpose}`, blocks + numberSetting(turn.env, 'retryAfter'));
 }
 
 function setAgain(turn: Turn, purpose: string, again: boolean): void {

@@ -1,7 +1,7 @@
 /** What clients and the resource say of their steps, whatever the lock service. */
 import type { NodeId } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { Mode } from './commands.ts';
 
 export const KLEPPMANN = 'Kleppmann 2016';
@@ -54,6 +54,6 @@ export const OPERATOR_NOTES = {
   'operator-needs-leader': note<{ leader: NodeId | null }>(KLEPPMANN),
 };
 
-export type CycleNotes = TermsOf<typeof CYCLE_NOTES>;
-export type ResourceNotes = TermsOf<typeof RESOURCE_NOTES>;
-export type OperatorNotes = TermsOf<typeof OPERATOR_NOTES>;
+export type CycleNotes = ParamsOf<typeof CYCLE_NOTES>;
+export type ResourceNotes = ParamsOf<typeof RESOURCE_NOTES>;
+export type OperatorNotes = ParamsOf<typeof OPERATOR_NOTES>;

@@ -1,6 +1,6 @@
 /** What the servers of services with sessions on Raft do alike: only a leader that is ready serves, and it answers from the log. */
 import type { Application } from '#model/application.ts';
-import type { NodeId, Plain, Terms } from '#model/protocol.ts';
+import type { NodeId, Plain, Params } from '#model/protocol.ts';
 import type { Applied } from '#protocols/kit/node/group.ts';
 import { isConfirmed, raftGroup, withRound, withStore, type RaftState } from '#protocols/raft/node/group.ts';
 import { changed, type LockChange } from './claims.ts';
@@ -61,7 +61,7 @@ export function serves(server: Server, asked: Called<{ readonly type: string }> 
 export function answerFrom(server: Server, { epoch, command, result, events }: Applied<EntryEvent<never> | object>) {
   const turn = server as Turn;
   const proposed = turn.status.role === 'leader' && turn.status.epoch === epoch;
-  for (const event of events as readonly EntryEvent<{ [note: string]: Terms }>[]) {
+  for (const event of events as readonly EntryEvent<{ [note: string]: Params }>[]) {
     if (event.type === 'session') claimSession(turn, event);
     else if (event.type === 'said' && proposed) turn.note(event.note as never, event.with as never);
   }

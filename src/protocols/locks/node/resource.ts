@@ -3,7 +3,7 @@
  * knows only what a request carries: a fencing token, the name of a grant, a version.
  */
 import { withField } from '#base/copies.ts';
-import { ruleOn, type Env, type Input, type Millis, type NodeId, type Step, type Terms } from '#model/protocol.ts';
+import { ruleOn, type Env, type Input, type Millis, type NodeId, type Step, type Params } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import { changed, type LockChange, type LockClaims } from './claims.ts';
 import type { ResourceNotes } from './notes.ts';
@@ -78,7 +78,7 @@ export function stepResource(state: ResourceState, input: Input<{ readonly type:
 /** What a request to lists that the lock service keeps itself has come to. */
 export interface Served {
   readonly lists: ResourceDisk;
-  readonly notes: readonly { readonly note: string; readonly with: Terms }[];
+  readonly notes: readonly { readonly note: string; readonly with: Params }[];
   /** To be claimed once `lists` are durable. */
   readonly changes: readonly LockChange[];
   readonly answer: ResourceMessage | null;

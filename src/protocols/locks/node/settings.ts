@@ -23,7 +23,7 @@ export function lockSettings(options: readonly Protection[]): readonly Setting[]
   return [{ key: 'protection', kind: 'choice', value: options[0]!, options }, ...CYCLE];
 }
 
-export const { amount } = settingsOf(CYCLE);
+export const { numberSetting } = settingsOf(CYCLE);
 
 export function protectionOf({ config }: Pick<Env, 'config'>): Protection {
   return config['protection'] as Protection;

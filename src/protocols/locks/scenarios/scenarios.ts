@@ -1,9 +1,9 @@
 /** The scenarios that every lock service begins with: the same plans, stretched to the service's own times. */
 import type { Millis } from '#model/protocol.ts';
-import { lesson, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { preset, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { without } from '#protocols/kit/scenarios/scenarios.ts';
 
-export type CommonLesson = 'two-clients' | 'paused-holder' | 'paused-holder-unprotected' | 'holder-crashes';
+export type CommonScenario = 'two-clients' | 'paused-holder' | 'paused-holder-unprotected' | 'holder-crashes';
 
 /** A lock is taken at 500 ms, and its holder is gone at 650 ms, while it works; another client asks at 700 ms. */
 export function holderGone(fault: string): string {
@@ -11,19 +11,19 @@ export function holderGone(fault: string): string {
 }
 
 /** For services whose followers forward requests: the holder reaches every server but the leader. */
-export function leaderOutOfReach(until: Millis): LessonSpec<never, never> {
+export function leaderOutOfReach(until: Millis): PresetSpec<never, never> {
   return { plan: '500ms request c1 lock x\n650ms cut c1-n1\n700ms request c2 lock x', until };
 }
 
 /** `handOver`: how long the service takes at most to give a silent holder's lock to the next client. */
-export function commonLessons(
+export function commonScenarios(
   handOver: Millis,
   tokens: boolean,
-): { readonly [id in CommonLesson]: LessonSpec<string, string> } {
+): { readonly [id in CommonScenario]: PresetSpec<string, string> } {
   const back = 1_700 + handOver;
   const paused = { plan: `${holderGone('pause c1')}\n${back}ms resume c1`, until: back + 500 };
   return {
-    'two-clients': lesson(2_200)`
+    'two-clients': preset(2_200)`
       500ms request c1 cycle x
       700ms request c2 cycle x`,
     'paused-holder': paused,

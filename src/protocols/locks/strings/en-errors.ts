@@ -1,5 +1,5 @@
 /** English for what is wrong with a command or a starting disk. */
-export const complaintsEnglish = {
+export const errorsEnglish = {
   notACommand: (word: string, known: readonly string[]) =>
     `${word === '' ? 'a command is missing' : `'${word}' is not a command`}; one of: ${known.join(', ')}`,
   usage: (op: string, usage: string) => `'${op}' needs other words; write ${usage}`,

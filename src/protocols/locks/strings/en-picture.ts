@@ -10,7 +10,7 @@ import type { Mode } from '#protocols/locks/node/commands.ts';
 import { englishDisturbances } from './en-properties.ts';
 
 /** Every language has what English has. */
-export type PictureWords = typeof englishPicture;
+export type PictureStrings = typeof englishPicture;
 
 /** A belief or a grant. `until`: the end that is set now. */
 type Hold = {
@@ -167,11 +167,11 @@ export const englishPicture = {
   /** `law`: its title. */
   limits: {
     title: 'What this service does not promise',
-    never: (law: string) => `“${law}” is not promised.`,
-    anyFault: (law: string) => `“${law}” is promised only without faults.`,
-    after: (law: string, kinds: readonly DisturbanceKind[]) =>
-      `“${law}” is not promised after ${either(kinds.map((kind) => englishDisturbances[kind](null)))}.`,
-    met: (law: string, at: Millis, { kind, node }: Disturbance) =>
-      `“${law}” did not hold at ${time(at)}. It is not promised after ${englishDisturbances[kind](node)}, so this is no violation.`,
+    never: (property: string) => `“${property}” is not promised.`,
+    anyFault: (property: string) => `“${property}” is promised only without faults.`,
+    after: (property: string, kinds: readonly DisturbanceKind[]) =>
+      `“${property}” is not promised after ${either(kinds.map((kind) => englishDisturbances[kind](null)))}.`,
+    met: (property: string, at: Millis, { kind, node }: Disturbance) =>
+      `“${property}” did not hold at ${time(at)}. It is not promised after ${englishDisturbances[kind](node)}, so this is no violation.`,
   },
 };

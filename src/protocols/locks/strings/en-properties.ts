@@ -1,9 +1,9 @@
 /** English for the laws of locks and the rules of the resource. */
 import type { NodeId } from '#model/protocol.ts';
 import { hasOrHave, list } from '#protocols/kit/strings/en-phrases.ts';
-import { lawTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { propertyTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
-import type { LockLawTerms } from '#protocols/locks/verify/properties.ts';
+import type { LockPropertyParams } from '#protocols/locks/verify/properties.ts';
 import type { ResourceRule } from '#protocols/locks/node/notes.ts';
 
 /** Each goes behind “after”. */
@@ -22,16 +22,16 @@ export const englishDisturbances: { readonly [kind in DisturbanceKind]: (node: N
   operator: () => 'an operator’s ending of a session or a lock',
 };
 
-const staleBelief = ({ client, lock, ended }: LockLawTerms['BeliefInside']) =>
+const staleBelief = ({ client, lock, ended }: LockPropertyParams['BeliefInside']) =>
   `${client} believes that it holds ${lock}, but ${ended === null ? 'the service has not granted it' : `its grant ended at ${ended} ms`}.`;
 
-const twoHolders = ({ client, lock, other }: LockLawTerms['OneHolder']) =>
+const twoHolders = ({ client, lock, other }: LockPropertyParams['OneHolder']) =>
   `${client} is granted ${lock} while the grant of ${other} is in force.`;
 
-const unpromised = ({ because, node }: Pick<LockLawTerms['StaleBelief'], 'because' | 'node'>) =>
+const unpromised = ({ because, node }: Pick<LockPropertyParams['StaleBelief'], 'because' | 'node'>) =>
   `After ${englishDisturbances[because](node)} the service does not promise otherwise.`;
 
-export const englishLaws = lawTexts<LockLawTerms>(
+export const englishProperties = propertyTexts<LockPropertyParams>(
   {
     NoLostUpdate: `No lost update
       A write that the resource accepts keeps every update that it accepted before.`,
@@ -97,8 +97,8 @@ export const englishLaws = lawTexts<LockLawTerms>(
     Granted: ({ client, lock }) => `${client} gets ${lock}.`,
     HandedOver: ({ client, lock, other }) => `The lock ${lock} goes from ${other} to ${client}.`,
     Refused: ({ client, lock }) => `The resource refuses the write of ${client} to ${lock}.`,
-    StaleBelief: (terms) => `${staleBelief(terms)} ${unpromised(terms)}`,
-    TwoHolders: (terms) => `${twoHolders(terms)} ${unpromised(terms)}`,
+    StaleBelief: (params) => `${staleBelief(params)} ${unpromised(params)}`,
+    TwoHolders: (params) => `${twoHolders(params)} ${unpromised(params)}`,
   },
 );
 

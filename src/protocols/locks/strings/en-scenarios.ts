@@ -1,8 +1,8 @@
 /** English for the scenarios that every lock service has. */
-import { lessonTexts } from '#protocols/kit/strings/texts.ts';
-import type { CommonLesson } from '#protocols/locks/scenarios/scenarios.ts';
+import { scenarioTexts } from '#protocols/kit/strings/texts.ts';
+import type { CommonScenario } from '#protocols/locks/scenarios/scenarios.ts';
 
-export const commonLessonsEnglish = lessonTexts<CommonLesson>({
+export const commonScenariosEnglish = scenarioTexts<CommonScenario>({
   'two-clients': `Two clients, one lock
     Each client locks, reads a list, appends its name, writes the list and unlocks. c2 has to wait for c1.`,
   'paused-holder': `The holder is paused

@@ -4,7 +4,7 @@ import type { Phase } from '#protocols/locks/node/client-turn.ts';
 import { englishPicture } from './en-picture.ts';
 
 /** Every language has what English has. */
-export type LockViewWords = typeof englishView;
+export type LockViewStrings = typeof englishView;
 
 const withToken = (token: number | null) => (token === null ? '' : `, token ${token}`);
 

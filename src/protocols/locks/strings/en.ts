@@ -2,17 +2,17 @@
 import { asTyped, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { CycleTimer } from '#protocols/locks/node/cycle.ts';
 import type { LockSetting } from '#protocols/locks/node/settings.ts';
-import { englishLaws, englishRules } from './en-properties.ts';
+import { englishProperties, englishRules } from './en-properties.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishView } from './en-view.ts';
 
 /** Every language has what English has. */
-export type LockWords = typeof english;
+export type LockStrings = typeof english;
 
 export const english = {
   epoch: 'term',
   rules: englishRules,
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
   settings: titledTexts<LockSetting>({
     protection: `Protection of the resource

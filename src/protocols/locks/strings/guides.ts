@@ -2,7 +2,7 @@
 import type { Guide, Guides, Question } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import { withRule } from '#protocols/kit/strings/guides.ts';
-import type { CommonLesson } from '#protocols/locks/scenarios/scenarios.ts';
+import type { CommonScenario } from '#protocols/locks/scenarios/scenarios.ts';
 
 const TABLE = { text: 'All lock services under the same faults', opens: '#locks' };
 
@@ -81,7 +81,7 @@ const holderCrashes = (service: string): Guide => ({
 });
 
 /** `tokens`: the resource is protected by fencing tokens; else by the owner check. */
-function english(service: string, tokens: boolean): { readonly [id in CommonLesson]: Guide } {
+function english(service: string, tokens: boolean): { readonly [id in CommonScenario]: Guide } {
   const rule = tokens ? 'fence-writes' : 'owner-check';
   const refused = `note ${tokens ? 'stale-token' : 'other-owner'} client=c1`;
   const refusal = {

@@ -1,4 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english, type LockWords } from './en.ts';
+import { english, type LockStrings } from './en.ts';
 
-export const lockWords: { readonly [language in Language]: LockWords } = { en: english };
+export const lockStrings: { readonly [language in Language]: LockStrings } = { en: english };

@@ -1,4 +1,7 @@
 /** What a lock service must say of itself; what all share, and what its log says, is added to it. */
-import type { CatalogueTerms, WordsOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { ProtocolVocabulary, StringsOf } from '#protocols/kit/strings/protocol-strings.ts';
 
-export type ServiceWords<A extends CatalogueTerms> = Omit<WordsOf<A>, 'client' | 'epoch' | 'epochText' | 'slotText'>;
+export type ServiceStrings<A extends ProtocolVocabulary> = Omit<
+  StringsOf<A>,
+  'client' | 'epoch' | 'epochText' | 'slotText'
+>;

@@ -5,7 +5,7 @@ import { commandReader } from '#protocols/client/text/reader.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import type { LockReader } from '#protocols/locks/node/client.ts';
 import { isOperatorCommand, type LockCommand, type OperatorCommand } from '#protocols/locks/node/commands.ts';
-import { complaint } from '#protocols/locks/strings/errors.ts';
+import { inputError } from '#protocols/locks/strings/errors.ts';
 
 const USAGE = {
   cycle: 'cycle x',
@@ -29,41 +29,41 @@ const NAME = /^[\p{L}\d][\p{L}\d_-]{0,23}$/u;
 function parse(usages: Usage, text: string): LockCommand | OperatorCommand {
   const known = Object.keys(usages);
   const [first = '', ...words] = text.trim().split(/\s+/);
-  if (!known.includes(first)) throw complaint((says) => says.notACommand(first, [...known, 'workload']));
+  if (!known.includes(first)) throw inputError((says) => says.notACommand(first, [...known, 'workload']));
   const op = first as Op;
   const usage = usages[op]!;
   const slots = usage.split(' ').slice(1);
   const least = slots.filter((slot) => !slot.startsWith('[')).length;
-  if (words.length < least || words.length > slots.length) throw complaint((says) => says.usage(op, usage));
+  if (words.length < least || words.length > slots.length) throw inputError((says) => says.usage(op, usage));
   if (op === 'promote') return { op };
   const word = words[0]!;
   if (op === 'end-session' || op === 'remove-check' || op === 'remove-node') {
-    if (!/^c[1-9]$/.test(word)) throw complaint((says) => says.notAClient(word, usage));
+    if (!/^c[1-9]$/.test(word)) throw inputError((says) => says.notAClient(word, usage));
     return { op, client: word };
   }
   if (op === 'use-session') {
-    if (!/^[1-9]\d{0,5}$/.test(word)) throw complaint((says) => says.notASession(word));
+    if (!/^[1-9]\d{0,5}$/.test(word)) throw inputError((says) => says.notASession(word));
     return { op, lock: '', options: [word] };
   }
   if (op === 'new-session') {
     const timeout = /^([1-9]\d{0,5})(?:ms)?$/.exec(word)?.[1];
-    if (timeout === undefined) throw complaint((says) => says.notATimeout(word));
+    if (timeout === undefined) throw inputError((says) => says.notATimeout(word));
     return { op, lock: '', options: [`${timeout}ms`] };
   }
   // The name becomes part of paths, keys and timers.
-  if (!NAME.test(word)) throw complaint((says) => says.notALock(word));
-  if (word in Object.prototype) throw complaint((says) => says.reserved(word));
+  if (!NAME.test(word)) throw inputError((says) => says.notALock(word));
+  if (word in Object.prototype) throw inputError((says) => says.reserved(word));
   const value = words[1];
   if (value === undefined) return { op, lock: word };
   if (op === 'evict') {
-    if (!/^(?:0|[1-9]\d{0,8})$/.test(value)) throw complaint((says) => says.notAVersion(value));
+    if (!/^(?:0|[1-9]\d{0,8})$/.test(value)) throw inputError((says) => says.notAVersion(value));
     return { op, lock: word, options: [value] };
   }
   if (op !== 'set') {
-    if (!NAME.test(value)) throw complaint((says) => says.notAValue(value));
+    if (!NAME.test(value)) throw inputError((says) => says.notAValue(value));
     return { op, lock: word, options: [value] };
   }
-  if (!NAME.test(value)) throw complaint((says) => says.notContents(value));
+  if (!NAME.test(value)) throw inputError((says) => says.notContents(value));
   return { op, lock: word, value };
 }
 
@@ -87,5 +87,5 @@ export const lockCommands = languageOf(USAGE, []);
 export const fileCommands = languageOf(WITH_FILES, [WITH_FILES.get, WITH_FILES.set]);
 
 export function lockReader(language: CommandLanguage): LockReader {
-  return { ...commandReader(language), forServers: (op) => complaint((says) => says.forServers(op)).said };
+  return { ...commandReader(language), forServers: (op) => inputError((says) => says.forServers(op)).said };
 }

@@ -1,15 +1,15 @@
 /** For each law of locks, the terms of its breach in this moment, or null; whether it is promised is asked elsewhere. */
-import type { Terms } from '#model/protocol.ts';
+import type { Params } from '#model/protocol.ts';
 import { firstViolation } from '#protocols/kit/verify/properties.ts';
 import { conflict } from '#protocols/locks/node/commands.ts';
 import { protectionOf } from '#protocols/locks/node/settings.ts';
 import { sureAmong } from './beliefs.ts';
 import { MOST_LATENCY } from './disturbances.ts';
 import { grantNamed, isInForce, type AccessRecord, type GrantRecord } from './ledger.ts';
-import type { LockLaw, LockObserved, ServiceJudge } from './observed.ts';
+import type { LockProperty, LockObserved, ServiceChecker } from './observed.ts';
 import { dueOf, type LockMoment } from './records.ts';
 
-export type Breach<T> = (observed: LockObserved, moment: LockMoment, judge: ServiceJudge) => T | null;
+export type Breach<T> = (observed: LockObserved, moment: LockMoment, checker: ServiceChecker) => T | null;
 
 /** Messages of a grant, an election and a client's retry may come on top of what a service needs. */
 export const HAND_OVER_ALLOWANCE = 1_500;
@@ -89,13 +89,13 @@ export const BREACHES = {
       return (ended ?? -Infinity) < now ? { client, lock, ended } : null;
     }),
 
-  LeaseInside: (observed, { world }, judge) =>
+  LeaseInside: (observed, { world }, checker) =>
     firstViolation(sureAmong(observed.beliefs), (belief) => {
       if (belief.timer === null) return null;
       const { client, lock } = belief;
       const grant = grantNamed(observed.ledger, belief.grant);
       const believed = dueOf(world, client, belief.timer);
-      const promised = grant?.end === null ? judge.deadline(world, grant, observed) : null;
+      const promised = grant?.end === null ? checker.deadline(world, grant, observed) : null;
       if (believed === null || promised === null) return null;
       return believed > Math.max(promised, world.now) ? { client, lock, believed, promised } : null;
     }),
@@ -145,13 +145,15 @@ export const BREACHES = {
       return passed === undefined ? null : { client, lock, other: passed.client };
     }),
 
-  HandedOn: (observed, { world: { now } }, judge) =>
+  HandedOn: (observed, { world: { now } }, checker) =>
     firstViolation(Object.keys(observed.asking), (client) => {
       const waited = now - (observed.stalled[client] ?? now);
-      return waited > 0 && waited > judge.handOver(observed.cluster, observed) + HAND_OVER_ALLOWANCE
+      return waited > 0 && waited > checker.handOver(observed.cluster, observed) + HAND_OVER_ALLOWANCE
         ? { client, waited }
         : null;
     }),
-} satisfies { readonly [law in LockLaw]: Breach<Terms> };
+} satisfies { readonly [property in LockProperty]: Breach<Params> };
 
-export type BreachTerms = { readonly [law in LockLaw]: NonNullable<ReturnType<(typeof BREACHES)[law]>> };
+export type BreachParams = {
+  readonly [property in LockProperty]: NonNullable<ReturnType<(typeof BREACHES)[property]>>;
+};

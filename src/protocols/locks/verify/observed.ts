@@ -1,5 +1,5 @@
 /** What the observer of a lock service remembers, and what it must be told of the service. */
-import type { Millis, NodeId, Terms } from '#model/protocol.ts';
+import type { Millis, NodeId, Params } from '#model/protocol.ts';
 import type { LockChange } from '#protocols/locks/node/claims.ts';
 import type { ServiceTypes } from '#protocols/locks/node/service.ts';
 import type { BeliefSpan } from './beliefs.ts';
@@ -8,7 +8,7 @@ import type { GrantRecord, Ledger } from './ledger.ts';
 import type { Period } from './periods.ts';
 import type { Cluster, LockMoment, LockWorld } from './records.ts';
 
-export type LockLaw =
+export type LockProperty =
   | 'NoLostUpdate'
   | 'NoStaleWrite'
   | 'ResourceExclusive'
@@ -25,8 +25,8 @@ export type LockLaw =
 
 /** A law did not hold after a disturbance under which it is not promised. */
 export interface Unpromised {
-  readonly law: LockLaw;
-  readonly terms: Terms;
+  readonly property: LockProperty;
+  readonly params: Params;
   readonly at: Millis;
   readonly because: Disturbance;
 }
@@ -80,11 +80,11 @@ export interface LockObserved<O = unknown> {
 
 type Assumed = readonly DisturbanceKind[];
 
-export interface ServiceJudge<T extends ServiceTypes = ServiceTypes, O = unknown> {
+export interface ServiceChecker<T extends ServiceTypes = ServiceTypes, O = unknown> {
   /** The laws that it does not promise at all, such as an order of waiters without a queue. */
-  readonly without: readonly LockLaw[];
+  readonly without: readonly LockProperty[];
   /** The disturbances after which it does not promise a law, beside those after which no service does. */
-  readonly assumes: { readonly [law in LockLaw]?: Assumed | ((cluster: Cluster) => Assumed) };
+  readonly assumes: { readonly [property in LockProperty]?: Assumed | ((cluster: Cluster) => Assumed) };
   /** The kinds of timers on whose length its laws rest: one that fires early is a fast clock. Absent: all of its own. */
   readonly timedBy?: readonly string[];
   /** The longest time from a holder's last sign of life until a waiting client has the lock; Infinity: never. */

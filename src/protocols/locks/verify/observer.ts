@@ -9,21 +9,21 @@ import { BREACHES, endedGrants } from './breaches.ts';
 import { NO_COUNTS, withCounts } from './counts.ts';
 import { earlyTimers, ofNetwork, withDisturbances, type IsEarly } from './disturbances.ts';
 import { EMPTY_LEDGER, withChanges, withClaims } from './ledger.ts';
-import type { LockLaw, LockObserved, ServiceJudge, Unpromised } from './observed.ts';
+import type { LockProperty, LockObserved, ServiceChecker, Unpromised } from './observed.ts';
 import { withPeriods } from './periods.ts';
-import { conditionalLaws, excuseFor } from './promises.ts';
+import { conditionalProperties, excuseFor } from './promises.ts';
 import type { LockMoment, LockWorld } from './records.ts';
 import { waitingIn } from './waiting.ts';
 
 type Types = ServiceTypes;
 
 export function lockObserver(
-  judge: ServiceJudge,
+  checker: ServiceChecker,
   settings: readonly Setting[],
   log: ServiceLog | undefined,
 ): Observer<StateOf<Types>, MessageOf<Types>, DiskOf<Types>, LockObserved> {
-  const conditional = conditionalLaws(judge);
-  const isEarly = earlyTimers('run', judge.timedBy);
+  const conditional = conditionalProperties(checker);
+  const isEarly = earlyTimers('run', checker.timedBy);
   return {
     initial({ servers, clients, off, config: given, network }) {
       const config = Object.fromEntries(settings.map(({ key, value }) => [key, given[key] ?? value]));
@@ -41,22 +41,22 @@ export function lockObserver(
         unwatched: {},
         asking: {},
         counts: NO_COUNTS,
-        own: judge.observer?.initial(cluster) ?? null,
-        log: log?.judge.initial(lockServers(cluster)) ?? null,
+        own: checker.observer?.initial(cluster) ?? null,
+        log: log?.checker.initial(lockServers(cluster)) ?? null,
       };
     },
     observe(observed, moment, was) {
-      const next: Draft<LockObserved> = observeLedger(judge, log, isEarly, observed, moment, was);
+      const next: Draft<LockObserved> = observeLedger(checker, log, isEarly, observed, moment, was);
       next.beliefs = withBeliefs(observed.beliefs, moment, was);
       for (const grant of endedGrants(next))
-        if (grant.end!.why === 'expired' && judge.expiredEarly?.(grant, moment, next)) next.expiredEarly = grant.id;
+        if (grant.end!.why === 'expired' && checker.expiredEarly?.(grant, moment, next)) next.expiredEarly = grant.id;
       next.counts = withCounts(observed, next, moment);
-      const { asking, stalled, unwatched } = waitingIn(moment.world, next, judge);
+      const { asking, stalled, unwatched } = waitingIn(moment.world, next, checker);
       next.asking = asking;
       next.stalled = stalled;
       next.unwatched = unwatched;
       next.periods = withPeriods(observed.periods, moment, was);
-      if (next.disturbances.length > 0) next.unpromised = withUnpromised(judge, conditional, next, moment);
+      if (next.disturbances.length > 0) next.unpromised = withUnpromised(checker, conditional, next, moment);
       return shallowEqual(observed, next) ? observed : next;
     },
   };
@@ -64,7 +64,7 @@ export function lockObserver(
 
 /** All that the laws of safety need: a search keeps no more. */
 export function observeLedger(
-  judge: ServiceJudge,
+  checker: ServiceChecker,
   log: ServiceLog | undefined,
   isEarly: IsEarly,
   observed: LockObserved,
@@ -73,13 +73,13 @@ export function observeLedger(
 ): LockObserved {
   const next = draftOf(observed);
   if (log !== undefined)
-    next.log = log.judge.observe(observed.log, logProjection.moment(moment), logProjection.world(was));
+    next.log = log.checker.observe(observed.log, logProjection.moment(moment), logProjection.world(was));
   next.disturbances = withDisturbances(observed.disturbances, observed.cluster, moment, was, isEarly);
   next.ledger = withClaims(observed.ledger, moment);
-  if (judge.changes !== undefined)
-    next.ledger = withChanges(next.ledger, judge.changes(moment, was, next), moment.world.now);
+  if (checker.changes !== undefined)
+    next.ledger = withChanges(next.ledger, checker.changes(moment, was, next), moment.world.now);
   next.before = next.ledger === observed.ledger ? null : observed.ledger;
-  if (judge.observer !== undefined) next.own = judge.observer.observe(next, moment, was);
+  if (checker.observer !== undefined) next.own = checker.observer.observe(next, moment, was);
   return next;
 }
 
@@ -104,16 +104,19 @@ function draftOf(observed: LockObserved): Draft<LockObserved> {
 }
 
 function withUnpromised(
-  judge: ServiceJudge,
-  laws: readonly LockLaw[],
+  checker: ServiceChecker,
+  properties: readonly LockProperty[],
   observed: LockObserved,
   moment: LockMoment,
 ): readonly Unpromised[] {
   let { unpromised } = observed;
-  for (const law of laws) {
-    const terms = unpromised.some((one) => one.law === law) ? null : BREACHES[law](observed, moment, judge);
-    const because = terms === null ? null : excuseFor(judge, law, terms, observed);
-    if (terms !== null && because !== null) unpromised = [...unpromised, { law, terms, at: moment.world.now, because }];
+  for (const property of properties) {
+    const params = unpromised.some((one) => one.property === property)
+      ? null
+      : BREACHES[property](observed, moment, checker);
+    const because = params === null ? null : excuseFor(checker, property, params, observed);
+    if (params !== null && because !== null)
+      unpromised = [...unpromised, { property, params, at: moment.world.now, because }];
   }
   return unpromised;
 }

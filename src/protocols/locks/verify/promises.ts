@@ -1,33 +1,44 @@
 /** Whether a service still promises a law, after what a run has gone through. */
-import type { Terms } from '#model/protocol.ts';
+import type { Params } from '#model/protocol.ts';
 import { DISTURBANCES, type Disturbance, type DisturbanceKind } from './disturbances.ts';
-import type { LockLaw, LockObserved, ServiceJudge } from './observed.ts';
+import type { LockProperty, LockObserved, ServiceChecker } from './observed.ts';
 import type { Cluster } from './records.ts';
 
 /** What no service can promise under. */
-const ASSUMED_BY_ALL: { readonly [law in LockLaw]?: readonly DisturbanceKind[] } = {
+const ASSUMED_BY_ALL: { readonly [property in LockProperty]?: readonly DisturbanceKind[] } = {
   ResourceExclusive: DISTURBANCES,
   BeliefInside: ['client-pause', 'clock-rate', 'operator'],
   LeaseInside: ['client-pause', 'clock-rate'],
 };
 
-export function assumptionsOf({ assumes }: ServiceJudge, law: LockLaw, cluster: Cluster): readonly DisturbanceKind[] {
-  const own = assumes[law] ?? [];
-  return [...new Set([...(ASSUMED_BY_ALL[law] ?? []), ...(typeof own === 'function' ? own(cluster) : own)])];
+export function assumptionsOf(
+  { assumes }: ServiceChecker,
+  property: LockProperty,
+  cluster: Cluster,
+): readonly DisturbanceKind[] {
+  const own = assumes[property] ?? [];
+  return [...new Set([...(ASSUMED_BY_ALL[property] ?? []), ...(typeof own === 'function' ? own(cluster) : own)])];
 }
 
 /** The laws that are promised only without some disturbance. */
-export function conditionalLaws({ assumes, without }: ServiceJudge): readonly LockLaw[] {
-  return (Object.keys({ ...ASSUMED_BY_ALL, ...assumes }) as LockLaw[]).filter((law) => !without.includes(law));
+export function conditionalProperties({ assumes, without }: ServiceChecker): readonly LockProperty[] {
+  return (Object.keys({ ...ASSUMED_BY_ALL, ...assumes }) as LockProperty[]).filter(
+    (property) => !without.includes(property),
+  );
 }
 
 /** The disturbance because of which this breach breaks no promise; null: it does. */
-export function excuseFor(judge: ServiceJudge, law: LockLaw, terms: Terms, observed: LockObserved): Disturbance | null {
+export function excuseFor(
+  checker: ServiceChecker,
+  property: LockProperty,
+  params: Params,
+  observed: LockObserved,
+): Disturbance | null {
   // Nothing entitles a client to end another one's grant.
-  if (law === 'EndsRightly' && terms['why'] === 'removed') return null;
-  const assumed = assumptionsOf(judge, law, observed.cluster);
-  const ofOneClient = law === 'BeliefInside' || law === 'LeaseInside';
+  if (property === 'EndsRightly' && params['why'] === 'removed') return null;
+  const assumed = assumptionsOf(checker, property, observed.cluster);
+  const ofOneClient = property === 'BeliefInside' || property === 'LeaseInside';
   const applies = ({ kind, node }: Disturbance) =>
-    assumed.includes(kind) && (kind !== 'client-pause' || !ofOneClient || node === terms['client']);
+    assumed.includes(kind) && (kind !== 'client-pause' || !ofOneClient || node === params['client']);
   return observed.disturbances.findLast(applies) ?? null;
 }

@@ -5,11 +5,11 @@ import { initialWorld } from '#kernel/initial-world.ts';
 import { changed, type LockChange } from '#protocols/locks/node/claims.ts';
 import { rowLock } from '#protocols/row-lock/row-lock.ts';
 import { expect, test } from 'vitest';
-import { lockLaws } from './properties.ts';
-import type { ServiceJudge } from './observed.ts';
+import { lockProperties } from './properties.ts';
+import type { ServiceChecker } from './observed.ts';
 import { lockObserver } from './observer.ts';
 
-const JUDGE: ServiceJudge = {
+const CHECKER: ServiceChecker = {
   without: [],
   assumes: {},
   handOver: () => 1_000,
@@ -32,9 +32,9 @@ interface Happening {
   readonly choice?: object;
 }
 
-function judged(happenings: readonly Happening[], changes: Partial<ServiceJudge> = {}) {
-  const judge = { ...JUDGE, ...changes };
-  const observer = lockObserver(judge, rowLock.settings, undefined);
+function check(happenings: readonly Happening[], changes: Partial<ServiceChecker> = {}) {
+  const checker = { ...CHECKER, ...changes };
+  const observer = lockObserver(checker, rowLock.settings, undefined);
   const down = initialWorld(rowLock, scenario);
   const nodes = Object.entries(down.nodes).map(([id, record]) => [id, { ...record, status: 'up' }]);
   let world = { ...down, nodes: Object.fromEntries(nodes) };
@@ -47,10 +47,11 @@ function judged(happenings: readonly Happening[], changes: Partial<ServiceJudge>
     world = { ...was, now: at, nodes: { ...was.nodes, [node]: record } };
     const moment = { choice, node, packet: null, effects, losses: [], refused: null, world } as never;
     observed = observer.observe(observed, moment, was);
-    for (const law of lockLaws(judge)) if (law.check(moment, was, observed) !== null) found.add(law.name);
+    for (const property of lockProperties(checker))
+      if (property.check(moment, was, observed) !== null) found.add(property.name);
   }
-  const always = lockLaws(judge).filter(({ kind, name }) => kind === 'always' && found.has(name));
-  return { broken: always.map(({ name }) => name), found, observed };
+  const always = lockProperties(checker).filter(({ kind, name }) => kind === 'always' && found.has(name));
+  return { violated: always.map(({ name }) => name), found, observed };
 }
 
 const claim = (...changes: readonly LockChange[]): Happening => ({
@@ -90,7 +91,7 @@ const woke = (node: string, mode = 'exclusive'): Happening => ({
 
 const handOver = [granted('c1', 1), used('c1', 'read'), ended('c1'), granted('c2', 2), used('c2', 'read')];
 
-test.each<[string, readonly Happening[], readonly string[], Partial<ServiceJudge>?]>([
+test.each<[string, readonly Happening[], readonly string[], Partial<ServiceChecker>?]>([
   ['one after the other', [...handOver, used('c2', 'write')], []],
   ['readers together', [granted('c1', 1, 'shared'), granted('c2', 1, 'shared')], []],
   ['two writers', [granted('c1', 1), granted('c2', 2)], ['OneHolder']],
@@ -111,35 +112,35 @@ test.each<[string, readonly Happening[], readonly string[], Partial<ServiceJudge
   ['a waiter that nothing wakes', [waits('c2'), { at: 100 }], ['Watched'], { willWake: () => false }],
   ['a short wait for a lock that nobody uses', [waits('c2'), { at: 2_500 }], []],
   ['a long one', [waits('c2'), { at: 2_501 }], ['HandedOn']],
-])('%s', (_name, happenings, broken, changes) => {
-  expect(judged(happenings, changes).broken).toEqual(broken);
+])('%s', (_name, happenings, violated, changes) => {
+  expect(check(happenings, changes).violated).toEqual(violated);
 });
 
 test('after its own pause a client’s stale belief is said and not counted; another’s pause is no excuse', () => {
   const after = (paused: string) =>
-    judged([
+    check([
       granted('c1', 1),
       believes('c1'),
       { choice: { type: 'pause', node: paused } },
       ended('c1', 'expired'),
       { at: 1 },
     ]);
-  expect(after('c1').broken).toEqual([]);
+  expect(after('c1').violated).toEqual([]);
   expect(after('c1').found).toContain('StaleBelief');
   expect(after('c1').observed.unpromised).toMatchObject([
-    { law: 'BeliefInside', because: { kind: 'client-pause', node: 'c1' } },
+    { property: 'BeliefInside', because: { kind: 'client-pause', node: 'c1' } },
   ]);
-  expect(after('c2').broken).toEqual(['BeliefInside']);
+  expect(after('c2').violated).toEqual(['BeliefInside']);
 });
 
 test('two holders are excused only after what the service names', () => {
   const promoted = { choice: { type: 'request', node: 'n1', command: 'promote' } };
   const twice = [granted('c1', 1), granted('c2', 2)];
   const assumes = { OneHolder: ['promotion'] } as const;
-  expect(judged([promoted, ...twice]).broken).toEqual(['OneHolder']);
-  expect(judged(twice, { assumes }).broken).toEqual(['OneHolder']);
-  expect(judged([promoted, ...twice], { assumes })).toMatchObject({
-    broken: [],
+  expect(check([promoted, ...twice]).violated).toEqual(['OneHolder']);
+  expect(check(twice, { assumes }).violated).toEqual(['OneHolder']);
+  expect(check([promoted, ...twice], { assumes })).toMatchObject({
+    violated: [],
     found: new Set(['Granted', 'TwoHolders']),
   });
 });
@@ -149,6 +150,6 @@ test('an entry of the log counts once, however many servers apply it', () => {
     effects: [{ type: 'fact', fact: { type: 'claims', claim: 'locks', with: { index, changes: [change] } } }],
   });
   const grant = entry(1, { type: 'granted', ...place('c1', 'exclusive'), token: 1 });
-  const { observed } = judged([grant, entry(2, { type: 'ended', lock: 'x', id: 'c1', why: 'released' }), grant]);
+  const { observed } = check([grant, entry(2, { type: 'ended', lock: 'x', id: 'c1', why: 'released' }), grant]);
   expect(observed.ledger.grants.map(({ end }) => end?.why)).toEqual(['released']);
 });

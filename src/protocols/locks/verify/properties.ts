@@ -1,16 +1,16 @@
 /** The laws of locks. A law that a service promises only without some disturbance is not broken after one. */
-import type { Law } from '#model/plugin.ts';
-import type { NodeId, Terms } from '#model/protocol.ts';
-import { firstViolation, lawMakers } from '#protocols/kit/verify/properties.ts';
+import type { Property } from '#model/plugin.ts';
+import type { NodeId, Params } from '#model/protocol.ts';
+import { firstViolation, propertyMakers } from '#protocols/kit/verify/properties.ts';
 import { KLEPPMANN } from '#protocols/locks/node/notes.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from '#protocols/locks/node/service.ts';
 import { sureAmong } from './beliefs.ts';
-import { accessOf, begunGrants, BREACHES, endedGrants, knowsOrder, type BreachTerms } from './breaches.ts';
+import { accessOf, begunGrants, BREACHES, endedGrants, knowsOrder, type BreachParams } from './breaches.ts';
 import type { DisturbanceKind } from './disturbances.ts';
-import type { LockLaw, LockObserved, ServiceJudge } from './observed.ts';
+import type { LockProperty, LockObserved, ServiceChecker } from './observed.ts';
 import { excuseFor } from './promises.ts';
 
-export type ServiceLaw<T extends ServiceTypes = ServiceTypes, O = unknown> = Law<
+export type ServiceProperty<T extends ServiceTypes = ServiceTypes, O = unknown> = Property<
   StateOf<T>,
   MessageOf<T>,
   DiskOf<T>,
@@ -18,8 +18,8 @@ export type ServiceLaw<T extends ServiceTypes = ServiceTypes, O = unknown> = Law
 >;
 
 /** For the laws that a service has of its own. */
-export function serviceLawMakers<T extends ServiceTypes, O = unknown>() {
-  return lawMakers<StateOf<T>, MessageOf<T>, DiskOf<T>, LockObserved<O>>();
+export function servicePropertyMakers<T extends ServiceTypes, O = unknown>() {
+  return propertyMakers<StateOf<T>, MessageOf<T>, DiskOf<T>, LockObserved<O>>();
 }
 
 const RECIPES = 'ZooKeeper recipes';
@@ -31,8 +31,12 @@ const believes = ({ beliefs }: LockObserved) => sureAmong(beliefs).length > 0;
 const waits = ({ asking }: LockObserved) => Object.keys(asking).length > 0;
 
 /** Where each comes from, when it has something to judge, and whether it speaks of time. */
-const LAWS: {
-  readonly [law in LockLaw]: readonly [source: string, judges: (observed: LockObserved) => boolean, timed?: true];
+const PROPERTIES: {
+  readonly [property in LockProperty]: readonly [
+    source: string,
+    checkers: (observed: LockObserved) => boolean,
+    timed?: true,
+  ];
 } = {
   NoLostUpdate: [KLEPPMANN, writes],
   NoStaleWrite: ['Chubby paper §2.4', (observed) => writes(observed) && knowsOrder(observed)],
@@ -49,9 +53,12 @@ const LAWS: {
   HandedOn: [LEASES, waits, true],
 };
 
-type Excused<L extends LockLaw> = BreachTerms[L] & { readonly because: DisturbanceKind; readonly node: NodeId | null };
+type Excused<L extends LockProperty> = BreachParams[L] & {
+  readonly because: DisturbanceKind;
+  readonly node: NodeId | null;
+};
 
-export interface LockLawTerms extends BreachTerms {
+export interface LockPropertyParams extends BreachParams {
   readonly Granted: { readonly client: NodeId; readonly lock: string };
   readonly HandedOver: { readonly client: NodeId; readonly lock: string; readonly other: NodeId };
   readonly Refused: { readonly client: NodeId; readonly lock: string };
@@ -59,36 +66,37 @@ export interface LockLawTerms extends BreachTerms {
   readonly TwoHolders: Excused<'OneHolder'>;
 }
 
-function unpromised(law: LockLaw) {
-  return (observed: LockObserved): Terms | null => {
-    const found = observed.unpromised.find((one) => one.law === law);
-    return found === undefined ? null : { ...found.terms, because: found.because.kind, node: found.because.node };
+function unpromised(property: LockProperty) {
+  return (observed: LockObserved): Params | null => {
+    const found = observed.unpromised.find((one) => one.property === property);
+    return found === undefined ? null : { ...found.params, because: found.because.kind, node: found.because.node };
   };
 }
 
-const SIGHTINGS: { readonly [law in Exclude<keyof LockLawTerms, LockLaw>]: (observed: LockObserved) => Terms | null } =
-  {
-    Granted: (observed) => firstViolation(begunGrants(observed), ({ client, lock }) => ({ client, lock })),
-    HandedOver: (observed) =>
-      firstViolation(begunGrants(observed), ({ client, lock, serial }) => {
-        const last = observed.ledger.grants.findLast((one) => one.lock === lock && one.serial < serial);
-        return last?.end == null || last.client === client ? null : { client, lock, other: last.client };
-      }),
-    Refused(observed) {
-      const access = accessOf(observed);
-      return access?.kind === 'write' && !access.accepted ? { client: access.client, lock: access.lock } : null;
-    },
-    StaleBelief: unpromised('BeliefInside'),
-    TwoHolders: unpromised('OneHolder'),
-  };
+const SIGHTINGS: {
+  readonly [property in Exclude<keyof LockPropertyParams, LockProperty>]: (observed: LockObserved) => Params | null;
+} = {
+  Granted: (observed) => firstViolation(begunGrants(observed), ({ client, lock }) => ({ client, lock })),
+  HandedOver: (observed) =>
+    firstViolation(begunGrants(observed), ({ client, lock, serial }) => {
+      const last = observed.ledger.grants.findLast((one) => one.lock === lock && one.serial < serial);
+      return last?.end == null || last.client === client ? null : { client, lock, other: last.client };
+    }),
+  Refused(observed) {
+    const access = accessOf(observed);
+    return access?.kind === 'write' && !access.accepted ? { client: access.client, lock: access.lock } : null;
+  },
+  StaleBelief: unpromised('BeliefInside'),
+  TwoHolders: unpromised('OneHolder'),
+};
 
 /** Those that this service promises, then what may be seen of it. */
-export function lockLaws(judge: ServiceJudge): readonly ServiceLaw[] {
-  const promised = (Object.keys(LAWS) as LockLaw[]).filter((name) => !judge.without.includes(name));
-  const seen = Object.entries(SIGHTINGS).filter(([name]) => name !== 'TwoHolders' || 'OneHolder' in judge.assumes);
+export function lockProperties(checker: ServiceChecker): readonly ServiceProperty[] {
+  const promised = (Object.keys(PROPERTIES) as LockProperty[]).filter((name) => !checker.without.includes(name));
+  const seen = Object.entries(SIGHTINGS).filter(([name]) => name !== 'TwoHolders' || 'OneHolder' in checker.assumes);
   return [
-    ...promised.map((name) => lawNamed(name, judge)),
-    ...seen.map(([name, sees]): ServiceLaw => ({
+    ...promised.map((name) => propertyNamed(name, checker)),
+    ...seen.map(([name, sees]): ServiceProperty => ({
       name,
       kind: 'sometimes',
       source: KLEPPMANN,
@@ -97,19 +105,19 @@ export function lockLaws(judge: ServiceJudge): readonly ServiceLaw[] {
   ];
 }
 
-function lawNamed(name: LockLaw, judge: ServiceJudge): ServiceLaw {
-  const [source, judges, timed] = LAWS[name];
+function propertyNamed(name: LockProperty, checker: ServiceChecker): ServiceProperty {
+  const [source, appliesTo, timed] = PROPERTIES[name];
   const breach = BREACHES[name];
   return {
     name,
     kind: 'always',
     source,
     ...(timed && { timed }),
-    judges: (_moment, _was, observed) => judges(observed),
-    excused: (observed) => observed.unpromised.some(({ law }) => law === name),
+    appliesTo: (_moment, _was, observed) => appliesTo(observed),
+    excused: (observed) => observed.unpromised.some(({ property }) => property === name),
     check(moment, _was, observed) {
-      const terms = breach(observed, moment, judge);
-      return terms === null || excuseFor(judge, name, terms, observed) !== null ? null : terms;
+      const params = breach(observed, moment, checker);
+      return params === null || excuseFor(checker, name, params, observed) !== null ? null : params;
     },
   };
 }

@@ -1,20 +1,20 @@
 /** What the random tests of lock services on Raft have alike. */
-import type { Dice } from '#base/rng.ts';
+import type { Rng } from '#base/rng.ts';
 import type { RandomTests } from '#model/plugin.ts';
 import type { Fault } from './random-tests.ts';
 
-export function raftCluster(dice: Dice) {
-  const electionTimeout = dice.pick([150, 300, 400, 400]);
-  const snapshotEvery = dice.pick([0, 8, 64]);
+export function raftCluster(rng: Rng) {
+  const electionTimeout = rng.pick([150, 300, 400, 400]);
+  const snapshotEvery = rng.pick([0, 8, 64]);
   return {
-    servers: dice.pick([1, 3, 3, 3, 3, 5]),
+    servers: rng.pick([1, 3, 3, 3, 3, 5]),
     config: { electionTimeout, heartbeat: electionTimeout / 2, snapshotEvery },
   };
 }
 
 /** The resource restarts just before a paused client goes on, so that no other client has shown it a token since. */
-export const pauseUntilRestart: Fault = ({ dice, clients, resource }) => {
-  const client = dice.pick(clients);
+export const pauseUntilRestart: Fault = ({ rng, clients, resource }) => {
+  const client = rng.pick(clients);
   return [[`pause ${client}`], [`crash ${resource}`, `restart ${resource}`, `resume ${client}`]];
 };
 

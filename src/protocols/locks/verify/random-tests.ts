@@ -2,7 +2,7 @@
  * Random tests of a lock service: clients that compete for a lock or two, and a few kinds of faults in each run. Few, because
  * some laws are promised only until the first fault of some kind.
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTests } from '#model/plugin.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
@@ -14,7 +14,7 @@ import { protectionFor } from './rules.ts';
 
 /** `term`: how long a lease or session lasts in this run; `lockServers`: all servers but the resource. */
 export interface Draw {
-  readonly dice: Dice;
+  readonly rng: Rng;
   readonly lockServers: readonly NodeId[];
   readonly resource: NodeId;
   readonly clients: readonly NodeId[];
@@ -25,22 +25,22 @@ export interface Draw {
 /** Lines of a plan without times: those that begin a fault, and those that end it a while later. */
 export type Fault = (draw: Draw) => readonly [begin: readonly string[], end: readonly string[]];
 
-const anyServer = ({ dice, lockServers, leaderless }: Draw) =>
-  !leaderless && dice.once(2) ? 'leader' : dice.pick(lockServers);
+const anyServer = ({ rng, lockServers, leaderless }: Draw) =>
+  !leaderless && rng.once(2) ? 'leader' : rng.pick(lockServers);
 const each = (verb: string, nodes: readonly NodeId[]) => nodes.map((node) => `${verb} ${node}`);
 
 function onClient(begin: string, end: string): Fault {
-  return ({ dice, clients }) => {
-    const client = dice.pick(clients);
+  return ({ rng, clients }) => {
+    const client = rng.pick(clients);
     return [[`${begin} ${client}`], [`${end} ${client}`]];
   };
 }
 
 /** A link of a client or a lock server with any server, in one direction. */
-function someLink({ dice, clients, lockServers, resource }: Draw): string {
-  const a = dice.pick([...clients, ...lockServers]);
-  const b = dice.pick([...lockServers, resource].filter((id) => id !== a));
-  return dice.once(2) ? `${a}>${b}` : `${b}>${a}`;
+function someLink({ rng, clients, lockServers, resource }: Draw): string {
+  const a = rng.pick([...clients, ...lockServers]);
+  const b = rng.pick([...lockServers, resource].filter((id) => id !== a));
+  return rng.once(2) ? `${a}>${b}` : `${b}>${a}`;
 }
 
 function onLink(begin: (link: string, draw: Draw) => string, end: (link: string) => string): Fault {
@@ -53,21 +53,21 @@ function onLink(begin: (link: string, draw: Draw) => string, end: (link: string)
 const FAULTS = {
   pauseClient: onClient('pause', 'resume'),
   crashClient: onClient('crash', 'restart'),
-  isolateClient({ dice, clients, lockServers }) {
-    const client = dice.pick(clients);
+  isolateClient({ rng, clients, lockServers }) {
+    const client = rng.pick(clients);
     const links = lockServers.map((server) => `${client}-${server}`).join();
     return [[`cut ${links}`], [`mend ${links}`]];
   },
   crashServer: (draw) => [[`crash ${anyServer(draw)}`], each('restart', draw.lockServers)],
   powerFailure: (draw) => [
-    [`crash ${anyServer(draw)} lose ${1 + draw.dice.below(3)}`],
+    [`crash ${anyServer(draw)} lose ${1 + draw.rng.below(3)}`],
     each('restart', draw.lockServers),
   ],
   pauseServer: (draw) => [[`pause ${anyServer(draw)}`], each('resume', draw.lockServers)],
   crashResource: ({ resource }) => [[`crash ${resource} lose 1`, `restart ${resource}`], []],
-  partition({ dice, clients, lockServers }) {
+  partition({ rng, clients, lockServers }) {
     const sides: NodeId[][] = [[], []];
-    for (const id of [...lockServers, ...clients]) sides[dice.below(2)]!.push(id);
+    for (const id of [...lockServers, ...clients]) sides[rng.below(2)]!.push(id);
     return [sides.some((side) => side.length === 0) ? [] : [`partition ${sides.join(' | ')}`], ['heal']];
   },
   cutLink: onLink(
@@ -79,25 +79,25 @@ const FAULTS = {
     (link) => `release ${link}`,
   ),
   slowLink: onLink(
-    (link, { dice, term }) => `slow ${link} ${50 + dice.below(term)}ms`,
+    (link, { rng, term }) => `slow ${link} ${50 + rng.below(term)}ms`,
     (link) => `slow ${link} off`,
   ),
   reset: (draw) => [[`reset ${someLink(draw)}`], []],
-  loss: ({ dice }) => [[`loss ${1 + dice.below(20)}%`], ['loss 0%']],
-  duplication: ({ dice }) => [[`duplication ${5 + dice.below(40)}%`], ['duplication 0%']],
-  drift: ({ dice, clients, lockServers }) => [
-    [`clock ${dice.pick([...clients, ...lockServers])} rate ${dice.pick([0.99, 1.01])}`],
+  loss: ({ rng }) => [[`loss ${1 + rng.below(20)}%`], ['loss 0%']],
+  duplication: ({ rng }) => [[`duplication ${5 + rng.below(40)}%`], ['duplication 0%']],
+  drift: ({ rng, clients, lockServers }) => [
+    [`clock ${rng.pick([...clients, ...lockServers])} rate ${rng.pick([0.99, 1.01])}`],
     [],
   ],
-  clockRate({ dice, clients, lockServers }) {
-    const node = dice.pick([...clients, ...lockServers]);
-    return [[`clock ${node} rate ${dice.pick([0.5, 2, 3])}`], [`clock ${node} rate 1`]];
+  clockRate({ rng, clients, lockServers }) {
+    const node = rng.pick([...clients, ...lockServers]);
+    return [[`clock ${node} rate ${rng.pick([0.5, 2, 3])}`], [`clock ${node} rate 1`]];
   },
-  clockJump: ({ dice, clients, lockServers, term }) => [
-    [`clock ${dice.pick([...clients, ...lockServers])} jump ${dice.once(3) ? '-' : ''}${1 + dice.below(3 * term)}ms`],
+  clockJump: ({ rng, clients, lockServers, term }) => [
+    [`clock ${rng.pick([...clients, ...lockServers])} jump ${rng.once(3) ? '-' : ''}${1 + rng.below(3 * term)}ms`],
     [],
   ],
-  endSession: (draw) => [[`request ${anyServer(draw)} end-session ${draw.dice.pick(draw.clients)}`], []],
+  endSession: (draw) => [[`request ${anyServer(draw)} end-session ${draw.rng.pick(draw.clients)}`], []],
 } satisfies { readonly [name: string]: Fault };
 
 export type FaultName = keyof typeof FAULTS;
@@ -107,7 +107,7 @@ export interface ServiceTests<F extends string = never> {
   readonly protocol: string;
   readonly protections: readonly Protection[];
   /** The number of lock servers, the service's own settings, and how long a lease or session lasts with them. */
-  cluster(dice: Dice, off: readonly RuleId[]): { servers: number; config: Scenario['config']; term: Millis };
+  cluster(rng: Rng, off: readonly RuleId[]): { servers: number; config: Scenario['config']; term: Millis };
   /** No server leads, so no fault aims at the leader. */
   readonly leaderless?: true;
   readonly faults?: { readonly [name in F]: Fault };
@@ -129,12 +129,12 @@ const [TROUBLE, CALM] = [12, 6];
 export function lockTests<F extends string = never>(service: ServiceTests<F>): RandomTests {
   const faults: { readonly [name: string]: Fault } = { ...FAULTS, ...service.faults };
   return (seed, off) => {
-    const dice = new Dice(seed);
-    const { servers: count, config: own, term } = service.cluster(dice, off);
+    const rng = new Rng(seed);
+    const { servers: count, config: own, term } = service.cluster(rng, off);
     const servers = serversUpTo(count + 1);
-    const clients = ['c1', 'c2', 'c3', 'c4'].slice(0, 2 + dice.below(3));
+    const clients = ['c1', 'c2', 'c3', 'c4'].slice(0, 2 + rng.below(3));
     const draw = {
-      dice,
+      rng,
       lockServers: servers.slice(0, -1),
       resource: servers.at(-1)!,
       clients,
@@ -142,14 +142,14 @@ export function lockTests<F extends string = never>(service: ServiceTests<F>): R
       leaderless: service.leaderless === true,
     };
     const rule = off[seed % off.length] ?? '';
-    const wanted = dice.once(2) ? (service.byRule?.[rule] ?? BY_RULE[rule]) : undefined;
-    const kinds = wanted ?? Array.from({ length: dice.pick([1, 2, 3, 6]) }, () => dice.pick(Object.keys(faults)));
+    const wanted = rng.once(2) ? (service.byRule?.[rule] ?? BY_RULE[rule]) : undefined;
+    const kinds = wanted ?? Array.from({ length: rng.pick([1, 2, 3, 6]) }, () => rng.pick(Object.keys(faults)));
     const protections = [service.protections[0]!, ...service.protections];
-    const protection = protectionFor(off) ?? dice.pick(protections);
-    const config = { protection, work: 10 + dice.below(Math.ceil(term / 3)), giveUpAfter: 10 * term, ...own };
+    const protection = protectionFor(off) ?? rng.pick(protections);
+    const config = { protection, work: 10 + rng.below(Math.ceil(term / 3)), giveUpAfter: 10 * term, ...own };
     const lines = [...requests(draw), ...troubles(draw, kinds, faults)];
-    const latency = [1, 5 + dice.below(MOST_LATENCY - 10)] as const;
-    const network = { latency, loss: 0, duplicate: 0, reorder: !dice.once(4) };
+    const latency = [1, 5 + rng.below(MOST_LATENCY - 10)] as const;
+    const network = { latency, loss: 0, duplicate: 0, reorder: !rng.once(4) };
     const plan = parsePlan(lines.join('\n'));
     return {
       scenario: { protocol: service.protocol, servers, clients, config, off, seed, network, plan, disks: {} },
@@ -161,26 +161,26 @@ export function lockTests<F extends string = never>(service: ServiceTests<F>): R
 }
 
 /** A steady load, which a client takes up again after a crash, and now and then a lock that is held for long. */
-function requests({ dice, clients, term }: Draw): readonly string[] {
+function requests({ rng, clients, term }: Draw): readonly string[] {
   const loads = clients.flatMap((client) => {
-    const line = `request ${client} workload ${50 + dice.below(term)}ms`;
+    const line = `request ${client} workload ${50 + rng.below(term)}ms`;
     return [0, 4, 8, TROUBLE + 1].map((terms) => `${terms * term + 10} ${line}`);
   });
-  const holds = Array.from({ length: dice.below(6) }, () => {
-    const [at, client, lock] = [dice.below(TROUBLE * term), dice.pick(clients), dice.pick(['x', 'x', 'y'])];
-    const take = `${at} request ${client} ${dice.pick(['lock', 'rlock', 'rlock'])} ${lock}`;
-    return [take, `${at + 1 + dice.below(3 * term)} request ${client} unlock ${lock}`];
+  const holds = Array.from({ length: rng.below(6) }, () => {
+    const [at, client, lock] = [rng.below(TROUBLE * term), rng.pick(clients), rng.pick(['x', 'x', 'y'])];
+    const take = `${at} request ${client} ${rng.pick(['lock', 'rlock', 'rlock'])} ${lock}`;
+    return [take, `${at + 1 + rng.below(3 * term)} request ${client} unlock ${lock}`];
   });
   return [...loads, ...holds.flat()];
 }
 
 function troubles(draw: Draw, kinds: readonly string[], faults: { readonly [name: string]: Fault }): readonly string[] {
-  const { dice, term, lockServers, resource } = draw;
+  const { rng, term, lockServers, resource } = draw;
   const end = TROUBLE * term;
   const lines: string[] = [];
-  for (let at = term + dice.below(term); at < end; at += 1 + dice.below(2 * term)) {
-    const [begins, ends] = faults[dice.pick(kinds)]!(draw);
-    const until = Math.min(end, at + 1 + dice.below(dice.once(2) ? term : 4 * term));
+  for (let at = term + rng.below(term); at < end; at += 1 + rng.below(2 * term)) {
+    const [begins, ends] = faults[rng.pick(kinds)]!(draw);
+    const until = Math.min(end, at + 1 + rng.below(rng.once(2) ? term : 4 * term));
     lines.push(...begins.map((line) => `${at} ${line}`), ...ends.map((line) => `${until} ${line}`));
   }
   // Torn steps leave servers down that no line of the plan restarts.

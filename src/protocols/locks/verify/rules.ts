@@ -2,9 +2,9 @@
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import { KLEPPMANN, OPTIMISTIC, SANFILIPPO, type ResourceRule } from '#protocols/locks/node/notes.ts';
 import type { Protection } from '#protocols/locks/node/settings.ts';
-import type { LockLaw } from './observed.ts';
+import type { LockProperty } from './observed.ts';
 
-const RULES: RuleTable<ResourceRule, LockLaw> = {
+const RULES: RuleTable<ResourceRule, LockProperty> = {
   'fence-writes': guarded(`${KLEPPMANN}; Chubby paper §2.4`, 'NoStaleWrite', 'NoLostUpdate'),
   'fence-reads': guarded(KLEPPMANN, 'NoLostUpdate', 'NoStaleWrite'),
   'persist-highest': guarded(KLEPPMANN, 'NoStaleWrite', 'NoLostUpdate'),

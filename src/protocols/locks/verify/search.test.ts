@@ -1,13 +1,13 @@
 /** What a search of a lock service finds is a run that the usual judge finds wrong too, also where timers have fired. */
 import { searchViolation } from '#checks/explore/plugin/find.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { expect, test } from 'vitest';
 
 test.each([
   ['redis-lock', 'random-value', 'EndsRightly'],
   ['row-lock', 'conditional-take', 'OneHolder'],
   ['row-lock', 'token-rises', 'TokensRise'],
-])('%s without %s breaks %s', async (name, rule, law) => {
-  const exhibit = await exhibits.find((one) => one.name === name)!.load();
-  expect(searchViolation(exhibit, rule, 20_000)?.verdict.law).toBe(law);
+])('%s without %s breaks %s', async (name, rule, property) => {
+  const plugin = await plugins.find((one) => one.name === name)!.load();
+  expect(searchViolation(plugin, rule, 20_000)?.verdict.property).toBe(property);
 });

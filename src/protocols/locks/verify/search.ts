@@ -1,12 +1,12 @@
 /** A lock service to be searched: one lock server, so that what is searched is the service and not its log again. */
 import type { RuleId } from '#model/protocol.ts';
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { setupsOf, type SetupChange, type SetupsByRule } from '#protocols/kit/verify/search.ts';
 import type { ServiceLog } from '#protocols/locks/log.ts';
 import type { ReplicaState } from '#protocols/locks/node/replicated.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from '#protocols/locks/node/service.ts';
 import { earlyTimers } from './disturbances.ts';
-import type { LockObserved, ServiceJudge } from './observed.ts';
+import type { LockObserved, ServiceChecker } from './observed.ts';
 import { observeLedger } from './observer.ts';
 import { PROTECTION_OF } from './rules.ts';
 
@@ -31,11 +31,11 @@ type Types = ServiceTypes;
 
 export function lockSearch(
   name: string,
-  judge: ServiceJudge,
+  checker: ServiceChecker,
   { usual, byRule, epochs = [] }: ServiceSearch,
   log: ServiceLog | undefined,
-): SearchTerms<StateOf<Types>, MessageOf<Types>, DiskOf<Types>, LockObserved> {
-  const isEarly = earlyTimers('search', judge.timedBy);
+): SearchConfig<StateOf<Types>, MessageOf<Types>, DiskOf<Types>, LockObserved> {
+  const isEarly = earlyTimers('search', checker.timedBy);
   const whole = {
     ...USUAL,
     ...usual,
@@ -48,13 +48,14 @@ export function lockSearch(
     sets: [],
     epochs,
     goals: ['Granted'],
-    epochOf: (state) => (state.kind === 'server' ? (log?.judge.epochOf((state as ReplicaState<unknown>).log) ?? 0) : 0),
-    observe: (observed, moment, was) => observeLedger(judge, log, isEarly, observed, moment, was),
+    epochOf: (state) =>
+      state.kind === 'server' ? (log?.checker.epochOf((state as ReplicaState<unknown>).log) ?? 0) : 0,
+    observe: (observed, moment, was) => observeLedger(checker, log, isEarly, observed, moment, was),
     forget: (observed) => ({
       ...observed,
       before: null,
       ledger: { ...observed.ledger, renewals: [] },
-      own: judge.observer?.forget?.(observed.own) ?? observed.own,
+      own: checker.observer?.forget?.(observed.own) ?? observed.own,
     }),
   };
 }

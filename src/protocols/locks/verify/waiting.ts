@@ -4,20 +4,21 @@ import type { Link } from '#model/world.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import { begunGrants } from './breaches.ts';
 import { MOST_DRIFT, ofNetwork } from './disturbances.ts';
-import type { LockObserved, ServiceJudge, Since } from './observed.ts';
+import type { LockObserved, ServiceChecker, Since } from './observed.ts';
 import { clientOf, wantedBy, type Cluster, type LockWorld } from './records.ts';
 
 type Waiting = Pick<LockObserved, 'asking' | 'stalled' | 'unwatched'>;
 
-export function waitingIn(world: LockWorld, observed: LockObserved, judge: ServiceJudge): Waiting {
+export function waitingIn(world: LockWorld, observed: LockObserved, checker: ServiceChecker): Waiting {
   const { cluster } = observed;
   const asking = cluster.clients.filter((client) => wantedIn(world, client) !== null);
   const running = asking.filter((client) => isRunning(world, client));
   const idle = running.filter((client) => !isUsed(world, observed, wantedIn(world, client)));
   const asleep = running.filter(
-    (client) => clientOf(world.nodes[client])!.current!.phase === 'waiting' && !judge.willWake(world, client, observed),
+    (client) =>
+      clientOf(world.nodes[client])!.current!.phase === 'waiting' && !checker.willWake(world, client, observed),
   );
-  const isStalled = idle.length > 0 && isCalm(world, cluster) && judge.serves?.(world) !== false;
+  const isStalled = idle.length > 0 && isCalm(world, cluster) && checker.serves?.(world) !== false;
   return {
     asking: since(observed.asking, asking, world.now),
     stalled: since(observed.stalled, isStalled ? idle : [], world.now),

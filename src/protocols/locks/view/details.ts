@@ -4,7 +4,7 @@ import type { LockPanel, TablePanel } from '#model/panels.ts';
 import { statement } from '#protocols/kit/view/panels.ts';
 import { DISTURBANCES } from '#protocols/locks/verify/disturbances.ts';
 import { grantNamed } from '#protocols/locks/verify/ledger.ts';
-import { assumptionsOf, conditionalLaws } from '#protocols/locks/verify/promises.ts';
+import { assumptionsOf, conditionalProperties } from '#protocols/locks/verify/promises.ts';
 import { NO_ITEM } from '#protocols/locks/node/resource.ts';
 import { protectionOf } from '#protocols/locks/node/settings.ts';
 import { accessMark } from './lanes.ts';
@@ -26,20 +26,20 @@ const LATEST_OPERATIONS = 5;
 
 /** A belief without a grant is bad. A grant without a belief harms nobody, and is usual while a message travels. */
 export function holdersOf(scene: Scene): TablePanel {
-  const { words } = scene;
-  const joined = (texts: readonly string[], none = words.none) => texts.join(', ') || none;
+  const { strings } = scene;
+  const joined = (texts: readonly string[], none = strings.none) => texts.join(', ') || none;
   const rows = scene.observed.cluster.clients.map((node) => {
     const beliefs = presentBeliefs(scene).filter(({ client }) => client === node);
     const grants = grantsInForce(scene).filter(({ client }) => client === node);
     const stale = beliefs.some((belief) => !belief.doubt && grantFor(scene, belief) === undefined);
     const unused = grants.some(({ id }) => !beliefs.some(({ grant }) => grant === id));
     const believed = joined(
-      beliefs.map(({ lock, mode, doubt }) => words.held(lock, mode, doubt)),
-      words.nothing,
+      beliefs.map(({ lock, mode, doubt }) => strings.held(lock, mode, doubt)),
+      strings.nothing,
     );
     const held = joined(
-      grants.map(({ lock, mode }) => words.held(lock, mode, false)),
-      words.nothing,
+      grants.map(({ lock, mode }) => strings.held(lock, mode, false)),
+      strings.nothing,
     );
     const tokens = [...beliefs, ...grants.filter(({ id }) => !beliefs.some(({ grant }) => grant === id))];
     const margins = beliefs.flatMap((belief) => marginOf(scene, belief) ?? []);
@@ -52,22 +52,22 @@ export function holdersOf(scene: Scene): TablePanel {
         { text: held, mood: stale ? 'bad' : unused ? 'warn' : usual },
         joined(tokens.flatMap(({ token }) => (token === null ? [] : [String(token)]))),
         {
-          text: joined(margins.map((margin) => words.time(margin))),
+          text: joined(margins.map((margin) => strings.time(margin))),
           mood: margins.some((margin) => margin < 0) ? 'bad' : 'plain',
         },
       ] as const,
     };
   });
-  return { type: 'table', id: 'holders', ...words.holders, rows };
+  return { type: 'table', id: 'holders', ...strings.holders, rows };
 }
 
 /** Without a queue: the holders, then those that wait. */
 export function queuesOf(scene: Scene): LockPanel['queues'] {
-  const { observed, service, judge, moment, words } = scene;
+  const { observed, service, checker, moment, strings } = scene;
   const allWatches = service.watches?.(moment.world, observed) ?? [];
   return locksOf(scene).flatMap((lock) => {
     const queue = observed.ledger.queue.filter((place) => place.lock === lock);
-    const ordered = queue.length > 0 || !judge.without.includes('InLine');
+    const ordered = queue.length > 0 || !checker.without.includes('InLine');
     const holders = grantsInForce(scene).filter(
       (grant) => grant.lock === lock && !queue.some(({ id }) => id === grant.id),
     );
@@ -84,26 +84,26 @@ export function queuesOf(scene: Scene): LockPanel['queues'] {
       const isLatest = entries.findLastIndex((one) => one.client === client) === index;
       const watches = allWatches.filter((watch) => isLatest && watch.lock === lock && watch.client === client);
       const token = id === null ? null : (grantNamed(observed.ledger, id)?.token ?? null);
-      const name = id === null ? '' : (service.placeLabel?.(id) ?? (token === null ? '' : words.queue.token(token)));
-      const label = mode === 'shared' ? words.queue.shared(name) : name;
+      const name = id === null ? '' : (service.placeLabel?.(id) ?? (token === null ? '' : strings.queue.token(token)));
+      const label = mode === 'shared' ? strings.queue.shared(name) : name;
       const watched = watches.map(({ on }) => entries.findLastIndex((one, i) => one.client === on && i < index));
       return {
         node: client,
         client: colourOf(scene, client),
         holds: granted,
         label,
-        state: words.queue.state(granted, distinct(watches.map(({ at }) => at))),
+        state: strings.queue.state(granted, distinct(watches.map(({ at }) => at))),
         watches: distinct(watched.filter((i) => i >= 0)),
-        text: words.queue.text(client, label, granted, watches),
+        text: strings.queue.text(client, label, granted, watches),
       };
     });
-    return places.length === 0 ? [] : [{ title: words.queue.title(lock, ordered), places }];
+    return places.length === 0 ? [] : [{ title: strings.queue.title(lock, ordered), places }];
   });
 }
 
 export function listsOf(scene: Scene): LockPanel['lists'] {
   const { ledger, cluster } = scene.observed;
-  const words = scene.words.list;
+  const strings = scene.strings.list;
   const keeper = keeperOf(scene);
   const record = keeper === null ? undefined : scene.moment.world.nodes[keeper];
   const kept = record?.state ?? record?.durable;
@@ -112,56 +112,63 @@ export function listsOf(scene: Scene): LockPanel['lists'] {
   return locks.map((lock) => {
     const accesses = ledger.accesses.filter((access) => access.lock === lock);
     const { value, highest, owner, version } = items[lock] ?? { ...NO_ITEM, value: accesses.at(-1)!.value };
-    const owning = accesses.findLast(({ grant }) => grant === owner)?.client ?? owner ?? scene.words.none;
+    const owning = accesses.findLast(({ grant }) => grant === owner)?.client ?? owner ?? scene.strings.none;
     const checked = {
-      token: [{ name: words.highest, value: highest === 0 ? scene.words.none : String(highest) }],
-      owner: [{ name: words.owner, value: owning }],
-      version: [{ name: words.version, value: String(version) }],
+      token: [{ name: strings.highest, value: highest === 0 ? scene.strings.none : String(highest) }],
+      owner: [{ name: strings.owner, value: owning }],
+      version: [{ name: strings.version, value: String(version) }],
       transaction: [],
     }[protectionOf(cluster)];
     return {
-      title: words.title(lock, keeper),
-      figures: [{ name: words.value, value: listText(value, 4) || words.empty }, ...checked],
+      title: strings.title(lock, keeper),
+      figures: [{ name: strings.value, value: listText(value, 4) || strings.empty }, ...checked],
       operations: accesses
         .slice(-LATEST_OPERATIONS)
-        .map((one) => ({ ...accessMark(scene, one), label: words.operation(one) })),
+        .map((one) => ({ ...accessMark(scene, one), label: strings.operation(one) })),
     };
   });
 }
 
-export function countsOf({ observed: { counts }, words: { counts: words, none, time } }: Scene): LockPanel['counts'] {
+export function countsOf({
+  observed: { counts },
+  strings: { counts: strings, none, time },
+}: Scene): LockPanel['counts'] {
   const ratio = (count: number, by: number) => (by === 0 ? none : String(Number((count / by).toFixed(1))));
   const counted = (name: 'overlaps' | 'staleAccepted') => ({
-    name: words[name],
+    name: strings[name],
     value: String(counts[name]),
     mood: counts[name] > 0 ? ('bad' as const) : ('plain' as const),
   });
   return {
-    title: words.title,
+    title: strings.title,
     figures: [
-      { name: words.grants, value: String(counts.grants) },
+      { name: strings.grants, value: String(counts.grants) },
       counted('overlaps'),
       counted('staleAccepted'),
-      { name: words.staleRefused, value: String(counts.staleRefused) },
-      { name: words.wakeups, value: ratio(counts.wakeups, counts.releases) },
-      { name: words.messages, value: ratio(counts.messages, counts.cycles) },
-      { name: words.handOver, value: counts.handOver === null ? none : time(counts.handOver) },
+      { name: strings.staleRefused, value: String(counts.staleRefused) },
+      { name: strings.wakeups, value: ratio(counts.wakeups, counts.releases) },
+      { name: strings.messages, value: ratio(counts.messages, counts.cycles) },
+      { name: strings.handOver, value: counts.handOver === null ? none : time(counts.handOver) },
     ],
   };
 }
 
-export function limitsOf({ judge, observed, laws, words: { limits: words } }: Scene): LockPanel['limits'] {
-  const conditional = conditionalLaws(judge).flatMap((law) => {
-    const kinds = assumptionsOf(judge, law, observed.cluster);
+export function limitsOf({ checker, observed, properties, strings: { limits: strings } }: Scene): LockPanel['limits'] {
+  const conditional = conditionalProperties(checker).flatMap((property) => {
+    const kinds = assumptionsOf(checker, property, observed.cluster);
     if (kinds.length === 0) return [];
     return [
-      kinds.length === DISTURBANCES.length ? words.anyFault(laws[law].title) : words.after(laws[law].title, kinds),
+      kinds.length === DISTURBANCES.length
+        ? strings.anyFault(properties[property].title)
+        : strings.after(properties[property].title, kinds),
     ];
   });
-  const never = judge.without.map((law) => words.never(laws[law].title));
+  const never = checker.without.map((property) => strings.never(properties[property].title));
   return {
-    title: words.title,
-    met: observed.unpromised.map(({ law, at, because }) => statement('warn', words.met(laws[law].title, at, because))),
+    title: strings.title,
+    met: observed.unpromised.map(({ property, at, because }) =>
+      statement('warn', strings.met(properties[property].title, at, because)),
+    ),
     all: [...conditional, ...never].map((text) => statement('muted', text)),
   };
 }

@@ -28,12 +28,12 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     const waits = recent(periods).filter((one) => one.node === client && one.lock !== null);
     const rows = perLock([...grants, ...believed, ...waits], (lock, isOfLock) => [
       {
-        label: scene.words.rows.granted(named ? lock : null),
+        label: scene.strings.rows.granted(named ? lock : null),
         bars: grants.filter(isOfLock).map((grant) => grantBar(scene, grant)),
         marks: grants.filter(isOfLock).flatMap((grant) => renewalsOf(scene, grant, since)),
       },
       {
-        label: scene.words.rows.believed(named ? lock : null),
+        label: scene.strings.rows.believed(named ? lock : null),
         bars: [
           ...waits.filter(isOfLock).map((period) => periodBar(scene, period)),
           ...believed.filter(isOfLock).flatMap((belief) => beliefBars(scene, belief)),
@@ -44,14 +44,14 @@ export function lanesOf(scene: Scene, since: Millis): readonly LockLane[] {
     const lines = scene.service.keepAlives?.(scene.observed, client);
     if (lines === undefined) return lane(client, rows);
     // They belong to the session, so they are drawn once, however many locks it holds.
-    const between = { label: scene.words.rows.keepAlives, bars: [], marks: [], lines: recent(lines) };
+    const between = { label: scene.strings.rows.keepAlives, bars: [], marks: [], lines: recent(lines) };
     return lane(client, rows.toSpliced(1, 0, between));
   });
 
   const accesses = ledger.accesses.filter(({ at }) => at >= since);
   const resource = perLock(accesses, (lock, isOfLock) =>
     (['read', 'write'] as const).map((kind) => ({
-      label: scene.words.rows[kind](named ? lock : null),
+      label: scene.strings.rows[kind](named ? lock : null),
       bars: [],
       marks: accesses.filter((one) => isOfLock(one) && one.kind === kind).map((one) => accessMark(scene, one)),
     })),
@@ -86,7 +86,7 @@ function perLock(
 
 function periodBar(scene: Scene, period: Period): LockBar {
   const { kind, from, to, node } = period;
-  const { labels, texts } = scene.words;
+  const { labels, texts } = scene.strings;
   return { kind, from, to, client: colourOf(scene, node), label: labels[kind], text: texts.period(period) };
 }
 
@@ -99,9 +99,9 @@ function grantBar(scene: Scene, grant: GrantRecord): LockBar {
     to: end?.at ?? null,
     until: hold.until,
     client: colourOf(scene, grant.client),
-    label: scene.words.labels.granted(hold),
-    short: grant.token === null ? grant.lock : scene.words.labels.token(grant.token),
-    text: scene.words.texts.granted(hold, from, end),
+    label: scene.strings.labels.granted(hold),
+    short: grant.token === null ? grant.lock : scene.strings.labels.token(grant.token),
+    text: scene.strings.texts.granted(hold, from, end),
   };
 }
 
@@ -111,11 +111,11 @@ function renewalsOf(scene: Scene, grant: GrantRecord, since: Millis): readonly L
   return scene.observed.ledger.renewals
     .filter((one) => one.client === grant.client && (one.id ?? grant.id) === grant.id)
     .filter(({ at }) => at > after && at <= grant.renewed)
-    .map(({ at }) => ({ kind: 'renewed', at, client, label: '', text: scene.words.texts.renewed(at) }));
+    .map(({ at }) => ({ kind: 'renewed', at, client, label: '', text: scene.strings.texts.renewed(at) }));
 }
 
 function beliefBars(scene: Scene, belief: BeliefSpan): readonly LockBar[] {
-  const { labels, texts, time } = scene.words;
+  const { labels, texts, time } = scene.strings;
   const { from, to } = belief;
   const until = believedUntil(scene, belief);
   const hold = { ...belief, until };
@@ -153,19 +153,19 @@ function ungranted({ observed: { ledger } }: Scene, belief: BeliefSpan): readonl
 export function accessMark(scene: Scene, access: AccessRecord): LockMark {
   const { at, client, accepted, overwritten } = access;
   const kind = !accepted ? 'refused' : overwritten.length > 0 ? 'harmful' : 'accepted';
-  return { kind, at, client: colourOf(scene, client), label: client, text: scene.words.texts.access(access) };
+  return { kind, at, client: colourOf(scene, client), label: client, text: scene.strings.texts.access(access) };
 }
 
 /** The times in which two clients were sure of one lock. */
-export function conflictsOf({ observed, words }: Scene, since: Millis): readonly LockBar[] {
+export function conflictsOf({ observed, strings }: Scene, since: Millis): readonly LockBar[] {
   const sure = observed.beliefs.filter((belief) => !belief.doubt && endOf(belief) >= since);
   return sure.flatMap((a, index) =>
     sure.slice(index + 1).flatMap((b): readonly LockBar[] => {
       const both = interval(Math.max(a.from, b.from), Math.min(endOf(a), endOf(b)));
       if (!rivals(a, b) || both.from >= endOf(both)) return [];
       const clients = [a.client, b.client];
-      const text = words.texts.conflict(clients, a.lock, both.from, both.to);
-      return [{ kind: 'conflict', ...both, client: null, label: words.labels.conflict, text }];
+      const text = strings.texts.conflict(clients, a.lock, both.from, both.to);
+      return [{ kind: 'conflict', ...both, client: null, label: strings.labels.conflict, text }];
     }),
   );
 }

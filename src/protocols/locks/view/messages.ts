@@ -3,13 +3,13 @@ import type { Plain } from '#model/protocol.ts';
 import type { MessageView } from '#model/view.ts';
 import { fieldsOfMessage } from '#protocols/kit/view/view.ts';
 import { isResourceMessage, type ResourceMessage } from '#protocols/locks/node/resource.ts';
-import type { LockViewWords } from '#protocols/locks/strings/en-view.ts';
+import type { LockViewStrings } from '#protocols/locks/strings/en-view.ts';
 import { listText } from './nodes.ts';
 import type { MessageLook, MessageLooks, ServiceView } from './service-view.ts';
 
 type Typed = { readonly type: string };
 
-function resourceLooks({ labels }: LockViewWords): MessageLooks<ResourceMessage> {
+function resourceLooks({ labels }: LockViewStrings): MessageLooks<ResourceMessage> {
   return {
     ResourceRead: { letter: 'R', label: ({ lock, token }) => labels.read(lock, token) },
     ResourceValue: { letter: 'r', label: ({ value }) => labels.value(listText(value, 2)), answer: () => 'yes' },
@@ -19,10 +19,10 @@ function resourceLooks({ labels }: LockViewWords): MessageLooks<ResourceMessage>
   };
 }
 
-export function messageViews({ messages }: ServiceView, words: LockViewWords) {
-  const ofResource = resourceLooks(words);
+export function messageViews({ messages }: ServiceView, strings: LockViewStrings) {
+  const ofResource = resourceLooks(strings);
   const textOf = (value: Plain) =>
-    value === null || value === '' ? words.none : typeof value === 'string' ? value : JSON.stringify(value);
+    value === null || value === '' ? strings.none : typeof value === 'string' ? value : JSON.stringify(value);
   return (message: Typed): MessageView => {
     const { type } = message;
     const look = (isResourceMessage(message) ? ofResource[message.type] : messages[type]) as MessageLook<Typed>;

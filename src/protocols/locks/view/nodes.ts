@@ -6,17 +6,17 @@ import type { LockRecord } from '#protocols/locks/verify/records.ts';
 import type { ClientState } from '#protocols/locks/node/client-turn.ts';
 import type { ResourceDisk } from '#protocols/locks/node/resource.ts';
 import { lockCommands } from '#protocols/locks/text/commands.ts';
-import type { LockViewWords } from '#protocols/locks/strings/en-view.ts';
+import type { LockViewStrings } from '#protocols/locks/strings/en-view.ts';
 import type { ServiceView } from './service-view.ts';
 
 /** `log`: how its log shows a lock server; null: it has none. */
-export function nodeView(record: LockRecord, log: NodeView | null, service: ServiceView, words: LockViewWords) {
+export function nodeView(record: LockRecord, log: NodeView | null, service: ServiceView, strings: LockViewStrings) {
   const { state, durable } = record;
-  if (state?.kind === 'client') return clientView(state, service, words);
-  if (durable?.kind === 'client') return downNode(words.roles.client, []);
+  if (state?.kind === 'client') return clientView(state, service, strings);
+  if (durable?.kind === 'client') return downNode(strings.roles.client, []);
   const resource = state ?? durable;
-  if (resource?.kind === 'resource') return resourceView(resource, words);
-  const plain = state === null ? downNode(words.roles.down, []) : downNode(words.roles.server, []);
+  if (resource?.kind === 'resource') return resourceView(resource, strings);
+  const plain = state === null ? downNode(strings.roles.down, []) : downNode(strings.roles.server, []);
   const usual: NodeView = log ?? { ...plain, tone: state === null ? 'idle' : 'following' };
   const own = service.server(record);
   const [badges, fields] = [own.badges ?? [], own.fields ?? []];
@@ -28,38 +28,40 @@ export function endSessionActs(clients: readonly NodeId[]): readonly string[] {
   return clients.map((client) => lockCommands.print({ op: 'end-session', client }));
 }
 
-function clientView(state: ClientState, service: ServiceView, words: LockViewWords): NodeView {
+function clientView(state: ClientState, service: ServiceView, strings: LockViewStrings): NodeView {
   const { current, queue, workload, operations } = state;
   const beliefs = Object.values(state.beliefs);
-  const held = beliefs.map(({ attempt, grant, doubt }) => words.holds(attempt.lock, grant.token, doubt));
+  const held = beliefs.map(({ attempt, grant, doubt }) => strings.holds(attempt.lock, grant.token, doubt));
   const sure = beliefs.some(({ doubt }) => !doubt);
   const locks = beliefs.flatMap(({ attempt, doubt }) => (sure && doubt ? [] : [attempt.lock]));
   const own = service.client(state);
-  const phase = current === null ? null : (own.doing ?? words.phases[current.phase](current.attempt.lock));
+  const phase = current === null ? null : (own.doing ?? strings.phases[current.phase](current.attempt.lock));
   const commands = queue.map(({ command }) => lockCommands.print(command));
   const waits = current?.phase === 'asking' || current?.phase === 'waiting' || current?.phase === 'blocked';
   return {
-    role: words.roles.client,
+    role: strings.roles.client,
     tone: waits ? 'blocked' : 'idle',
     epoch: null,
     timer: current?.phase === 'working' ? 'work' : null,
     votes: [],
     badges: [...held, ...(phase === null ? [] : [phase]), ...(own.badges ?? [])],
     fields: [
-      ...titled(words.fields, 'disk', { operations: String(operations) }),
-      ...titled(words.fields, 'memory', {
-        beliefs: held.join(', ') || words.none,
-        phase: phase ?? words.none,
-        read: current?.read == null ? undefined : current.read.value || words.none,
-        queue: commands.join(', ') || words.none,
-        workload: workload === null ? words.none : words.every(workload),
+      ...titled(strings.fields, 'disk', { operations: String(operations) }),
+      ...titled(strings.fields, 'memory', {
+        beliefs: held.join(', ') || strings.none,
+        phase: phase ?? strings.none,
+        read: current?.read == null ? undefined : current.read.value || strings.none,
+        queue: commands.join(', ') || strings.none,
+        workload: workload === null ? strings.none : strings.every(workload),
       }),
       ...own.fields,
     ],
     acts: [...clientActs(state), ...(own.acts ?? [])],
     queue: commands,
     ...(own.chip && { chip: own.chip }),
-    ...(locks.length > 0 && { holds: { label: words.marked(locks, sure), text: words.believes(locks, sure), sure } }),
+    ...(locks.length > 0 && {
+      holds: { label: strings.marked(locks, sure), text: strings.believes(locks, sure), sure },
+    }),
   };
 }
 
@@ -79,16 +81,16 @@ export function listText(value: string, most = 3): string {
   return updates.length > most ? `… ${updates.slice(-most).join(' ')}` : value;
 }
 
-function resourceView({ items }: ResourceDisk, words: LockViewWords): NodeView {
+function resourceView({ items }: ResourceDisk, strings: LockViewStrings): NodeView {
   const all = Object.entries(items);
   const fields = all.flatMap(([lock, { value, version, highest, owner }]) =>
-    titled(words.item(lock), 'disk', {
-      value: value || words.none,
+    titled(strings.item(lock), 'disk', {
+      value: value || strings.none,
       version: String(version),
       highest: highest === 0 ? undefined : String(highest),
       owner: owner ?? undefined,
     }),
   );
   const badges = all.flatMap(([lock, { value }]) => (value === '' ? [] : [`${lock}: ${listText(value, 2)}`]));
-  return { ...downNode(words.roles.resource, fields), badges, store: true };
+  return { ...downNode(strings.roles.resource, fields), badges, store: true };
 }

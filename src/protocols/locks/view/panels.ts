@@ -15,7 +15,7 @@ const AROUND_HAND_OVER: Millis = 2_400;
 const ALWAYS_EXPLAINED = ['granted', 'believed', 'accepted', 'refused'];
 
 export function lockPanel(scene: Scene): LockPanel {
-  const { words } = scene;
+  const { strings } = scene;
   const window = windowOf(scene);
   const since = (window.quietSince ?? scene.moment.world.now) - window.length;
   const lanes = lanesOf(scene, since);
@@ -28,20 +28,20 @@ export function lockPanel(scene: Scene): LockPanel {
   ]);
   if (drawn.some((one) => 'until' in one && one.until != null)) kinds.add('coming');
   const queues = queuesOf(scene);
-  const queuesFirst = !scene.judge.without.includes('InLine') && scene.observed.cluster.clients.length > 2;
+  const queuesFirst = !scene.checker.without.includes('InLine') && scene.observed.cluster.clients.length > 2;
   return {
     type: 'locks',
     id: 'locks',
-    title: words.title,
+    title: strings.title,
     summary: summaryOf(scene),
     window,
     lanes,
     conflicts: conflictsOf(scene, since),
-    legend: (Object.keys(words.legend) as (keyof typeof words.legend)[])
+    legend: (Object.keys(strings.legend) as (keyof typeof strings.legend)[])
       .filter((kind) => kinds.has(kind))
-      .map((kind) => ({ kind, text: words.legend[kind] })),
+      .map((kind) => ({ kind, text: strings.legend[kind] })),
     holders: holdersOf(scene),
-    queues: queuesFirst && queues.length === 0 ? [{ title: words.queue.empty, places: [] }] : queues,
+    queues: queuesFirst && queues.length === 0 ? [{ title: strings.queue.empty, places: [] }] : queues,
     queuesFirst,
     lists: listsOf(scene),
     counts: countsOf(scene),
@@ -49,9 +49,9 @@ export function lockPanel(scene: Scene): LockPanel {
   };
 }
 
-function windowOf({ judge, observed }: Scene): LockPanel['window'] {
+function windowOf({ checker, observed }: Scene): LockPanel['window'] {
   const { cluster, ledger, beliefs, periods } = observed;
-  const handOver = judge.handOver(cluster, observed);
+  const handOver = checker.handOver(cluster, observed);
   const lease = Number.isFinite(handOver) ? Math.max(handOver, SHORTEST_LEASE) : SHORTEST_LEASE;
   const ahead = Math.round(0.9 * lease);
   const ends = [

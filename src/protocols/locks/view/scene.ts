@@ -2,21 +2,21 @@
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { BeliefSpan } from '#protocols/locks/verify/beliefs.ts';
 import { isInForce, type GrantRecord } from '#protocols/locks/verify/ledger.ts';
-import type { LockObserved, ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { LockObserved, ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import { dueOf, type LockMoment } from '#protocols/locks/verify/records.ts';
 import { resourceOf } from '#protocols/locks/node/cluster.ts';
 import { protectionOf } from '#protocols/locks/node/settings.ts';
-import type { PictureWords } from '#protocols/locks/strings/en-picture.ts';
-import type { LockWords } from '#protocols/locks/strings/en.ts';
+import type { PictureStrings } from '#protocols/locks/strings/en-picture.ts';
+import type { LockStrings } from '#protocols/locks/strings/en.ts';
 import type { ServiceView } from './service-view.ts';
 
 export interface Scene {
   readonly moment: LockMoment;
   readonly observed: LockObserved;
   readonly service: ServiceView;
-  readonly judge: ServiceJudge;
-  readonly laws: LockWords['laws'];
-  readonly words: PictureWords;
+  readonly checker: ServiceChecker;
+  readonly properties: LockStrings['properties'];
+  readonly strings: PictureStrings;
 }
 
 export const distinct = <T>(all: readonly T[]): readonly T[] => [...new Set(all)];
@@ -41,8 +41,8 @@ export function waitersFor(scene: Scene, lock: string): readonly NodeId[] {
   return asking.map(({ node }) => node).filter((node) => !holds(node));
 }
 
-export function promisedUntil({ judge, moment, observed }: Scene, grant: GrantRecord): Millis | null {
-  return isInForce(grant) ? judge.deadline(moment.world, grant, observed) : null;
+export function promisedUntil({ checker, moment, observed }: Scene, grant: GrantRecord): Millis | null {
+  return isInForce(grant) ? checker.deadline(moment.world, grant, observed) : null;
 }
 
 export function believedUntil({ moment }: Scene, { client, timer, to }: BeliefSpan): Millis | null {

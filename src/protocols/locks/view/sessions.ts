@@ -9,18 +9,18 @@ import type { Calls, NotLeader, SessionAnswer } from '#protocols/locks/node/lead
 import type { callViewEnglish } from '#protocols/locks/strings/en-calls.ts';
 import type { MessageLook, MessageLooks, ServiceRow } from './service-view.ts';
 
-type Words = typeof callViewEnglish;
+type Strings = typeof callViewEnglish;
 
-export function callFields({ server, session, calls }: Calls, words: Words, none: string): readonly Field[] {
+export function callFields({ server, session, calls }: Calls, strings: Strings, none: string): readonly Field[] {
   const open = Object.values(calls).map(({ request }) => request.type);
-  return titled(words.fields, 'memory', { server, session: String(session ?? none), calls: open.join(', ') || none });
+  return titled(strings.fields, 'memory', { server, session: String(session ?? none), calls: open.join(', ') || none });
 }
 
 type Typed = { readonly type: string };
 type Shared = NotLeader | SessionAnswer | Forwarding;
 
 /** `own`: of the service's requests and answers. What is forwarded looks like what it carries. */
-export function callLooks<M extends Typed>(words: Words, own: MessageLooks<Exclude<M, Shared>>): MessageLooks<M> {
+export function callLooks<M extends Typed>(strings: Strings, own: MessageLooks<Exclude<M, Shared>>): MessageLooks<M> {
   const lookOf = ({ type }: Typed) => (all as unknown as MessageLooks<Typed>)[type] as MessageLook<Typed>;
   const kindOf = (inner: Typed) => {
     const { kind = 'client' } = lookOf(inner);
@@ -29,19 +29,19 @@ export function callLooks<M extends Typed>(words: Words, own: MessageLooks<Exclu
   const shared: MessageLooks<Shared> = {
     Forwarded: {
       letter: 'F',
-      label: ({ client, request }) => words.from(client, lookOf(request).label(request)),
+      label: ({ client, request }) => strings.from(client, lookOf(request).label(request)),
       kind: ({ request }) => kindOf(request),
     },
     Relayed: {
       letter: 'f',
-      label: ({ client, answer }) => words.to(client, lookOf(answer).label(answer)),
+      label: ({ client, answer }) => strings.to(client, lookOf(answer).label(answer)),
       kind: ({ answer }) => kindOf(answer),
       answer: ({ answer }) => lookOf(answer).answer?.(answer) ?? null,
     },
-    NotLeader: { letter: 'n', label: ({ leader }) => words.notLeader(leader), answer: () => 'no' },
+    NotLeader: { letter: 'n', label: ({ leader }) => strings.notLeader(leader), answer: () => 'no' },
     Session: {
       letter: 'k',
-      label: ({ ttl }) => words.alive(ttl),
+      label: ({ ttl }) => strings.alive(ttl),
       kind: 'heartbeatReply',
       answer: ({ ttl }) => (ttl === 0 ? 'no' : 'yes'),
     },
@@ -50,7 +50,7 @@ export function callLooks<M extends Typed>(words: Words, own: MessageLooks<Exclu
   return all;
 }
 
-export interface SessionBarWords {
+export interface SessionBarStrings {
   readonly row: string;
   label(session: number): string;
   renewed(at: Millis): string;
@@ -58,10 +58,10 @@ export interface SessionBarWords {
 }
 
 /** A row for each client: its sessions, each until it ended or until the leader will end it. */
-export function sessionRows(world: LockWorld, known: Sessions, { clients }: Cluster, words: SessionBarWords) {
+export function sessionRows(world: LockWorld, known: Sessions, { clients }: Cluster, strings: SessionBarStrings) {
   return clients.map((client): ServiceRow => ({
     node: client,
-    label: words.row,
+    label: strings.row,
     bars: known.sessions
       .filter((span) => span.client === client)
       .map(({ session, from, end }) => ({
@@ -69,20 +69,22 @@ export function sessionRows(world: LockWorld, known: Sessions, { clients }: Clus
         to: end?.at ?? Math.max(world.now, sessionDeadline(world, known, session) ?? 0),
         kind: 'lease',
         client,
-        label: words.label(session),
-        text: words.text(session, client, end !== null),
+        label: strings.label(session),
+        text: strings.text(session, client, end !== null),
       })),
-    renewals: known.renewals.filter((one) => one.client === client).map(({ at }) => ({ at, text: words.renewed(at) })),
+    renewals: known.renewals
+      .filter((one) => one.client === client)
+      .map(({ at }) => ({ at, text: strings.renewed(at) })),
   }));
 }
 
 /** For a table of the sessions that have not ended: number, client, latest renewal, the leader's deadline. */
-export function sessionCells(world: LockWorld, known: Sessions, words: { none: string; time(at: Millis): string }) {
+export function sessionCells(world: LockWorld, known: Sessions, strings: { none: string; time(at: Millis): string }) {
   return known.sessions
     .filter(({ end }) => end === null)
     .map(({ session, client, renewed }) => {
       const deadline = sessionDeadline(world, known, session);
-      const ends = deadline === null ? words.none : words.time(deadline);
-      return { node: client, cells: [String(session), client, words.time(renewed), ends] };
+      const ends = deadline === null ? strings.none : strings.time(deadline);
+      return { node: client, cells: [String(session), client, strings.time(renewed), ends] };
     });
 }

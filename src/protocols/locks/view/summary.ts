@@ -21,48 +21,49 @@ const WORST_FIRST: readonly Severity[] = ['bad', 'warn', 'good', 'plain', 'muted
 
 /** Of several locks the one in the worst state is told in full. */
 export function summaryOf(scene: Scene): Statement {
-  const words = scene.words.summary;
+  const strings = scene.strings.summary;
   const [first, ...others] = locksOf(scene)
     .map((lock) => ({ lock, ...ofLock(scene, lock) }))
     .toSorted((a, b) => WORST_FIRST.indexOf(a.mood) - WORST_FIRST.indexOf(b.mood));
-  if (first === undefined) return statement('plain', words.noLock);
+  if (first === undefined) return statement('plain', strings.noLock);
   const rest = others.flatMap(({ lock }) => {
     const holders = distinct(grantsInForce(scene).flatMap((grant) => (grant.lock === lock ? [grant.client] : [])));
-    return holders.length === 0 ? [] : [words.other(lock, holders)];
+    return holders.length === 0 ? [] : [strings.other(lock, holders)];
   });
   return statement(first.mood, [first.text, ...rest].join(' '));
 }
 
 function ofLock(scene: Scene, lock: string): Statement {
   const { moment, observed } = scene;
-  const words = scene.words.summary;
+  const strings = scene.strings.summary;
   const beliefs = presentBeliefs(scene).filter((belief) => belief.lock === lock);
   const grants = grantsInForce(scene).filter((grant) => grant.lock === lock);
   const waiters = waitersFor(scene, lock);
-  const waiting = waiters.length === 0 ? [] : [words.waiting(waiters)];
-  if (beliefs.length + grants.length === 0) return statement('plain', [words.free(lock), ...waiting].join(' '));
+  const waiting = waiters.length === 0 ? [] : [strings.waiting(waiters)];
+  if (beliefs.length + grants.length === 0) return statement('plain', [strings.free(lock), ...waiting].join(' '));
 
   const servers = lockServers(observed.cluster);
   const server = servers.length === 1 ? servers[0]! : null;
   const holders = distinct(grants.map(({ client }) => client));
   const only = grants.length === 1 ? grants[0]! : null;
   const ungranted = beliefs.filter((belief) => grantFor(scene, belief) === undefined);
-  const ended = ({ client, grant }: BeliefSpan) => words.ended(client, grantNamed(observed.ledger, grant)?.end ?? null);
+  const ended = ({ client, grant }: BeliefSpan) =>
+    strings.ended(client, grantNamed(observed.ledger, grant)?.end ?? null);
   // Another reader has not taken a reader's place: then it is told how the grant ended.
   const isDisplaced = (belief: BeliefSpan) =>
     !holders.includes(belief.client) && grants.some(({ mode }) => conflict(mode, belief.mode));
   const ofHolders =
     ungranted.length === 0
-      ? words.promised(server, holders, only && promisedUntil(scene, only))
-      : words.given(server, holders, only?.from ?? null);
+      ? strings.promised(server, holders, only && promisedUntil(scene, only))
+      : strings.given(server, holders, only?.from ?? null);
   const ofService = [
     ...ungranted.filter((belief) => !isDisplaced(belief)).map(ended),
     ...(holders.length === 0 ? [] : [ofHolders]),
   ];
   const down = holders.filter((client) => moment.world.nodes[client]!.status === 'down');
   const text = [
-    words.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService),
-    ...(down.length === 0 ? [] : [words.down(down)]),
+    strings.sentence(ofClients(scene, lock, ungranted.length === 0 ? beliefs : ungranted), ofService),
+    ...(down.length === 0 ? [] : [strings.down(down)]),
     ...waiting,
   ].join(' ');
 
@@ -74,8 +75,8 @@ function ofLock(scene: Scene, lock: string): Statement {
 
 /** A paused client believes beyond its timer, so no end is named for it. */
 function ofClients(scene: Scene, lock: string, beliefs: readonly BeliefSpan[]): readonly string[] {
-  const words = scene.words.summary;
-  if (beliefs.length === 0) return [words.nobodyBelieves(lock)];
+  const strings = scene.strings.summary;
+  if (beliefs.length === 0) return [strings.nobodyBelieves(lock)];
   const isPaused = ({ client }: BeliefSpan) => scene.moment.world.nodes[client]!.status === 'paused';
   const readers = beliefs.filter((belief) => belief.mode === 'shared' && !belief.doubt && !isPaused(belief));
   const together = readers.length > 1 ? readers : [];
@@ -83,9 +84,9 @@ function ofClients(scene: Scene, lock: string, beliefs: readonly BeliefSpan[]): 
     .filter((belief) => !together.includes(belief))
     .map((belief) => {
       const hold = { ...belief, until: believedUntil(scene, belief) };
-      if (belief.doubt) return words.unsure(hold);
-      return isPaused(belief) ? words.paused(hold) : words.believes(hold);
+      if (belief.doubt) return strings.unsure(hold);
+      return isPaused(belief) ? strings.paused(hold) : strings.believes(hold);
     });
   const clients = together.map(({ client }) => client);
-  return together.length === 0 ? single : [words.readers(clients, lock), ...single];
+  return together.length === 0 ? single : [strings.readers(clients, lock), ...single];
 }

@@ -1,11 +1,11 @@
 /** How a lock service wants to be seen: what all have, what it adds, and its log. */
 import type { LegendEntry, LegendMark, View } from '#model/view.ts';
 import type { GroupView } from '#protocols/kit/view/group.ts';
-import type { LockObserved, ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { LockObserved, ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import { logProjection } from '#protocols/locks/log.ts';
 import { isLogMessage } from '#protocols/locks/node/replicated.ts';
 import type { DiskOf, MessageOf, ServiceTypes, StateOf } from '#protocols/locks/node/service.ts';
-import type { LockWords } from '#protocols/locks/strings/en.ts';
+import type { LockStrings } from '#protocols/locks/strings/en.ts';
 import { messageViews } from './messages.ts';
 import { nodeView } from './nodes.ts';
 import { lockPanel } from './panels.ts';
@@ -15,21 +15,21 @@ type Types = ServiceTypes;
 
 export function lockView(
   service: ServiceView,
-  judge: ServiceJudge,
+  checker: ServiceChecker,
   log: GroupView<unknown, unknown, unknown, unknown> | undefined,
-  { view: words, laws }: LockWords,
+  { view: strings, properties }: LockStrings,
 ): View<StateOf<Types>, MessageOf<Types>, DiskOf<Types>, LockObserved> {
-  const ownMessage = messageViews(service, words);
-  const usual = Object.entries(words.legend).map(([mark, text]) => ({ mark: mark as LegendMark, text }));
+  const ownMessage = messageViews(service, strings);
+  const usual = Object.entries(strings.legend).map(([mark, text]) => ({ mark: mark as LegendMark, text }));
   const legend: readonly LegendEntry[] = [...usual, ...(log?.legend ?? []), ...(service.legend ?? [])];
   return {
     node(record) {
       const member = log === undefined ? null : logProjection.record(record);
-      return nodeView(record, member === null ? null : log!.node(member), service, words);
+      return nodeView(record, member === null ? null : log!.node(member), service, strings);
     },
     message: (message) => (isLogMessage(message) ? log!.message(message.message) : ownMessage(message)),
     panels: (moment, observed) => [
-      lockPanel({ moment, observed, service, judge, laws, words: words.picture }),
+      lockPanel({ moment, observed, service, checker, properties, strings: strings.picture }),
       ...(service.panels?.(moment, observed) ?? []),
       ...(log === undefined ? [] : [log.logs(logProjection.moment(moment), observed.log)]),
     ],

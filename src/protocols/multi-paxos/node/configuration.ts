@@ -5,7 +5,7 @@
 import { ruleOn, type Env, type NodeId } from '#model/protocol.ts';
 import { settingErrors } from '#protocols/kit/node/setting-error.ts';
 import { splitList } from '#protocols/kit/node/settings.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { Configuration, ServerState, Value } from './state.ts';
 
 /** Possible errors in the settings; their texts stand in `strings/`. */
@@ -56,7 +56,7 @@ export function isQuorum(env: Env, members: readonly NodeId[], agree: readonly N
 
 /** The slot from which a configuration that is decided in `slot` is in force. */
 export function inForceFrom(env: Env, slot: number): number {
-  return ruleOn(env, 'reconfigure-at-window') ? slot + amount(env, 'window') : slot + 1;
+  return ruleOn(env, 'reconfigure-at-window') ? slot + numberSetting(env, 'window') : slot + 1;
 }
 
 /** The list with the configuration of that slot, if it holds one. */

@@ -6,7 +6,7 @@
 import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import { ballotAbove, proposerOf, type Ballot } from '#protocols/ballots/node/ballot.ts';
 import { isQuorum, mayCampaign, membersNow } from './configuration.ts';
-import { amount, hasLeader, switchedOn } from './settings.ts';
+import { numberSetting, hasLeader, booleanSetting } from './settings.ts';
 import type { ClientValue, ServerState, ServerTurn } from './state.ts';
 
 /**
@@ -17,7 +17,7 @@ export function resetElectionTimer(turn: ServerTurn): void {
   const { state } = turn;
   if (!hasLeader(state.env) || state.role === 'leading') return;
   if (!mayCampaign(state)) return turn.cancelTimer('election');
-  const timeout = amount(state.env, 'electionTimeout');
+  const timeout = numberSetting(state.env, 'electionTimeout');
   // Former members wait longer, so that the current ones go first.
   const shortest = membersNow(state).includes(state.env.self) ? timeout : 3 * timeout;
   turn.setTimer('election', shortest, shortest + timeout - 1);
@@ -87,14 +87,14 @@ export function sendHeartbeat(turn: ServerTurn): void {
   const { env, ballot, commitUpTo } = state;
   const beat = state.beat + 1;
   state.beat = beat;
-  if (switchedOn(env, 'lease')) state.beatsAt = [...state.beatsAt, { beat, at: turn.clock }].slice(-BEATS);
+  if (booleanSetting(env, 'lease')) state.beatsAt = [...state.beatsAt, { beat, at: turn.clock }].slice(-BEATS);
   turn.sendAll(env.servers, { type: 'Heartbeat', ballot, commitUpTo, beat });
   scheduleHeartbeat(turn);
   extendLease(turn);
 }
 
 export function scheduleHeartbeat(turn: ServerTurn): void {
-  const interval = amount(turn.state.env, 'heartbeat');
+  const interval = numberSetting(turn.state.env, 'heartbeat');
   turn.setTimer('heartbeat', interval, interval);
 }
 
@@ -110,7 +110,7 @@ export function heartbeatConfirmed(state: ServerState, beat: number): boolean {
 /** PML §5.2: "replicas refuse to process Paxos messages from any other replica until the lease times out". */
 export function refusesDuringLease(turn: ServerTurn, ballot: Ballot): boolean {
   const { env, leader } = turn.state;
-  if (!switchedOn(env, 'lease') || !ruleOn(env, 'lease-holds-promises')) return false;
+  if (!booleanSetting(env, 'lease') || !ruleOn(env, 'lease-holds-promises')) return false;
   const mayBeNewer = leader !== 0 && proposerOf(leader, env.servers) === proposerOf(ballot, env.servers);
   return !mayBeNewer && leaseLeft(turn) > 0;
 }
@@ -121,7 +121,7 @@ export function refusesDuringLease(turn: ServerTurn, ballot: Ballot): boolean {
  */
 export function leaseLeft({ state, clock }: ServerTurn): Millis {
   const since = state.role === 'leading' ? state.leaseFrom : state.heardAt;
-  return since === null ? 0 : since + amount(state.env, 'electionTimeout') - clock;
+  return since === null ? 0 : since + numberSetting(state.env, 'electionTimeout') - clock;
 }
 
 /** A heartbeat that a quorum answered extends the lease, from the time when it was sent. */
@@ -137,7 +137,9 @@ export function extendLease({ state }: ServerTurn): void {
  * lease.
  */
 export function leaseUntil({ env, leaseFrom }: ServerState): Millis | null {
-  return leaseFrom === null ? null : leaseFrom + Math.floor(amount(env, 'electionTimeout') / amount(env, 'leaseDrift'));
+  return leaseFrom === null
+    ? null
+    : leaseFrom + Math.floor(numberSetting(env, 'electionTimeout') / numberSetting(env, 'leaseDrift'));
 }
 
 /** The lease is over: another server leads, or other members decide now, which have promised nothing. */

@@ -3,7 +3,7 @@
  * PML); and the switch that turns the rule off.
  */
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
-import { notable, noteTable, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
 
 type Nodes = readonly NodeId[];
 type Votes = readonly (readonly [slot: number, ballot: number, value: string])[];
@@ -95,7 +95,7 @@ export const SERVER_NOTES = {
   'reconfiguration-refused': note<'client' | 'why'>('PMMC, replica: WINDOW'),
 };
 
-export type NoteTerms = TermsOf<typeof SERVER_NOTES>;
+export type NoteParams = ParamsOf<typeof SERVER_NOTES>;
 
 /** `key` distinguishes values that read the same; `value` is the text for people. */
 export type NamedValue = { key: string; value: string };

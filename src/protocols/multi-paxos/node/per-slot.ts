@@ -10,7 +10,7 @@ import { isQuorum, membersAt } from './configuration.ts';
 import { yieldToBallot } from './leadership.ts';
 import { askForPromises, sendToMembers, NEW_PROPOSAL, voteForOwnProposals } from './proposing.ts';
 import { installSnapshot } from './replica.ts';
-import { amount, hasLeader } from './settings.ts';
+import { numberSetting, hasLeader } from './settings.ts';
 import { inSlot } from './slots.ts';
 import type { MessageOf, Proposal, ServerTurn, Vote } from './state.ts';
 import { NO_OP, valueText } from './value-text.ts';
@@ -43,7 +43,7 @@ function attempt(turn: ServerTurn): void {
   state.proposals = { [slot]: { ...NEW_PROPOSAL, slot, ballot, promises, reported: inSlot(accepted, slot) } };
   state.nextSlot = slot;
   askForPromises(turn, scope, members);
-  if (!hasLeader(env)) turn.setTimer('retry', 2 * amount(env, 'backOff'), 4 * amount(env, 'backOff'));
+  if (!hasLeader(env)) turn.setTimer('retry', 2 * numberSetting(env, 'backOff'), 4 * numberSetting(env, 'backOff'));
   settlePhase1(turn, slot);
 }
 
@@ -106,7 +106,7 @@ function abandon(turn: ServerTurn, { slot, ballot }: Proposal, by: Ballot): void
   const proposals = withoutKey(state.proposals, String(slot));
   Object.assign(state, { proposals, failures, seen: Math.max(state.seen, by) });
   const waits = ruleOn(env, 'back-off');
-  const pause = waits ? amount(env, 'backOff') * 2 ** Math.min(failures - 1, DOUBLINGS) : 0;
+  const pause = waits ? numberSetting(env, 'backOff') * 2 ** Math.min(failures - 1, DOUBLINGS) : 0;
   turn.note('abandons', { slot, ballot, by, failures, pause });
   if (waits) turn.setTimer('retry', Math.ceil(pause / 2), pause);
   else attempt(turn);

@@ -4,7 +4,7 @@ import { ruleOn, type NodeId } from '#model/protocol.ts';
 import { vote } from './acceptor.ts';
 import { inForceFrom, isQuorum, membersAt } from './configuration.ts';
 import { learn } from './replica.ts';
-import { announcesDecisions, windowSize, switchedOn } from './settings.ts';
+import { announcesDecisions, windowSize, booleanSetting } from './settings.ts';
 import { inSlot } from './slots.ts';
 import type { MessageOf, Proposal, SlotRange, ServerState, ServerTurn, Value } from './state.ts';
 import { namedValue, NO_OP, valueText } from './value-text.ts';
@@ -98,7 +98,7 @@ export function sendToMembers(turn: ServerTurn, proposal: Proposal, why: Why): v
   const others = members.filter((id) => id !== env.self);
   const needed = Math.floor(members.length / 2) + (members.includes(env.self) ? 0 : 1);
   const fewest = () => others.toSorted((a, b) => (beats[b] ?? 0) - (beats[a] ?? 0)).slice(0, needed);
-  sendAccept(turn, proposal, switchedOn(env, 'thrifty') ? fewest() : others);
+  sendAccept(turn, proposal, booleanSetting(env, 'thrifty') ? fewest() : others);
 }
 
 export function sendAccept(turn: ServerTurn, { slot, ballot, value }: Proposal, to: readonly NodeId[]): void {
@@ -112,10 +112,10 @@ export function voteForOwnProposals(turn: ServerTurn, fresh: readonly Proposal[]
   const decides = (slot: number) => membersAt(state.configs, slot).includes(self);
   for (const { slot, ballot, value } of fresh) if (decides(slot)) vote(turn, slot, ballot, value!);
   for (const { slot, ballot, value } of fresh) {
-    const terms = { slot, ballot, ...namedValue(value!) };
-    turn.claim('proposes', terms);
+    const params = { slot, ballot, ...namedValue(value!) };
+    turn.claim('proposes', params);
     if (!decides(slot)) continue;
-    turn.claim('votes', terms);
+    turn.claim('votes', params);
     countAck(turn, self, slot);
   }
 }

@@ -1,7 +1,7 @@
 /** Reads that bypass the slots: what a leader may take for proof that nobody else leads. */
 import { items } from '#base/sequence.ts';
 import { NO_HISTORY, recordMoment } from '#checks/history.ts';
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
@@ -24,13 +24,13 @@ function outcomes(count: number, config: Scenario['config'], until: number, plan
     plan: parsePlan(plan),
     disks: {},
   };
-  let verdict = initialJudgement(multiPaxos, scenario);
+  let verdict = initialCheckState(multiPaxos, scenario);
   let history = NO_HISTORY;
   let was: Moment | null = null;
   const notes: string[] = [];
   for (const moment of play(multiPaxos.protocol, scenario, clockScheduler(scenario), 20_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) verdict = judgeMoment(multiPaxos, verdict, moment, was.world);
+    if (was !== null) verdict = checkMoment(multiPaxos, verdict, moment, was.world);
     history = recordMoment(history, moment);
     for (const effect of moment.effects) if (effect.type === 'note') notes.push(`${moment.node} ${effect.note}`);
     was = moment;
@@ -39,7 +39,7 @@ function outcomes(count: number, config: Scenario['config'], until: number, plan
     ({ client, command, returned }) =>
       `${client} ${multiPaxos.commands.print(command)} → ${returned === null ? '…' : String(returned.result)}`,
   );
-  return { answers, notes, broken: verdict.broken.map(({ law }) => law) };
+  return { answers, notes, broken: verdict.violated.map(({ property }) => property) };
 }
 
 test('a beat of a ballot that was overtaken confirms nothing, though its sender has not heard of the other', () => {

@@ -9,7 +9,7 @@ import { executed, withSession, type Session } from '#protocols/client/node/mach
 import type { ClientAnswer, ClientCall } from '#protocols/client/node/wire.ts';
 import { membersNow, withConfig } from './configuration.ts';
 import { dropLease, followLeader, knownLeader, resetElectionTimer } from './leadership.ts';
-import { amount, hasLeader, isPerSlot } from './settings.ts';
+import { numberSetting, hasLeader, isPerSlot } from './settings.ts';
 import { compactedTo, inSlot, knownSlots, lastSlot, withSlot } from './slots.ts';
 import type { ClientValue, MessageOf, ServerState, ServerTurn, Snapshot, Value, Vote } from './state.ts';
 import { namedValue, sameValue, valueText } from './value-text.ts';
@@ -211,7 +211,7 @@ function outcomeOf(turn: ServerTurn, slot: number, value: Value): Outcome {
 /** Opens a session; its id is the slot. */
 function openSession(turn: ServerTurn, slot: number, client: NodeId): Outcome {
   const { state } = turn;
-  const limit = amount(state.env, 'sessionLimit');
+  const limit = numberSetting(state.env, 'sessionLimit');
   const [machine, evicted] = withSession(state.machine, slot, client, limit);
   state.machine = machine;
   for (const [session, gone] of evicted) turn.note('session-evicted', { client: gone, session, limit });
@@ -223,18 +223,18 @@ function openSession(turn: ServerTurn, slot: number, client: NodeId): Outcome {
 function executeOnce(turn: ServerTurn, slot: number, value: Extract<Value, { kind: 'command' }>): Outcome {
   const { session, seq, command } = value;
   const { machine, env } = turn.state;
-  const terms = { client: value.client ?? '', session: session ?? 0, seq };
+  const params = { client: value.client ?? '', session: session ?? 0, seq };
   const execution = executed(turn, machine, slot, session, seq, command, ruleOn(env, 'deduplicate'));
   if (execution.how === 'unknown') {
-    turn.note('session-unknown', terms);
+    turn.note('session-unknown', params);
     return [false, { type: 'ClientReply', seq, status: 'expired' }];
   }
-  if (execution.how === 'past' || execution.how === 'again') turn.note('duplicate-skipped', { ...terms, slot });
+  if (execution.how === 'past' || execution.how === 'again') turn.note('duplicate-skipped', { ...params, slot });
   if (execution.how === 'past') return [false, null];
   const reply: ClientAnswer = { type: 'ClientReply', seq, status: 'ok', result: execution.result };
   if (execution.how === 'again') return [false, reply];
   if (session !== null && seq <= (machine.sessions[session]?.seq ?? 0))
-    turn.note('duplicate-executed', { ...terms, slot });
+    turn.note('duplicate-executed', { ...params, slot });
   const { result, events } = execution;
   turn.state.machine = execution.machine;
   turn.applied?.push({ index: slot, epoch: value.origin!.ballot, command, result, events });
@@ -255,7 +255,7 @@ export function answeredBefore({ env, machine }: ServerState, session: number | 
 function compact(turn: ServerTurn): void {
   const { state } = turn;
   const { env, applied, machine, configs, accepted } = state;
-  const every = amount(env, 'snapshotEvery');
+  const every = numberSetting(env, 'snapshotEvery');
   if (every === 0 || applied - state.snapshot.upTo < every) return;
   // Keeps the current configuration and the one before it: older ones decide nothing any more.
   const oldest = Math.max(0, configs.findLastIndex(({ from }) => from <= applied + 1) - 1);

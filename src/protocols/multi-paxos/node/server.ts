@@ -12,7 +12,7 @@ import { onRetry, onSlotNack, onSlotPromise, startNextSlot, yieldSlot } from './
 import { onAcceptReply, propose } from './proposing.ts';
 import { installSnapshot, onCatchUp, onCommit, onEntries } from './replica.ts';
 import { onClientCall, progressReads } from './requests.ts';
-import { hasLeader, isPerSlot, switchedOn } from './settings.ts';
+import { hasLeader, isPerSlot, booleanSetting } from './settings.ts';
 import { knownSlots, noSlots } from './slots.ts';
 import { ServerTurn, initialState } from './state.ts';
 import type { Message, MultiPaxosTimer, ServerDurable, ServerState } from './state.ts';
@@ -32,7 +32,7 @@ export function emptyDisk(env: Env, application = keyValueStore): ServerDurable 
 /** Promises, votes and a ballot above all used ones are on disk. Decisions are learned again. */
 export function bootServer(env: Env, durable: ServerDurable | null, clock: Millis, embedding?: Embedding): Result {
   // It may have promised a lease before a crash. At clock 0 there was no crash.
-  const heardAt = durable !== null && clock > 0 && switchedOn(env, 'lease') ? clock : null;
+  const heardAt = durable !== null && clock > 0 && booleanSetting(env, 'lease') ? clock : null;
   const turn = new ServerTurn(initialState(env, durable ?? emptyDisk(env, embedding?.application), heardAt), clock);
   if (durable !== null) {
     const { promised, accepted, snapshot } = durable;

@@ -29,7 +29,7 @@ export const MULTI_PAXOS_SETTINGS = [
 
 export type MultiPaxosSetting = (typeof MULTI_PAXOS_SETTINGS)[number]['key'];
 
-export const { amount, switchedOn } = settingsOf(MULTI_PAXOS_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(MULTI_PAXOS_SETTINGS);
 
 export function variantOf(env: Env): Variant {
   return env.config['variant'] as Variant;
@@ -54,7 +54,7 @@ export function hasWindow(env: Env): boolean {
 
 /** How many may be in progress. */
 export function windowSize(env: Env): number {
-  return hasWindow(env) ? amount(env, 'window') : 1;
+  return hasWindow(env) ? numberSetting(env, 'window') : 1;
 }
 
 /** True if a decision is a message of its own; in `full` it is part of the next one. */

@@ -10,7 +10,7 @@ import type { Executor, Machine } from '#protocols/client/node/machine.ts';
 import type { ClientMessage } from '#protocols/client/node/wire.ts';
 import type { Embedding } from '#protocols/kit/node/group.ts';
 import { WriteAheadTurn } from '#protocols/kit/node/turn.ts';
-import type { Claims, NoteTerms } from './notes.ts';
+import type { Claims, NoteParams } from './notes.ts';
 import type { Slots } from './slots.ts';
 
 export type State = ServerState | ClientState;
@@ -221,7 +221,7 @@ export class ServerTurn extends WriteAheadTurn<
   ServerState,
   Message,
   ServerDurable,
-  NoteTerms,
+  NoteParams,
   MultiPaxosTimer,
   Claims
 > {
@@ -246,13 +246,13 @@ export class ServerTurn extends WriteAheadTurn<
    * A proposal may be sent before the proposer's own vote is on disk, because that vote is not counted earlier; but its
    * ballot must be there, or it could be used again.
    */
-  protected override leansOnDisk({ type }: Message): boolean {
+  protected override needsSync({ type }: Message): boolean {
     const { round, promised, disk } = this.state;
     return type !== 'Accept' || round !== disk.round || promised !== disk.promised;
   }
 
   /** Forces the changes to disk. */
-  secure(): void {
+  syncToDisk(): void {
     const { state } = this;
     const { env, disk, round, snapshot } = state;
     const { promised, promises } = ruleOn(env, 'persist-promise') ? state : disk;

@@ -6,7 +6,7 @@ import { ballotText } from '#protocols/ballots/node/ballot.ts';
 import { cluster } from '#testing/cluster.ts';
 import { golden } from '#testing/datadriven.ts';
 import { multiPaxos } from '#protocols/multi-paxos/multi-paxos.ts';
-import { multiPaxosWords } from '#protocols/multi-paxos/strings/strings.ts';
+import { multiPaxosStrings } from '#protocols/multi-paxos/strings/strings.ts';
 import { messageView } from '#protocols/multi-paxos/view/marks.ts';
 import type { Slots } from './slots.ts';
 import type { Durable, Message, State, Vote } from './state.ts';
@@ -19,7 +19,7 @@ test.each(readdirSync(folder))('%s', async (file) => {
 });
 
 function messageLine(message: Message): string {
-  return `${message.type} ${messageView(message, multiPaxosWords.en)
+  return `${message.type} ${messageView(message, multiPaxosStrings.en)
     .fields.map(({ name, value }) => `${name}=${value}`)
     .join(' ')}`;
 }

@@ -7,31 +7,31 @@ import {
   expectVerdict,
   namesOf,
   notesIn,
-  replayLesson,
-  type LessonExpectations,
-  type LessonRun,
+  replayScenario,
+  type ScenarioExpectations,
+  type ScenarioRun,
 } from '#testing/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import { expectedCost } from '#protocols/multi-paxos/view/panels.ts';
 import type { PaxosObserved } from '#protocols/multi-paxos/verify/observer.ts';
 import { recordAt } from '#protocols/multi-paxos/verify/observer.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
-import type { LessonId } from './scenarios.ts';
-import type { NoteTerms } from '#protocols/multi-paxos/node/notes.ts';
+import type { ScenarioId } from './scenarios.ts';
+import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import type { ServerState } from '#protocols/multi-paxos/node/state.ts';
 import { sweep } from '#testing/sweep.ts';
 
-type Run = LessonRun<PaxosObserved>;
+type Run = ScenarioRun<PaxosObserved>;
 
 const runs = new Map<string, Run>();
 
 function replayed(id: string): Run {
-  const run = runs.get(id) ?? replayLesson<PaxosObserved>(multiPaxos, id);
+  const run = runs.get(id) ?? replayScenario<PaxosObserved>(multiPaxos, id);
   runs.set(id, run);
   return run;
 }
 
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 
 /** A server as the command line reports it. */
 function server({ world }: Run, id: string) {
@@ -79,7 +79,7 @@ function sent({ moments }: Run, type: string): number {
 }
 
 /** Messages, rounds and forced writes for each command, and how long clients waited. */
-function costOf(id: LessonId) {
+function costOf(id: ScenarioId) {
   const { messages, prepares, accepts, forcedWrites, commands, waited, answers: answered } = replayed(id).observed.cost;
   return {
     messages: messages / commands,
@@ -93,7 +93,7 @@ function costOf(id: LessonId) {
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const FIRST = ballotOf(1, 'n1', FIVE);
 
-const CLAIMS: LessonExpectations<LessonId, Run> = {
+const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   'one-write': (run) => {
     expect([sent(run, 'Prepare'), sent(run, 'Accept')]).toEqual([2, 2]);
     expect(answers(run, 'c1')).toEqual(['put x 1 → null']);
@@ -211,7 +211,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
       with: { value: 'no-op', why: 'hole' },
     });
     expect(recordAt(run.observed, 1).learned!.value).toBe('register c1');
-    expect(run.broken).toContain('LogAgreement');
+    expect(run.violated).toContain('LogAgreement');
     expect(server(run, 'n3').stateMachine).not.toEqual(server(run, 'n2').stateMachine);
   },
   'known-slots': (run) => {
@@ -283,7 +283,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
     expect(answers(run, 'c2').at(-1)).toBe('put y 4 → null');
     expect(server(run, 'n5').stateMachine).toEqual({ x: '1', y: '4', z: '3' });
   },
-  'reconfiguration-broken': (run) => expect(run.broken[0]).toBe('ConfigWindow'),
+  'reconfiguration-broken': (run) => expect(run.violated[0]).toBe('ConfigWindow'),
   window: (run) => {
     expect(notes(run, 'window-full').length).toBeGreaterThan(0);
     const change = notes(run, 'chosen').find(({ with: { slot } }) => slot === 1)!;
@@ -358,8 +358,8 @@ describe('a lesson ends as its words say', () => {
 });
 
 test('every lesson has a title and says what to watch for', () => {
-  for (const { id } of multiPaxos.lessons)
-    expect(multiPaxos.words.en.lessons[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
+  for (const { id } of multiPaxos.scenarios)
+    expect(multiPaxos.strings.en.scenarios[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
 });
 
 test.each([

@@ -1,12 +1,12 @@
 /** The scenarios, in the order of the picker. A test replays each to its end and checks what its texts claim. */
 import { DEFAULT_NETWORK } from '#model/trace.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { FIXED_LATENCY, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { PaxosLaw } from '#protocols/multi-paxos/verify/properties.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { FIXED_LATENCY, servers, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { PaxosProperty } from '#protocols/multi-paxos/verify/properties.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/verify/rules.ts';
 import type { Variant } from '#protocols/multi-paxos/node/settings.ts';
 
-type MultiPaxosSpec = LessonSpec<MultiPaxosRule, PaxosLaw>;
+type MultiPaxosSpec = PresetSpec<MultiPaxosRule, PaxosProperty>;
 
 /** Elections by the plan, not by timers; without sessions, so that the first command gets the first slot. */
 export const MANUAL_ELECTIONS = { electionTimeout: 1_000, sessions: false };
@@ -14,14 +14,14 @@ export const MANUAL_ELECTIONS = { electionTimeout: 1_000, sessions: false };
 const LEASED = { clients: ['c1', 'c2'], config: { reads: 'lease', lease: true, electionTimeout: 300 } };
 
 /** The lesson `id`, and `id-broken`: the same without a rule, so that a law breaks. `brokenUntil`: its end. */
-function andBroken<N extends string>(
+function andViolated<N extends string>(
   id: N,
   off: MultiPaxosRule,
-  breaks: PaxosLaw,
-  { brokenUntil, ...spec }: MultiPaxosSpec & { readonly brokenUntil?: number },
+  violates: PaxosProperty,
+  { violatedUntil, ...spec }: MultiPaxosSpec & { readonly violatedUntil?: number },
 ) {
-  const broken = without(off, breaks, { ...spec, until: brokenUntil ?? spec.until });
-  return { [id]: spec, [`${id}-broken`]: broken } as { readonly [name in N | `${N}-broken`]: MultiPaxosSpec };
+  const violated = without(off, violates, { ...spec, until: violatedUntil ?? spec.until });
+  return { [id]: spec, [`${id}-broken`]: violated } as { readonly [name in N | `${N}-broken`]: MultiPaxosSpec };
 }
 
 const WORK = `
@@ -114,7 +114,7 @@ const SPECS = {
     until: 1_000,
   },
   /** The first slot's proposals are slow; those of the next two overtake them. */
-  ...andBroken('pipelining', 'apply-in-order', 'NoGapApply', {
+  ...andViolated('pipelining', 'apply-in-order', 'NoGapApply', {
     servers: servers(3),
     clients: ['c1', 'c2', 'c3'],
     config: { ...MANUAL_ELECTIONS, variant: 'pipelined' },
@@ -128,7 +128,7 @@ const SPECS = {
     until: 700,
   }),
   /** n1 had proposed in slots 1 and 2; only the second proposal got through before it crashed. */
-  ...andBroken('hole', 'fill-holes', 'HolesFilled', {
+  ...andViolated('hole', 'fill-holes', 'HolesFilled', {
     config: MANUAL_ELECTIONS,
     disks: {
       n1: { promised: '1.1', accepted: { 1: '1.1 put x 1', 2: '1.1 put y 2' } },
@@ -243,7 +243,7 @@ const SPECS = {
     until: 900,
   }),
   /** Two servers propose in the same slot at the same time; each invalidates the other's promises. */
-  ...andBroken('duel', 'back-off', 'DecidedInTime', {
+  ...andViolated('duel', 'back-off', 'DecidedInTime', {
     servers: servers(3),
     clients: ['c1', 'c2'],
     config: { variant: 'basic', sessions: false, retryAfter: 10_000, giveUpAfter: 20_000 },
@@ -251,10 +251,10 @@ const SPECS = {
       100ms request c1>n1 put x 1
       100ms request c2>n2 put y 2`,
     until: 1_500,
-    brokenUntil: 7_500,
+    violatedUntil: 7_500,
   }),
   /** Other slots are in progress while the change is decided; it takes effect four slots later. */
-  ...andBroken('reconfiguration', 'reconfigure-at-window', 'ConfigWindow', {
+  ...andViolated('reconfiguration', 'reconfigure-at-window', 'ConfigWindow', {
     clients: ['c1', 'c2', 'c3'],
     config: { members: 'n1,n2,n3', electionTimeout: 300 },
     plan: `
@@ -267,7 +267,7 @@ const SPECS = {
       650ms  crash n3
       700ms  request c2 put y 4`,
     until: 1_200,
-    brokenUntil: 700,
+    violatedUntil: 700,
   }),
   /** The change is slow; slots beyond the window overtake it and are decided by members that it replaces. */
   'window-broken': without('window-enforced', 'ConfigWindow', {
@@ -295,13 +295,13 @@ const SPECS = {
       2500ms request c1 workload off`,
     until: 3_000,
   },
-  'stale-read': { ...CUT_OFF, plan: cutOffRead('local'), until: 900, breaks: 'ReadSafety' },
+  'stale-read': { ...CUT_OFF, plan: cutOffRead('local'), until: 900, violates: 'ReadSafety' },
   'read-round': { ...CUT_OFF, plan: cutOffRead('read-index', '1200ms heal'), until: 1_900 },
   /**
    * n2 has not heard from n1 for a while and starts an election; servers that have just heard from n1 promise nothing
    * until its lease ends.
    */
-  ...andBroken('lease', 'lease-holds-promises', 'Lease', {
+  ...andViolated('lease', 'lease-holds-promises', 'Lease', {
     ...LEASED,
     plan: `
       20ms   fire n1 election
@@ -315,7 +315,7 @@ const SPECS = {
       1200ms request c1>n1 get x
       1500ms heal`,
     until: 2_300,
-    brokenUntil: 1_000,
+    violatedUntil: 1_000,
   }),
   /** The process of n1 pauses, as in a long garbage collection; its clock goes on. */
   'lease-pause': {
@@ -341,13 +341,13 @@ const SPECS = {
       1050ms request c2>n2 put x 2
       1150ms request c1>n1 get x`,
     until: 1_300,
-    breaks: 'Lease',
+    violates: 'Lease',
   },
 } satisfies { readonly [id: string]: MultiPaxosSpec };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const MULTI_PAXOS_LESSONS = lessonsOf(
+export const MULTI_PAXOS_SCENARIOS = defineScenarios(
   { protocol: 'multi-paxos', servers: servers(5), clients: ['c1'], network: FIXED_LATENCY },
   SPECS,
 );

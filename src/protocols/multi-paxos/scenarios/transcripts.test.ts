@@ -2,7 +2,7 @@
 import type { Moment } from '#model/world.ts';
 import type { MatrixPanel } from '#model/panels.ts';
 import { golden } from '#testing/datadriven.ts';
-import { lessonPlayer } from '#testing/scenario-player.ts';
+import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
@@ -38,5 +38,5 @@ function slots(moment: Moment, observed: unknown): string {
 }
 
 test.each(readdirSync(FOLDER))('%s', async (name) => {
-  await golden(new URL(name, FOLDER), lessonPlayer(multiPaxos, { quiet: QUIET, shows: { slots } }));
+  await golden(new URL(name, FOLDER), scenarioPlayer(multiPaxos, { quiet: QUIET, shows: { slots } }));
 });

@@ -2,7 +2,7 @@
 import type { SettingProblems } from '#protocols/multi-paxos/node/configuration.ts';
 
 /** `shown` and `value` are JSON. */
-export const multiPaxosComplaintsEnglish = {
+export const multiPaxosErrorsEnglish = {
   notADisk: (shown: string) =>
     `a disk is an object such as {"promised": "2.1", "accepted": {"1": "1.1 put x 1"}}, not ${shown}`,
   noDiskField: (field: string) => `a disk has round, promised and accepted, but no '${field}'`,

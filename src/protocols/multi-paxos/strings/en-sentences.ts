@@ -1,10 +1,10 @@
 /** English with the nodes, slots and ballots of the moment: what happened and why, and how the violation of a law reads. */
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
 import { inBallot, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
-import { lawTexts, noteTexts } from '#protocols/kit/strings/texts.ts';
-import type { LawTerms } from '#protocols/multi-paxos/verify/properties.ts';
+import { propertyTexts, noteTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/multi-paxos/verify/properties.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/verify/rules.ts';
-import type { NoteTerms } from '#protocols/multi-paxos/node/notes.ts';
+import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 
 type Off = readonly MultiPaxosRule[];
 
@@ -72,7 +72,7 @@ const REFUSALS: { readonly [why: string]: string } = {
   'unknown-server': 'It names a server that does not exist.',
 };
 
-export const englishNotes = noteTexts<NoteTerms, MultiPaxosRule>({
+export const englishNotes = noteTexts<NoteParams, MultiPaxosRule>({
   restarted: ({ promised, accepted, upTo }, node) => `${node} starts from its disk
     On disk: ${list([
       promised === 0 ? 'no promise for all slots' : `its promise of ${inBallot(promised)}`,
@@ -245,7 +245,7 @@ export const englishNotes = noteTexts<NoteTerms, MultiPaxosRule>({
     ${REFUSALS[why]!}`,
 });
 
-export const englishLaws = lawTexts<LawTerms>(
+export const englishProperties = propertyTexts<PropertyParams>(
   {
     Agreement: `Agreement
     At most one value is ever chosen in a slot, that is, accepted by a quorum in one ballot.`,

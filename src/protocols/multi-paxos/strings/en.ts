@@ -1,12 +1,12 @@
 /** English for Multi-Paxos. */
-import { asTyped, lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { asTyped, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import { englishLaws, englishNotes } from './en-sentences.ts';
+import { englishProperties, englishNotes } from './en-sentences.ts';
 import { englishView } from './en-view.ts';
-import type { MultiPaxosWords } from './types.ts';
+import type { MultiPaxosStrings } from './types.ts';
 
-export const english: MultiPaxosWords = {
+export const english: MultiPaxosStrings = {
   name: 'Multi-Paxos',
   epoch: 'ballot',
   epochText: ballotLabel,
@@ -76,9 +76,9 @@ export const english: MultiPaxosWords = {
     'lease-holds-promises': `No promise to others during a lease
     A server that has heard from its leader within T promises no other ballot. Without this another server can lead while the lease lasts.`,
   }),
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
-  lessons: lessonTexts({
+  scenarios: scenarioTexts({
     'one-write': `One leader, one write
     Watch for n1 asking for promises once. After that c1’s write needs one round: n1 proposes it in slot 1, and a majority accepts it.`,
     'steady-leader': `A stable leader

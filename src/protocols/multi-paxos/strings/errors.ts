@@ -1,5 +1,5 @@
 /** What is wrong with an administrator's command, the setting `members` or a starting disk, and what would be right. Errors are made of these. */
-import { complaintMaker } from '#protocols/kit/strings/errors.ts';
-import { multiPaxosComplaintsEnglish } from './en-errors.ts';
+import { errorMaker } from '#protocols/kit/strings/errors.ts';
+import { multiPaxosErrorsEnglish } from './en-errors.ts';
 
-export const multiPaxosComplaint = complaintMaker({ en: multiPaxosComplaintsEnglish });
+export const multiPaxosError = errorMaker({ en: multiPaxosErrorsEnglish });

@@ -1,12 +1,16 @@
 /** Multi-Paxos as the log of another protocol: all that its words import of it. */
-import { groupWordsOf, type GroupWords } from '#protocols/kit/strings/group.ts';
-import { multiPaxosGroupJudge } from '#protocols/multi-paxos/verify/group.ts';
+import { groupStringsOf, type GroupStrings } from '#protocols/kit/strings/group.ts';
+import { multiPaxosGroupChecker } from '#protocols/multi-paxos/verify/group.ts';
 import { MULTI_PAXOS_GROUP } from '#protocols/multi-paxos/node/group.ts';
-import type { ViewWords } from './types.ts';
-import { multiPaxosWords } from './strings.ts';
+import type { ViewStrings } from './types.ts';
+import { multiPaxosStrings } from './strings.ts';
 
-export type MultiPaxosGroupWords = GroupWords<ViewWords>;
+export type MultiPaxosGroupStrings = GroupStrings<ViewStrings>;
 
-export const multiPaxosGroupWords = groupWordsOf(multiPaxosWords, multiPaxosGroupJudge, MULTI_PAXOS_GROUP.settings);
+export const multiPaxosGroupStrings = groupStringsOf(
+  multiPaxosStrings,
+  multiPaxosGroupChecker,
+  MULTI_PAXOS_GROUP.settings,
+);
 
 export const multiPaxosGroupGlossary = async () => (await import('./glossary.ts')).multiPaxosGlossary;

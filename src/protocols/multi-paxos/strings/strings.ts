@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { MultiPaxosWords } from './types.ts';
+import type { MultiPaxosStrings } from './types.ts';
 
-export const multiPaxosWords: { readonly [language in Language]: MultiPaxosWords } = { en: english };
+export const multiPaxosStrings: { readonly [language in Language]: MultiPaxosStrings } = { en: english };

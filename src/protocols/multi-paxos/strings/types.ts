@@ -2,25 +2,25 @@
  * All that must be said about Multi-Paxos, in every language. The keys are unions taken from the code, so a rule, law,
  * note, lesson or setting without words does not compile, and neither do words that ask a note for a term that it has not.
  */
-import type { LawTerms } from '#protocols/multi-paxos/verify/properties.ts';
-import type { LessonId } from '#protocols/multi-paxos/scenarios/scenarios.ts';
-import type { NoteTerms } from '#protocols/multi-paxos/node/notes.ts';
+import type { PropertyParams } from '#protocols/multi-paxos/verify/properties.ts';
+import type { ScenarioId } from '#protocols/multi-paxos/scenarios/scenarios.ts';
+import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
 import type { MULTI_PAXOS_SETTINGS, MultiPaxosSetting } from '#protocols/multi-paxos/node/settings.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/verify/rules.ts';
 import type { MultiPaxosTimer } from '#protocols/multi-paxos/node/state.ts';
-import type { ValueOf, WordsOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { ValueOf, StringsOf } from '#protocols/kit/strings/protocol-strings.ts';
 import type { englishView } from './en-view.ts';
 
-export type MultiPaxosWords = WordsOf<{
+export type MultiPaxosStrings = StringsOf<{
   rules: MultiPaxosRule;
-  laws: LawTerms;
-  notes: NoteTerms;
-  lessons: LessonId;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
   settings: MultiPaxosSetting;
   values: ValueOf<typeof MULTI_PAXOS_SETTINGS>;
   timers: MultiPaxosTimer;
-  view: ViewWords;
+  view: ViewStrings;
 }>;
 
 /** What the view says beside a node, on a message and in the panels: whatever English says. Ballots come as text. */
-export type ViewWords = typeof englishView;
+export type ViewStrings = typeof englishView;

@@ -12,19 +12,19 @@ import { isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import { knownSlots, noSlots, withSlot, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { ServerDurable, Value, Vote } from '#protocols/multi-paxos/node/state.ts';
 import { NO_OP } from '#protocols/multi-paxos/node/value-text.ts';
-import { multiPaxosComplaint } from '#protocols/multi-paxos/strings/errors.ts';
+import { multiPaxosError } from '#protocols/multi-paxos/strings/errors.ts';
 import { multiPaxosCommands } from './commands.ts';
 
 /** Throws a TextError that says what is wrong with the disk and where. */
 export function format(disk: Plain, env: Env): ServerDurable {
-  const fields = fieldsOf(disk, ['round', 'promised', 'accepted'], multiPaxosComplaint);
+  const fields = fieldsOf(disk, ['round', 'promised', 'accepted'], multiPaxosError);
   const { round, promised: said, accepted: votes = {} } = fields;
   const accepted = readVotes(votes, env);
   const ballots = knownSlots(accepted).map(([slot, vote]) => [slot, vote.ballot] as const);
   const promised = said === undefined ? Math.max(0, ...ballots.map(([, ballot]) => ballot)) : readBallot(said, env);
   const above = ballots.find(([, ballot]) => ballot > promised);
   if (above !== undefined)
-    throw multiPaxosComplaint((words) => words.belowVote(ballotText(promised), above[0], ballotText(above[1])));
+    throw multiPaxosError((strings) => strings.belowVote(ballotText(promised), above[0], ballotText(above[1])));
   const base = { ...emptyDisk(env), round: round === undefined ? 0 : readBallot(round, env), accepted };
   if (!isPerSlot(env)) return { ...base, promised };
   // Where each slot has its own phase 1 a promise belongs to a slot: the named ones, and the next.
@@ -34,17 +34,17 @@ export function format(disk: Plain, env: Env): ServerDurable {
 
 function readBallot(value: Plain, { servers }: Env): Ballot {
   const ballot = ballotFrom(value, servers);
-  if (ballot === null) throw multiPaxosComplaint((words) => words.notABallot(JSON.stringify(value), servers.length));
+  if (ballot === null) throw multiPaxosError((strings) => strings.notABallot(JSON.stringify(value), servers.length));
   return ballot;
 }
 
 function readVotes(value: Plain, env: Env): Slots<Vote> {
-  if (!isRecord(value)) throw multiPaxosComplaint((words) => words.notVotes(JSON.stringify(value)));
+  if (!isRecord(value)) throw multiPaxosError((strings) => strings.notVotes(JSON.stringify(value)));
   let votes = noSlots<Vote>();
   for (const [slot, said] of Object.entries(value)) {
-    if (!/^[1-9]\d{0,3}$/.test(slot)) throw multiPaxosComplaint((words) => words.notASlot(slot));
+    if (!/^[1-9]\d{0,3}$/.test(slot)) throw multiPaxosError((strings) => strings.notASlot(slot));
     const [, ballot, text] = /^(\S+)\s+(\S.*)$/.exec(typeof said === 'string' ? said.trim() : '') ?? [];
-    if (text === undefined) throw multiPaxosComplaint((words) => words.notAVote(slot, JSON.stringify(said)));
+    if (text === undefined) throw multiPaxosError((strings) => strings.notAVote(slot, JSON.stringify(said)));
     votes = withSlot(votes, Number(slot), { ballot: readBallot(ballot!, env), value: readValue(text) });
   }
   return votes;
@@ -53,6 +53,6 @@ function readVotes(value: Plain, env: Env): Slots<Vote> {
 function readValue(text: string): Value {
   if (text === 'no-op') return NO_OP;
   const command = multiPaxosCommands.parse(text);
-  if (isAdmin(command)) throw multiPaxosComplaint((words) => words.adminInSlot(text));
+  if (isAdmin(command)) throw multiPaxosError((strings) => strings.adminInSlot(text));
   return { kind: 'command', command, client: null, session: null, seq: 0 };
 }

@@ -1,12 +1,12 @@
 /** Multi-Paxos as the log of another protocol: all that its observer and laws import of it. */
 import { roundOf } from '#protocols/ballots/node/ballot.ts';
-import { lawsNamed, notesOfGroup, type GroupJudge } from '#protocols/kit/verify/group.ts';
+import { propertiesNamed, notesOfGroup, type GroupChecker } from '#protocols/kit/verify/group.ts';
 import type { MultiPaxosDisk, MultiPaxosMessage, MultiPaxosState } from '#protocols/multi-paxos/node/group.ts';
 import { SERVER_NOTES } from '#protocols/multi-paxos/node/notes.ts';
-import { MULTI_PAXOS_LAWS } from './properties.ts';
+import { MULTI_PAXOS_PROPERTIES } from './properties.ts';
 import { initial, observeSlots, type PaxosObserved } from './observer.ts';
 
-export const multiPaxosGroupJudge: GroupJudge<MultiPaxosState, MultiPaxosMessage, MultiPaxosDisk, PaxosObserved> = {
+export const multiPaxosGroupChecker: GroupChecker<MultiPaxosState, MultiPaxosMessage, MultiPaxosDisk, PaxosObserved> = {
   notes: notesOfGroup(SERVER_NOTES, [
     'claims-lead',
     'abandons',
@@ -38,5 +38,5 @@ export const multiPaxosGroupJudge: GroupJudge<MultiPaxosState, MultiPaxosMessage
   epochOf: ({ seen, promised, ballot }) => roundOf(Math.max(seen, promised, ballot)),
   initial: (servers) => initial({ servers, config: {} }),
   observe: observeSlots,
-  laws: lawsNamed(MULTI_PAXOS_LAWS, ['Agreement', 'LogAgreement', 'PrefixExec', 'CommittedOnQuorum']),
+  properties: propertiesNamed(MULTI_PAXOS_PROPERTIES, ['Agreement', 'LogAgreement', 'PrefixExec', 'CommittedOnQuorum']),
 };

@@ -110,7 +110,7 @@ function observeSend(next: Next, moment: PaxosMoment, message: Message): void {
 }
 
 /** What each claim adds to what is known. */
-const OBSERVERS: { readonly [C in keyof Claims]?: (next: Next, moment: PaxosMoment, terms: Claims[C]) => void } = {
+const OBSERVERS: { readonly [C in keyof Claims]?: (next: Next, moment: PaxosMoment, params: Claims[C]) => void } = {
   prepares: withPrepare,
   proposes: withProposal,
   votes: withVote,
@@ -156,8 +156,8 @@ function withLearned(next: Next, { node }: PaxosMoment, { slot, key, value }: Cl
   if (members !== undefined) next.configs = [...next.configs, { slot, members }].toSorted((a, b) => a.slot - b.slot);
 }
 
-function withApplied(next: Next, { node }: PaxosMoment, terms: Claims['applies']): void {
-  const { slot, key, value, client, session, seq, executed } = terms;
+function withApplied(next: Next, { node }: PaxosMoment, params: Claims['applies']): void {
+  const { slot, key, value, client, session, seq, executed } = params;
   change(next, slot, ({ applied }) => (applied === null ? { applied: { key, value, by: node! } } : null));
   if (!executed || session === null || client === null || seq < 1 || executedIn(next, client, seq) !== 0) return;
   let own = next.executed[client] ?? sequence<number>();
@@ -177,9 +177,9 @@ function observeDisk(next: Next, moment: PaxosMoment): void {
   const { boots, durable } = (choice?.type === 'restart' && node !== null ? world.nodes[node] : null) ?? {};
   if (boots !== 1 || durable?.kind !== 'server') return;
   for (const [slot, { ballot, value }] of knownSlots(durable.accepted)) {
-    const terms = { slot, ballot, ...namedValue(value) };
-    withProposal(next, moment, terms);
-    withVote(next, moment, terms);
+    const params = { slot, ballot, ...namedValue(value) };
+    withProposal(next, moment, params);
+    withVote(next, moment, params);
   }
 }
 

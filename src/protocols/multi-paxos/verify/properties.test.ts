@@ -1,33 +1,33 @@
 /** Laws that good code never breaks are shown broken moments, made by hand from a good one. */
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Effect, Plain, Terms } from '#model/protocol.ts';
+import type { Effect, Plain, Params } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { ballotOf } from '#protocols/ballots/node/ballot.ts';
 import { expect, test } from 'vitest';
 import type { PaxosObserved } from './observer.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
-import { MULTI_PAXOS_LAWS } from './properties.ts';
-import type { PaxosLaw } from './properties.ts';
+import { MULTI_PAXOS_PROPERTIES } from './properties.ts';
+import type { PaxosProperty } from './properties.ts';
 import type { PaxosMoment, PaxosWorld } from './records.ts';
 import type { Durable, Message, ServerState, Value } from '#protocols/multi-paxos/node/state.ts';
 
 /** The last moment of the pipelining lesson: three servers, n1 leads ballot 1.1, slots 1 to 3 are decided and executed. */
-const { moment: GOOD, judgement: JUDGED } = lastOf();
+const { moment: GOOD, checkState: CHECK_STATE } = lastOf();
 
-function lastOf(): { readonly moment: PaxosMoment; readonly judgement: Judged } {
-  const { scenario, until } = multiPaxos.lessons.find(({ id }) => id === 'pipelining')!;
-  let judgement = initialJudgement(multiPaxos, scenario);
+function lastOf(): { readonly moment: PaxosMoment; readonly checkState: CheckState } {
+  const { scenario, until } = multiPaxos.scenarios.find(({ id }) => id === 'pipelining')!;
+  let checkState = initialCheckState(multiPaxos, scenario);
   let was: World | null = null;
   let last: PaxosMoment | null = null;
   for (const moment of play(multiPaxos.protocol, scenario, clockScheduler(scenario), 10_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(multiPaxos, judgement, moment, was);
+    if (was !== null) checkState = checkMoment(multiPaxos, checkState, moment, was);
     was = moment.world;
     last = moment as PaxosMoment;
   }
-  return { moment: last!, judgement };
+  return { moment: last!, checkState };
 }
 
 type Effects = readonly Effect<Message, Durable>[];
@@ -58,8 +58,8 @@ function after(node: string, change: Partial<ServerState> = {}, effects: Effects
   };
 }
 
-function claim(name: string, terms: Terms): Effects[number] {
-  return { type: 'fact', fact: { type: 'claims', claim: name, with: terms } };
+function claim(name: string, params: Params): Effects[number] {
+  return { type: 'fact', fact: { type: 'claims', claim: name, with: params } };
 }
 
 function says(message: Message, to = 'n3'): Effects[number] {
@@ -72,22 +72,27 @@ const accept = (slot: number, ballot: number): Effects => [
 ];
 
 /** What the law says of the last of these moments. */
-function verdict(law: PaxosLaw, ...moments: readonly PaxosMoment[]): unknown {
+function verdict(property: PaxosProperty, ...moments: readonly PaxosMoment[]): unknown {
   const seen = moments.reduce(
     (observed, moment) => multiPaxos.observer.observe(observed, moment, GOOD.world) as PaxosObserved,
-    JUDGED.observed as PaxosObserved,
+    CHECK_STATE.observed as PaxosObserved,
   );
-  return verdictOn(law, moments.at(-1)!, seen);
+  return verdictOn(property, moments.at(-1)!, seen);
 }
 
-function verdictOn(law: PaxosLaw, moment: PaxosMoment, observed: PaxosObserved, was: PaxosWorld = GOOD.world): unknown {
-  return MULTI_PAXOS_LAWS.find(({ name }) => name === law)!.check(moment, was, observed);
+function verdictOn(
+  property: PaxosProperty,
+  moment: PaxosMoment,
+  observed: PaxosObserved,
+  was: PaxosWorld = GOOD.world,
+): unknown {
+  return MULTI_PAXOS_PROPERTIES.find(({ name }) => name === property)!.check(moment, was, observed);
 }
 
 test('a good moment breaks nothing', () => {
-  expect(JUDGED.broken).toEqual([]);
-  for (const { name, kind } of MULTI_PAXOS_LAWS)
-    if (kind === 'always') expect(verdict(name as PaxosLaw, after('n2'))).toBeNull();
+  expect(CHECK_STATE.violated).toEqual([]);
+  for (const { name, kind } of MULTI_PAXOS_PROPERTIES)
+    if (kind === 'always') expect(verdict(name as PaxosProperty, after('n2'))).toBeNull();
 });
 
 test('Agreement: a second value that a quorum accepts', () => {
@@ -196,8 +201,8 @@ test('BallotOwner: the ballot of another, or one of a former life', () => {
 });
 
 test('CommittedOnQuorum and ConfigWindow: counted too early, or by others', () => {
-  const chosen = (slot: number, members: readonly string[], terms = other) => [
-    claim('chosen', { slot, ballot: OWN, ...terms, acks: ['n1', 'n2'], members }),
+  const chosen = (slot: number, members: readonly string[], params = other) => [
+    claim('chosen', { slot, ballot: OWN, ...params, acks: ['n1', 'n2'], members }),
   ];
   expect(
     verdict('CommittedOnQuorum', after('n1', {}, chosen(3, SERVERS, { value: 'put z 3', key: 'c3.1 put z 3' }))),
@@ -262,7 +267,7 @@ test('HolesFilled: a leader that passes over a slot', () => {
 });
 
 test('LeaderInTime and DecidedInTime: patience ends', () => {
-  const observed = JUDGED.observed as PaxosObserved;
+  const observed = CHECK_STATE.observed as PaxosObserved;
   const { now } = GOOD.world;
   const orphaned = (since: number): PaxosObserved => ({
     ...observed,

@@ -2,37 +2,37 @@
 import type { NodeId } from '#model/protocol.ts';
 import { proposerOf, type Ballot } from '#protocols/ballots/node/ballot.ts';
 import { changedServer } from '#protocols/kit/verify/changed.ts';
-import { clientAnswered, lawsOfEach } from '#protocols/kit/verify/each.ts';
+import { clientAnswered, propertiesOfEach } from '#protocols/kit/verify/each.ts';
 import {
   begunEpoch,
   firstViolation,
-  lawMakers,
-  lawsFromTable,
-  type LawTermsOf,
+  propertyMakers,
+  propertiesFromTable,
+  type PropertyParamsOf,
 } from '#protocols/kit/verify/properties.ts';
-import { timedLaws } from '#protocols/kit/verify/liveness.ts';
+import { timedProperties } from '#protocols/kit/verify/liveness.ts';
 import { recordChange, diskOf, latestOf, memoryOf } from '#protocols/kit/verify/records.ts';
 import { promisedAt } from '#protocols/multi-paxos/node/acceptor.ts';
 import type { Claims, NamedValue, ProposedValue } from '#protocols/multi-paxos/node/notes.ts';
-import { amount, isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
+import { numberSetting, isPerSlot } from '#protocols/multi-paxos/node/settings.ts';
 import { inSlot, lastSlot } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, ServerDurable, State } from '#protocols/multi-paxos/node/state.ts';
 import { namedValue, valueKey } from '#protocols/multi-paxos/node/value-text.ts';
 import { executedIn, membersOf, recordAt, votersFor, type FirstProposal, type PaxosObserved } from './observer.ts';
 import { claimed, isTrueQuorumOf, leadersOf, type PaxosMoment, type PaxosWorld } from './records.ts';
 
-const { always, sometimes } = lawMakers<State, Message, Durable, PaxosObserved>();
-const inTime = timedLaws<State, Message, Durable, PaxosObserved>();
-const lawsOn = lawsOfEach<State, Message, Durable, PaxosObserved>();
-const onClaim = <C extends keyof Claims>(claim: C) => lawsOn((moment) => claimed(moment, claim));
-const onProposal = lawsOn(proposalsIn);
-const onEffect = lawsOn(({ effects }) => effects);
+const { always, sometimes } = propertyMakers<State, Message, Durable, PaxosObserved>();
+const inTime = timedProperties<State, Message, Durable, PaxosObserved>();
+const propertiesOn = propertiesOfEach<State, Message, Durable, PaxosObserved>();
+const onClaim = <C extends keyof Claims>(claim: C) => propertiesOn((moment) => claimed(moment, claim));
+const onProposal = propertiesOn(proposalsIn);
+const onEffect = propertiesOn(({ effects }) => effects);
 
 /** This many timeouts without a leader, and heartbeats or pauses without a decision, are not chance. */
 const ELECTIONS = 30;
 const DECISIONS = 100;
 
-const LAWS = {
+const PROPERTIES = {
   /** Quorums never accept two values in a slot: the property that Paxos exists for. Counted by the observer. */
   Agreement: onClaim('votes').always('PMS §2.1; PMMC', ({ slot, ballot, key, value }, _node, observed) => {
     const record = recordAt(observed, slot);
@@ -43,18 +43,18 @@ const LAWS = {
   }),
 
   /** Replicas never learn different values for a slot. */
-  LogAgreement: onClaim('learns').always('PMMC, invariants of replicas', (terms, node, observed) =>
-    unlike(recordAt(observed, terms.slot).learned!, node, terms),
+  LogAgreement: onClaim('learns').always('PMMC, invariants of replicas', (params, node, observed) =>
+    unlike(recordAt(observed, params.slot).learned!, node, params),
   ),
 
   /** The sequences of executed slots are prefixes of one another. */
-  PrefixExec: onClaim('applies').always('PMMC, invariants of replicas', (terms, node, observed) =>
-    unlike(recordAt(observed, terms.slot).applied!, node, terms),
+  PrefixExec: onClaim('applies').always('PMMC, invariants of replicas', (params, node, observed) =>
+    unlike(recordAt(observed, params.slot).applied!, node, params),
   ),
 
   /** A command with a session is executed in one slot only, however often it is decided. */
-  ExactlyOnce: onClaim('applies').always('PMMC, replica: perform', (terms, node, observed) => {
-    const { client, session, seq, slot, executed, value } = terms;
+  ExactlyOnce: onClaim('applies').always('PMMC, replica: perform', (params, node, observed) => {
+    const { client, session, seq, slot, executed, value } = params;
     if (!executed || session === null || client === null || seq < 1) return null;
     const first = executedIn(observed, client, seq);
     if (first === 0 || first === slot) return null;
@@ -144,8 +144,8 @@ const LAWS = {
     if (after === null) return null;
     for (const effect of effects) {
       if (effect.type !== 'fact' || effect.fact.type !== 'claims') continue;
-      const { claim, with: terms } = effect.fact;
-      const slot = terms['slot'] as number;
+      const { claim, with: params } = effect.fact;
+      const slot = params['slot'] as number;
       if (claim === 'applies' && slot !== after + 1) return { node: node!, slot, after };
       if (claim === 'applies' || claim === 'installs') after = slot;
     }
@@ -220,7 +220,7 @@ const LAWS = {
     'PMS §2.4; PMMC',
     ({ liveness }) => liveness.orphanedSince != null,
     ({ liveness }) => liveness.orphanedSince,
-    ({ env }) => ELECTIONS * amount(env, 'electionTimeout'),
+    ({ env }) => ELECTIONS * numberSetting(env, 'electionTimeout'),
     (_state, since, { liveness: { group } }) => ({ group, since }),
   ),
 
@@ -229,7 +229,7 @@ const LAWS = {
     'PMS §2.4; PMMC, liveness',
     ({ liveness }) => Object.keys(liveness.stuck).length > 0,
     ({ liveness }, node) => liveness.stuck[node]?.since,
-    ({ env }) => DECISIONS * Math.max(amount(env, 'heartbeat'), amount(env, 'backOff')),
+    ({ env }) => DECISIONS * Math.max(numberSetting(env, 'heartbeat'), numberSetting(env, 'backOff')),
     ({ env: { self: node } }, since, { liveness }) => ({ node, slot: liveness.stuck[node]!.slot, since }),
   ),
 
@@ -246,10 +246,10 @@ const LAWS = {
   Answered: sometimes('PMMC, clients', clientAnswered),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
-export type PaxosLaw = keyof LawTerms;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
+export type PaxosProperty = keyof PropertyParams;
 
-export const MULTI_PAXOS_LAWS = lawsFromTable(LAWS);
+export const MULTI_PAXOS_PROPERTIES = propertiesFromTable(PROPERTIES);
 
 function unlike(first: FirstProposal, node: NodeId, { slot, key, value }: NamedValue & { readonly slot: number }) {
   return first.key === key ? null : { node, slot, value, first: first.by, firstValue: first.value };

@@ -2,7 +2,7 @@
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
@@ -19,16 +19,16 @@ const sightingsBySeed = new Map<number, readonly string[]>();
 function checkSeed(seed: number): readonly string[] {
   if (!sightingsBySeed.has(seed)) {
     const randomTest = randomPaxos(seed);
-    const { broken, sighted, world } = judge(
+    const { violated, sighted, world } = runAndCheck(
       multiPaxos,
       randomTest.scenario,
       randomTest.until,
       withTornSteps(randomTest),
     );
-    expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+    expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
     sightingsBySeed.set(
       seed,
-      sighted.map(({ law }) => law),
+      sighted.map(({ property }) => property),
     );
   }
   return sightingsBySeed.get(seed)!;
@@ -40,7 +40,7 @@ sweep(SEEDS)('seed %i violates no property and no node throws', (seed) => {
 
 test('most random tests make progress', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
-  for (const law of SEEDS.flatMap(checkSeed)) seen.set(law, (seen.get(law) ?? 0) + 1);
+  for (const property of SEEDS.flatMap(checkSeed)) seen.set(property, (seen.get(property) ?? 0) + 1);
   // Where nobody leads nobody is elected.
   expect(seen.get('Elected')).toBeGreaterThan(RUNS * 0.7);
   expect(seen.get('Decided')).toBeGreaterThan(RUNS * 0.8);
@@ -59,7 +59,7 @@ test.each(VARIANTS)('the same scenario leads to the same world: %s', (variant) =
 
 test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
-  const notes = multiPaxos.words.en.notes;
+  const notes = multiPaxos.strings.en.notes;
   for (let seed = 1; seed <= 10; seed++) {
     const randomTest = randomPaxos(seed);
     for (const { effects, node } of play(multiPaxos.protocol, randomTest.scenario, withTornSteps(randomTest), 3_000)) {
@@ -77,20 +77,24 @@ test('every note of a random test has words that say something', { tags: 'slow' 
 /** The first seed whose random test shows that the rule is gone. */
 const OWN_TESTS = [['resend-proposals', 'DecidedInTime', 3]] as const;
 
-test.each(OWN_TESTS)('without %s its own test breaks %s, and with it none', { tags: 'slow' }, (rule, law, seed) => {
-  const randomTest = randomPaxos(seed, [rule]);
-  const broken = judge(
-    multiPaxos,
-    randomTest.scenario,
-    randomTest.until,
-    withTornSteps(randomTest),
-    (now) => now.broken.length > 0,
-  ).broken;
-  expect(broken.map((verdict) => verdict.law)).toContain(law);
-  for (let other = seed; other < seed + 8; other += 1) {
-    const { scenario, ...rest } = randomPaxos(other, [rule]);
-    const calm = { ...rest, scenario: { ...scenario, off: [] } };
-    const judged = judge(multiPaxos, calm.scenario, calm.until, withTornSteps(calm));
-    expect([...judged.broken, ...errorsIn(judged.world)], `seed ${other}`).toEqual([]);
-  }
-});
+test.each(OWN_TESTS)(
+  'without %s its own test breaks %s, and with it none',
+  { tags: 'slow' },
+  (rule, property, seed) => {
+    const randomTest = randomPaxos(seed, [rule]);
+    const violated = runAndCheck(
+      multiPaxos,
+      randomTest.scenario,
+      randomTest.until,
+      withTornSteps(randomTest),
+      (now) => now.violated.length > 0,
+    ).violated;
+    expect(violated.map((verdict) => verdict.property)).toContain(property);
+    for (let other = seed; other < seed + 8; other += 1) {
+      const { scenario, ...rest } = randomPaxos(other, [rule]);
+      const calm = { ...rest, scenario: { ...scenario, off: [] } };
+      const checked = runAndCheck(multiPaxos, calm.scenario, calm.until, withTornSteps(calm));
+      expect([...checked.violated, ...errorsIn(checked.world)], `seed ${other}`).toEqual([]);
+    }
+  },
+);

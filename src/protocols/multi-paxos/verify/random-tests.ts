@@ -1,5 +1,5 @@
 /** Multi-Paxos under random faults: clusters of all sizes and variants, busy clients, and changes of members. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -23,36 +23,36 @@ export function randomPaxos(
 
 /** A cluster and its faults, drawn from the seed. */
 function usualTest(seed: number, off: readonly RuleId[], variants: readonly Variant[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 3);
-  const count = dice.pick([1, 2, 3, 3, 4, 5, 5]);
+  const rng = new Rng(seed * 7919 + 3);
+  const count = rng.pick([1, 2, 3, 3, 4, 5, 5]);
   const servers = serversUpTo(count);
-  const members = dice.once(2) ? servers : servers.slice(0, Math.max(1, count - 1 - dice.below(2)));
-  const clients = someClients(dice);
-  const rough = roughNetwork(dice, 100, 0.05, 0.1);
+  const members = rng.once(2) ? servers : servers.slice(0, Math.max(1, count - 1 - rng.below(2)));
+  const clients = someClients(rng);
+  const rough = roughNetwork(rng, 100, 0.05, 0.1);
   const config = {
-    variant: dice.pick(variants),
-    window: dice.pick([1, 2, 4, 8]),
-    thrifty: dice.once(4),
-    lease: dice.once(2),
+    variant: rng.pick(variants),
+    window: rng.pick([1, 2, 4, 8]),
+    thrifty: rng.once(4),
+    lease: rng.once(2),
     members: members.join(),
-    reads: dice.pick(['log', 'read-index', 'lease']),
-    snapshotEvery: dice.pick([0, 4, 16]),
-    sessionLimit: dice.pick([1, 2, 16]),
-    sessions: !dice.once(6),
+    reads: rng.pick(['log', 'read-index', 'lease']),
+    snapshotEvery: rng.pick([0, 4, 16]),
+    sessionLimit: rng.pick([1, 2, 16]),
+    sessions: !rng.once(6),
   };
-  const plan = steadyLoads(dice, clients);
-  const network = dice.once(2) ? DEFAULT_NETWORK : rough;
+  const plan = steadyLoads(rng, clients);
+  const network = rng.once(2) ? DEFAULT_NETWORK : rough;
   const scenario: Scenario = { protocol: 'multi-paxos', servers, clients, seed, off, disks: {}, network, config, plan };
-  const every = dice.pick([30, 100, 300]);
-  const commands = ['append x 1', 'put y 2', 'get x', ...administration(dice, servers)];
+  const every = rng.pick([30, 100, 300]);
+  const commands = ['append x 1', 'put y 2', 'get x', ...administration(rng, servers)];
   return randomTestOf(scenario, { every, commands }, 5_000, 100);
 }
 
 /** Every other run changes the members. */
-function administration(dice: Dice, servers: readonly string[]): readonly string[] {
-  if (dice.once(2)) return [];
+function administration(rng: Rng, servers: readonly string[]): readonly string[] {
+  if (rng.once(2)) return [];
   return servers.flatMap((id) => {
-    const members = servers.filter((other) => other === id || !dice.once(3));
+    const members = servers.filter((other) => other === id || !rng.once(3));
     return [`add ${id}`, `remove ${id}`, `members ${members.join()}`];
   });
 }
@@ -62,21 +62,21 @@ function administration(dice: Dice, servers: readonly string[]): readonly string
  * for what was lost.
  */
 function lossyBeginning(seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 5);
-  const servers = serversUpTo(dice.pick([3, 4, 5]));
-  const clients = someClients(dice);
+  const rng = new Rng(seed * 7919 + 5);
+  const servers = serversUpTo(rng.pick([3, 4, 5]));
+  const clients = someClients(rng);
   const config = {
-    variant: dice.pick(VARIANTS),
-    window: dice.pick([1, 2, 4, 8]),
-    thrifty: dice.once(3),
-    reads: dice.pick(['log', 'read-index']),
+    variant: rng.pick(VARIANTS),
+    window: rng.pick([1, 2, 4, 8]),
+    thrifty: rng.once(3),
+    reads: rng.pick(['log', 'read-index']),
   };
-  const network = { ...DEFAULT_NETWORK, loss: dice.pick([0, 0.02, 0.1]) };
-  const plan = steadyLoads(dice, clients);
+  const network = { ...DEFAULT_NETWORK, loss: rng.pick([0, 0.02, 0.1]) };
+  const plan = steadyLoads(rng, clients);
   const scenario: Scenario = { protocol: 'multi-paxos', servers, clients, seed, off, disks: {}, network, config, plan };
   const lossy = withFaults(scenario, seed, {
     faults: ['loss', 'oneWay', 'partition', 'isolateLeader'],
-    every: dice.pick([30, 100]),
+    every: rng.pick([30, 100]),
     until: LOSSY,
     commands: ['append x 1', 'put y 2'],
   });

@@ -11,7 +11,7 @@ import { connectivityChanged, connectedGroup, isMajority, isFastEnough } from '#
 import { memoryOf } from '#protocols/kit/verify/records.ts';
 import { membersNow } from '#protocols/multi-paxos/node/configuration.ts';
 import type { Claims } from '#protocols/multi-paxos/node/notes.ts';
-import { amount, hasLeader } from '#protocols/multi-paxos/node/settings.ts';
+import { numberSetting, hasLeader } from '#protocols/multi-paxos/node/settings.ts';
 import type { Durable, Message, ServerState, State } from '#protocols/multi-paxos/node/state.ts';
 
 export type PaxosWorld = World<State, Message, Durable>;
@@ -76,8 +76,8 @@ export function observeLiveness(known: Liveness, moment: PaxosMoment, was: Paxos
 function groupIn(world: PaxosWorld): readonly NodeId[] {
   const states = statesOf(world);
   const env = states[0]?.env;
-  if (env === undefined || world.network.latency[1] * 2 >= amount(env, 'backOff')) return [];
-  if (!isFastEnough(world, amount(env, 'heartbeat'), amount(env, 'electionTimeout'))) return [];
+  if (env === undefined || world.network.latency[1] * 2 >= numberSetting(env, 'backOff')) return [];
+  if (!isFastEnough(world, numberSetting(env, 'heartbeat'), numberSetting(env, 'electionTimeout'))) return [];
   const servers = states.map((state) => state.env.self);
   return connectedGroup(world, servers);
 }

@@ -7,11 +7,11 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { judge } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
-import type { PaxosLaw } from './properties.ts';
-import type { LessonId } from '#protocols/multi-paxos/scenarios/scenarios.ts';
+import type { PaxosProperty } from './properties.ts';
+import type { ScenarioId } from '#protocols/multi-paxos/scenarios/scenarios.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { MANUAL_ELECTIONS } from '#protocols/multi-paxos/scenarios/scenarios.ts';
 import { sweep } from '#testing/sweep.ts';
@@ -21,22 +21,27 @@ import { randomPaxos } from './random-tests.ts';
 const MULTI_PAXOS_RULES = multiPaxos.rules.map(({ id }) => id as MultiPaxosRule);
 
 type Proof =
-  | { readonly law: PaxosLaw; readonly seeds: number }
-  | { readonly law: PaxosLaw; readonly lesson: LessonId }
-  | { readonly law: PaxosLaw; readonly plan: string; readonly scenario: Partial<Scenario>; readonly until: number };
+  | { readonly property: PaxosProperty; readonly seeds: number }
+  | { readonly property: PaxosProperty; readonly scenarioId: ScenarioId }
+  | {
+      readonly property: PaxosProperty;
+      readonly plan: string;
+      readonly scenario: Partial<Scenario>;
+      readonly until: number;
+    };
 
 const PROOFS: { readonly [R in MultiPaxosRule]: Proof } = {
-  'promise-covers-all-slots': { law: 'Agreement', lesson: 'promise-for-all-broken' },
-  'accept-not-below-promise': { law: 'PromiseMonotone', seeds: 40 },
-  'accept-raises-promise': { law: 'VoteIsPromise', seeds: 20 },
-  'persist-promise': { law: 'MessageOnDisk', seeds: 20 },
-  'persist-accept': { law: 'MessageOnDisk', seeds: 20 },
-  'report-votes': { law: 'PrepareComplete', seeds: 20 },
-  'report-truncation': { law: 'Agreement', lesson: 'truncated-promise-broken' },
-  'majority-quorum': { law: 'CommittedOnQuorum', seeds: 20 },
+  'promise-covers-all-slots': { property: 'Agreement', scenarioId: 'promise-for-all-broken' },
+  'accept-not-below-promise': { property: 'PromiseMonotone', seeds: 40 },
+  'accept-raises-promise': { property: 'VoteIsPromise', seeds: 20 },
+  'persist-promise': { property: 'MessageOnDisk', seeds: 20 },
+  'persist-accept': { property: 'MessageOnDisk', seeds: 20 },
+  'report-votes': { property: 'PrepareComplete', seeds: 20 },
+  'report-truncation': { property: 'Agreement', scenarioId: 'truncated-promise-broken' },
+  'majority-quorum': { property: 'CommittedOnQuorum', seeds: 20 },
   // n2 promised 1.1, and its answer comes when n1 is at 2.1 already.
   'count-own-promises': {
-    law: 'PromisedByQuorum',
+    property: 'PromisedByQuorum',
     until: 200,
     scenario: { servers: servers(3), config: MANUAL_ELECTIONS, network: FIXED_LATENCY },
     plan: `
@@ -48,10 +53,10 @@ const PROOFS: { readonly [R in MultiPaxosRule]: Proof } = {
       80ms  release n2>n1
       120ms request c1>n1 put x 1`,
   },
-  'adopt-reported': { law: 'PrepareComplete', seeds: 20 },
+  'adopt-reported': { property: 'PrepareComplete', seeds: 20 },
   // x was given up in ballot 1.1; y is chosen in 1.2, by n2 and n3. n1 learns of both.
   'adopt-highest': {
-    law: 'PrepareComplete',
+    property: 'PrepareComplete',
     until: 300,
     scenario: {
       servers: servers(3),
@@ -67,11 +72,11 @@ const PROOFS: { readonly [R in MultiPaxosRule]: Proof } = {
       1ms  crash n3
       20ms fire n1 election`,
   },
-  'prepare-all-slots': { law: 'Agreement', lesson: 'known-slots-broken' },
-  'fill-holes': { law: 'HolesFilled', lesson: 'hole' },
+  'prepare-all-slots': { property: 'Agreement', scenarioId: 'known-slots-broken' },
+  'fill-holes': { property: 'HolesFilled', scenarioId: 'hole' },
   // The vote of n2 is of ballot 1.1, and arrives when n1 proposes in 2.1; no other server knows of it.
   'count-own-ballot': {
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     until: 500,
     scenario: { servers: servers(3), config: { ...MANUAL_ELECTIONS, retryAfter: 5_000 }, network: FIXED_LATENCY },
     plan: `
@@ -87,11 +92,11 @@ const PROOFS: { readonly [R in MultiPaxosRule]: Proof } = {
       341ms cut n1>n3
       345ms release n2>n1`,
   },
-  'fresh-ballot-after-restart': { law: 'BallotOwner', seeds: 20 },
-  'window-enforced': { law: 'ConfigWindow', lesson: 'window-broken' },
+  'fresh-ballot-after-restart': { property: 'BallotOwner', seeds: 20 },
+  'window-enforced': { property: 'ConfigWindow', scenarioId: 'window-broken' },
   // For a moment n1 reaches no other server: what it proposes then is lost.
   'resend-proposals': {
-    law: 'DecidedInTime',
+    property: 'DecidedInTime',
     until: 8_000,
     scenario: { servers: servers(3), config: MANUAL_ELECTIONS, network: FIXED_LATENCY },
     plan: `
@@ -100,13 +105,13 @@ const PROOFS: { readonly [R in MultiPaxosRule]: Proof } = {
       205ms cut n1>n2,n1>n3
       215ms mend n1>n2,n1>n3`,
   },
-  'back-off': { law: 'DecidedInTime', lesson: 'duel-broken' },
-  'commit-own-ballot-only': { law: 'LogAgreement', lesson: 'stale-commit-broken' },
-  'apply-in-order': { law: 'NoGapApply', seeds: 20 },
-  deduplicate: { law: 'ExactlyOnce', lesson: 'duplicate-command-broken' },
+  'back-off': { property: 'DecidedInTime', scenarioId: 'duel-broken' },
+  'commit-own-ballot-only': { property: 'LogAgreement', scenarioId: 'stale-commit-broken' },
+  'apply-in-order': { property: 'NoGapApply', seeds: 20 },
+  deduplicate: { property: 'ExactlyOnce', scenarioId: 'duplicate-command-broken' },
   // n3 starts from the snapshot of n1, and leads when c1, who got no answer, asks again.
   'snapshot-sessions': {
-    law: 'ExactlyOnce',
+    property: 'ExactlyOnce',
     until: 1_200,
     scenario: { servers: servers(3), config: { electionTimeout: 1_000, snapshotEvery: 2 }, network: FIXED_LATENCY },
     plan: `
@@ -119,10 +124,10 @@ const PROOFS: { readonly [R in MultiPaxosRule]: Proof } = {
       640ms mend n2-n3
       650ms fire n3 election`,
   },
-  'reconfigure-at-window': { law: 'ConfigWindow', lesson: 'reconfiguration' },
-  'read-own-ballot': { law: 'ReadSafety', seeds: 40 },
-  'read-round': { law: 'ReadSafety', lesson: 'read-round' },
-  'lease-holds-promises': { law: 'Lease', lesson: 'lease' },
+  'reconfigure-at-window': { property: 'ConfigWindow', scenarioId: 'reconfiguration' },
+  'read-own-ballot': { property: 'ReadSafety', seeds: 40 },
+  'read-round': { property: 'ReadSafety', scenarioId: 'read-round' },
+  'lease-holds-promises': { property: 'Lease', scenarioId: 'lease' },
 };
 
 const BASE: Scenario = {
@@ -143,22 +148,24 @@ type Run = Pick<RandomTest, 'scenario' | 'until'>;
 function scenarioOf(proof: Exclude<Proof, { seeds: number }>): Run {
   if ('plan' in proof)
     return { scenario: { ...BASE, ...proof.scenario, plan: parsePlan(proof.plan) }, until: proof.until };
-  return multiPaxos.lessons.find(({ id }) => id === proof.lesson)!;
+  return multiPaxos.scenarios.find(({ id }) => id === proof.scenarioId)!;
 }
 
-function breaks({ scenario, until }: Run, law: PaxosLaw, scheduler = clockScheduler(scenario)): boolean {
-  const { broken } = judge(multiPaxos, scenario, until, scheduler, (now) =>
-    now.broken.some((verdict) => verdict.law === law),
+function breaks({ scenario, until }: Run, property: PaxosProperty, scheduler = clockScheduler(scenario)): boolean {
+  const { violated } = runAndCheck(multiPaxos, scenario, until, scheduler, (now) =>
+    now.violated.some((verdict) => verdict.property === property),
   );
-  for (const verdict of broken)
-    expect(multiPaxos.words.en.laws[verdict.law]!.violation(verdict.terms)).not.toMatch(/undefined|null|NaN|object/);
-  return broken.some((verdict) => verdict.law === law);
+  for (const verdict of violated)
+    expect(multiPaxos.strings.en.properties[verdict.property]!.violation(verdict.params)).not.toMatch(
+      /undefined|null|NaN|object/,
+    );
+  return violated.some((verdict) => verdict.property === property);
 }
 
-function foundWithin(rule: MultiPaxosRule, { law, seeds }: Extract<Proof, { seeds: number }>): boolean {
+function foundWithin(rule: MultiPaxosRule, { property, seeds }: Extract<Proof, { seeds: number }>): boolean {
   for (let seed = 1; seed <= seeds; seed++) {
     const randomTest = randomPaxos(seed, [rule]);
-    if (breaks(randomTest, law, withTornSteps(randomTest))) return true;
+    if (breaks(randomTest, property, withTornSteps(randomTest))) return true;
   }
   return false;
 }
@@ -166,19 +173,22 @@ function foundWithin(rule: MultiPaxosRule, { law, seeds }: Extract<Proof, { seed
 describe('without the rule a law is broken', () => {
   sweep(MULTI_PAXOS_RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
-    expect(multiPaxos.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
+    expect(multiPaxos.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);
     if ('seeds' in proof) return expect(foundWithin(rule, proof)).toBe(true);
     const { scenario, until } = scenarioOf(proof);
     expect(
-      breaks({ scenario: { ...scenario, off: [...scenario.off.filter((id) => id !== rule), rule] }, until }, proof.law),
+      breaks(
+        { scenario: { ...scenario, off: [...scenario.off.filter((id) => id !== rule), rule] }, until },
+        proof.property,
+      ),
     ).toBe(true);
   });
 });
 
 describe('with the rule the same run breaks none', () => {
-  const inLessons = MULTI_PAXOS_RULES.filter((rule) => !('seeds' in PROOFS[rule]));
-  test.each(inLessons)('%s', (rule) => {
+  const inScenarios = MULTI_PAXOS_RULES.filter((rule) => !('seeds' in PROOFS[rule]));
+  test.each(inScenarios)('%s', (rule) => {
     const { scenario, until } = scenarioOf(PROOFS[rule] as Exclude<Proof, { seeds: number }>);
-    expect(judge(multiPaxos, { ...scenario, off: [] }, until).broken).toEqual([]);
+    expect(runAndCheck(multiPaxos, { ...scenario, off: [] }, until).violated).toEqual([]);
   });
 });

@@ -2,13 +2,13 @@
  * The rules that a scenario can switch off: the source of each, the laws that guard it, and the cluster in which a
  * search finds a violation without it.
  */
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { roundOf } from '#protocols/ballots/node/ballot.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/kit/verify/search.ts';
 import type { Durable, Message, State } from '#protocols/multi-paxos/node/state.ts';
 import { observeSlots, type PaxosObserved } from './observer.ts';
-import type { PaxosLaw } from './properties.ts';
+import type { PaxosProperty } from './properties.ts';
 
 const ABOUT = {
   // Acceptors
@@ -47,7 +47,7 @@ const ABOUT = {
   'read-own-ballot': guarded('PML §5.2', 'ReadSafety'),
   'read-round': guarded('PML §5.2', 'ReadSafety'),
   'lease-holds-promises': guarded('PML §5.2', 'Lease', 'ReadSafety'),
-} satisfies RuleTable<string, PaxosLaw>;
+} satisfies RuleTable<string, PaxosProperty>;
 
 export type MultiPaxosRule = keyof typeof ABOUT;
 
@@ -87,7 +87,7 @@ const USUAL = {
   bounds: { epochs: 2, timeouts: 2, crashes: 1, requests: 1 },
 };
 
-export const multiPaxosSearch: SearchTerms<State, Message, Durable, PaxosObserved> = {
+export const multiPaxosSearch: SearchConfig<State, Message, Durable, PaxosObserved> = {
   ...setupsOf('multi-paxos', USUAL, SPECIALS),
   // A ballot contains the index of its server, so the order of the list matters.
   symmetric: () => [],

@@ -149,14 +149,14 @@ function countServer(cost: Draft<Cost>, effect: Event): void {
   if (effect.type === 'send' && !effect.message.type.startsWith('Client'))
     cost[UPKEEP.includes(effect.message.type) ? 'upkeep' : 'messages'] += 1;
   if (effect.type !== 'fact' || effect.fact.type !== 'claims') return;
-  const { claim, with: terms } = effect.fact;
+  const { claim, with: params } = effect.fact;
   if (claim === 'prepares') cost.prepares += 1;
   if (claim === 'proposes') cost.accepts += 1;
-  const slot = terms['slot'] as number;
+  const slot = params['slot'] as number;
   if (claim !== 'chosen' || cost.lastSlots.includes(slot)) return;
   cost.lastSlots = [...cost.lastSlots, slot].slice(-REMEMBERED);
   cost.chosen += 1;
-  if (terms['key'] !== 'no-op') cost.commands += 1;
+  if (params['key'] !== 'no-op') cost.commands += 1;
 }
 
 function countClient(cost: Draft<Cost>, effect: Event, now: Millis): void {

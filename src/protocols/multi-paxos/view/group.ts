@@ -6,21 +6,21 @@ import type { PaxosObserved } from '#protocols/multi-paxos/verify/observer.ts';
 import type { MultiPaxosDisk, MultiPaxosMessage, MultiPaxosState } from '#protocols/multi-paxos/node/group.ts';
 import type { Value } from '#protocols/multi-paxos/node/state.ts';
 import { NO_OP, valueText } from '#protocols/multi-paxos/node/value-text.ts';
-import type { MultiPaxosGroupWords } from '#protocols/multi-paxos/strings/group.ts';
+import type { MultiPaxosGroupStrings } from '#protocols/multi-paxos/strings/group.ts';
 import { messageView } from './marks.ts';
 import { matrixPanel } from './panels.ts';
 import { serverView } from './view.ts';
 
 export function multiPaxosGroupView(
-  words: MultiPaxosGroupWords,
+  strings: MultiPaxosGroupStrings,
   { label }: CommandTexts,
 ): GroupView<MultiPaxosState, MultiPaxosMessage, MultiPaxosDisk, PaxosObserved, MatrixPanel> {
-  const { view } = words;
+  const { view } = strings;
   const labelOf = (value: Value) => (value.kind === 'command' ? label(value.command) : view.cells.noop);
   return {
     node: (record) => serverView(record, view),
     message(message) {
-      const seen = messageView(message, words);
+      const seen = messageView(message, strings);
       return message.type === 'Accept' ? { ...seen, label: `${message.slot}: ${labelOf(message.value)}` } : seen;
     },
     logs({ world }, observed) {
@@ -31,7 +31,7 @@ export function multiPaxosGroupView(
       ]);
       const byText = new Map([NO_OP, ...values].map((value) => [valueText(value), value]));
       const short = (text: string) => (byText.has(text) ? labelOf(byText.get(text)!) : text);
-      return matrixPanel({ world, observed, words: view, short });
+      return matrixPanel({ world, observed, strings: view, short });
     },
     decision: slotDecided,
     legend: legendOfGroup(view.legend),

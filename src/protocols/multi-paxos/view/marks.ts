@@ -14,7 +14,7 @@ import type { Message, Proposal, ReportedVote, ServerDurable } from '#protocols/
 import type { ServerState, Snapshot, Value } from '#protocols/multi-paxos/node/state.ts';
 import { valueText } from '#protocols/multi-paxos/node/value-text.ts';
 import { multiPaxosCommands } from '#protocols/multi-paxos/text/commands.ts';
-import type { ViewWords } from '#protocols/multi-paxos/strings/types.ts';
+import type { ViewStrings } from '#protocols/multi-paxos/strings/types.ts';
 
 const TONES = {
   leading: 'leading',
@@ -63,7 +63,7 @@ export function votesShown(state: ServerState): readonly Vote[] {
   return open === null ? [] : votesOf(membersAt(configs, open.slot), open.phase === 1 ? open.promises : open.acks);
 }
 
-export const messageView = messageViews<Message, ViewWords>({
+export const messageView = messageViews<Message, ViewStrings>({
   commands: multiPaxosCommands,
   looks: {
     Prepare: { letter: 'P', label: ({ fromSlot, toSlot }, name) => `${name} ${toSlot ?? `${fromSlot}…`}` },
@@ -75,8 +75,8 @@ export const messageView = messageViews<Message, ViewWords>({
     },
     Accept: {
       letter: 'A',
-      label: ({ slot, value }, _name, words) =>
-        `${slot}: ${'origin' in value ? valueText(value) : shortText(valueText(value), words)}`,
+      label: ({ slot, value }, _name, strings) =>
+        `${slot}: ${'origin' in value ? valueText(value) : shortText(valueText(value), strings)}`,
     },
     AcceptReply: { letter: 'a', kind: 'reply', answer: 'yes', label: ({ slot }) => `✓ ${slot}` },
     Nack: { letter: 'n', kind: 'reply', answer: 'no', label: ({ promised }) => `✗ ${ballotLabel(promised)}` },
@@ -107,7 +107,7 @@ export const messageView = messageViews<Message, ViewWords>({
  * A short form of `valueText`, for cells and badges: `x←1`, `∅`, `+c1`. Made from the text, because compacted values
  * are gone.
  */
-export function shortText(value: string, { cells }: ViewWords): string {
+export function shortText(value: string, { cells }: ViewStrings): string {
   const [word, client] = value.split(' ');
   if (word === 'no-op') return cells.noop;
   if (word === 'members') return cells.config;

@@ -13,12 +13,12 @@ import { recordAt, type PaxosObserved } from '#protocols/multi-paxos/verify/obse
 import { mostAdvanced, statesOf, topLeader } from '#protocols/multi-paxos/verify/records.ts';
 import type { PaxosMoment, PaxosWorld } from '#protocols/multi-paxos/verify/records.ts';
 import { membersAt, membersNow } from '#protocols/multi-paxos/node/configuration.ts';
-import { windowSize, hasWindow, isPerSlot, switchedOn, VARIANTS } from '#protocols/multi-paxos/node/settings.ts';
+import { windowSize, hasWindow, isPerSlot, booleanSetting, VARIANTS } from '#protocols/multi-paxos/node/settings.ts';
 import type { Variant } from '#protocols/multi-paxos/node/settings.ts';
 import { inSlot, knownSlots, lastSlot, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { ServerState, Vote } from '#protocols/multi-paxos/node/state.ts';
 import { valueKey, valueText } from '#protocols/multi-paxos/node/value-text.ts';
-import type { ViewWords } from '#protocols/multi-paxos/strings/types.ts';
+import type { ViewStrings } from '#protocols/multi-paxos/strings/types.ts';
 import { ballotShown, promisedShown, shortText, toneOf } from './marks.ts';
 
 /** How many slots are shown, the latest. */
@@ -31,13 +31,17 @@ const FAR = 3;
 type Scene = Readonly<{
   world: PaxosWorld;
   observed: PaxosObserved;
-  words: ViewWords;
+  strings: ViewStrings;
   short: (text: string) => string;
 }>;
 
-export function multiPaxosPanels({ world }: PaxosMoment, observed: PaxosObserved, words: ViewWords): readonly Panel[] {
-  const scene = { world, observed, words, short: (text: string) => shortText(text, words) };
-  const tab = words.panels.matrix.title;
+export function multiPaxosPanels(
+  { world }: PaxosMoment,
+  observed: PaxosObserved,
+  strings: ViewStrings,
+): readonly Panel[] {
+  const scene = { world, observed, strings, short: (text: string) => shortText(text, strings) };
+  const tab = strings.panels.matrix.title;
   return [
     { ...matrixPanel(scene), tab },
     { ...proposalsPanel(scene), tab },
@@ -49,8 +53,8 @@ export function multiPaxosPanels({ world }: PaxosMoment, observed: PaxosObserved
 }
 
 export function matrixPanel(scene: Scene): MatrixPanel {
-  const { world, observed, words } = scene;
-  const { matrix } = words;
+  const { world, observed, strings } = scene;
+  const { matrix } = strings;
   const states = statesOf(world);
   const reached = states.flatMap(({ accepted, commitUpTo }) => [lastSlot(accepted), commitUpTo]);
   const last = Math.max(observed.slots.length, ...reached);
@@ -59,7 +63,7 @@ export function matrixPanel(scene: Scene): MatrixPanel {
   return {
     type: 'matrix',
     id: 'matrix',
-    ...words.panels.matrix,
+    ...strings.panels.matrix,
     corner: matrix.corner,
     columns: slots.map((slot) => {
       const { chosen } = recordAt(observed, slot);
@@ -76,27 +80,27 @@ export function matrixPanel(scene: Scene): MatrixPanel {
 }
 
 function rowOf(node: NodeId, slots: readonly number[], scene: Scene): MatrixRow | null {
-  const { world, words } = scene;
+  const { world, strings } = scene;
   const state = memoryOf(world.nodes[node]);
   const kept = latestOf(world.nodes[node]);
   if (kept === null) return null;
   const { accepted, snapshot } = kept;
   const epoch = promisedShown(kept);
   const label = ballotLabel(epoch);
-  const textOf = state !== null && isPerSlot(state.env) ? words.matrix.promisedSlot : words.matrix.promised;
+  const textOf = state !== null && isPerSlot(state.env) ? strings.matrix.promisedSlot : strings.matrix.promised;
   return {
     node,
     tone: state === null ? 'down' : toneOf(state),
     epoch: state === null ? null : ballotShown(state),
     promised: epoch === 0 ? null : { epoch, label, text: textOf(label) },
-    snapshot: accepted.base === 0 ? null : { upTo: accepted.base, text: words.snapshot(snapshot.upTo) },
+    snapshot: accepted.base === 0 ? null : { upTo: accepted.base, text: strings.snapshot(snapshot.upTo) },
     cells: slots.flatMap((slot) => cellOf(slot, state, kept.accepted, scene) ?? []),
   };
 }
 
 /** What it has accepted, unless it knows the decision. */
 function cellOf(slot: number, state: ServerState | null, accepted: Slots<Vote>, scene: Scene): MatrixCell | null {
-  const { observed, words } = scene;
+  const { observed, strings } = scene;
   const vote = inSlot(accepted, slot);
   const decided = state === null ? null : inSlot(state.decided, slot);
   const shown = decided ?? vote?.value;
@@ -109,7 +113,7 @@ function cellOf(slot: number, state: ServerState | null, accepted: Slots<Vote>, 
   const cell = { column: slot, label: scene.short(value), decision };
   if (decided === null) {
     const { ballot: epoch } = vote!;
-    const text = words.cells.vote(slot, ballotLabel(epoch), value);
+    const text = strings.cells.vote(slot, ballotLabel(epoch), value);
     return { ...cell, epoch, text, state: doomed ? 'doomed' : chosen === null ? 'accepted' : 'chosen' };
   }
   const own = vote !== null && valueKey(vote.value) === key ? vote : (chosen ?? vote);
@@ -117,13 +121,13 @@ function cellOf(slot: number, state: ServerState | null, accepted: Slots<Vote>, 
   return {
     ...cell,
     epoch: own?.ballot ?? 0,
-    text: words.cells.known(slot, value),
+    text: strings.cells.known(slot, value),
     state: doomed ? 'doomed' : executed ? 'applied' : 'learned',
   };
 }
 
 /** From a reported vote to the proposal that it forces, while that is open. */
-function arrowsOf(state: ServerState, first: number, { observed, words }: Scene): MatrixPanel['arrows'] {
+function arrowsOf(state: ServerState, first: number, { observed, strings }: Scene): MatrixPanel['arrows'] {
   const { env, proposals, reported, nextSlot, role } = state;
   const open = Object.values(proposals).map((proposal) => [proposal.slot, proposal.reported] as const);
   const waiting = Object.entries(reported)
@@ -133,12 +137,12 @@ function arrowsOf(state: ServerState, first: number, { observed, words }: Scene)
     if (vote === null || column < first) return [];
     const row = recordAt(observed, column).votes[vote.ballot]?.[0]?.voters.find((id) => id !== env.self);
     if (row === undefined) return [];
-    const text = words.matrix.forced(column, row, ballotLabel(vote.ballot), env.self);
+    const text = strings.matrix.forced(column, row, ballotLabel(vote.ballot), env.self);
     return [{ from: { row, column }, to: { row: env.self, column }, text }];
   });
 }
 
-function linesOf({ world, words: { matrix: words } }: Scene): readonly Statement[] {
+function linesOf({ world, strings: { matrix: strings } }: Scene): readonly Statement[] {
   const [leader, most] = [topLeader(world), mostAdvanced(world)];
   if (most === null) return [];
   const source = 'PMMC, replica: WINDOW';
@@ -148,49 +152,49 @@ function linesOf({ world, words: { matrix: words } }: Scene): readonly Statement
   const since = configs.findLast(({ from }) => from <= slot)?.from ?? 1;
   const until = next === undefined ? null : next.from - 1;
   return [
-    statement('plain', words.configuration(membersAt(configs, slot), since, until), source),
-    ...(next === undefined ? [] : [statement('warn', words.next(next.members, next.from), source)]),
-    ...(leader === null ? [] : [windowLine(leader, words, source)]),
-    ...statesOf(world).flatMap((state) => waitingLine(state, most, words) ?? []),
+    statement('plain', strings.configuration(membersAt(configs, slot), since, until), source),
+    ...(next === undefined ? [] : [statement('warn', strings.next(next.members, next.from), source)]),
+    ...(leader === null ? [] : [windowLine(leader, strings, source)]),
+    ...statesOf(world).flatMap((state) => waitingLine(state, most, strings) ?? []),
   ];
 }
 
 /** How many slots are open after the last one without a gap, and how many may be. */
-function windowLine(leader: ServerState, words: ViewWords['matrix'], source: string): Statement {
+function windowLine(leader: ServerState, strings: ViewStrings['matrix'], source: string): Statement {
   const { env, proposals, nextSlot, commitUpTo } = leader;
   const window = windowSize(env);
   const used = hasWindow(env) ? Math.max(0, nextSlot - 1 - commitUpTo) : Object.keys(proposals).length;
-  const text = words.window(env.self, used, window, commitUpTo + 1);
+  const text = strings.window(env.self, used, window, commitUpTo + 1);
   return statement(used >= window ? 'warn' : 'plain', text, source, env.self);
 }
 
 /** Why a server does not execute what it knows, or does not know what others do. */
-function waitingLine(state: ServerState, most: ServerState, words: ViewWords['matrix']): Statement | null {
+function waitingLine(state: ServerState, most: ServerState, strings: ViewStrings['matrix']): Statement | null {
   const { decided, commitUpTo, env } = state;
   const { self } = env;
   const beyond = knownSlots(decided, commitUpTo + 1).map(([slot]) => slot);
   if (beyond.length > 0)
-    return statement('warn', words.stuck(self, commitUpTo + 1, beyond), 'PMMC, replica: perform', self);
+    return statement('warn', strings.stuck(self, commitUpTo + 1, beyond), 'PMMC, replica: perform', self);
   if (commitUpTo + FAR >= most.commitUpTo) return null;
-  return statement('muted', words.behind(self, commitUpTo, most.commitUpTo), 'PML §5, snapshots', self);
+  return statement('muted', strings.behind(self, commitUpTo, most.commitUpTo), 'PML §5, snapshots', self);
 }
 
 /** All servers with open proposals: in the first variant there may be several. */
-function proposalsPanel({ world, words }: Scene): TablePanel {
+function proposalsPanel({ world, strings }: Scene): TablePanel {
   const rows = statesOf(world).flatMap(({ env: { self: node }, proposals }) =>
     Object.values(proposals).map(({ slot, ballot, value, phase, promises, acks }) => {
-      const said = (phase === 1 ? promises : acks).join(', ') || words.none;
-      const text = value === null ? words.none : valueText(value);
+      const said = (phase === 1 ? promises : acks).join(', ') || strings.none;
+      const text = value === null ? strings.none : valueText(value);
       return { node, cells: [node, String(slot), text, { text: ballotLabel(ballot), epoch: ballot }, said] };
     }),
   );
-  return tablePanel(words, 'leader', ['server', 'slot', 'value', 'ballot', 'acks'], rows);
+  return tablePanel(strings, 'leader', ['server', 'slot', 'value', 'ballot', 'acks'], rows);
 }
 
 /** Who used which ballot, who promised or refused, and what had to be proposed. */
-function ladderPanel({ world, observed, words }: Scene): LadderPanel {
+function ladderPanel({ world, observed, strings }: Scene): LadderPanel {
   const { attempts, servers } = observed;
-  const { ladder } = words;
+  const { ladder } = strings;
   const leader = topLeader(world);
   const env = mostAdvanced(world)?.env;
   const perSlot = env !== undefined && isPerSlot(env);
@@ -210,36 +214,36 @@ function ladderPanel({ world, observed, words }: Scene): LadderPanel {
         return { node, kind, text: ladder.marks[kind] };
       }),
       // Before a quorum has promised, the safe values are not known.
-      safe: state === 'preparing' || (state === 'abandoned' && value === null) ? '' : safeText(slot, forced, words),
+      safe: state === 'preparing' || (state === 'abandoned' && value === null) ? '' : safeText(slot, forced, strings),
       text: ladder.rung(by, ballotLabel(ballot), slot),
     }));
   const lines = [statement('plain', perSlot ? ladder.perSlot : standing, 'PMMC')];
-  return { type: 'ladder', id: 'ladder', ...words.panels.ladder, rungs, lines };
+  return { type: 'ladder', id: 'ladder', ...strings.panels.ladder, rungs, lines };
 }
 
-function safeText(slot: number | null, forced: Attempt['forced'], { ladder }: ViewWords): string {
+function safeText(slot: number | null, forced: Attempt['forced'], { ladder }: ViewStrings): string {
   if (forced.length === 0) return ladder.anyValue;
   return slot === null ? ladder.forced(forced.map(([at]) => at)) : ladder.onlyValue(forced[0]![1]);
 }
 
 /** Sessions are replicated, so those of the most advanced server are shown. */
-function sessionsPanel({ world, words }: Scene): TablePanel {
+function sessionsPanel({ world, strings }: Scene): TablePanel {
   const sessions = Object.entries(mostAdvanced(world)?.machine.sessions ?? {});
   const rows = sessions.map(([session, { client, seq, result }]) => {
-    const answer = result === null ? words.none : JSON.stringify(result);
-    return { node: client, cells: [session, client, seq === 0 ? words.none : String(seq), answer] };
+    const answer = result === null ? strings.none : JSON.stringify(result);
+    return { node: client, cells: [session, client, seq === 0 ? strings.none : String(seq), answer] };
   });
-  return tablePanel(words, 'sessions', ['session', 'client', 'lastSeq', 'result'], rows);
+  return tablePanel(strings, 'sessions', ['session', 'client', 'lastSeq', 'result'], rows);
 }
 
-function storesPanel({ world: { nodes }, words }: Scene): TablePanel {
+function storesPanel({ world: { nodes }, strings }: Scene): TablePanel {
   const rows = Object.keys(nodes).flatMap((node) => {
     const kept = latestOf(nodes[node]);
     if (kept === null) return [];
     const { applied, machine } = 'applied' in kept ? kept : { ...kept.snapshot, applied: kept.snapshot.upTo };
-    return [{ node, cells: [node, String(applied), contentsText(machine.store, words.none)] }];
+    return [{ node, cells: [node, String(applied), contentsText(machine.store, strings.none)] }];
   });
-  return tablePanel(words, 'stores', ['server', 'applied', 'contents'], rows);
+  return tablePanel(strings, 'stores', ['server', 'applied', 'contents'], rows);
 }
 
 /**
@@ -259,33 +263,33 @@ export function expectedCost(variant: Variant, members: number, thrifty: boolean
 }
 
 /** First the figures of this run; below them the expected ones of every variant, with the current one marked. */
-function costPanel({ world, observed: { cost }, words }: Scene): TablePanel {
+function costPanel({ world, observed: { cost }, strings }: Scene): TablePanel {
   const state = mostAdvanced(world);
-  const cells = state === null ? [] : [measured(cost, words), ...theories(state, words), upkeep(cost, words)];
+  const cells = state === null ? [] : [measured(cost, strings), ...theories(state, strings), upkeep(cost, strings)];
   const rows = cells.map((row) => ({ node: null, cells: row }));
-  const table = tablePanel(words, 'cost', ['rung', 'messages', 'roundTrips', 'forcedWrites', 'answer'], rows);
+  const table = tablePanel(strings, 'cost', ['rung', 'messages', 'roundTrips', 'forcedWrites', 'answer'], rows);
   return { ...table, tab: table.title };
 }
 
-function theories(state: ServerState, { cost: words }: ViewWords) {
+function theories(state: ServerState, { cost: strings }: ViewStrings) {
   const { env } = state;
-  const thrifty = switchedOn(env, 'thrifty');
+  const thrifty = booleanSetting(env, 'thrifty');
   return VARIANTS.map((variant) => {
     const { messages, roundTrips, forcedWrites } = expectedCost(variant, membersNow(state).length, thrifty);
     const current = variant === env.config['variant'];
-    const rung = words.theory(words.variants[variant], current, thrifty);
-    return [rung, messages, roundTrips, forcedWrites, words.trips(roundTrips + 1)].map((said) => ({
+    const rung = strings.theory(strings.variants[variant], current, thrifty);
+    return [rung, messages, roundTrips, forcedWrites, strings.trips(roundTrips + 1)].map((said) => ({
       text: String(said),
       mood: current ? ('plain' as const) : ('muted' as const),
     }));
   });
 }
 
-function measured(cost: PaxosObserved['cost'], { cost: words, none }: ViewWords): readonly string[] {
+function measured(cost: PaxosObserved['cost'], { cost: strings, none }: ViewStrings): readonly string[] {
   const { messages, prepares, accepts, forcedWrites, commands, answers, waited } = cost;
   const each = [messages, prepares + accepts, forcedWrites].map((count) => share(count, commands, none));
-  const wait = answers === 0 ? none : words.millis((waited / answers).toFixed(0));
-  return [words.measured(commands), ...each, wait];
+  const wait = answers === 0 ? none : strings.millis((waited / answers).toFixed(0));
+  return [strings.measured(commands), ...each, wait];
 }
 
 function share(count: number, commands: number, none: string): string {
@@ -293,6 +297,6 @@ function share(count: number, commands: number, none: string): string {
 }
 
 /** Heartbeats cost the same with and without requests. */
-function upkeep(cost: PaxosObserved['cost'], { cost: words, none }: ViewWords): readonly string[] {
-  return [words.upkeep, share(cost.upkeep, cost.commands, none), none, none, none];
+function upkeep(cost: PaxosObserved['cost'], { cost: strings, none }: ViewStrings): readonly string[] {
+  return [strings.upkeep, share(cost.upkeep, cost.commands, none), none, none, none];
 }

@@ -1,11 +1,11 @@
 /** What is shown: roles, the matrix with its arrows and reasons, the ladder, the cost, and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LadderPanel, MatrixPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { ballotOf } from '#protocols/ballots/node/ballot.ts';
-import { lessonOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import type { Message } from '#protocols/multi-paxos/node/state.ts';
@@ -16,15 +16,15 @@ const [FIRST, SECOND] = [ballotOf(1, 'n1', FIVE), ballotOf(1, 'n2', FIVE)];
 
 /** The last moment of a lesson up to a time that satisfies the condition, with its panels. */
 function shown(id: string, until: number, when: (moment: Moment) => boolean = () => true) {
-  const { scenario } = lessonOf(multiPaxos, id);
-  let judgement = initialJudgement(multiPaxos, scenario);
+  const { scenario } = presetOf(multiPaxos, id);
+  let checkState = initialCheckState(multiPaxos, scenario);
   let was: Moment | null = null;
   let found: { readonly moment: Moment; readonly observed: unknown } | null = null;
   for (const moment of play(multiPaxos.protocol, scenario, clockScheduler(scenario), 100_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(multiPaxos, judgement, moment, was.world);
+    if (was !== null) checkState = checkMoment(multiPaxos, checkState, moment, was.world);
     was = moment;
-    if (when(moment)) found = { moment, observed: judgement.observed };
+    if (when(moment)) found = { moment, observed: checkState.observed };
   }
   const [matrix, proposals, ladder, ...tables] = view.panels(found!.moment, found!.observed);
   return {

@@ -2,7 +2,7 @@
  * How Multi-Paxos is shown: roles, promises and badges beside a node, and nodes on the command line. The texts come
  * from a catalogue.
  */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeView, View } from '#model/view.ts';
@@ -21,43 +21,43 @@ import { knownSlots, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, ServerDurable, ServerState, State, Vote } from '#protocols/multi-paxos/node/state.ts';
 import { valueText } from '#protocols/multi-paxos/node/value-text.ts';
 import { multiPaxosCommands } from '#protocols/multi-paxos/text/commands.ts';
-import type { MultiPaxosWords, ViewWords } from '#protocols/multi-paxos/strings/types.ts';
+import type { MultiPaxosStrings, ViewStrings } from '#protocols/multi-paxos/strings/types.ts';
 import { votesShown, ballotShown, messageView, promisedShown, shownRole, toneOf } from './marks.ts';
 import { multiPaxosPanels } from './panels.ts';
 
-export function multiPaxosView(words: MultiPaxosWords): View<State, Message, Durable, PaxosObserved> {
-  const { view } = words;
+export function multiPaxosView(strings: MultiPaxosStrings): View<State, Message, Durable, PaxosObserved> {
+  const { view } = strings;
   return viewOf({
-    words,
+    strings,
     commands: multiPaxosCommands,
     server: (record) => serverView(record, view),
-    message: (message) => messageView(message, words),
+    message: (message) => messageView(message, strings),
     panels: (moment, observed) => multiPaxosPanels(moment, observed, view),
   });
 }
 
-export function serverView(record: NodeRecord<State, Durable>, words: ViewWords): NodeView {
+export function serverView(record: NodeRecord<State, Durable>, strings: ViewStrings): NodeView {
   return serverNode(record, {
-    role: words.roles.down,
+    role: strings.roles.down,
     epoch: promisedShown,
-    fields: (disk) => diskFields(disk, words),
-    up: (state) => upView(state, words),
+    fields: (disk) => diskFields(disk, strings),
+    up: (state) => upView(state, strings),
   });
 }
 
-function upView(state: ServerState, words: ViewWords): NodeView {
+function upView(state: ServerState, strings: ViewStrings): NodeView {
   return {
-    role: words.roles[shownRole(state)],
+    role: strings.roles[shownRole(state)],
     tone: toneOf(state),
     epoch: ballotShown(state),
     timer: hasLeader(state.env) ? 'election' : 'retry',
     votes: votesShown(state),
-    badges: badgesOf(state, words),
-    fields: [...diskFields(state.disk, words), ...memoryFields(state, words)],
+    badges: badgesOf(state, strings),
+    fields: [...diskFields(state.disk, strings), ...memoryFields(state, strings)],
   };
 }
 
-function badgesOf(state: ServerState, { badges }: ViewWords): readonly string[] {
+function badgesOf(state: ServerState, { badges }: ViewStrings): readonly string[] {
   const { queue, reads, failures, catchingUp, env, commitUpTo } = state;
   return [
     hasGap(state) ? badges.hole(commitUpTo + 1) : '',
@@ -68,18 +68,18 @@ function badgesOf(state: ServerState, { badges }: ViewWords): readonly string[] 
   ].filter((badge) => badge !== '');
 }
 
-function diskFields(disk: ServerDurable, words: ViewWords): readonly Field[] {
+function diskFields(disk: ServerDurable, strings: ViewStrings): readonly Field[] {
   const { round, promised, promises, accepted, snapshot } = disk;
-  return titled(words.fields, 'disk', {
+  return titled(strings.fields, 'disk', {
     promised: ballotLabel(promised),
-    ...(promises.items.length === 0 ? {} : { promises: slotsText(promises, ballotLabel, words) }),
+    ...(promises.items.length === 0 ? {} : { promises: slotsText(promises, ballotLabel, strings) }),
     round: ballotLabel(round),
-    accepted: slotsText(accepted, voteText, words),
-    snapshot: snapshot.upTo === 0 ? words.none : words.snapshot(snapshot.upTo),
+    accepted: slotsText(accepted, voteText, strings),
+    snapshot: snapshot.upTo === 0 ? strings.none : strings.snapshot(snapshot.upTo),
   });
 }
 
-function memoryFields(state: ServerState, words: ViewWords): readonly Field[] {
+function memoryFields(state: ServerState, strings: ViewStrings): readonly Field[] {
   const { role, ballot, leader, commitUpTo, applied, decided, nextSlot, prepared, queue, machine, reads } = state;
   const leads = role !== 'follower';
   const open = Object.values(state.proposals).map(({ slot, value, acks, promises, phase }) => {
@@ -91,10 +91,10 @@ function memoryFields(state: ServerState, words: ViewWords): readonly Field[] {
   const own = Object.entries(state.own).map(([slot, value]) => `${slot}: ${valueText(value)}`);
   const time = (millis: number | null) => (millis === null ? '' : `${millis} ms`);
   const values = withoutEmpty({
-    role: words.roles[shownRole(state)],
+    role: strings.roles[shownRole(state)],
     leader: leads ? '' : ballotLabel(leader),
     ballot: leads ? ballotLabel(ballot) : '',
-    prepared: leads ? prepared.join(', ') || words.none : '',
+    prepared: leads ? prepared.join(', ') || strings.none : '',
     nextSlot: leads ? String(nextSlot) : '',
     commitUpTo: String(commitUpTo),
     applied: String(applied),
@@ -109,7 +109,7 @@ function memoryFields(state: ServerState, words: ViewWords): readonly Field[] {
     lease: time(state.leaseFrom),
     heardAt: time(state.heardAt),
   });
-  return titled(words.fields, 'memory', values);
+  return titled(strings.fields, 'memory', values);
 }
 
 function voteText({ ballot, value }: Vote): string {
@@ -119,7 +119,7 @@ function voteText({ ballot, value }: Vote): string {
 /** The inspector shows the last slots; the matrix shows more. */
 const SHOWN = 8;
 
-function slotsText<T>(slots: Slots<T>, text: (item: T) => string, { none }: ViewWords): string {
+function slotsText<T>(slots: Slots<T>, text: (item: T) => string, { none }: ViewStrings): string {
   const all = knownSlots(slots).map(([slot, item]) => `${slot}: ${text(item)}`);
   return all.length === 0 ? none : `${all.length > SHOWN ? '… ' : ''}${all.slice(-SHOWN).join(' · ')}`;
 }
@@ -127,7 +127,7 @@ function slotsText<T>(slots: Slots<T>, text: (item: T) => string, { none }: View
 type Report = { readonly [field: string]: Plain };
 
 /** Of a server that is down, what is on its disk: it has to learn again what was decided after its snapshot. */
-export const multiPaxosReport: Exhibit<State, Message, Durable, PaxosObserved>['report'] = (record) => {
+export const multiPaxosReport: ProtocolPlugin<State, Message, Durable, PaxosObserved>['report'] = (record) => {
   const client = clientReport(record, multiPaxosCommands, (state) => ({ session: state?.session ?? null }));
   if (client !== null) return client;
   const { status } = record;

@@ -1,7 +1,7 @@
 /** The acceptor ("Paxos Made Simple" §2.2): promises to prepare requests, votes on accept requests, and refuses what it promised to refuse. */
 import { ruleOn, type NodeId } from '#model/protocol.ts';
 import type { Ballot } from '#protocols/ballots/node/ballot.ts';
-import { switchedOn } from './settings.ts';
+import { booleanSetting } from './settings.ts';
 import type { Proposal, MessageOf, ServerTurn } from './state.ts';
 
 /** P1b: promises a ballot above all that it has promised, and reports its latest vote. null: no answer. */
@@ -9,7 +9,7 @@ export function answerPrepare(turn: ServerTurn, from: NodeId, ballot: Ballot): M
   const { state } = turn;
   const { promised, vVal, env } = state;
   if (ballot < promised) {
-    turn.note('prepare-refused', { from, ballot, promised, nack: switchedOn(env, 'nack') });
+    turn.note('prepare-refused', { from, ballot, promised, nack: booleanSetting(env, 'nack') });
     return refusal(turn, ballot);
   }
   const apart = ruleOn(env, 'separate-ballot-variables');
@@ -37,7 +37,7 @@ export function answerAccept(turn: ServerTurn, from: NodeId, vote: Proposal): Me
   const { state } = turn;
   const { promised, vBal: before, vVal: beforeValue, env } = state;
   if (ballot < promised && ruleOn(env, 'accept-not-below-promise')) {
-    turn.note('accept-refused', { from, ballot, value, promised, nack: switchedOn(env, 'nack') });
+    turn.note('accept-refused', { from, ballot, value, promised, nack: booleanSetting(env, 'nack') });
     return refusal(turn, ballot);
   }
   if (ballot === before && value === beforeValue) {
@@ -58,7 +58,7 @@ export function answerAccept(turn: ServerTurn, from: NodeId, vote: Proposal): Me
 function refusal(turn: ServerTurn, ballot: Ballot): MessageOf<'Nack'> | null {
   const { promised, env } = turn.state;
   turn.claim('refuses', { ballot, promised });
-  return switchedOn(env, 'nack') ? { type: 'Nack', ballot, promised } : null;
+  return booleanSetting(env, 'nack') ? { type: 'Nack', ballot, promised } : null;
 }
 
 /** Sends a vote to the proposer and, if values are learned by broadcast, to every learner (§2.3). */

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '#model/protocol.ts';
 import { beginRound, nextBallot, takeBallot } from './proposer.ts';
-import { amount, switchedOn } from './settings.ts';
+import { numberSetting, booleanSetting } from './settings.ts';
 import type { MessageOf, ServerState, ServerTurn } from './state.ts';
 
 /**
@@ -13,15 +13,15 @@ import type { MessageOf, ServerState, ServerTurn } from './state.ts';
  * promised a higher one.
  */
 export function leads({ env, leaderId, phase, ballot, promised, chosen }: ServerState): boolean {
-  if (switchedOn(env, 'distinguished')) return leaderId === env.self;
+  if (booleanSetting(env, 'distinguished')) return leaderId === env.self;
   if (promised > ballot) return false;
   return phase === 'accept' || phase === 'ready' || (phase === 'done' && chosen?.ballot === ballot);
 }
 
 export function startElectionTimer(turn: ServerTurn): void {
   const { env, roles } = turn.state;
-  if (!switchedOn(env, 'distinguished') || !roles.proposers.includes(env.self)) return;
-  const time = amount(env, 'electionTimeout');
+  if (!booleanSetting(env, 'distinguished') || !roles.proposers.includes(env.self)) return;
+  const time = numberSetting(env, 'electionTimeout');
   turn.setTimer('election', time, 2 * time - 1);
 }
 
@@ -41,7 +41,7 @@ export function onElectionTimer(turn: ServerTurn): void {
 export function onHeartbeatTimer(turn: ServerTurn): void {
   const { env, roles, leaderId, ballot } = turn.state;
   if (leaderId !== env.self) return;
-  const every = amount(env, 'heartbeat');
+  const every = numberSetting(env, 'heartbeat');
   turn.setTimer('heartbeat', every, every);
   turn.sendAll(roles.proposers, { type: 'Heartbeat', ballot });
 }

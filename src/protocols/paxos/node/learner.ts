@@ -5,8 +5,8 @@
 import { ruleOn, type NodeId } from '#model/protocol.ts';
 import { isQuorum } from './roles.ts';
 import { commandText } from './commands.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting } from './settings.ts';
 import type { Proposal, VotesCounted, Request, ServerState, ServerTurn, Value } from './state.ts';
 
 /** Drops votes of older ballots: that only delays learning. */
@@ -29,7 +29,7 @@ export function countVote(turn: ServerTurn, from: NodeId, { ballot, value }: Pro
   else if (from !== env.self) turn.note('vote-heard', { from, ballot, value, accepts });
 }
 
-type How = NoteTerms['learned']['how'];
+type How = NoteParams['learned']['how'];
 
 /** This server now knows the chosen value, and answers all clients that wait for it. */
 export function learn(turn: ServerTurn, choice: Proposal, how: How, from: NodeId, accepts: readonly NodeId[]): void {
@@ -64,12 +64,12 @@ export function reply(turn: ServerTurn, { client, seq }: Pick<Request, 'client' 
  * §2.3: messages may be lost, so that a value is chosen and no learner knows it. Learners that wait ask the acceptors.
  */
 export function startQueryTimer(turn: ServerTurn): void {
-  const every = amount(turn.state.env, 'queryEvery');
+  const every = numberSetting(turn.state.env, 'queryEvery');
   if (turn.state.chosen === null && asks(turn.state)) turn.setTimer('query', every, every);
 }
 
 function asks({ env, roles }: ServerState): boolean {
-  return amount(env, 'queryEvery') > 0 && roles.learners.includes(env.self);
+  return numberSetting(env, 'queryEvery') > 0 && roles.learners.includes(env.self);
 }
 
 export function onQueryTimer(turn: ServerTurn): void {

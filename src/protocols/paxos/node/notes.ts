@@ -4,7 +4,7 @@
  */
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Ballot } from '#protocols/ballots/node/ballot.ts';
-import { notable, noteTable, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
 
 /** All other terms are ballots and numbers. `kept`, `durable`: whether the rules that demand it are on. */
 type Named = Record<'from' | 'client' | 'leader' | 'higherFrom', NodeId> &
@@ -81,7 +81,7 @@ export const SERVER_NOTES = {
   'steps-down': note<'leader' | 'ballot' | 'own'>('§2.4'),
 };
 
-export type NoteTerms = TermsOf<typeof SERVER_NOTES>;
+export type NoteParams = ParamsOf<typeof SERVER_NOTES>;
 
 /** What a server claims to have done, for the observer. */
 export type Claims = {

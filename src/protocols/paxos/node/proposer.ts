@@ -7,7 +7,7 @@ import { ballotAbove, roundOf, type Ballot } from '#protocols/ballots/node/ballo
 import { answerAccept, answerPrepare, sendVote } from './acceptor.ts';
 import { isQuorum } from './roles.ts';
 import { countVote, learn, reply } from './learner.ts';
-import { amount, switchedOn } from './settings.ts';
+import { numberSetting, booleanSetting } from './settings.ts';
 import type { MessageOf, ReceivedPromise, Request, ServerState, ServerTurn, Value } from './state.ts';
 
 /** P1a: above every ballot that was used or heard of. */
@@ -26,9 +26,9 @@ export function serveRequest(turn: ServerTurn, request: Request): void {
   const { phase, env } = turn.state;
   // Phase 1 is done and left the value free, so a proposal can be made at once. But a read needs a new round: this one
   // began before it.
-  if (phase === 'ready' && isWish(request)) return proposeFreely(turn, request);
+  if (phase === 'ready' && isProposal(request)) return proposeFreely(turn, request);
   if (phase === 'idle' || phase === 'ready') return beginRound(turn);
-  if (phase !== 'accept' || !isWish(request) || ruleOn(env, 'one-value-per-ballot')) return;
+  if (phase !== 'accept' || !isProposal(request) || ruleOn(env, 'one-value-per-ballot')) return;
   // Without the rule a newcomer's value is proposed in the same ballot (P2a: "one value for each ballot").
   const { value } = request.command;
   turn.note('second-value', { ballot: turn.state.ballot, value, first: turn.state.value, client: request.client });
@@ -51,7 +51,7 @@ export function beginRound(turn: ServerTurn): void {
 
 /** Timeouts grow with each attempt, for slow networks. */
 function awaitAnswers(turn: ServerTurn, timer: 'prepare' | 'accept'): void {
-  const time = amount(turn.state.env, 'phaseTimeout') * 2 ** Math.min(turn.state.tries, 4);
+  const time = numberSetting(turn.state.env, 'phaseTimeout') * 2 ** Math.min(turn.state.tries, 4);
   turn.setTimer(timer, time, time);
 }
 
@@ -97,7 +97,7 @@ function concludePrepare(turn: ServerTurn, promises: readonly NodeId[]): void {
   turn.fact({ type: 'leads', epoch: ballot });
   const reported = reportedVote(state.promises, ruleOn(env, 'highest-reported-value'));
   if (!ruleOn(env, 'read-finishes-round') && answerReads(turn, reported?.vVal ?? null)) return;
-  const proposal = state.requests.find(isWish);
+  const proposal = state.requests.find(isProposal);
   if (reported !== null) return adopt(turn, reported, proposal?.command.value ?? null, promises);
   if (proposal !== undefined) return proposeFreely(turn, proposal);
   turn.note('nothing-to-propose', { ballot, promises });
@@ -120,7 +120,7 @@ function adopt(turn: ServerTurn, reported: Vote, own: Value | null, promises: re
 
 type ClientProposal = Request & { readonly command: { readonly op: 'propose'; readonly value: Value } };
 
-function isWish(request: Request): request is ClientProposal {
+function isProposal(request: Request): request is ClientProposal {
   return request.command.op === 'propose';
 }
 
@@ -142,7 +142,7 @@ function answerNothing(turn: ServerTurn, promises: readonly NodeId[]): void {
     reply(turn, { client, seq }, null);
   }
   if (state.requests.length > 0) return beginRound(turn);
-  rest(turn, switchedOn(state.env, 'distinguished') ? 'ready' : 'idle');
+  rest(turn, booleanSetting(state.env, 'distinguished') ? 'ready' : 'idle');
 }
 
 /**
@@ -151,9 +151,9 @@ function answerNothing(turn: ServerTurn, promises: readonly NodeId[]): void {
  */
 function answerReads(turn: ServerTurn, value: Value | null): boolean {
   const { state } = turn;
-  const reads = state.requests.filter((request) => !isWish(request));
+  const reads = state.requests.filter((request) => !isProposal(request));
   if (reads.length === 0) return false;
-  state.requests = state.requests.filter(isWish);
+  state.requests = state.requests.filter(isProposal);
   for (const { client, seq } of reads) {
     turn.note('read-unfinished', { client, seq, ballot: state.ballot, value });
     reply(turn, { client, seq }, value);
@@ -240,7 +240,7 @@ function backOff(turn: ServerTurn): void {
   if (state.requests.length === 0) return;
   if (!ruleOn(env, 'back-off')) return beginRound(turn);
   state.phase = 'backoff';
-  const from = amount(env, 'backoff');
+  const from = numberSetting(env, 'backoff');
   const to = from * 2 ** Math.min(state.tries, 6);
   turn.note('backs-off', { ballot: state.ballot, tries: state.tries, from, to });
   turn.setTimer('retry', from, to);
@@ -254,7 +254,7 @@ export function onRetryTimer(turn: ServerTurn): void {
 export function onPhaseTimer(turn: ServerTurn, timer: 'prepare' | 'accept'): void {
   const { env, roles, ballot, value, phase, promises, accepts } = turn.state;
   if (phase !== timer) return;
-  if (!switchedOn(env, 'nack')) {
+  if (!booleanSetting(env, 'nack')) {
     turn.note('no-quorum-in-time', { ballot, phase });
     return backOff(turn);
   }

@@ -5,7 +5,7 @@
  */
 import { ruleOn, type Env, type NodeId } from '#model/protocol.ts';
 import { settingErrors } from '#protocols/kit/node/setting-error.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 
 /** Possible errors in the settings; their texts stand in `strings/`. */
 export interface SettingProblems {
@@ -54,12 +54,12 @@ function quorumsOf(env: Env, acceptors: readonly NodeId[]): Quorums {
   const intersect = ruleOn(env, 'quorums-intersect');
   const { quorums } = env.config;
   const count = acceptors.length;
-  if (quorums === 'grid') return gridOf(acceptors, amount(env, 'gridColumns'), intersect);
+  if (quorums === 'grid') return gridOf(acceptors, numberSetting(env, 'gridColumns'), intersect);
   const half = Math.floor(count / 2);
   const majority = intersect ? half + 1 : Math.max(1, half);
   if (quorums !== 'custom') return { phase1: majority, phase2: majority, columns: null };
-  const phase2 = Math.min(count, amount(env, 'phase2'));
-  const phase1 = Math.min(count, amount(env, 'phase1'));
+  const phase2 = Math.min(count, numberSetting(env, 'phase2'));
+  const phase1 = Math.min(count, numberSetting(env, 'phase1'));
   // More than phase 2 leaves over: then each quorum of phase 1 meets each one of phase 2.
   return { phase1: intersect ? Math.max(phase1, count + 1 - phase2) : phase1, phase2, columns: null };
 }

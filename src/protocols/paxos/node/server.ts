@@ -8,7 +8,7 @@ import { commandText, isPaxosCommand } from './commands.ts';
 import * as leader from './leader.ts';
 import * as learner from './learner.ts';
 import * as proposer from './proposer.ts';
-import { switchedOn } from './settings.ts';
+import { booleanSetting } from './settings.ts';
 import { EMPTY_DISK, ServerTurn, initialState } from './state.ts';
 import type { Message, MessageOf, PaxosTimer, Request, ServerDurable, ServerState } from './state.ts';
 
@@ -89,7 +89,7 @@ function onClientCall(turn: ServerTurn, from: NodeId, call: MessageOf<'RegisterC
   const { client, seq, command } = call;
   if (chosen !== null) return learner.answer(turn, { client, seq, command }, chosen.value);
   // Every proposer may propose, unless one is distinguished.
-  const mayPropose = !switchedOn(env, 'distinguished') || leaderId === env.self;
+  const mayPropose = !booleanSetting(env, 'distinguished') || leaderId === env.self;
   if (!mayPropose || !roles.proposers.includes(env.self)) return pointElsewhere(turn, from, call);
   if (requests.some((known) => known.client === client && known.seq >= seq))
     return turn.note('request-known', { client, seq });

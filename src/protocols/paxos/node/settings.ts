@@ -25,4 +25,4 @@ export const PAXOS_SETTINGS = [
 
 export type PaxosSetting = (typeof PAXOS_SETTINGS)[number]['key'];
 
-export const { amount, switchedOn } = settingsOf(PAXOS_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(PAXOS_SETTINGS);

@@ -10,7 +10,7 @@ import type { ClientMessage } from '#protocols/client/node/wire.ts';
 import { WriteAheadTurn } from '#protocols/kit/node/turn.ts';
 import type { Roles } from './roles.ts';
 import type { PaxosCommand } from './commands.ts';
-import type { Claims, NoteTerms } from './notes.ts';
+import type { Claims, NoteParams } from './notes.ts';
 
 export type State = ServerState | ClientState;
 export type Durable = ServerDurable | ClientDurable;
@@ -124,9 +124,9 @@ export const PHASE_TIMERS: { readonly [P in ProposerPhase]?: PaxosTimer } = {
 };
 
 /** "Paxos Made Simple" §2.5: "an acceptor records its intended response in stable storage before actually sending the response". */
-export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurable, NoteTerms, PaxosTimer, Claims> {
+export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurable, NoteParams, PaxosTimer, Claims> {
   /** Forces the changes to disk. */
-  secure(): void {
+  syncToDisk(): void {
     const { state } = this;
     const { env, disk } = state;
     const { promised, vBal, vVal } = ruleOn(env, 'acceptor-durable') ? state : disk;

@@ -6,20 +6,20 @@ import {
   expectVerdict,
   namesOf,
   notesIn,
-  replayLesson,
-  type LessonExpectations,
-  type LessonRun,
+  replayScenario,
+  type ScenarioExpectations,
+  type ScenarioRun,
 } from '#testing/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import type { PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import paxos from '#protocols/paxos/index.ts';
-import type { LessonId } from './scenarios.ts';
-import type { NoteTerms } from '#protocols/paxos/node/notes.ts';
+import type { ScenarioId } from './scenarios.ts';
+import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 import { sweep } from '#testing/sweep.ts';
 
-type Run = LessonRun<PaxosObserved>;
+type Run = ScenarioRun<PaxosObserved>;
 
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 
 /** `n3 1.2 tea`: who did it, in which ballot, with which value. */
 type Voted =
@@ -32,7 +32,7 @@ type Voted =
   | 'learned';
 
 function lines(run: Run, note: Voted): readonly string[] {
-  return notes(run, note).map(({ node, with: terms }) => `${node} ${ballotText(terms.ballot)} ${terms.value}`);
+  return notes(run, note).map(({ node, with: params }) => `${node} ${ballotText(params.ballot)} ${params.value}`);
 }
 
 /** What quorums have chosen, ballot by ballot: `1.2 tea`. */
@@ -57,7 +57,7 @@ function server({ world }: Run, id: string) {
 
 const answers = (run: Run, client: string) => answersTo(paxos, run, client);
 
-const CLAIMS: LessonExpectations<LessonId, Run> = {
+const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   'one-proposer': (run) => {
     expect(notes(run, 'promised').map(({ node }) => node)).toEqual(['n1', 'n2', 'n3']);
     expect(notes(run, 'learned')).toMatchObject([{ node: 'n1', with: { accepts: ['n1', 'n2'] } }]);
@@ -285,12 +285,12 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 
 describe('a lesson ends as its words say', () => {
   sweep(namesOf(paxos))('%s', (id) => {
-    const run = replayLesson<PaxosObserved>(paxos, id);
+    const run = replayScenario<PaxosObserved>(paxos, id);
     expectVerdict(paxos, id, run);
     CLAIMS[id]!(run);
   });
 });
 
 test('every lesson has a title and says what to watch for', () => {
-  for (const { id } of paxos.lessons) expect(paxos.words.en.lessons[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
+  for (const { id } of paxos.scenarios) expect(paxos.strings.en.scenarios[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
 });

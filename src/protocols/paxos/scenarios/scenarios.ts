@@ -1,14 +1,14 @@
 /** The scenarios, in the order of the picker. A test replays each to its end and checks what its texts claim. */
-import type { Lesson } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/plugin.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { without } from '#protocols/kit/scenarios/scenarios.ts';
-import { FIXED_LATENCY, servers, lessonMaker, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { PaxosLaw } from '#protocols/paxos/verify/properties.ts';
+import { FIXED_LATENCY, servers, presetMaker, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { PaxosProperty } from '#protocols/paxos/verify/properties.ts';
 import type { PaxosRule } from '#protocols/paxos/verify/rules.ts';
 import { PAXOS_SETTINGS } from '#protocols/paxos/node/settings.ts';
 
 /** `slower`: slows everything in the plan down by this factor (3 by default). */
-type PaxosSpec = LessonSpec<PaxosRule, PaxosLaw> & { readonly slower?: number };
+type PaxosSpec = PresetSpec<PaxosRule, PaxosProperty> & { readonly slower?: number };
 
 /** Two proposers, n1 and n2, and three acceptors. The first learns; the second must find out by itself. */
 const TWO_PROPOSERS: Partial<PaxosSpec> = {
@@ -77,7 +77,7 @@ const SPECS = {
     slower: 1,
     config: { phaseTimeout: 50, backoff: 20, retryAfter: 2_000 },
     off: ['back-off'],
-    breaks: 'DecidedInTime',
+    violates: 'DecidedInTime',
     plan: DUEL,
     until: 1_300,
   },
@@ -308,9 +308,9 @@ const SPECS = {
   'split-grid-broken': without('quorums-intersect', 'Agreement', { ...SPLIT_GRID, also: ['split-grid'] }),
 } satisfies { readonly [id: string]: PaxosSpec };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-const toLesson = lessonMaker<string, PaxosRule, PaxosLaw>({
+const toPreset = presetMaker<string, PaxosRule, PaxosProperty>({
   protocol: 'paxos',
   servers: servers(3),
   clients: ['c1', 'c2'],
@@ -318,12 +318,12 @@ const toLesson = lessonMaker<string, PaxosRule, PaxosLaw>({
 });
 
 /** A decision takes only four messages: at the pace of other protocols it would be over too soon to follow. */
-function slowedLesson(
+function slowedPreset(
   id: string,
   { slower = 3, plan, until, network = FIXED_LATENCY, config = {}, ...spec }: PaxosSpec,
-): Lesson {
+): ScenarioPreset {
   const [min, max] = network.latency;
-  return toLesson(id, {
+  return toPreset(id, {
     ...spec,
     until: until * slower,
     config: slowed(config, slower),
@@ -342,4 +342,4 @@ function slowed(config: Scenario['config'], slower: number): Scenario['config'] 
   };
 }
 
-export const PAXOS_LESSONS = Object.entries<PaxosSpec>(SPECS).map(([id, spec]) => slowedLesson(id, spec));
+export const PAXOS_SCENARIOS = Object.entries<PaxosSpec>(SPECS).map(([id, spec]) => slowedPreset(id, spec));

@@ -4,7 +4,7 @@
 import type { Moment } from '#model/world.ts';
 import type { LadderPanel, MatrixPanel } from '#model/panels.ts';
 import { golden } from '#testing/datadriven.ts';
-import { lessonPlayer } from '#testing/scenario-player.ts';
+import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';
@@ -41,5 +41,5 @@ function panel(moment: Moment, observed: unknown): string {
 }
 
 test.each(readdirSync(FOLDER))('%s', async (name) => {
-  await golden(new URL(name, FOLDER), lessonPlayer(paxos, { quiet: QUIET, shows: { panel } }));
+  await golden(new URL(name, FOLDER), scenarioPlayer(paxos, { quiet: QUIET, shows: { panel } }));
 });

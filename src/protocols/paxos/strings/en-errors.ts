@@ -3,7 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { SettingProblems } from '#protocols/paxos/node/roles.ts';
 
 /** `shown` is JSON; `field` one of a disk. */
-export const paxosComplaintsEnglish = {
+export const paxosErrorsEnglish = {
   notAServer: (setting, word, servers) =>
     `'${word}' in the setting ${setting} is not a server; the servers are ${servers.join(', ')}`,
   namedTwice: (setting, text) => `the setting ${setting} names a server twice: ${text}`,

@@ -1,10 +1,10 @@
 /** English with the nodes and ballots of the moment: what happened and why, and how the violation of a law reads. */
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
 import { inBallot, list } from '#protocols/kit/strings/en-phrases.ts';
-import { lawTexts, noteTexts } from '#protocols/kit/strings/texts.ts';
-import type { LawTerms } from '#protocols/paxos/verify/properties.ts';
+import { propertyTexts, noteTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/paxos/verify/properties.ts';
 import type { PaxosRule } from '#protocols/paxos/verify/rules.ts';
-import type { NoteTerms } from '#protocols/paxos/node/notes.ts';
+import type { NoteParams } from '#protocols/paxos/node/notes.ts';
 
 type Off = readonly PaxosRule[];
 
@@ -44,7 +44,7 @@ const WAITS: { readonly [phase: string]: string } = {
   ready: 'Phase 1 of its ballot is complete already.',
 };
 
-export const englishNotes = noteTexts<NoteTerms, PaxosRule>({
+export const englishNotes = noteTexts<NoteParams, PaxosRule>({
   restarted: ({ promised, vBal, vVal, round }, node) => `${node} starts from its disk
     On disk are its promise (${ballotLabel(promised)}), its vote (${vVal === null ? 'none' : `“${vVal}” in ${inBallot(vBal)}`}) and the last round of its own ballots (${round}). Everything else starts empty.`,
   promised: ({ from, ballot, before, vBal, vVal, kept, durable }, node, off) => `
@@ -200,7 +200,7 @@ export const englishNotes = noteTexts<NoteTerms, PaxosRule>({
 const vote = (value: string | null, ballot: number) =>
   value === null ? 'no vote' : `a vote for “${value}” in ${inBallot(ballot)}`;
 
-export const englishLaws = lawTexts<LawTerms>(
+export const englishProperties = propertyTexts<PropertyParams>(
   {
     Agreement: `Agreement
     At most one value is ever chosen, in whatever ballots.`,

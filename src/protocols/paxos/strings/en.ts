@@ -1,12 +1,12 @@
 /** English for single-decree Paxos. */
-import { asTyped, lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { asTyped, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import { englishLaws, englishNotes } from './en-sentences.ts';
+import { englishProperties, englishNotes } from './en-sentences.ts';
 import { englishView } from './en-view.ts';
-import type { PaxosWords } from './types.ts';
+import type { PaxosStrings } from './types.ts';
 
-export const english: PaxosWords = {
+export const english: PaxosStrings = {
   name: 'Paxos',
   epoch: 'ballot',
   epochText: ballotLabel,
@@ -52,9 +52,9 @@ export const english: PaxosWords = {
     'back-off': `Back off when refused
     After a refusal a proposer waits for a random time, longer after each failure. Without this two proposers can stop each other for ever.`,
   }),
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
-  lessons: lessonTexts({
+  scenarios: scenarioTexts({
     'one-proposer': `One proposer, one value
     Watch for the two phases: n1 asks all servers for a promise, then for a vote for tea. Two votes of three are enough.`,
     'three-wishes': `Three proposals, one decision

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { PaxosWords } from './types.ts';
+import type { PaxosStrings } from './types.ts';
 
-export const paxosWords: { readonly [language in Language]: PaxosWords } = { en: english };
+export const paxosStrings: { readonly [language in Language]: PaxosStrings } = { en: english };

@@ -1,18 +1,18 @@
 /** The commands of single-decree Paxos, as people type them. */
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { commandText } from '#protocols/paxos/node/commands.ts';
-import { paxosComplaint } from '#protocols/paxos/strings/errors.ts';
+import { paxosError } from '#protocols/paxos/strings/errors.ts';
 
 export const paxosCommands = withWorkload({
   parse(text) {
     const [op = '', value, more] = text.trim().split(/\s+/);
     if (op === 'read') {
-      if (value !== undefined) throw paxosComplaint((words) => words.tooMuch(value, op));
+      if (value !== undefined) throw paxosError((strings) => strings.tooMuch(value, op));
       return { op };
     }
-    if (op !== 'propose') throw paxosComplaint((words) => words.notACommand(op));
-    if (value === undefined) throw paxosComplaint((words) => words.lacksValue);
-    if (more !== undefined) throw paxosComplaint((words) => words.tooMuch(more, op));
+    if (op !== 'propose') throw paxosError((strings) => strings.notACommand(op));
+    if (value === undefined) throw paxosError((strings) => strings.lacksValue);
+    if (more !== undefined) throw paxosError((strings) => strings.tooMuch(more, op));
     return { op, value };
   },
   print: commandText,

@@ -6,26 +6,26 @@ import type { Env, Plain } from '#model/protocol.ts';
 import { ballotFrom, ballotText, type Ballot } from '#protocols/ballots/node/ballot.ts';
 import { fieldsOf } from '#protocols/kit/text/disk.ts';
 import type { ServerDurable } from '#protocols/paxos/node/state.ts';
-import { paxosComplaint } from '#protocols/paxos/strings/errors.ts';
+import { paxosError } from '#protocols/paxos/strings/errors.ts';
 
 /** Throws a TextError that says what is wrong with the disk. */
 export function format(disk: Plain, env: Env): ServerDurable {
-  const fields = fieldsOf(disk, ['promised', 'vBal', 'vVal', 'round'], paxosComplaint);
+  const fields = fieldsOf(disk, ['promised', 'vBal', 'vVal', 'round'], paxosError);
   const vBal = readBallot('vBal', fields['vBal'] ?? null, env);
   const promised = fields['promised'] === undefined ? vBal : readBallot('promised', fields['promised'], env);
   const { vVal, round } = { vVal: fields['vVal'] ?? null, round: fields['round'] ?? 0 };
   if (vVal !== null && (typeof vVal !== 'string' || vVal === ''))
-    throw paxosComplaint((words) => words.badValue(JSON.stringify(vVal)));
-  if ((vVal === null) !== (vBal === 0)) throw paxosComplaint((words) => words.voteInHalf);
-  if (vBal > promised) throw paxosComplaint((words) => words.voteAbovePromise(ballotText(vBal), ballotText(promised)));
+    throw paxosError((strings) => strings.badValue(JSON.stringify(vVal)));
+  if ((vVal === null) !== (vBal === 0)) throw paxosError((strings) => strings.voteInHalf);
+  if (vBal > promised) throw paxosError((strings) => strings.voteAbovePromise(ballotText(vBal), ballotText(promised)));
   if (typeof round !== 'number' || !Number.isInteger(round) || round < 0)
-    throw paxosComplaint((words) => words.badRound(JSON.stringify(round)));
+    throw paxosError((strings) => strings.badRound(JSON.stringify(round)));
   return { kind: 'server', promised, vBal, vVal, round };
 }
 
 /** null: none. */
 function readBallot(field: string, value: Plain, { servers }: Env): Ballot {
   const ballot = value === null ? 0 : ballotFrom(value, servers);
-  if (ballot === null) throw paxosComplaint((words) => words.badBallot(field, JSON.stringify(value), servers));
+  if (ballot === null) throw paxosError((strings) => strings.badBallot(field, JSON.stringify(value), servers));
   return ballot;
 }

@@ -17,7 +17,7 @@ import { recordChange, diskOf, latestOf, memoryOf } from '#protocols/kit/verify/
 import { isQuorum, type Roles } from '#protocols/paxos/node/roles.ts';
 import { isPaxosCommand } from '#protocols/paxos/node/commands.ts';
 import type { Claims } from '#protocols/paxos/node/notes.ts';
-import { amount } from '#protocols/paxos/node/settings.ts';
+import { numberSetting } from '#protocols/paxos/node/settings.ts';
 import type { Proposal, Durable, Message, ServerState, State, Value } from '#protocols/paxos/node/state.ts';
 
 export type PaxosWorld = World<State, Message, Durable>;
@@ -104,16 +104,16 @@ function observeBoot(next: Next, { node, world }: PaxosMoment, was: PaxosWorld):
 
 function observeFact(next: Next, node: NodeId, fact: Fact): void {
   if (fact.type !== 'claims') return;
-  const terms = fact.with as never;
-  if (fact.claim === 'votes') withVote(next, node, terms);
+  const params = fact.with as never;
+  if (fact.claim === 'votes') withVote(next, node, params);
   const added = ADDED[fact.claim as keyof Claims];
-  if (added !== undefined) change(next, fact.with['ballot'] as Ballot, (record) => added(record, node, terms));
+  if (added !== undefined) change(next, fact.with['ballot'] as Ballot, (record) => added(record, node, params));
 }
 
 type Added = Partial<BallotRecord> | null;
 
 /** What a claim adds to the record of its ballot; null: nothing new. */
-const ADDED: { readonly [C in keyof Claims]?: (record: BallotRecord, node: NodeId, terms: Claims[C]) => Added } = {
+const ADDED: { readonly [C in keyof Claims]?: (record: BallotRecord, node: NodeId, params: Claims[C]) => Added } = {
   promises({ promises }, node, { vBal, vVal }) {
     if (promises.some((one) => one.node === node && one.vBal === vBal && one.vVal === vVal)) return null;
     return { promises: [...promises, { node, vBal, vVal }] };
@@ -228,7 +228,7 @@ function disturbs(moment: PaxosMoment, was: PaxosWorld): boolean {
 /** Quorums for both phases are up and answer within a timeout. */
 function isAble(world: PaxosWorld, { env, roles }: ServerState): boolean {
   const { loss, latency } = world.network;
-  if (loss > 0 || latency[1] * 4 > amount(env, 'phaseTimeout')) return false;
+  if (loss > 0 || latency[1] * 4 > numberSetting(env, 'phaseTimeout')) return false;
   const answers = (id: NodeId) => isHealthy(world, id) && (id === env.self || isLinkHealthy(world, env.self, id));
   return answers(env.self) && isQuorum(roles, 1, answers) && isQuorum(roles, 2, answers);
 }

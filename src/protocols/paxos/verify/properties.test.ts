@@ -2,32 +2,32 @@
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, Fact } from '#model/protocol.ts';
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { ballotOf } from '#protocols/ballots/node/ballot.ts';
 import type { World } from '#model/world.ts';
-import { lessonOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { PaxosObserved, PaxosMoment, PaxosWorld } from './observer.ts';
 import paxos from '#protocols/paxos/index.ts';
-import { PAXOS_LAWS } from './properties.ts';
-import type { PaxosLaw } from './properties.ts';
+import { PAXOS_PROPERTIES } from './properties.ts';
+import type { PaxosProperty } from './properties.ts';
 import type { Durable, Message, ServerState } from '#protocols/paxos/node/state.ts';
 
 /** n1's tea is chosen in 1.1 by n3 and n4, and n2 has brought it to n4 and n5 in 1.2. */
-const { moment: GOOD, judgement: JUDGED } = endOf('own-value-cured');
+const { moment: GOOD, checkState: CHECK_STATE } = endOf('own-value-cured');
 
-function endOf(id: string): { readonly moment: PaxosMoment; readonly judgement: Judged } {
-  const { scenario, until } = lessonOf(paxos, id);
-  let judgement = initialJudgement(paxos, scenario);
+function endOf(id: string): { readonly moment: PaxosMoment; readonly checkState: CheckState } {
+  const { scenario, until } = presetOf(paxos, id);
+  let checkState = initialCheckState(paxos, scenario);
   let was: World | null = null;
   let last: PaxosMoment | null = null;
   for (const moment of play(paxos.protocol, scenario, clockScheduler(scenario), 10_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(paxos, judgement, moment, was);
+    if (was !== null) checkState = checkMoment(paxos, checkState, moment, was);
     was = moment.world;
     last = moment as PaxosMoment;
   }
-  return { moment: last!, judgement };
+  return { moment: last!, checkState };
 }
 
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -62,9 +62,9 @@ function after(
   };
 }
 
-function verdict(law: PaxosLaw, moment: PaxosMoment): unknown {
-  const observed = paxos.observer.observe(JUDGED.observed, moment, GOOD.world) as PaxosObserved;
-  return PAXOS_LAWS.find(({ name }) => name === law)!.check(moment, GOOD.world, observed);
+function verdict(property: PaxosProperty, moment: PaxosMoment): unknown {
+  const observed = paxos.observer.observe(CHECK_STATE.observed, moment, GOOD.world) as PaxosObserved;
+  return PAXOS_PROPERTIES.find(({ name }) => name === property)!.check(moment, GOOD.world, observed);
 }
 
 const proposes = (at: number, value: string): Happened => ({
@@ -79,17 +79,17 @@ const promises = (at: number, vBal: number, vVal: string | null): Happened => ({
 const HIGH = ballot(7, 'n1');
 
 test('a good moment breaks nothing', () => {
-  expect(JUDGED.broken).toEqual([]);
-  expect((JUDGED.observed as PaxosObserved).chosen).toEqual({ ballot: ballot(1, 'n1'), value: 'tea' });
+  expect(CHECK_STATE.violated).toEqual([]);
+  expect((CHECK_STATE.observed as PaxosObserved).chosen).toEqual({ ballot: ballot(1, 'n1'), value: 'tea' });
 });
 
 test('Agreement: a quorum votes for something else', () => {
   const moment = after('n3', { promised: HIGH, vBal: HIGH, vVal: 'cake' }, [votes(HIGH, 'cake')]);
   expect(verdict('Agreement', moment)).toBeNull();
-  const observed = paxos.observer.observe(JUDGED.observed, moment, GOOD.world);
+  const observed = paxos.observer.observe(CHECK_STATE.observed, moment, GOOD.world);
   const second = after('n4', { promised: HIGH, vBal: HIGH, vVal: 'cake' }, [votes(HIGH, 'cake')]);
   const seen = paxos.observer.observe(observed, second, moment.world) as PaxosObserved;
-  expect(PAXOS_LAWS[0]!.check(second, moment.world, seen)).toEqual({
+  expect(PAXOS_PROPERTIES[0]!.check(second, moment.world, seen)).toEqual({
     ballot: HIGH,
     value: 'cake',
     first: 'tea',
@@ -238,17 +238,19 @@ test('ReadSafety: an answer that is not chosen, or denies what is', () => {
 });
 
 test('DecidedInTime: too patient', () => {
-  const { observed } = endOf('duel').judgement;
+  const { observed } = endOf('duel').checkState;
   const late = { ...GOOD.world, now: GOOD.world.now + 60_000 };
   const waiting = {
-    ...(JUDGED.observed as PaxosObserved),
+    ...(CHECK_STATE.observed as PaxosObserved),
     waiting: { n1: { since: 0, ballot: ballot(1, 'n1') } },
   };
-  const law = PAXOS_LAWS.find(({ name }) => name === 'DecidedInTime')!;
-  expect(law.check({ ...GOOD, world: late }, GOOD.world as PaxosWorld, waiting)).toMatchObject({
+  const property = PAXOS_PROPERTIES.find(({ name }) => name === 'DecidedInTime')!;
+  expect(property.check({ ...GOOD, world: late }, GOOD.world as PaxosWorld, waiting)).toMatchObject({
     node: 'n1',
     rounds: 0,
   });
-  expect(law.check({ ...GOOD, world: late }, GOOD.world as PaxosWorld, JUDGED.observed as PaxosObserved)).toBeNull();
+  expect(
+    property.check({ ...GOOD, world: late }, GOOD.world as PaxosWorld, CHECK_STATE.observed as PaxosObserved),
+  ).toBeNull();
   expect(Object.keys((observed as PaxosObserved).waiting)).toEqual(['n1', 'n2']);
 });

@@ -3,26 +3,31 @@ import { at, items } from '#base/sequence.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { roundOf, type Ballot } from '#protocols/ballots/node/ballot.ts';
 import { changedServer } from '#protocols/kit/verify/changed.ts';
-import { clientAnswered, lawsOfEach } from '#protocols/kit/verify/each.ts';
-import { firstViolation, lawMakers, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { clientAnswered, propertiesOfEach } from '#protocols/kit/verify/each.ts';
+import {
+  firstViolation,
+  propertyMakers,
+  propertiesFromTable,
+  type PropertyParamsOf,
+} from '#protocols/kit/verify/properties.ts';
 import { diskOf, memoryOf } from '#protocols/kit/verify/records.ts';
 import { isQuorum } from '#protocols/paxos/node/roles.ts';
-import { amount } from '#protocols/paxos/node/settings.ts';
+import { numberSetting } from '#protocols/paxos/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
 import { claimed, highestVote, isChosenBy, newVotes, positionOf, recordOf, unsafeAt, votersFor } from './observer.ts';
 import type { PaxosObserved, PaxosMoment, PaxosWorld, PromiseRecord } from './observer.ts';
 
-const { always, timed, sometimes } = lawMakers<State, Message, Durable, PaxosObserved>();
-const lawsOn = lawsOfEach<State, Message, Durable, PaxosObserved>();
-const onVote = lawsOn(newVotes);
-const onProposal = lawsOn((moment) => claimed(moment, 'proposes'));
-const onAnswer = lawsOn((moment) => claimed(moment, 'answers'));
-const onEffect = lawsOn(({ effects }) => effects);
+const { always, timed, sometimes } = propertyMakers<State, Message, Durable, PaxosObserved>();
+const propertiesOn = propertiesOfEach<State, Message, Durable, PaxosObserved>();
+const onVote = propertiesOn(newVotes);
+const onProposal = propertiesOn((moment) => claimed(moment, 'proposes'));
+const onAnswer = propertiesOn((moment) => claimed(moment, 'answers'));
+const onEffect = propertiesOn(({ effects }) => effects);
 
 /** Each attempt waits longer than the one before, so this many failures in a row are not chance. */
 const TRIES = 15;
 
-const LAWS = {
+const PROPERTIES = {
   /** All quorums vote for the same value, in whatever ballot. */
   Agreement: onVote.always('Paxos Made Simple §2.1; Consensus.tla, Agreement', ({ ballot, value }, _node, observed) => {
     const { chosen } = observed;
@@ -83,10 +88,10 @@ const LAWS = {
     if (node === undefined || after === null) return null;
     const { promised, vBal, vVal } = after;
     if (before !== null && before.promised === promised && before.vBal === vBal && before.vVal === vVal) return null;
-    const terms = { node, promised, vBal, vVal };
-    if ((vBal === 0) !== (vVal === null)) return { ...terms, why: 'half-a-vote' };
-    if (vBal > promised) return { ...terms, why: 'vote-above-promise' };
-    return vVal === null || votedFor(observed, node, vBal, vVal) ? null : { ...terms, why: 'no-such-vote' };
+    const params = { node, promised, vBal, vVal };
+    if ((vBal === 0) !== (vVal === null)) return { ...params, why: 'half-a-vote' };
+    if (vBal > promised) return { ...params, why: 'vote-above-promise' };
+    return vVal === null || votedFor(observed, node, vBal, vVal) ? null : { ...params, why: 'no-such-vote' };
   }),
 
   /** Also across crashes. */
@@ -118,7 +123,7 @@ const LAWS = {
       if (state === null) continue;
       const { env, ballot } = state;
       const since = world.now - waiting[node]!.since;
-      if (since > TRIES * (amount(env, 'phaseTimeout') + amount(env, 'backoff')))
+      if (since > TRIES * (numberSetting(env, 'phaseTimeout') + numberSetting(env, 'backoff')))
         return { node, since, ballot, rounds: roundOf(ballot) - roundOf(waiting[node]!.ballot) };
     }
     return null;
@@ -137,10 +142,10 @@ const LAWS = {
   Answered: sometimes('Paxos Made Simple §2.1', clientAnswered),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
-export type PaxosLaw = keyof LawTerms;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
+export type PaxosProperty = keyof PropertyParams;
 
-export const PAXOS_LAWS = lawsFromTable(LAWS);
+export const PAXOS_PROPERTIES = propertiesFromTable(PROPERTIES);
 
 function showsSafeAt({ roles }: PaxosObserved, promises: readonly PromiseRecord[], value: string): boolean {
   if (roles === null) return false;
@@ -158,12 +163,12 @@ function votedFor(observed: PaxosObserved, node: NodeId, ballot: Ballot, value: 
 function falsePromise(moment: PaxosMoment, observed: PaxosObserved) {
   const node = moment.node!;
   return firstViolation(claimed(moment, 'promises'), ({ ballot, vBal, vVal }) => {
-    const terms = { node, message: 'Promise', ballot, said: vVal, saidBallot: vBal };
+    const params = { node, message: 'Promise', ballot, said: vVal, saidBallot: vBal };
     const onDisk = diskOf(moment.world.nodes[node])?.promised ?? 0;
-    if (onDisk < ballot) return { ...terms, why: 'not-on-disk', isBallot: onDisk };
+    if (onDisk < ballot) return { ...params, why: 'not-on-disk', isBallot: onDisk };
     const latest = latestVoteBelow(observed, node, ballot);
     const isTrue = latest === vBal && (vVal === null || votedFor(observed, node, vBal, vVal));
-    return isTrue ? null : { ...terms, why: 'not-the-latest-vote', isBallot: latest };
+    return isTrue ? null : { ...params, why: 'not-the-latest-vote', isBallot: latest };
   });
 }
 
@@ -179,11 +184,11 @@ function latestVoteBelow(observed: PaxosObserved, node: NodeId, ballot: Ballot):
 function falseVote(moment: PaxosMoment, was: PaxosWorld, observed: PaxosObserved) {
   return firstViolation(newVotes(moment, was), ({ node, ballot, value }) => {
     const { vBal = 0, vVal = null } = diskOf(moment.world.nodes[node]) ?? {};
-    const terms = { node, message: 'Accepted', ballot, said: value, saidBallot: ballot, isBallot: vBal };
+    const params = { node, message: 'Accepted', ballot, said: value, saidBallot: ballot, isBallot: vBal };
     // A step may vote twice: the disk then has the later vote.
-    if (vBal < ballot || (vBal === ballot && vVal !== value)) return { ...terms, why: 'not-on-disk' };
+    if (vBal < ballot || (vBal === ballot && vVal !== value)) return { ...params, why: 'not-on-disk' };
     const proposed = recordOf(observed, ballot)?.proposals.some((proposal) => proposal.value === value);
-    return proposed === true ? null : { ...terms, why: 'no-proposal' };
+    return proposed === true ? null : { ...params, why: 'no-proposal' };
   });
 }
 

@@ -2,7 +2,7 @@
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';
@@ -15,9 +15,14 @@ test('no law breaks, nothing throws, and most runs get something done', { tags: 
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
       const randomTest = randomPaxos(seed);
-      const { broken, sighted, world } = judge(paxos, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
-      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+      const { violated, sighted, world } = runAndCheck(
+        paxos,
+        randomTest.scenario,
+        randomTest.until,
+        withTornSteps(randomTest),
+      );
+      expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+      for (const { property } of sighted) seen.set(property, (seen.get(property) ?? 0) + 1);
     }),
     { numRuns: RUNS, seed: 1 },
   );
@@ -41,7 +46,7 @@ test('the same scenario leads to the same world', () => {
 
 test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
-  const notes = paxos.words.en.notes;
+  const notes = paxos.strings.en.notes;
   for (let seed = 1; seed <= 60; seed++) {
     const randomTest = randomPaxos(seed);
     for (const { effects, node } of play(paxos.protocol, randomTest.scenario, withTornSteps(randomTest), 1_000)) {

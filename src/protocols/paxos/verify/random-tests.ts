@@ -1,5 +1,5 @@
 /** Paxos under random faults, with all variants of roles, quorums, learning and timeouts, and busy clients. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -8,44 +8,44 @@ import { servers as serversUpTo } from '#protocols/kit/scenarios/scenario-spec.t
 
 /** A cluster and its faults, drawn from the seed. There is one decision, so runs are short. */
 export function randomPaxos(seed: number, off: readonly RuleId[] = []): RandomTest {
-  const dice = new Dice(seed * 7919 + 1);
-  const count = dice.pick([1, 2, 3, 3, 4, 5, 5, 6, 7]);
+  const rng = new Rng(seed * 7919 + 1);
+  const count = rng.pick([1, 2, 3, 3, 4, 5, 5, 6, 7]);
   const servers = serversUpTo(count);
-  const clients = someClients(dice);
-  const rough = roughNetwork(dice, 60, 0.1, 0.2);
+  const clients = someClients(rng);
+  const rough = roughNetwork(rng, 60, 0.1, 0.2);
   const some = (): string => {
-    const chosen = servers.filter(() => !dice.once(3));
-    return dice.once(2) || chosen.length === 0 ? '' : chosen.join();
+    const chosen = servers.filter(() => !rng.once(3));
+    return rng.once(2) || chosen.length === 0 ? '' : chosen.join();
   };
-  const acceptors = dice.once(3) && count > 3 ? servers.slice(0, 3).join() : '';
+  const acceptors = rng.once(3) && count > 3 ? servers.slice(0, 3).join() : '';
   const voters = acceptors === '' ? count : 3;
   const config = {
     proposers: some(),
     acceptors,
     learners: some(),
-    ...dice.pick([
+    ...rng.pick([
       { quorums: 'majority' },
       { quorums: 'majority' },
-      { quorums: 'custom', phase1: 1 + dice.below(voters), phase2: 1 + dice.below(voters) },
-      { quorums: 'grid', gridColumns: dice.pick([1, 2, 3].filter((columns) => voters % columns === 0)) },
+      { quorums: 'custom', phase1: 1 + rng.below(voters), phase2: 1 + rng.below(voters) },
+      { quorums: 'grid', gridColumns: rng.pick([1, 2, 3].filter((columns) => voters % columns === 0)) },
     ]),
-    learning: dice.pick(['broadcast', 'broadcast', 'via-proposer', 'query']),
-    queryEvery: dice.pick([50, 400]),
-    distinguished: dice.once(3),
-    followers: dice.pick(['redirect', 'forward']),
-    nack: !dice.once(4),
-    backoff: dice.pick([5, 40]),
-    phaseTimeout: dice.pick([30, 100]),
-    retryAfter: dice.pick([60, 300]),
+    learning: rng.pick(['broadcast', 'broadcast', 'via-proposer', 'query']),
+    queryEvery: rng.pick([50, 400]),
+    distinguished: rng.once(3),
+    followers: rng.pick(['redirect', 'forward']),
+    nack: !rng.once(4),
+    backoff: rng.pick([5, 40]),
+    phaseTimeout: rng.pick([30, 100]),
+    retryAfter: rng.pick([60, 300]),
   };
-  const network = dice.once(2) ? DEFAULT_NETWORK : rough;
+  const network = rng.once(2) ? DEFAULT_NETWORK : rough;
   const plan = clients.flatMap((node) =>
     [0, 1, 2].map((n): Planned => {
-      const [at, to] = [1 + dice.below(120), dice.pick(servers)];
-      return [at, { type: 'request', node, to, command: dice.once(3) ? 'read' : `propose ${node}.${n}` }];
+      const [at, to] = [1 + rng.below(120), rng.pick(servers)];
+      return [at, { type: 'request', node, to, command: rng.once(3) ? 'read' : `propose ${node}.${n}` }];
     }),
   );
   const scenario: Scenario = { protocol: 'paxos', servers, clients, seed, off, disks: {}, network, config, plan };
-  const mix = { every: dice.pick([8, 25, 80]), until: 1_000, commands: ['read', 'propose x', 'propose y'] };
+  const mix = { every: rng.pick([8, 25, 80]), until: 1_000, commands: ['read', 'propose x', 'propose y'] };
   return randomTestOf(scenario, mix, 2_500, 60);
 }

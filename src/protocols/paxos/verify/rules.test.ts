@@ -23,12 +23,12 @@
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { RandomTest } from '#model/plugin.ts';
-import { judge } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';
-import type { LessonId } from '#protocols/paxos/scenarios/scenarios.ts';
+import type { ScenarioId } from '#protocols/paxos/scenarios/scenarios.ts';
 import { sweep } from '#testing/sweep.ts';
-import type { PaxosLaw } from './properties.ts';
+import type { PaxosProperty } from './properties.ts';
 import type { PaxosRule } from './rules.ts';
 import { randomPaxos } from './random-tests.ts';
 
@@ -36,72 +36,106 @@ const PAXOS_RULES = paxos.rules.map(({ id }) => id as PaxosRule);
 
 /** `lesson`: its end with the rule; without it the law breaks there. `randomTest`: the law that random faults break, within so many seeds. */
 interface Proof {
-  readonly lesson: LessonId;
-  readonly law: PaxosLaw;
-  readonly randomTest: { readonly law: PaxosLaw; readonly seeds: number } | null;
+  readonly scenarioId: ScenarioId;
+  readonly property: PaxosProperty;
+  readonly randomTest: { readonly property: PaxosProperty; readonly seeds: number } | null;
 }
 
 const PROOFS: { readonly [R in PaxosRule]: Proof } = {
-  'quorums-intersect': { lesson: 'split-grid-broken', law: 'Agreement', randomTest: { law: 'Agreement', seeds: 20 } },
-  'record-promise': { lesson: 'below-promise', law: 'Agreement', randomTest: { law: 'Agreement', seeds: 40 } },
+  'quorums-intersect': {
+    scenarioId: 'split-grid-broken',
+    property: 'Agreement',
+    randomTest: { property: 'Agreement', seeds: 20 },
+  },
+  'record-promise': {
+    scenarioId: 'below-promise',
+    property: 'Agreement',
+    randomTest: { property: 'Agreement', seeds: 40 },
+  },
   'accept-not-below-promise': {
-    lesson: 'below-promise',
-    law: 'Agreement',
-    randomTest: { law: 'PromiseMonotone', seeds: 20 },
+    scenarioId: 'below-promise',
+    property: 'Agreement',
+    randomTest: { property: 'PromiseMonotone', seeds: 20 },
   },
-  'accept-raises-promise': { lesson: 'unraised-promise', law: 'Agreement', randomTest: { law: 'AccInv', seeds: 20 } },
-  'acceptor-durable': { lesson: 'amnesia', law: 'Agreement', randomTest: { law: 'Agreement', seeds: 20 } },
-  'separate-ballot-variables': { lesson: 'one-variable', law: 'Agreement', randomTest: { law: 'AccInv', seeds: 20 } },
-  'fresh-ballot-after-restart': { lesson: 'ballot-reuse', law: 'Agreement', randomTest: null },
-  'count-own-ballot': { lesson: 'stale-promise', law: 'Agreement', randomTest: { law: 'ShowsSafe', seeds: 20 } },
-  'adopt-reported-value': { lesson: 'own-value', law: 'Agreement', randomTest: { law: 'Agreement', seeds: 20 } },
-  'highest-reported-value': { lesson: 'any-value', law: 'Agreement', randomTest: null },
+  'accept-raises-promise': {
+    scenarioId: 'unraised-promise',
+    property: 'Agreement',
+    randomTest: { property: 'AccInv', seeds: 20 },
+  },
+  'acceptor-durable': {
+    scenarioId: 'amnesia',
+    property: 'Agreement',
+    randomTest: { property: 'Agreement', seeds: 20 },
+  },
+  'separate-ballot-variables': {
+    scenarioId: 'one-variable',
+    property: 'Agreement',
+    randomTest: { property: 'AccInv', seeds: 20 },
+  },
+  'fresh-ballot-after-restart': { scenarioId: 'ballot-reuse', property: 'Agreement', randomTest: null },
+  'count-own-ballot': {
+    scenarioId: 'stale-promise',
+    property: 'Agreement',
+    randomTest: { property: 'ShowsSafe', seeds: 20 },
+  },
+  'adopt-reported-value': {
+    scenarioId: 'own-value',
+    property: 'Agreement',
+    randomTest: { property: 'Agreement', seeds: 20 },
+  },
+  'highest-reported-value': { scenarioId: 'any-value', property: 'Agreement', randomTest: null },
   'one-value-per-ballot': {
-    lesson: 'two-values',
-    law: 'Agreement',
-    randomTest: { law: 'OneValuePerBallot', seeds: 20 },
+    scenarioId: 'two-values',
+    property: 'Agreement',
+    randomTest: { property: 'OneValuePerBallot', seeds: 20 },
   },
-  'count-one-ballot': { lesson: 'mixed-ballots', law: 'Learned', randomTest: { law: 'Learned', seeds: 20 } },
+  'count-one-ballot': {
+    scenarioId: 'mixed-ballots',
+    property: 'Learned',
+    randomTest: { property: 'Learned', seeds: 20 },
+  },
   'read-finishes-round': {
-    lesson: 'unfinished-read',
-    law: 'ReadSafety',
-    randomTest: { law: 'ReadSafety', seeds: 40 },
+    scenarioId: 'unfinished-read',
+    property: 'ReadSafety',
+    randomTest: { property: 'ReadSafety', seeds: 40 },
   },
-  'back-off': { lesson: 'duel', law: 'DecidedInTime', randomTest: null },
+  'back-off': { scenarioId: 'duel', property: 'DecidedInTime', randomTest: null },
 };
 
 type Run = Pick<RandomTest, 'scenario' | 'until'>;
 
-function breaks({ scenario, until }: Run, law: PaxosLaw, scheduler = clockScheduler(scenario)): boolean {
-  const { broken } = judge(paxos, scenario, until, scheduler, (now) =>
-    now.broken.some((verdict) => verdict.law === law),
+function breaks({ scenario, until }: Run, property: PaxosProperty, scheduler = clockScheduler(scenario)): boolean {
+  const { violated } = runAndCheck(paxos, scenario, until, scheduler, (now) =>
+    now.violated.some((verdict) => verdict.property === property),
   );
-  for (const verdict of broken)
-    expect(paxos.words.en.laws[verdict.law]!.violation(verdict.terms)).not.toMatch(/undefined|null|NaN|object/);
-  return broken.some((verdict) => verdict.law === law);
+  for (const verdict of violated)
+    expect(paxos.strings.en.properties[verdict.property]!.violation(verdict.params)).not.toMatch(
+      /undefined|null|NaN|object/,
+    );
+  return violated.some((verdict) => verdict.property === property);
 }
 
-const lessonOf = (id: LessonId) => paxos.lessons.find((lesson) => lesson.id === id)!;
+const presetOf = (id: ScenarioId) => paxos.scenarios.find((preset) => preset.id === id)!;
 
 describe('without the rule a law is broken', () => {
   test.each(PAXOS_RULES)('%s, in a lesson', (rule) => {
-    const { lesson, law } = PROOFS[rule];
-    expect(paxos.rules.find(({ id }) => id === rule)!.guards).toContain(law);
-    const { scenario, until } = lessonOf(lesson);
-    expect(breaks({ scenario: { ...scenario, off: [rule] }, until }, law)).toBe(true);
+    const { scenarioId, property } = PROOFS[rule];
+    expect(paxos.rules.find(({ id }) => id === rule)!.guards).toContain(property);
+    const { scenario, until } = presetOf(scenarioId);
+    expect(breaks({ scenario: { ...scenario, off: [rule] }, until }, property)).toBe(true);
   });
 
   sweep(PAXOS_RULES.filter((rule) => PROOFS[rule].randomTest !== null))('%s, in a random test', (rule) => {
-    const { law, seeds } = PROOFS[rule].randomTest!;
-    expect(paxos.rules.find(({ id }) => id === rule)!.guards).toContain(law);
+    const { property, seeds } = PROOFS[rule].randomTest!;
+    expect(paxos.rules.find(({ id }) => id === rule)!.guards).toContain(property);
     const randomTests = Array.from({ length: seeds }, (_, i) => randomPaxos(i + 1, [rule]));
-    expect(randomTests.some((randomTest) => breaks(randomTest, law, withTornSteps(randomTest)))).toBe(true);
+    expect(randomTests.some((randomTest) => breaks(randomTest, property, withTornSteps(randomTest)))).toBe(true);
   });
 });
 
 describe('with the rule the same plan breaks none', () => {
   test.each(PAXOS_RULES)('%s', (rule) => {
-    const { scenario, until } = lessonOf(PROOFS[rule].lesson);
-    expect(judge(paxos, { ...scenario, off: [] }, until).broken).toEqual([]);
+    const { scenario, until } = presetOf(PROOFS[rule].scenarioId);
+    expect(runAndCheck(paxos, { ...scenario, off: [] }, until).violated).toEqual([]);
   });
 });

@@ -2,13 +2,13 @@
  * The rules that a scenario can switch off: the source of each, the laws that guard it, and the cluster in which a
  * search finds a violation without it.
  */
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { roundOf } from '#protocols/ballots/node/ballot.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/kit/verify/search.ts';
 import type { Durable, Message, State } from '#protocols/paxos/node/state.ts';
 import { observeVotes, type PaxosObserved } from './observer.ts';
-import type { PaxosLaw } from './properties.ts';
+import type { PaxosProperty } from './properties.ts';
 
 const ABOUT = {
   'quorums-intersect': guarded('Flexible Paxos; Paxos Made Simple §2.2', 'Agreement', 'VotesSafe'),
@@ -36,7 +36,7 @@ const ABOUT = {
   'count-one-ballot': guarded('Paxos Made Simple §2.1; MyPaxos#18', 'Learned', 'ReadSafety'),
   'read-finishes-round': guarded('CASSANDRA-12126, scylladb#6299', 'ReadSafety'),
   'back-off': guarded('Paxos Made Simple §2.4', 'DecidedInTime'),
-} satisfies RuleTable<string, PaxosLaw>;
+} satisfies RuleTable<string, PaxosProperty>;
 
 /** One for each row of the table of published bugs; the last is about liveness. */
 export type PaxosRule = keyof typeof ABOUT;
@@ -59,7 +59,7 @@ const USUAL = {
   bounds: { epochs: 2, timeouts: 1, crashes: 0, requests: 2 },
 };
 
-export const paxosSearch: SearchTerms<State, Message, Durable, PaxosObserved> = {
+export const paxosSearch: SearchConfig<State, Message, Durable, PaxosObserved> = {
   ...setupsOf('paxos', USUAL, SPECIALS, (servers) => ({ config: { proposers: servers > 1 ? 'n1,n2' : 'n1' } })),
   symmetric: ({ scenario: { servers }, clientTimers }) => (clientTimers.length === 0 ? [servers.slice(2)] : []),
   sets: ['promises', 'accepts', 'refusals', 'votes', 'proposals', 'from', 'acceptors', 'learners'],

@@ -14,17 +14,17 @@ import type { BallotRecord, PaxosObserved, PaxosMoment, PaxosWorld } from '#prot
 import { isQuorum, type Phase } from '#protocols/paxos/node/roles.ts';
 import { leads } from '#protocols/paxos/node/leader.ts';
 import type { ServerState, Value } from '#protocols/paxos/node/state.ts';
-import type { ViewWords } from '#protocols/paxos/strings/types.ts';
+import type { ViewStrings } from '#protocols/paxos/strings/types.ts';
 
 /** Only the latest ballots of a long duel are shown. */
 const COLUMNS = 40;
 const RUNGS = 12;
 
 /** The input of all panels. */
-type Scene = Readonly<{ world: PaxosWorld; observed: PaxosObserved; words: ViewWords }>;
+type Scene = Readonly<{ world: PaxosWorld; observed: PaxosObserved; strings: ViewStrings }>;
 
-export function paxosPanels({ world }: PaxosMoment, observed: PaxosObserved, words: ViewWords): readonly Panel[] {
-  const scene = { world, observed, words };
+export function paxosPanels({ world }: PaxosMoment, observed: PaxosObserved, strings: ViewStrings): readonly Panel[] {
+  const scene = { world, observed, strings };
   const columns = observed.roles?.columns ?? null;
   const grid = columns === null ? [] : [gridPanel(scene, columns)];
   return [matrixPanel(scene), ladderPanel(scene), ...grid, proposersPanel(scene), learnersPanel(scene)];
@@ -57,13 +57,13 @@ function safeNext(world: PaxosWorld, observed: PaxosObserved): 'any' | readonly 
 }
 
 function matrixPanel(scene: Scene): MatrixPanel {
-  const { observed, words } = scene;
+  const { observed, strings } = scene;
   const records = latestBallots(observed, COLUMNS);
-  const { matrix } = words;
+  const { matrix } = strings;
   return {
     type: 'matrix',
     id: 'acceptors',
-    ...words.panels.acceptors,
+    ...strings.panels.acceptors,
     corner: matrix.corner,
     columns: records.map((record) => {
       const { ballot, chosen: label } = record;
@@ -83,8 +83,8 @@ function matrixPanel(scene: Scene): MatrixPanel {
   };
 }
 
-function rowOf(node: NodeId, records: readonly BallotRecord[], { world, observed, words }: Scene): MatrixRow {
-  const { matrix } = words;
+function rowOf(node: NodeId, records: readonly BallotRecord[], { world, observed, strings }: Scene): MatrixRow {
+  const { matrix } = strings;
   const acceptor = acceptorIn(world, node);
   const { epoch } = acceptor;
   const known = memoryOf(world.nodes[node])?.chosen?.value;
@@ -111,7 +111,7 @@ function rowOf(node: NodeId, records: readonly BallotRecord[], { world, observed
   };
 }
 
-function matrixLines({ world, observed, words: { lines } }: Scene): readonly Statement[] {
+function matrixLines({ world, observed, strings: { lines } }: Scene): readonly Statement[] {
   const { roles, chosen, ballots } = observed;
   if (roles === null || ballots.length === 0) return [];
   if (chosen === null)
@@ -137,14 +137,14 @@ function firstChoices({ ballots, chosen }: PaxosObserved): readonly BallotRecord
 
 /** Who used which ballot for which value, how each acceptor answered, and which values the promises show to be safe. */
 function ladderPanel(scene: Scene): LadderPanel {
-  const { observed, words } = scene;
+  const { observed, strings } = scene;
   const rungs = latestBallots(observed, RUNGS)
     .toReversed()
     .map((record) => rungOf(record, scene));
-  return { type: 'ladder', id: 'ballots', ...words.panels.ballots, rungs, lines: ladderLines(scene) };
+  return { type: 'ladder', id: 'ballots', ...strings.panels.ballots, rungs, lines: ladderLines(scene) };
 }
 
-function ladderLines({ world, observed, words: { lines } }: Scene): readonly Statement[] {
+function ladderLines({ world, observed, strings: { lines } }: Scene): readonly Statement[] {
   const { waiting, chosen, ballots } = observed;
   if (ballots.length === 0) return [];
   const waits = Object.entries(chosen === null ? waiting : {}).map(([node, { since }]) =>
@@ -163,7 +163,7 @@ function markOf({ votes, refusals, promises }: BallotRecord, node: NodeId): Rung
   return promises.some((promise) => promise.node === node) ? 'promised' : 'silent';
 }
 
-function rungOf(record: BallotRecord, { world, observed, words: { ladder } }: Scene): Rung {
+function rungOf(record: BallotRecord, { world, observed, strings: { ladder } }: Scene): Rung {
   const { ballot, proposals } = record;
   const owner = record.owner ?? '';
   const value = record.chosen ?? proposals[0]?.value ?? null;
@@ -204,9 +204,9 @@ function stateOf(world: PaxosWorld, { ballot, owner, chosen }: BallotRecord): Ru
 }
 
 /** Phase 1 needs a row, phase 2 a column, and each row meets each column. Shows the highest ballot. */
-function gridPanel({ world, observed, words }: Scene, columns: number): GridPanel {
+function gridPanel({ world, observed, strings }: Scene, columns: number): GridPanel {
   const { acceptors, phase1, phase2 } = observed.roles!;
-  const { panels, ladder, lines } = words;
+  const { panels, ladder, lines } = strings;
   const record = at(observed.ballots, observed.ballots.length - 1) ?? null;
   const quorums = ([1, 2] as const).flatMap((phase: Phase) => {
     const need = phase === 1 ? phase1 : phase2;
@@ -237,8 +237,8 @@ function gridPanel({ world, observed, words }: Scene, columns: number): GridPane
   };
 }
 
-function proposersPanel({ world, observed: { roles }, words }: Scene): TablePanel {
-  const { phases, none, down } = words;
+function proposersPanel({ world, observed: { roles }, strings }: Scene): TablePanel {
+  const { phases, none, down } = strings;
   const rows = (roles?.proposers ?? []).map((node) => {
     const state = memoryOf(world.nodes[node]);
     if (state === null) return { node, cells: [node, down, '', '', '', '', ''] };
@@ -250,7 +250,7 @@ function proposersPanel({ world, observed: { roles }, words }: Scene): TablePane
     };
   });
   const columns = ['proposer', 'phase', 'ballot', 'value', 'promises', 'accepts', 'clients'] as const;
-  return tablePanel(words, 'proposers', columns, rows);
+  return tablePanel(strings, 'proposers', columns, rows);
 }
 
 function ballotCell(ballot: number): TableCell {
@@ -258,22 +258,26 @@ function ballotCell(ballot: number): TableCell {
 }
 
 /** What each learner knows, beside what is really chosen. */
-function learnersPanel({ world, observed, words }: Scene): TablePanel {
+function learnersPanel({ world, observed, strings }: Scene): TablePanel {
   const rows = (observed.roles?.learners ?? []).map((node) => {
     const state = memoryOf(world.nodes[node]);
-    if (state === null) return { node, cells: [node, words.down, '', ''] };
+    if (state === null) return { node, cells: [node, strings.down, '', ''] };
     const { chosen, accepted } = state;
     const heard = accepted.map(({ value, ballot, from }) => `${value} ${ballotLabel(ballot)}: ${from.join(' ')}`);
-    const cells = [node, knowledge(state, observed, words), ballotCell(chosen?.ballot ?? 0)];
-    return { node, cells: [...cells, heard.join(' · ') || words.none] };
+    const cells = [node, knowledge(state, observed, strings), ballotCell(chosen?.ballot ?? 0)];
+    return { node, cells: [...cells, heard.join(' · ') || strings.none] };
   });
-  return tablePanel(words, 'learners', ['learner', 'knows', 'ballot', 'heard'], rows);
+  return tablePanel(strings, 'learners', ['learner', 'knows', 'ballot', 'heard'], rows);
 }
 
-function knowledge({ chosen }: ServerState, observed: PaxosObserved, { knowledge: words, none }: ViewWords): TableCell {
+function knowledge(
+  { chosen }: ServerState,
+  observed: PaxosObserved,
+  { knowledge: strings, none }: ViewStrings,
+): TableCell {
   if (chosen === null)
-    return observed.chosen === null ? { text: none, mood: 'muted' } : { text: words.notYet, mood: 'warn' };
+    return observed.chosen === null ? { text: none, mood: 'muted' } : { text: strings.notYet, mood: 'warn' };
   return chosen.value === observed.chosen?.value
-    ? { text: words.knows(chosen.value), mood: 'good' }
-    : { text: words.wrong(chosen.value), mood: 'bad' };
+    ? { text: strings.knows(chosen.value), mood: 'good' }
+    : { text: strings.wrong(chosen.value), mood: 'bad' };
 }

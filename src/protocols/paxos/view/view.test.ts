@@ -1,27 +1,27 @@
 /** What is shown: roles, marks, arrows, ballots, the grid, what learners know; and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { GridPanel, LadderPanel, MatrixPanel, Panel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';
-import type { LessonId } from '#protocols/paxos/scenarios/scenarios.ts';
+import type { ScenarioId } from '#protocols/paxos/scenarios/scenarios.ts';
 import type { Message } from '#protocols/paxos/node/state.ts';
 
 const view = paxos.views.en;
 
 /** The last moment of a lesson up to a time, with its panels. */
-function shown(id: LessonId, until: number) {
-  const { scenario } = paxos.lessons.find((lesson) => lesson.id === id)!;
-  let judgement = initialJudgement(paxos, scenario);
+function shown(id: ScenarioId, until: number) {
+  const { scenario } = paxos.scenarios.find((preset) => preset.id === id)!;
+  let checkState = initialCheckState(paxos, scenario);
   let was: Moment | null = null;
   for (const moment of play(paxos.protocol, scenario, clockScheduler(scenario), 100_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(paxos, judgement, moment, was.world);
+    if (was !== null) checkState = checkMoment(paxos, checkState, moment, was.world);
     was = moment;
   }
-  const panels = view.panels(was!, judgement.observed);
+  const panels = view.panels(was!, checkState.observed);
   const panel = (name: string): Panel => panels.find((one) => one.id === name)!;
   const node = (name: string) => view.node(was!.world.nodes[name]!, name);
   return {

@@ -2,7 +2,7 @@
  * How Paxos is shown: roles, promises and votes beside a node, labels on messages, and nodes on the command line. The
  * texts come from a catalogue.
  */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import { ballotLabel, ballotText, type Ballot } from '#protocols/ballots/node/ballot.ts';
@@ -13,17 +13,17 @@ import { clientReport } from '#protocols/kit/view/report.ts';
 import { serverNode, titled, viewOf, votesOf } from '#protocols/kit/view/view.ts';
 import type { PaxosObserved } from '#protocols/paxos/verify/observer.ts';
 import { rolesOf } from '#protocols/paxos/node/roles.ts';
-import { switchedOn } from '#protocols/paxos/node/settings.ts';
+import { booleanSetting } from '#protocols/paxos/node/settings.ts';
 import { EMPTY_DISK, PHASE_TIMERS } from '#protocols/paxos/node/state.ts';
 import type { Durable, Message, PaxosTimer, ServerDurable, ServerState, State } from '#protocols/paxos/node/state.ts';
 import { paxosCommands } from '#protocols/paxos/text/commands.ts';
-import type { PaxosWords, ViewWords } from '#protocols/paxos/strings/types.ts';
+import type { PaxosStrings, ViewStrings } from '#protocols/paxos/strings/types.ts';
 import { paxosPanels, toneOf } from './panels.ts';
 
-export function paxosView(words: PaxosWords): View<State, Message, Durable, PaxosObserved> {
-  const { view } = words;
+export function paxosView(strings: PaxosStrings): View<State, Message, Durable, PaxosObserved> {
+  const { view } = strings;
   return viewOf({
-    words,
+    strings,
     commands: paxosCommands,
     server: (record) =>
       serverNode(record, {
@@ -32,12 +32,12 @@ export function paxosView(words: PaxosWords): View<State, Message, Durable, Paxo
         fields: (disk) => diskFields(disk, view),
         up: (state) => upView(state, view),
       }),
-    message: (message) => messageView(message, words),
+    message: (message) => messageView(message, strings),
     panels: (moment, observed) => paxosPanels(moment, observed, view),
   });
 }
 
-const messageView = messageViews<Message, ViewWords>({
+const messageView = messageViews<Message, ViewStrings>({
   commands: paxosCommands,
   looks: {
     Prepare: { letter: 'P' },
@@ -52,19 +52,19 @@ const messageView = messageViews<Message, ViewWords>({
   fields: { ballot: ballotLabel, promised: ballotLabel, vBal: ballotLabel },
 });
 
-function upView(state: ServerState, words: ViewWords): NodeView {
+function upView(state: ServerState, strings: ViewStrings): NodeView {
   const { roles, promised, ballot, env, leaderId, phase, promises, accepts, refusals } = state;
   const own = rolesOf(roles, env.self);
   const epoch = own.acceptor ? promised : ballot;
   const have = phase === 'prepare' ? promises.map(({ from }) => from) : accepts;
   return {
-    role: switchedOn(env, 'distinguished') && leaderId === env.self ? words.leader : words.role(own),
+    role: booleanSetting(env, 'distinguished') && leaderId === env.self ? strings.leader : strings.role(own),
     tone: toneOf(state),
     epoch: epoch === 0 ? null : epoch,
     timer: timerOf(state),
     votes: phase === 'prepare' || phase === 'accept' ? votesOf(roles.acceptors, have, refusals) : [],
-    badges: badgesOf(state, words),
-    fields: [...diskFields(state.disk, words, own), ...memoryFields(state, words)],
+    badges: badgesOf(state, strings),
+    fields: [...diskFields(state.disk, strings, own), ...memoryFields(state, strings)],
   };
 }
 
@@ -72,12 +72,12 @@ function upView(state: ServerState, words: ViewWords): NodeView {
 function timerOf({ phase, env, roles, leaderId, chosen }: ServerState): PaxosTimer | null {
   const timer = PHASE_TIMERS[phase];
   if (timer !== undefined) return timer;
-  if (switchedOn(env, 'distinguished') && roles.proposers.includes(env.self) && leaderId !== env.self)
+  if (booleanSetting(env, 'distinguished') && roles.proposers.includes(env.self) && leaderId !== env.self)
     return 'election';
   return roles.learners.includes(env.self) && chosen === null ? 'query' : null;
 }
 
-function badgesOf(state: ServerState, { badges }: ViewWords): readonly string[] {
+function badgesOf(state: ServerState, { badges }: ViewStrings): readonly string[] {
   const { phase, chosen } = state;
   if (chosen !== null) return [badges.knows(chosen.value)];
   return phase === 'idle' || phase === 'done' ? [] : [badges[phase](state)];
@@ -86,29 +86,29 @@ function badgesOf(state: ServerState, { badges }: ViewWords): readonly string[] 
 /** Shows the fields of the server's roles; the roles of a server that is down are not known. */
 function diskFields(
   disk: ServerDurable,
-  words: ViewWords,
+  strings: ViewStrings,
   roles = { acceptor: true, proposer: true },
 ): readonly Field[] {
   const { promised, vBal, vVal, round } = disk;
-  return titled(words.fields, 'disk', {
-    ...(roles.acceptor ? { promised: ballotLabel(promised), vBal: ballotLabel(vBal), vVal: vVal ?? words.none } : {}),
+  return titled(strings.fields, 'disk', {
+    ...(roles.acceptor ? { promised: ballotLabel(promised), vBal: ballotLabel(vBal), vVal: vVal ?? strings.none } : {}),
     ...(roles.proposer ? { round: String(round) } : {}),
   });
 }
 
-function memoryFields(state: ServerState, words: ViewWords): readonly Field[] {
+function memoryFields(state: ServerState, strings: ViewStrings): readonly Field[] {
   const { roles, env, chosen, accepted } = state;
   const { proposer, learner } = rolesOf(roles, env.self);
   const heard = accepted.map(({ value, ballot, from }) => `${value} @ ${ballotLabel(ballot)}: ${from.join(' ')}`);
-  const known = chosen === null ? words.none : `${chosen.value} @ ${ballotLabel(chosen.ballot)}`;
-  return titled(words.fields, 'memory', {
-    ...(proposer ? proposerMemory(state, words) : {}),
-    ...(learner ? { accepted: heard.join(' · ') || words.none } : {}),
+  const known = chosen === null ? strings.none : `${chosen.value} @ ${ballotLabel(chosen.ballot)}`;
+  return titled(strings.fields, 'memory', {
+    ...(proposer ? proposerMemory(state, strings) : {}),
+    ...(learner ? { accepted: heard.join(' · ') || strings.none } : {}),
     ...(proposer || learner ? { chosen: known } : {}),
   });
 }
 
-function proposerMemory(state: ServerState, { phases, none }: ViewWords) {
+function proposerMemory(state: ServerState, { phases, none }: ViewStrings) {
   const { env, phase, ballot, value, promises, accepts, seen, tries, requests, leaderId } = state;
   const reports = promises.map(({ from, vBal, vVal }) =>
     vVal === null ? from : `${from} (${vVal} @ ${ballotLabel(vBal)})`,
@@ -123,12 +123,12 @@ function proposerMemory(state: ServerState, { phases, none }: ViewWords) {
     seen: ballotLabel(seen),
     tries: tries === 0 ? '' : String(tries),
     requests: asked.join(', '),
-    leaderId: switchedOn(env, 'distinguished') ? (leaderId ?? none) : '',
+    leaderId: booleanSetting(env, 'distinguished') ? (leaderId ?? none) : '',
   });
 }
 
 /** Of a server that is down, what is on its disk. Ballots are written as round.proposer; null: none. */
-export const paxosReport: Exhibit<State, Message, Durable, PaxosObserved>['report'] = (record, id) => {
+export const paxosReport: ProtocolPlugin<State, Message, Durable, PaxosObserved>['report'] = (record, id) => {
   const client = clientReport(record, paxosCommands);
   if (client !== null) return client;
   const { status } = record;

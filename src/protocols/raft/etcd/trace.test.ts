@@ -193,13 +193,13 @@ sweep(PLANTED)('the specification objects to %s', (_, plant) => {
   expect(firstRejectedLine(planted)).not.toBeNull();
 });
 
-const BROKEN: readonly (readonly [rule: string, plan: string])[] = [
+const VIOLATING: readonly (readonly [rule: string, plan: string])[] = [
   ['persist-vote', '30ms fire n1 election\n60ms crash n2\n70ms restart n2'],
   ['vote-once', '30ms fire n1 election\n30ms fire n2 election'],
   ['majority-quorum', '20ms partition n1,n2 | n3\n30ms fire n1 election'],
 ];
 
-sweep(BROKEN)('a server without the rule %s is found out, for some seed', (rule, plan) => {
+sweep(VIOLATING)('a server without the rule %s is found out, for some seed', (rule, plan) => {
   const runs = Array.from({ length: 8 }, (_, seed) =>
     cluster(
       3,
@@ -217,7 +217,7 @@ sweep(BROKEN)('a server without the rule %s is found out, for some seed', (rule,
 });
 
 test('of the lessons, those in which a server does what etcd must not are found out', { tags: 'slow' }, () => {
-  const seen = raft.lessons.map(({ id, scenario, until }) => {
+  const seen = raft.scenarios.map(({ id, scenario, until }) => {
     const [beginning, ...moments] = [...play(raft.protocol, scenario, clockScheduler(scenario), 600)].filter(
       ({ world }) => world.now <= until,
     );

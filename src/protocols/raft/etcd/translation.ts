@@ -2,7 +2,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import { EMPTY_LOG, entryAt, lastIndex } from '#protocols/raft/node/log.ts';
 import { diskOf, latestOf, memoryOf, type RaftMoment, type RaftWorld } from '#protocols/raft/verify/records.ts';
-import type { NoteTerms } from '#protocols/raft/node/notes.ts';
+import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { Log, Message, MessageOf, ServerState } from '#protocols/raft/node/state.ts';
 import { message, type EtcdMessage, type EtcdRole, type Line } from './lines.ts';
 import { acceptance, receivedMessage, SentMessages } from './sent-messages.ts';
@@ -120,7 +120,7 @@ export class Translation {
   private translate(effect: RaftMoment['effects'][number]): void {
     switch (effect.type) {
       case 'note':
-        return this.notes[effect.note as keyof NoteTerms]?.(effect.with as never);
+        return this.notes[effect.note as keyof NoteParams]?.(effect.with as never);
       case 'persist':
       case 'write': {
         if (effect.durable.kind !== 'server') return;
@@ -166,7 +166,7 @@ export class Translation {
   }
 
   /** What a server says of itself, in the words of the specification. */
-  private readonly notes: { readonly [N in keyof NoteTerms]?: (terms: NoteTerms[N]) => void } = {
+  private readonly notes: { readonly [N in keyof NoteParams]?: (params: NoteParams[N]) => void } = {
     'newer-term': ({ term }) => this.adoptTerm(term),
     'asks-for-pre-votes': () => this.follow(),
     'steps-down-for-leader': () => this.follow(),

@@ -5,7 +5,7 @@ import { adoptConfig } from './configuration.ts';
 import { followLeader, resetElectionTimer } from './election.ts';
 import { agreementBefore, appended, compactedTo, firstConflict, lastIndex, termAt, truncatedFrom } from './log.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { Entry, MessageOf, ServerState } from './state.ts';
 
 type Append = MessageOf<'AppendEntries'>;
@@ -103,7 +103,7 @@ function syncLater(turn: ServerTurn, to: NodeId): void {
   const { env, log } = turn.state;
   turn.writeLater();
   turn.note('answered-before-sync', { to, index: lastIndex(log) });
-  turn.setTimer('sync', Math.max(amount(env, 'diskLatency'), amount(env, 'electionTimeout')));
+  turn.setTimer('sync', Math.max(numberSetting(env, 'diskLatency'), numberSetting(env, 'electionTimeout')));
 }
 
 function cutFrom({ state }: ServerTurn, index: number): void {

@@ -5,7 +5,7 @@ import type { ClientAnswer } from '#protocols/client/node/wire.ts';
 import { configAt, initialConfig, quorumIndex, votersOf } from './configuration.ts';
 import { compactedTo, entryAt, entryText, lastIndex, termAt } from './log.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { Entry, ServerState, Snapshot } from './state.ts';
 
 /** §3.6.2: counts holders, the own disk among them; entries of older terms are committed only along with one of the own. */
@@ -81,7 +81,7 @@ function apply(turn: ServerTurn, entry: Entry): void {
 /** §6.3: opens a session whose id is the index of its entry. */
 function openSession(turn: ServerTurn, entry: Extract<Entry, { readonly kind: 'register' }>): void {
   const { index, client } = entry;
-  const limit = amount(turn.state.env, 'sessionLimit');
+  const limit = numberSetting(turn.state.env, 'sessionLimit');
   const [machine, evicted] = withSession(turn.state.machine, index, client, limit);
   turn.state.machine = machine;
   for (const [session, gone] of evicted) turn.note('session-evicted', { client: gone, session, limit });
@@ -95,14 +95,14 @@ function openSession(turn: ServerTurn, entry: Extract<Entry, { readonly kind: 'r
 function executeOnce(turn: ServerTurn, entry: Extract<Entry, { readonly kind: 'command' }>): void {
   const { client, session, seq, index, term, command } = entry;
   const { machine, env } = turn.state;
-  const terms = { client: client ?? '', session: session ?? 0, seq };
+  const params = { client: client ?? '', session: session ?? 0, seq };
   const execution = executed(turn, machine, index, session, seq, command, ruleOn(env, 'session-table'));
   const { how } = execution;
-  if (how === 'unknown') turn.note('session-unknown', terms);
-  else if (how !== 'executed') turn.note('duplicate-skipped', { ...terms, index });
+  if (how === 'unknown') turn.note('session-unknown', params);
+  else if (how !== 'executed') turn.note('duplicate-skipped', { ...params, index });
   else {
     if (session !== null && seq <= (machine.sessions[session]?.seq ?? 0))
-      turn.note('duplicate-executed', { ...terms, index });
+      turn.note('duplicate-executed', { ...params, index });
     turn.state.machine = execution.machine;
     turn.applied?.push({ index, epoch: term, command, result: execution.result, events: execution.events });
   }
@@ -139,7 +139,7 @@ function answerOwn(turn: ServerTurn, entry: Entry, client: NodeId | null, answer
 function compact(turn: ServerTurn): void {
   const { state } = turn;
   const { env, lastApplied, snapshot, log } = state;
-  const every = amount(env, 'snapshotEvery');
+  const every = numberSetting(env, 'snapshotEvery');
   if (every === 0 || lastApplied - snapshot.lastIndex < every) return;
   const lastTerm = termAt(log, lastApplied)!;
   // The configuration belongs to the snapshot, because its log entry may be compacted.

@@ -6,7 +6,7 @@ import { ruleOn, type Env, type NodeId } from '#model/protocol.ts';
 import { isElected, cannotWin, isVoter, mayCampaign, votersOf } from './configuration.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount, switchedOn } from './settings.ts';
+import { numberSetting, booleanSetting } from './settings.ts';
 import type { MessageOf, ServerMessage, ServerState } from './state.ts';
 
 /** §3.4: there is no leader, as far as this server knows. A server without a vote does not campaign (§4.2.2). */
@@ -19,14 +19,14 @@ export function onElectionTimeout(turn: ServerTurn): void {
 }
 
 export function usesPreVotes(env: Env): boolean {
-  return switchedOn(env, 'preVote') && ruleOn(env, 'pre-vote');
+  return booleanSetting(env, 'preVote') && ruleOn(env, 'pre-vote');
 }
 
 /** §9.6: would you vote for me? Asked before the term is raised, so that a server that cannot win disturbs nobody. */
 export function startPreVote(turn: ServerTurn): void {
   becomeCandidate(turn, 'preCandidate');
   const term = turn.state.currentTerm + 1;
-  const { voters, end } = campaignTerms(turn.state);
+  const { voters, end } = campaignParams(turn.state);
   turn.note('asks-for-pre-votes', { term, voters, ...end });
   turn.sendAll(voters, { type: 'PreVote', term, ...end });
   countVotes(turn);
@@ -40,7 +40,7 @@ export function campaign(turn: ServerTurn, force: boolean): void {
   state.votedFor = self;
   becomeCandidate(turn, 'candidate');
   const term = state.currentTerm;
-  const { voters, end } = campaignTerms(state);
+  const { voters, end } = campaignParams(state);
   turn.note('asks-for-votes', { term, voters, force, ...end });
   turn.claim('votes', { term, for: self });
   turn.sendAll(voters, { type: 'RequestVote', term, ...end, force });
@@ -55,7 +55,7 @@ function becomeCandidate(turn: ServerTurn, role: 'preCandidate' | 'candidate'): 
 }
 
 /** Whom a candidate asks, and where its log ends. */
-function campaignTerms({ config, env, log }: ServerState) {
+function campaignParams({ config, env, log }: ServerState) {
   return {
     voters: votersOf(config).filter((id) => id !== env.self),
     end: { lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) },
@@ -71,10 +71,10 @@ function leaderAlive({
   clock,
 }: ServerTurn): { readonly leader: NodeId | null; readonly silence: number } | null {
   const { role, env, leaderId, heardAt } = state;
-  if (!switchedOn(env, 'checkQuorum') || !ruleOn(env, 'stickiness')) return null;
+  if (!booleanSetting(env, 'checkQuorum') || !ruleOn(env, 'stickiness')) return null;
   if (role === 'leader') return { leader: env.self, silence: 0 };
   const silence = heardAt === null ? Infinity : clock - heardAt;
-  return silence < amount(env, 'electionTimeout') ? { leader: leaderId, silence } : null;
+  return silence < numberSetting(env, 'electionTimeout') ? { leader: leaderId, silence } : null;
 }
 
 /** §4.2.3: true if the request is dropped, and its term with it. A transfer of leadership is let through. */
@@ -192,7 +192,7 @@ export function hasWon({ role, votes, env, config }: ServerState): boolean {
 /** §3.4: drawn anew at every reset, from T to 2T, so that split votes are rare. Who has no vote has no timer. */
 export function resetElectionTimer(turn: ServerTurn): void {
   if (!mayCampaign(turn.state)) return;
-  const timeout = amount(turn.state.env, 'electionTimeout');
+  const timeout = numberSetting(turn.state.env, 'electionTimeout');
   turn.setTimer('election', timeout, 2 * timeout - 1);
 }
 
@@ -206,7 +206,7 @@ export function followLeader(turn: ServerTurn, leader: NodeId, counts = true): v
   }
   state.leaderId = leader;
   if (!counts) return;
-  if (switchedOn(env, 'checkQuorum')) state.heardAt = turn.clock;
+  if (booleanSetting(env, 'checkQuorum')) state.heardAt = turn.clock;
   resetElectionTimer(turn);
 }
 

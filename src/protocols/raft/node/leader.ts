@@ -6,7 +6,7 @@ import { appended, entryText, lastIndex } from './log.ts';
 import { changedProgress, sendHeartbeats, initialProgress, sendEntries } from './replication.ts';
 import { beginRound } from './reads.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount, switchedOn } from './settings.ts';
+import { numberSetting, booleanSetting } from './settings.ts';
 import type { Entry, Progress, ServerState } from './state.ts';
 
 type WithoutPlace<E> = E extends Entry ? Omit<E, 'index' | 'term'> : never;
@@ -33,10 +33,10 @@ export function becomeLeader(turn: ServerTurn): void {
   updatePeers(turn);
   turn.fact({ type: 'leads', epoch: term });
   turn.cancelTimer('election');
-  turn.setTimer('quorum', amount(env, 'electionTimeout'));
+  turn.setTimer('quorum', numberSetting(env, 'electionTimeout'));
   if (ruleOn(env, 'noop-at-start')) propose(turn, { kind: 'no-op' });
   else sendHeartbeats(turn);
-  turn.setTimer('heartbeat', amount(env, 'heartbeat'));
+  turn.setTimer('heartbeat', numberSetting(env, 'heartbeat'));
 }
 
 /** Leaders (figure 3.1): a command is appended to the own log; to the disk and to the followers at the same time (§10.2.1). */
@@ -58,7 +58,7 @@ export function propose(turn: ServerTurn, proposal: WithoutPlace<Entry>): void {
 /** Writes at once and forces a little later, for several entries together. */
 function saveLater(turn: ServerTurn): void {
   const { env, disk, synced } = turn.state;
-  const latency = amount(env, 'diskLatency');
+  const latency = numberSetting(env, 'diskLatency');
   if (latency === 0) return turn.force();
   const running = synced < lastIndex(disk.log);
   turn.writeLater();
@@ -83,7 +83,7 @@ export function updatePeers(turn: ServerTurn): void {
 
 /** §3.4: regular heartbeats keep others from campaigning; for a lease each is a round. */
 export function onHeartbeatTimer(turn: ServerTurn): void {
-  turn.setTimer('heartbeat', amount(turn.state.env, 'heartbeat'));
+  turn.setTimer('heartbeat', numberSetting(turn.state.env, 'heartbeat'));
   if (turn.state.leading!.leasing) beginRound(turn);
   sendHeartbeats(turn);
 }
@@ -93,14 +93,14 @@ export function checkQuorum(turn: ServerTurn): void {
   const { env, config, currentTerm: term, leading } = turn.state;
   const { peers } = leading!;
   if (
-    switchedOn(env, 'checkQuorum') &&
+    booleanSetting(env, 'checkQuorum') &&
     ruleOn(env, 'check-quorum') &&
     !isQuorum(env, config, (id) => isHeard(turn.state, id))
   ) {
     turn.note('steps-down-no-quorum', { term, heard: votersOf(config).filter((id) => isHeard(turn.state, id)) });
     return becomeFollower(turn);
   }
-  turn.setTimer('quorum', amount(env, 'electionTimeout'));
+  turn.setTimer('quorum', numberSetting(env, 'electionTimeout'));
   const unheard = { ...peers };
   for (const id in peers) if (peers[id]!.active) unheard[id] = changedProgress(peers[id]!, { active: false });
   turn.lead({ peers: unheard });

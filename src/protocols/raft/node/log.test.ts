@@ -78,14 +78,14 @@ test.each([
   ['b', [1, 1, 1, 4], 4, 4],
   ['e', [1, 1, 1, 4, 4, 4, 4], 7, 4],
   ['f', [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], 10, 3],
-] as const)('Figure 7: the hint of follower (%s)', (_, terms, index, term) => {
-  const hint = agreementBefore(logOf(terms), 10, 6);
+] as const)('Figure 7: the hint of follower (%s)', (_, params, index, term) => {
+  const hint = agreementBefore(logOf(params), 10, 6);
   expect(hint).toEqual({ index, term });
   const leader = logOf([1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);
   // The leader's own search from the hint ends at or after the true common prefix, so that one more probe decides.
   const agreed = agreementBefore(leader, hint.index, hint.term).index;
-  const common = terms.findIndex((value, at) => leader.entries[at]?.term !== value);
-  expect(agreed).toBeGreaterThanOrEqual(common < 0 ? terms.length : common);
+  const common = params.findIndex((value, at) => leader.entries[at]?.term !== value);
+  expect(agreed).toBeGreaterThanOrEqual(common < 0 ? params.length : common);
 });
 
 test('the hint never skips a place where the logs may agree', () => {

@@ -3,7 +3,7 @@
  * its rule off. Terms are the actual terms and indices, so that the words can say them.
  */
 import type { NodeId } from '#model/protocol.ts';
-import { notable, noteTable, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
 
 type Nodes = readonly NodeId[];
 
@@ -133,4 +133,4 @@ export const SERVER_NOTES = {
   'timeout-now-ignored': note<'from' | 'term' | 'currentTerm'>('Raft §3.10'),
 };
 
-export type NoteTerms = TermsOf<typeof SERVER_NOTES>;
+export type NoteParams = ParamsOf<typeof SERVER_NOTES>;

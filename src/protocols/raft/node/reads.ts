@@ -7,7 +7,7 @@ import { execute, type KeyValueCommand, type ReadMode } from '#protocols/client/
 import { isQuorum } from './configuration.ts';
 import { sendToPeers } from './replication.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { MessageOf, PendingRead, ServerState } from './state.ts';
 
 /** What is asked: the client, its number for it, and the command. */
@@ -59,7 +59,7 @@ export function progressReads(turn: ServerTurn): void {
   if (turn.state.reads.length === 0) return;
   const begun = turn.state.reads.map((read) => (read.index === null ? begin(turn, read) : read));
   const started = begun.some(({ round }, at) => round !== turn.state.reads[at]!.round);
-  const delay = amount(turn.state.env, 'answerAfter');
+  const delay = numberSetting(turn.state.env, 'answerAfter');
   if (delay > 0 && begun.some(isChecked) && !turn.state.reads.some(isChecked)) turn.setTimer('answer', delay);
   const isDone = (read: PendingRead) =>
     isChecked(read) ? delay === 0 : read.round !== null && isAnswered(turn.state, read.round);
@@ -163,7 +163,7 @@ function holdsLease(turn: ServerTurn, asker: NodeId): boolean {
   const { clock, state } = turn;
   const { env, commitIndex: index, currentTerm: term, leading } = state;
   const { leaseFrom, handedOver } = leading!;
-  const length = Math.floor(amount(env, 'electionTimeout') / amount(env, 'leaseDrift'));
+  const length = Math.floor(numberSetting(env, 'electionTimeout') / numberSetting(env, 'leaseDrift'));
   const until = leaseFrom === null ? null : leaseFrom + length;
   if (until === null || clock >= until || (handedOver && ruleOn(env, 'lease-ends-on-transfer'))) {
     turn.note('lease-expired', { asker, until, clock });

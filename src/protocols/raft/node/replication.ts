@@ -6,7 +6,7 @@ import { withField } from '#base/copies.ts';
 import { ruleOn, type NodeId } from '#model/protocol.ts';
 import { agreementBefore, entriesFrom, lastIndex, termAt } from './log.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { Entry, MessageOf, Progress } from './state.ts';
 
 type Append = MessageOf<'AppendEntries'>;
@@ -41,8 +41,8 @@ export function sendEntries(turn: ServerTurn, to: NodeId, evenIfNone = false): b
   const { mode, nextIndex, matchIndex, awaits } = progress;
   if (mode === 'snapshot' || (mode === 'probe' && awaits !== 'nothing')) return false;
   if (nextIndex <= log.base) return sendSnapshot(turn, to, progress);
-  const window = mode === 'probe' ? Infinity : amount(env, 'window') - (nextIndex - 1 - matchIndex);
-  const entries = entriesFrom(log, nextIndex, Math.min(amount(env, 'batch'), window));
+  const window = mode === 'probe' ? Infinity : numberSetting(env, 'window') - (nextIndex - 1 - matchIndex);
+  const entries = entriesFrom(log, nextIndex, Math.min(numberSetting(env, 'batch'), window));
   if (entries.length === 0 && !evenIfNone) return false;
   turn.send(to, appendAfter(turn, nextIndex - 1, entries));
   const advance = mode === 'replicate' ? entries.length : 0;

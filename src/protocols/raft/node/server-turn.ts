@@ -9,10 +9,10 @@ import type { Reply } from '#protocols/client/node/wire.ts';
 import type { Embedding } from '#protocols/kit/node/group.ts';
 import { WriteAheadTurn } from '#protocols/kit/node/turn.ts';
 import { lastIndex } from './log.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import type { RequestId, Claims, Leading, Message, MessageOf, RaftTimer, ServerDurable, ServerState } from './state.ts';
 
-export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurable, NoteTerms, RaftTimer, Claims> {
+export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurable, NoteParams, RaftTimer, Claims> {
   /** The last heartbeat that this turn sent. */
   heartbeat: MessageOf<'AppendEntries'> | null = null;
   /** The server stops when this turn is over. */
@@ -34,7 +34,7 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
   }
 
   /** Forces to disk what is not there yet. A leader's own tail may wait: it is not counted before (§10.2.1). */
-  secure(): void {
+  syncToDisk(): void {
     const { state } = this;
     const late =
       state.synced < lastIndex(state.log) && state.role !== 'leader' && ruleOn(state.env, 'fsync-before-ack');
@@ -76,7 +76,7 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
 
   override end(): Step<ServerState, Message, ServerDurable> {
     if (this.last) {
-      this.secure();
+      this.syncToDisk();
       this.exit();
     }
     return super.end();

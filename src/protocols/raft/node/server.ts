@@ -26,7 +26,7 @@ import {
 import { onAppendResponse, sendToPeers } from './replication.ts';
 import { onClientCall } from './requests.ts';
 import { ServerTurn } from './server-turn.ts';
-import { switchedOn } from './settings.ts';
+import { booleanSetting } from './settings.ts';
 import type { Message, RaftTimer, ServerDurable, ServerState } from './state.ts';
 import { onStop, onStopTimeout, stopIfSucceeded } from './stop.ts';
 import { endTransfer, onTimeoutNow, progressTransfer } from './transfer.ts';
@@ -59,7 +59,7 @@ export function bootServer(env: Env, durable: ServerDurable | null, clock: Milli
       config,
       configIndex,
       // §6.4.1: before a crash it may have answered a leader that counts on it to keep still. A clock at 0 has no before.
-      heardAt: durable !== null && clock > 0 && switchedOn(env, 'checkQuorum') ? clock : null,
+      heardAt: durable !== null && clock > 0 && booleanSetting(env, 'checkQuorum') ? clock : null,
       votes: null,
       leading: null,
       reads: [],

@@ -33,4 +33,4 @@ export const RAFT_SETTINGS = [
 
 export type RaftSetting = (typeof RAFT_SETTINGS)[number]['key'];
 
-export const { amount, switchedOn } = settingsOf(RAFT_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(RAFT_SETTINGS);

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '#model/protocol.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { ServerState } from './state.ts';
 import { startTransfer } from './transfer.ts';
 
@@ -21,7 +21,7 @@ export function onStop(turn: ServerTurn): void {
   if (to === null) return stop(turn, null, false);
   state.stopping = true;
   turn.note('stop-waits-for-successor', { to });
-  turn.setTimer('stop', amount(state.env, 'electionTimeout'));
+  turn.setTimer('stop', numberSetting(state.env, 'electionTimeout'));
   startTransfer(turn, null, to);
 }
 

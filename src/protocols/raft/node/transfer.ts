@@ -5,7 +5,7 @@ import { startPreVote, campaign, usesPreVotes } from './election.ts';
 import { lastIndex } from './log.ts';
 import { sendEntries } from './replication.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { RequestId, MessageOf } from './state.ts';
 
 export function startTransfer(turn: ServerTurn, asked: RequestId | null, to: NodeId): void {
@@ -21,7 +21,7 @@ export function startTransfer(turn: ServerTurn, asked: RequestId | null, to: Nod
   endTransfer(turn, 'superseded');
   turn.note('transfer-began', { to, matchIndex: peers[to]?.matchIndex ?? 0, lastIndex: lastIndex(log) });
   turn.lead({ transfer: { to, sent: false, asked: asked && { client: asked.client, seq: asked.seq } } });
-  turn.setTimer('transfer', amount(env, 'electionTimeout'));
+  turn.setTimer('transfer', numberSetting(env, 'electionTimeout'));
   sendEntries(turn, to);
 }
 

@@ -1,7 +1,7 @@
 /** Reads by lease: as they should go, and what makes a server trust a lease that has ended. */
 import { DEFAULT_NETWORK } from '#model/trace.ts';
-import { FIXED_LATENCY, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { RaftLaw } from '#protocols/raft/verify/properties.ts';
+import { FIXED_LATENCY, servers, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { RaftProperty } from '#protocols/raft/verify/properties.ts';
 import type { RaftRule } from '#protocols/raft/verify/rules.ts';
 
 export const LEASE_SPECS = {
@@ -33,7 +33,7 @@ export const LEASE_SPECS = {
       1000ms request c2>n2 put x 2
       1080ms request c1>n1 get x`,
     until: 1_300,
-    breaks: 'Lease',
+    violates: 'Lease',
   },
   /** n2 answers n1, whose lease rests on that; then its own old pre-vote is refused in a higher term. */
   'lease-across-terms': {
@@ -57,7 +57,7 @@ export const LEASE_SPECS = {
       1285ms request c2>n3 put x 2
       1315ms request c1>n1 get x`,
     until: 1_800,
-    breaks: 'Lease',
+    violates: 'Lease',
     also: ['lease-across-terms-cured'],
   },
   /** A pause that is shorter than the lease harms nobody. */
@@ -75,7 +75,7 @@ export const LEASE_SPECS = {
       1000ms request c2>leader put x 2
       1200ms resume n1`,
     until: 1_600,
-    breaks: 'Lease',
+    violates: 'Lease',
     also: ['lease-pause-cured'],
   },
-} satisfies { readonly [id: string]: LessonSpec<RaftRule, RaftLaw> };
+} satisfies { readonly [id: string]: PresetSpec<RaftRule, RaftProperty> };

@@ -1,7 +1,7 @@
 /** Elections that real systems had trouble with: one rule about pre-votes or the election timer is off in each. */
 import { DEFAULT_NETWORK } from '#model/trace.ts';
-import { FIXED_LATENCY, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { RaftLaw } from '#protocols/raft/verify/properties.ts';
+import { FIXED_LATENCY, servers, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { RaftProperty } from '#protocols/raft/verify/properties.ts';
 import type { RaftRule } from '#protocols/raft/verify/rules.ts';
 
 export const PRE_VOTE_SPECS = {
@@ -19,7 +19,7 @@ export const PRE_VOTE_SPECS = {
     off: ['pre-vote-checks-log'],
     plan: '5ms crash n1',
     until: 5_000,
-    breaks: 'LeaderInTime',
+    violates: 'LeaderInTime',
   },
   /** n3 does not know that it is a voter by now, so it never stands itself; n1 needs its vote. */
   'pre-vote-last-leader': {
@@ -35,7 +35,7 @@ export const PRE_VOTE_SPECS = {
       400ms crash n2
       900ms mend n1>n3`,
     until: 6_000,
-    breaks: 'LeaderInTime',
+    violates: 'LeaderInTime',
   },
   /** What n3 answers never arrives, so it is asked for the same entry again and again. */
   'refused-append': {
@@ -49,7 +49,7 @@ export const PRE_VOTE_SPECS = {
       5ms  cut n3>n1
       20ms fire n1 election`,
     until: 1_500,
-    breaks: 'TimeoutSinceLeader',
+    violates: 'TimeoutSinceLeader',
   },
   'leader-leaves-in-vain': {
     off: ['transfer-skips-pre-vote'],
@@ -59,6 +59,6 @@ export const PRE_VOTE_SPECS = {
       580ms request n1 stop
       600ms request c1 put y 2`,
     until: 1_400,
-    breaks: 'TransferInTime',
+    violates: 'TransferInTime',
   },
-} satisfies { readonly [id: string]: LessonSpec<RaftRule, RaftLaw> };
+} satisfies { readonly [id: string]: PresetSpec<RaftRule, RaftProperty> };

@@ -5,20 +5,20 @@ import {
   expectVerdict,
   namesOf,
   notesIn,
-  replayLesson,
-  type LessonExpectations,
-  type LessonRun,
+  replayScenario,
+  type ScenarioExpectations,
+  type ScenarioRun,
 } from '#testing/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import raft from '#protocols/raft/index.ts';
-import type { LessonId } from './scenarios.ts';
-import type { NoteTerms } from '#protocols/raft/node/notes.ts';
+import type { ScenarioId } from './scenarios.ts';
+import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import { sweep } from '#testing/sweep.ts';
 
-type Run = LessonRun<RaftObserved>;
+type Run = ScenarioRun<RaftObserved>;
 
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 
 /** A server as the command line reports it. */
 function server({ world }: Run, id: string) {
@@ -44,7 +44,7 @@ function committed({ observed }: Run): readonly string[] {
 
 const answers = (run: Run, client: string) => answersTo(raft, run, client);
 
-const CLAIMS: LessonExpectations<LessonId, Run> = {
+const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   'first-election': (run) => {
     const [won] = notes(run, 'election-won');
     expect(won).toMatchObject({ node: 'n3', with: { term: 1 } });
@@ -146,7 +146,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
     expect(leader(run).node).toBe('n3');
   },
   'lease-across-terms-cured': (run) => {
-    const refusals = notes(run, 'pre-vote-refused-leader-alive').map(({ node, with: terms }) => ({ node, ...terms }));
+    const refusals = notes(run, 'pre-vote-refused-leader-alive').map(({ node, with: params }) => ({ node, ...params }));
     expect(refusals).toMatchObject([
       { node: 'n2', term: 3, leader: 'n1' },
       { node: 'n2', term: 3, leader: null },
@@ -281,12 +281,12 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 
 describe('a lesson ends as its words say', () => {
   sweep(namesOf(raft))('%s', (id) => {
-    const run = replayLesson<RaftObserved>(raft, id);
+    const run = replayScenario<RaftObserved>(raft, id);
     expectVerdict(raft, id, run);
     CLAIMS[id]!(run);
   });
 });
 
 test('every lesson has a title and says what to watch for', () => {
-  for (const { id } of raft.lessons) expect(raft.words.en.lessons[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
+  for (const { id } of raft.scenarios) expect(raft.strings.en.scenarios[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
 });

@@ -1,13 +1,13 @@
 /** The scenarios, in the order of the picker. A test replays each to its end and checks what its texts claim. */
 import { DEFAULT_NETWORK } from '#model/trace.ts';
-import { lessonsOf } from '#protocols/kit/scenarios/scenarios.ts';
-import { FIXED_LATENCY, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { RaftLaw } from '#protocols/raft/verify/properties.ts';
+import { defineScenarios } from '#protocols/kit/scenarios/scenarios.ts';
+import { FIXED_LATENCY, servers, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { RaftProperty } from '#protocols/raft/verify/properties.ts';
 import type { RaftRule } from '#protocols/raft/verify/rules.ts';
 import { LEASE_SPECS } from './leases.ts';
 import { PRE_VOTE_SPECS } from './pre-votes.ts';
 
-type RaftSpec = LessonSpec<RaftRule, RaftLaw>;
+type RaftSpec = PresetSpec<RaftRule, RaftProperty>;
 
 /** Elections when the plan says so, not when a timer does; nobody minds a candidate. */
 export const MANUAL_ELECTIONS = { preVote: false, checkQuorum: false, electionTimeout: 1_000 };
@@ -128,7 +128,7 @@ const SPECS = {
       2200ms heal`,
     off: ['pre-vote'],
     until: 3_000,
-    breaks: 'NoNeedlessElection',
+    violates: 'NoNeedlessElection',
     also: ['disruptive-server-cured'],
   },
   /** n1 is the leader of the figure, n2 to n7 are its followers (a) to (f). */
@@ -152,10 +152,10 @@ const SPECS = {
   'figure-8-broken': {
     ...figure8,
     off: ['current-term-commit', 'noop-at-start'],
-    breaks: 'LeaderCompleteness',
+    violates: 'LeaderCompleteness',
   },
   // Clients and what is kept for them: what a read may return, and what becomes of a request that is sent twice.
-  'stale-read': { ...noCheckQuorum, plan: cutOffRead('local'), until: 1_200, breaks: 'ReadSafety' },
+  'stale-read': { ...noCheckQuorum, plan: cutOffRead('local'), until: 1_200, violates: 'ReadSafety' },
   'read-index': { ...noCheckQuorum, plan: cutOffRead('read-index', '1500ms heal'), until: 2_000 },
   ...LEASE_SPECS,
   snapshot: {
@@ -180,7 +180,7 @@ const SPECS = {
       505ms duplication 0%
       900ms request c1 get x`,
     until: 1_200,
-    breaks: 'ExactlyOnce',
+    violates: 'ExactlyOnce',
     also: ['duplicate-request'],
   },
   // Members that come and go, and a leader that hands over.
@@ -208,7 +208,7 @@ const SPECS = {
       345ms cut n1-n2
       355ms crash n1`,
     until: 6_000,
-    breaks: 'LeaderInTime',
+    violates: 'LeaderInTime',
     also: ['new-voter-waits-cured'],
   },
   'joint-consensus': {
@@ -240,7 +240,7 @@ const SPECS = {
       500ms mend n1-n4
       600ms fire n1 election`,
     until: 900,
-    breaks: 'LeaderCompleteness',
+    violates: 'LeaderCompleteness',
     also: ['bug-of-2015-cured'],
   },
   'leadership-transfer': {
@@ -278,7 +278,7 @@ const SPECS = {
       900ms mend n1-n3
       900ms restart n1`,
     until: 1_500,
-    breaks: 'LeaderCompleteness',
+    violates: 'LeaderCompleteness',
     also: ['lost-writes-cured'],
   },
   /**
@@ -299,7 +299,7 @@ const SPECS = {
       80ms  fire n3 election
       130ms release n2>n3,n3>n2`,
     until: 250,
-    breaks: 'ElectionSafety',
+    violates: 'ElectionSafety',
   },
   /** The message with the first entry is slow; it is sent again together with the second, and arrives after both. */
   'reordered-append': {
@@ -315,7 +315,7 @@ const SPECS = {
       330ms slow n1>n2 off
       350ms request c1>n1 put y 2`,
     until: 1_000,
-    breaks: 'CommittedOnQuorum',
+    violates: 'CommittedOnQuorum',
     also: ['reordered-append-cured'],
   },
   /** n2 stands first and lacks an entry that n3 has: it can never win, and n3 needs its vote. */
@@ -332,7 +332,7 @@ const SPECS = {
       5ms  crash n1
       20ms fire n2 election`,
     until: 5_000,
-    breaks: 'LeaderInTime',
+    violates: 'LeaderInTime',
     also: ['pre-vote-standoff-cured'],
   },
   /** n3 has seen term 9 and lacks entries; n1, which led, has crashed. */
@@ -350,9 +350,9 @@ const SPECS = {
   ...PRE_VOTE_SPECS,
 } satisfies { readonly [id: string]: RaftSpec };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const RAFT_LESSONS = lessonsOf(
+export const RAFT_SCENARIOS = defineScenarios(
   { protocol: 'raft', servers: servers(5), clients: ['c1'], network: DEFAULT_NETWORK },
   SPECS,
 );

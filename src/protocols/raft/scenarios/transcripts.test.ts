@@ -1,7 +1,7 @@
 /** The figures and the best-known bugs as prose: commands, what the why card said meanwhile, and the logs at the end. */
 import type { Moment } from '#model/world.ts';
 import { golden } from '#testing/datadriven.ts';
-import { lessonPlayer } from '#testing/scenario-player.ts';
+import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import { entryText } from '#protocols/raft/node/log.ts';
@@ -38,5 +38,5 @@ function logs(moment: Moment): string {
 }
 
 test.each(readdirSync(FOLDER))('%s', async (name) => {
-  await golden(new URL(name, FOLDER), lessonPlayer(raft, { quiet: QUIET, shows: { logs } }));
+  await golden(new URL(name, FOLDER), scenarioPlayer(raft, { quiet: QUIET, shows: { logs } }));
 });

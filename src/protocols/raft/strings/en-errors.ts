@@ -2,7 +2,7 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { SettingProblems } from '#protocols/raft/node/configuration.ts';
 
-export const raftComplaintsEnglish = {
+export const raftErrorsEnglish = {
   notAServer: (setting: string, word: string, servers: readonly NodeId[]) =>
     `the setting '${setting}' names '${word}', which is not a server; servers are ${servers.join(', ')}`,
   notADisk: (shown: string) =>

@@ -3,7 +3,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { capitalised, hasOrHave, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { RaftRule } from '#protocols/raft/verify/rules.ts';
-import type { NoteTerms } from '#protocols/raft/node/notes.ts';
+import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import { voters } from './en-view.ts';
 
 const entries = (count: number) => quantity(count, 'entry', 'entries');
@@ -26,7 +26,7 @@ const logsMatch = (off: Off) =>
 
 const role = (name: string) => (name === 'preCandidate' ? 'pre-candidate' : name);
 
-type Comparison = NoteTerms['vote-refused-log-behind'];
+type Comparison = NoteParams['vote-refused-log-behind'];
 
 function comparison({ candidate, lastLogIndex, lastLogTerm, ownLastIndex, ownLastTerm }: Comparison, node: NodeId) {
   return `${candidate}’s log ${end(lastLogIndex, lastLogTerm)}, and ${node}’s log ${end(ownLastIndex, ownLastTerm)}.`;
@@ -66,7 +66,7 @@ const REASONS: { readonly [why: string]: string } = {
   'not-a-voter': 'it is not a voter, so it could not be elected',
 };
 
-export const englishNotes = noteTexts<NoteTerms, RaftRule>({
+export const englishNotes = noteTexts<NoteParams, RaftRule>({
   // Elections
   restarted: ({ term, votedFor, lastIndex, snapshotIndex }, node) => `${node} starts as a follower
     Its disk has term ${term}, ${votedFor === null ? 'no vote' : `a vote for ${votedFor}`}, the log up to entry ${lastIndex}${snapshotIndex > 0 ? ` and a snapshot up to entry ${snapshotIndex}` : ''}. What was only in memory is lost.
@@ -81,8 +81,8 @@ export const englishNotes = noteTexts<NoteTerms, RaftRule>({
     It is not a voter in its configuration in term ${term}.`,
   'newer-term': ({ from, term, currentTerm, role: was }, node) => `${node} moves to term ${term}
     A message from ${from} has term ${term}; ${node} was a ${role(was)} in term ${currentTerm}. A server that sees a newer term adopts it and becomes a follower.`,
-  'vote-granted': (terms, node, off) => `${node} votes for ${terms.candidate} in term ${terms.term}
-    ${terms.earlier === undefined ? `It has no record of another vote in term ${terms.term}` : `It has already voted for ${terms.earlier} in term ${terms.term}, but the rule that it votes only once is off`}. ${isBehind(terms) ? 'The candidate’s log is behind, but the rule that would refuse it is off' : 'The candidate’s log is at least as up to date'}: ${comparison(terms, node)}
+  'vote-granted': (params, node, off) => `${node} votes for ${params.candidate} in term ${params.term}
+    ${params.earlier === undefined ? `It has no record of another vote in term ${params.term}` : `It has already voted for ${params.earlier} in term ${params.term}, but the rule that it votes only once is off`}. ${isBehind(params) ? 'The candidate’s log is behind, but the rule that would refuse it is off' : 'The candidate’s log is at least as up to date'}: ${comparison(params, node)}
     ${onDisk(off) ? 'The vote is on disk before the answer is sent.' : ''}`,
   'vote-refused-old-term': ({ candidate, term, currentTerm }, node) => `${node} refuses ${candidate} its vote: old term
     ${candidate} asks for a vote in term ${term}, but ${node} is already in term ${currentTerm}.
@@ -92,8 +92,8 @@ export const englishNotes = noteTexts<NoteTerms, RaftRule>({
     node,
   ) => `${node} refuses ${candidate} its vote: already voted
     In term ${term} it has voted for ${votedFor === node ? 'itself' : (votedFor ?? 'another server')}.`,
-  'vote-refused-log-behind': (terms, node, off) => `${node} refuses ${terms.candidate} its vote: log is behind
-    ${comparison(terms, node)} ${measure(off)}`,
+  'vote-refused-log-behind': (params, node, off) => `${node} refuses ${params.candidate} its vote: log is behind
+    ${comparison(params, node)} ${measure(off)}`,
   'vote-ignored-leader-alive': ({ candidate, term, leader, silence: millis }, node) => `
     ${node} ignores ${candidate}: a leader is alive
     ${candidate} asks for a vote in term ${term}, but ${silence(leader, millis, node)}. ${node} keeps its term and its vote.`,
@@ -112,8 +112,8 @@ export const englishNotes = noteTexts<NoteTerms, RaftRule>({
   'pre-vote-refused-last-leader': ({ candidate, term }, node) => `
     ${node} refuses ${candidate} a pre-vote: it takes it for its leader
     ${candidate} asks about term ${term}, so it no longer leads. ${node} knows of no other leader, and the rule that the last leader may ask is off.`,
-  'pre-vote-refused-log-behind': (terms, node, off) => `${node} refuses ${terms.candidate} a pre-vote: log is behind
-    ${comparison(terms, node)} ${measure(off)}`,
+  'pre-vote-refused-log-behind': (params, node, off) => `${node} refuses ${params.candidate} a pre-vote: log is behind
+    ${comparison(params, node)} ${measure(off)}`,
   'pre-vote-refused-leader-alive': ({ candidate, term, leader, silence: millis }, node) => `
     ${node} refuses ${candidate} a pre-vote: a leader is alive
     ${candidate} asks about term ${term}, but ${silence(leader, millis, node)}.

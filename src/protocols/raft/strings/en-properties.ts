@@ -1,7 +1,7 @@
 /** English for the laws: what each promises, and how its violation reads with the nodes, terms and indices of the moment. */
 import { list } from '#protocols/kit/strings/en-phrases.ts';
-import { lawTexts } from '#protocols/kit/strings/texts.ts';
-import type { LawTerms } from '#protocols/raft/verify/properties.ts';
+import { propertyTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/raft/verify/properties.ts';
 
 const CHANGED = {
   term: 'The term',
@@ -17,7 +17,7 @@ function holds(term: number | null): string {
 
 const held = (value: string | number) => (typeof value === 'number' ? `an entry of term ${value}` : value);
 
-export const englishLaws = lawTexts<LawTerms>(
+export const englishProperties = propertyTexts<PropertyParams>(
   {
     ElectionSafety: `At most one leader per term
       Two servers never lead in the same term.`,

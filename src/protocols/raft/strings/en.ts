@@ -1,11 +1,11 @@
 /** English for Raft. */
-import { asTyped, lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { asTyped, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import { englishLaws } from './en-properties.ts';
+import { englishProperties } from './en-properties.ts';
 import { englishView } from './en-view.ts';
-import type { RaftWords } from './types.ts';
+import type { RaftStrings } from './types.ts';
 
-export const english: Omit<RaftWords, 'notes'> = {
+export const english: Omit<RaftStrings, 'notes'> = {
   name: 'Raft',
   epoch: 'term',
   epochText: String,
@@ -110,8 +110,8 @@ export const english: Omit<RaftWords, 'notes'> = {
     'snapshot-config': `Snapshots include the configuration
       A snapshot contains the current configuration. Without this a server that starts from a snapshot returns to the first configuration.`,
   }),
-  laws: englishLaws,
-  lessons: lessonTexts({
+  properties: englishProperties,
+  scenarios: scenarioTexts({
     'first-election': `First election
       Watch for the first election timeout: that server asks for votes, becomes leader and commits a client’s command.`,
     replication: `Replication

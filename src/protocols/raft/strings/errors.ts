@@ -1,7 +1,7 @@
 /** What is wrong with a setting or a starting disk, and what would be right. */
-import { complaintMaker } from '#protocols/kit/strings/errors.ts';
-import { raftComplaintsEnglish } from './en-errors.ts';
+import { errorMaker } from '#protocols/kit/strings/errors.ts';
+import { raftErrorsEnglish } from './en-errors.ts';
 
-export const raftComplaints = { en: raftComplaintsEnglish };
+export const raftErrorStrings = { en: raftErrorsEnglish };
 
-export const raftComplaint = complaintMaker(raftComplaints);
+export const raftError = errorMaker(raftErrorStrings);

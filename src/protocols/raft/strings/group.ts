@@ -1,16 +1,19 @@
 /** Raft as the log of another protocol: all that its words import of it. */
 import { inEachLanguage } from '#model/language.ts';
-import { groupWordsOf, type GroupWords } from '#protocols/kit/strings/group.ts';
-import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { groupStringsOf, type GroupStrings } from '#protocols/kit/strings/group.ts';
+import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { RAFT_GROUP } from '#protocols/raft/node/group.ts';
-import { raftNoteWords } from './notes.ts';
-import type { RaftWords, ViewWords } from './types.ts';
-import { raftWords } from './strings.ts';
+import { raftNoteStrings } from './notes.ts';
+import type { RaftStrings, ViewStrings } from './types.ts';
+import { raftStrings } from './strings.ts';
 
-export type RaftGroupWords = GroupWords<ViewWords>;
+export type RaftGroupStrings = GroupStrings<ViewStrings>;
 
-const words = inEachLanguage((language): RaftWords => ({ ...raftWords[language], notes: raftNoteWords[language] }));
+const strings = inEachLanguage((language): RaftStrings => ({
+  ...raftStrings[language],
+  notes: raftNoteStrings[language],
+}));
 
-export const raftGroupWords = groupWordsOf(words, raftGroupJudge, RAFT_GROUP.settings);
+export const raftGroupStrings = groupStringsOf(strings, raftGroupChecker, RAFT_GROUP.settings);
 
 export const raftGroupGlossary = async () => (await import('./glossary.ts')).raftGlossary;

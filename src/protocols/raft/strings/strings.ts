@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { RaftWords } from './types.ts';
+import type { RaftStrings } from './types.ts';
 
-export const raftWords: { readonly [language in Language]: Omit<RaftWords, 'notes'> } = { en: english };
+export const raftStrings: { readonly [language in Language]: Omit<RaftStrings, 'notes'> } = { en: english };

@@ -10,50 +10,54 @@ import { raftCommands } from './commands.ts';
 import { appended, EMPTY_LOG, lastTerm } from '#protocols/raft/node/log.ts';
 import { emptyDisk } from '#protocols/raft/node/server.ts';
 import type { Entry, ServerDurable } from '#protocols/raft/node/state.ts';
-import { raftComplaint, type raftComplaints } from '#protocols/raft/strings/errors.ts';
+import { raftError, type raftErrorStrings } from '#protocols/raft/strings/errors.ts';
 
-type RaftComplaints = (typeof raftComplaints)['en'];
+type RaftErrorStrings = (typeof raftErrorStrings)['en'];
 
 const FIELDS = ['currentTerm', 'term', 'votedFor', 'vote', 'log'];
 
 /** Throws a TextError that says what is wrong with the disk and where. */
 export function format(disk: Plain, env: Env): ServerDurable {
-  const { log: written = [], ...fields } = fieldsOf(disk, FIELDS, raftComplaint);
+  const { log: written = [], ...fields } = fieldsOf(disk, FIELDS, raftError);
   const entries = readLog(written);
   const log = appended(EMPTY_LOG, entries);
-  const currentTerm = readTerm(fields['currentTerm'] ?? fields['term'] ?? lastTerm(log), 0, (words, value) =>
-    words.badCurrentTerm(value),
+  const currentTerm = readTerm(fields['currentTerm'] ?? fields['term'] ?? lastTerm(log), 0, (strings, value) =>
+    strings.badCurrentTerm(value),
   );
-  if (currentTerm < lastTerm(log)) throw raftComplaint((words) => words.oldTerm(currentTerm, lastTerm(log)));
+  if (currentTerm < lastTerm(log)) throw raftError((strings) => strings.oldTerm(currentTerm, lastTerm(log)));
   const vote = fields['votedFor'] ?? fields['vote'] ?? null;
   const votedFor = env.servers.find((id) => id === vote) ?? null;
-  if (votedFor !== vote) throw raftComplaint((words) => words.badVote(env.servers, JSON.stringify(vote)));
+  if (votedFor !== vote) throw raftError((strings) => strings.badVote(env.servers, JSON.stringify(vote)));
   return { ...emptyDisk(env), currentTerm, votedFor, log };
 }
 
-function readTerm(value: Plain, least: number, complaint: (words: RaftComplaints, value: string) => string): number {
+function readTerm(
+  value: Plain,
+  least: number,
+  inputError: (strings: RaftErrorStrings, value: string) => string,
+): number {
   if (typeof value !== 'number' || !Number.isInteger(value) || value < least)
-    throw raftComplaint((words) => complaint(words, JSON.stringify(value)));
+    throw raftError((strings) => inputError(strings, JSON.stringify(value)));
   return value;
 }
 
 function readLog(value: Plain): readonly Entry[] {
-  if (!Array.isArray(value)) throw raftComplaint((words) => words.notALog(JSON.stringify(value)));
+  if (!Array.isArray(value)) throw raftError((strings) => strings.notALog(JSON.stringify(value)));
   const entries = (value as readonly Plain[]).map((item, at) => readEntry(item, at + 1));
   const back = entries.findIndex((entry, at) => at > 0 && entry.term < entries[at - 1]!.term);
   if (back >= 0)
-    throw raftComplaint((words) => words.termsGoBack(back + 1, entries[back]!.term, entries[back - 1]!.term));
+    throw raftError((strings) => strings.termsGoBack(back + 1, entries[back]!.term, entries[back - 1]!.term));
   return entries;
 }
 
 function readEntry(item: Plain, index: number): Entry {
-  const termOf = (value: Plain) => readTerm(value, 1, (words, shown) => words.badEntryTerm(index, shown));
+  const termOf = (value: Plain) => readTerm(value, 1, (strings, shown) => strings.badEntryTerm(index, shown));
   if (!isRecord(item)) return entry(index, termOf(item), null);
   const { index: said = index, term, command, ...rest } = item;
   const odd = Object.keys(rest)[0];
-  if (said !== index) throw raftComplaint((words) => words.otherIndex(index, JSON.stringify(said)));
-  if (odd !== undefined) throw raftComplaint((words) => words.noEntryField(index, odd));
-  if (command !== undefined && typeof command !== 'string') throw raftComplaint((words) => words.commandNotText(index));
+  if (said !== index) throw raftError((strings) => strings.otherIndex(index, JSON.stringify(said)));
+  if (odd !== undefined) throw raftError((strings) => strings.noEntryField(index, odd));
+  if (command !== undefined && typeof command !== 'string') throw raftError((strings) => strings.commandNotText(index));
   return entry(index, termOf(term ?? null), command ?? null);
 }
 
@@ -61,6 +65,6 @@ function readEntry(item: Plain, index: number): Entry {
 function entry(index: number, term: number, command: string | null): Entry {
   if (command === 'no-op') return { index, term, kind: 'no-op' };
   const parsed = raftCommands.parse(command ?? `put x ${term}.${index}`);
-  if (isAdmin(parsed)) throw raftComplaint((words) => words.adminInLog(command ?? ''));
+  if (isAdmin(parsed)) throw raftError((strings) => strings.adminInLog(command ?? ''));
   return { index, term, kind: 'command', command: parsed, client: null, session: null, seq: 0 };
 }

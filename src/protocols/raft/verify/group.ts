@@ -1,25 +1,30 @@
 /** Raft as the log of another protocol: all that its observer and laws import of Raft. */
 import type { Plain } from '#model/protocol.ts';
-import { lawsNamed, notesOfGroup, type GroupJudge } from '#protocols/kit/verify/group.ts';
+import { propertiesNamed, notesOfGroup, type GroupChecker } from '#protocols/kit/verify/group.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
 import { entryAt } from '#protocols/raft/node/log.ts';
 import { GROUP_NOTES } from '#protocols/raft/node/notes.ts';
 import { RAFT_TIMERS, type ServerState } from '#protocols/raft/node/state.ts';
-import { RAFT_LAWS } from './properties.ts';
+import { RAFT_PROPERTIES } from './properties.ts';
 import { NOTHING, observeClaims, type RaftObserved } from './observer.ts';
 
 export type { RaftObserved };
 
-const judge: GroupJudge<ServerState, RaftMessage, RaftDisk, RaftObserved> = {
+const checker: GroupChecker<ServerState, RaftMessage, RaftDisk, RaftObserved> = {
   notes: notesOfGroup(GROUP_NOTES),
   timers: RAFT_TIMERS,
   epochOf: ({ currentTerm }) => currentTerm,
   initial: () => NOTHING,
   observe: observeClaims,
-  laws: lawsNamed(RAFT_LAWS, ['ElectionSafety', 'LogMatching', 'LeaderCompleteness', 'StateMachineSafety']),
+  properties: propertiesNamed(RAFT_PROPERTIES, [
+    'ElectionSafety',
+    'LogMatching',
+    'LeaderCompleteness',
+    'StateMachineSafety',
+  ]),
 };
 
-export const raftGroupJudge: GroupJudge<RaftState, RaftMessage, RaftDisk, RaftObserved> = judge;
+export const raftGroupChecker: GroupChecker<RaftState, RaftMessage, RaftDisk, RaftObserved> = checker;
 
 /** The entries after `after` that a member has applied and still has. `command` is null where an entry is Raft's own. */
 export function appliedEntries(

@@ -1,13 +1,13 @@
 /** Whom laws of liveness expect a leader of, and of whom they do not. */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { judge } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/run-and-check.ts';
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 
 /** What breaks within forty election timeouts. */
-function brokenBy(
+function violatedBy(
   plan: string,
   { config, disks = {} }: Pick<Scenario, 'config'> & Partial<Scenario>,
 ): readonly string[] {
@@ -22,7 +22,7 @@ function brokenBy(
     plan: parsePlan(plan),
     disks,
   };
-  return judge(raft, scenario, 6_000).broken.map(({ law }) => law);
+  return runAndCheck(raft, scenario, 6_000).violated.map(({ property }) => property);
 }
 
 test('LeaderInTime expects nothing of voters who lack the members that would do, though a learner knows of them', () => {
@@ -33,11 +33,11 @@ test('LeaderInTime expects nothing of voters who lack the members that would do,
     300ms cut n1-n2,n1-n3
     310ms request c1>n1 remove n1
     330ms crash n1`;
-  expect(brokenBy(plan, { config: { voters: 'n1,n2,n3,n4', learners: 'n5' } })).toEqual([]);
+  expect(violatedBy(plan, { config: { voters: 'n1,n2,n3,n4', learners: 'n5' } })).toEqual([]);
 });
 
 test('OwnTermCommits waits for followers that have much to catch up with', () => {
   const disks = { n1: { currentTerm: 1, log: Array(60).fill(1) } };
   const config = { batch: 1, window: 1, snapshotEvery: 0 };
-  expect(brokenBy('20ms fire n1 election', { config, disks })).toEqual([]);
+  expect(violatedBy('20ms fire n1 election', { config, disks })).toEqual([]);
 });

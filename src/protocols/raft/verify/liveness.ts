@@ -14,7 +14,7 @@ import {
   type Since,
 } from '#protocols/kit/verify/liveness.ts';
 import { mayCampaign, votersOf } from '#protocols/raft/node/configuration.ts';
-import { amount, switchedOn } from '#protocols/raft/node/settings.ts';
+import { numberSetting, booleanSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
 import {
   isBehind,
@@ -98,7 +98,8 @@ function observeStable(
   if (!changed) return last;
   const state = memoryOf(world.nodes[node ?? '']);
   if (last !== null && state !== null && last.group.includes(node!) && state.currentTerm > last.term) {
-    const settled = overdue(world.now, SETTLING_TIMEOUTS * amount(state.env, 'electionTimeout'), last.since) !== null;
+    const settled =
+      overdue(world.now, SETTLING_TIMEOUTS * numberSetting(state.env, 'electionTimeout'), last.since) !== null;
     if (settled) return { ...last, ended: { node: node!, term: state.currentTerm } };
   }
   return stableLeaderIn(world, last);
@@ -128,11 +129,11 @@ function observeCatchUp(stable: StableLeader | null, { world, node }: RaftMoment
 
 /** Pre-vote and check-quorum together keep a leader on a fast network; a scenario may switch them off. */
 function keepsLeaders(world: RaftWorld, { env }: ServerState): boolean {
-  return switchedOn(env, 'preVote') && switchedOn(env, 'checkQuorum') && isPromptFor(world, env);
+  return booleanSetting(env, 'preVote') && booleanSetting(env, 'checkQuorum') && isPromptFor(world, env);
 }
 
 function isPromptFor(world: RaftWorld, env: ServerState['env']): boolean {
-  return isFastEnough(world, amount(env, 'heartbeat'), amount(env, 'electionTimeout'));
+  return isFastEnough(world, numberSetting(env, 'heartbeat'), numberSetting(env, 'electionTimeout'));
 }
 
 /** The voters that a server can reach, and whether some of them are a quorum with it. */

@@ -2,30 +2,30 @@
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Fact } from '#model/protocol.ts';
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import type { World } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import type { RaftObserved } from './observer.ts';
 import raft from '#protocols/raft/index.ts';
-import { RAFT_LAWS, type RaftLaw } from './properties.ts';
+import { RAFT_PROPERTIES, type RaftProperty } from './properties.ts';
 import type { RaftMoment, RaftWorld } from './records.ts';
 import type { Entry, Log, ServerState } from '#protocols/raft/node/state.ts';
 
 /** The last moment of the replication lesson: five equal logs of five entries, n1 leads term 1. */
-const { moment: GOOD, judgement: JUDGED } = lastOf();
+const { moment: GOOD, checkState: CHECK_STATE } = lastOf();
 
-function lastOf(): { readonly moment: RaftMoment; readonly judgement: Judged } {
-  const { scenario, until } = raft.lessons.find(({ id }) => id === 'replication')!;
-  let judgement = initialJudgement(raft, scenario);
+function lastOf(): { readonly moment: RaftMoment; readonly checkState: CheckState } {
+  const { scenario, until } = raft.scenarios.find(({ id }) => id === 'replication')!;
+  let checkState = initialCheckState(raft, scenario);
   let was: World | null = null;
   let last: RaftMoment | null = null;
   for (const moment of play(raft.protocol, scenario, clockScheduler(scenario), 10_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(raft, judgement, moment, was);
+    if (was !== null) checkState = checkMoment(raft, checkState, moment, was);
     was = moment.world;
     last = moment as RaftMoment;
   }
-  return { moment: last!, judgement };
+  return { moment: last!, checkState };
 }
 
 function server(world: RaftWorld, node: string): ServerState {
@@ -54,9 +54,9 @@ function after(node: string, change: Partial<ServerState>, facts: readonly Fact[
   };
 }
 
-function verdict(law: RaftLaw, moment: RaftMoment): unknown {
-  const observed = raft.observer.observe(JUDGED.observed, moment, GOOD.world) as RaftObserved;
-  return RAFT_LAWS.find(({ name }) => name === law)!.check(moment, GOOD.world, observed);
+function verdict(property: RaftProperty, moment: RaftMoment): unknown {
+  const observed = raft.observer.observe(CHECK_STATE.observed, moment, GOOD.world) as RaftObserved;
+  return RAFT_PROPERTIES.find(({ name }) => name === property)!.check(moment, GOOD.world, observed);
 }
 
 function withEntry(log: Log, index: number, change: Partial<Entry>): Log {
@@ -66,9 +66,9 @@ function withEntry(log: Log, index: number, change: Partial<Entry>): Log {
 const LOG = server(GOOD.world, 'n2').log;
 
 test('a good moment breaks nothing', () => {
-  expect(JUDGED.broken).toEqual([]);
-  for (const { name, kind } of RAFT_LAWS)
-    if (kind === 'always') expect(verdict(name as RaftLaw, after('n2', {}))).toBeNull();
+  expect(CHECK_STATE.violated).toEqual([]);
+  for (const { name, kind } of RAFT_PROPERTIES)
+    if (kind === 'always') expect(verdict(name as RaftProperty, after('n2', {}))).toBeNull();
 });
 
 test('LogMatching: another value, or another past, under an entry of the same term', () => {
@@ -76,9 +76,9 @@ test('LogMatching: another value, or another past, under an entry of the same te
   const world = after('n2', { log: shorter });
   const other = { index: 5, term: 1, kind: 'no-op' } as const;
   const grown = { ...after('n2', { log: { ...LOG, entries: [...shorter.entries, other] } }) };
-  const observed = raft.observer.observe(JUDGED.observed, grown, world.world) as RaftObserved;
-  const law = RAFT_LAWS.find(({ name }) => name === 'LogMatching')!;
-  expect(law.check(grown, world.world, observed)).toMatchObject({
+  const observed = raft.observer.observe(CHECK_STATE.observed, grown, world.world) as RaftObserved;
+  const property = RAFT_PROPERTIES.find(({ name }) => name === 'LogMatching')!;
+  expect(property.check(grown, world.world, observed)).toMatchObject({
     node: 'n2',
     other: 'n1',
     index: 5,
@@ -159,8 +159,11 @@ test('CommittedOnQuorum: a disk that loses what a majority needs', () => {
     effects: [],
     world: { ...was, nodes: { ...was.nodes, n5: without('n5') } },
   } as RaftMoment;
-  const law = RAFT_LAWS.find(({ name }) => name === 'CommittedOnQuorum')!;
-  expect(law.check(moment, was, JUDGED.observed as RaftObserved)).toMatchObject({ index: 4, holders: ['n1', 'n2'] });
+  const property = RAFT_PROPERTIES.find(({ name }) => name === 'CommittedOnQuorum')!;
+  expect(property.check(moment, was, CHECK_STATE.observed as RaftObserved)).toMatchObject({
+    index: 4,
+    holders: ['n1', 'n2'],
+  });
 });
 
 test('CommitInLog, Monotone, MessageOnDisk: order, return and haste', () => {

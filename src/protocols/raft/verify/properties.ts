@@ -1,12 +1,12 @@
 /** All laws of Raft, those first that most runs are about. Judged at every moment. */
-import { lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { INVARIANTS } from './properties/invariants.ts';
-import { CLIENT_LAWS, GOALS, LIVENESS_LAWS } from './properties/promises.ts';
+import { CLIENT_PROPERTIES, GOALS, LIVENESS_PROPERTIES } from './properties/promises.ts';
 import { PROPERTIES } from './properties/properties.ts';
 
-const LAWS = { ...PROPERTIES, ...CLIENT_LAWS, ...INVARIANTS, ...LIVENESS_LAWS, ...GOALS };
+const ALL_PROPERTIES = { ...PROPERTIES, ...CLIENT_PROPERTIES, ...INVARIANTS, ...LIVENESS_PROPERTIES, ...GOALS };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
-export type RaftLaw = keyof LawTerms;
+export type PropertyParams = PropertyParamsOf<typeof ALL_PROPERTIES>;
+export type RaftProperty = keyof PropertyParams;
 
-export const RAFT_LAWS = lawsFromTable(LAWS);
+export const RAFT_PROPERTIES = propertiesFromTable(ALL_PROPERTIES);

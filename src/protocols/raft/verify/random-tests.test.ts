@@ -1,11 +1,11 @@
 /** All laws hold under random faults; and runs in it do what clusters are for. */
 import { canonical } from '#base/fingerprint.ts';
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
@@ -20,9 +20,14 @@ test('no law breaks, nothing throws, and most runs get something done', { tags: 
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
       const randomTest = randomRaft(seed);
-      const { broken, sighted, world } = judge(raft, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
-      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+      const { violated, sighted, world } = runAndCheck(
+        raft,
+        randomTest.scenario,
+        randomTest.until,
+        withTornSteps(randomTest),
+      );
+      expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+      for (const { property } of sighted) seen.set(property, (seen.get(property) ?? 0) + 1);
     }),
     { numRuns: RUNS, seed: 1 },
   );
@@ -35,17 +40,17 @@ test('servers that an operator stops, leaders above all, and starts again break 
   let handedOver = 0;
   for (let seed = 1; seed <= 24; seed++) {
     const { scenario, until, ...randomTest } = raftTests(seed, []);
-    const dice = new Dice(seed);
+    const rng = new Rng(seed);
     const plan = [...scenario.plan];
-    for (let at = 600; at < until; at += 300 + dice.below(900)) {
-      const node = dice.once(2) ? 'leader' : dice.pick(scenario.servers);
+    for (let at = 600; at < until; at += 300 + rng.below(900)) {
+      const node = rng.once(2) ? 'leader' : rng.pick(scenario.servers);
       plan.push([at, { type: 'request', node, command: 'stop' }]);
-      for (const id of scenario.servers) plan.push([at + 250 + dice.below(300), { type: 'restart', node: id }]);
+      for (const id of scenario.servers) plan.push([at + 250 + rng.below(300), { type: 'restart', node: id }]);
     }
     const stopped = { ...scenario, plan: plan.toSorted(([one], [other]) => one - other) };
     const scheduler = () => withTornSteps({ ...randomTest, until, scenario: stopped });
-    const { broken, world } = judge(raft, stopped, until, scheduler());
-    expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+    const { violated, world } = runAndCheck(raft, stopped, until, scheduler());
+    expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
     for (const { effects } of play(raft.protocol, stopped, scheduler(), 4_000))
       handedOver += effects.filter(
         (effect) => effect.type === 'note' && effect.note === 'stopped' && effect.with['leader'] !== null,
@@ -104,9 +109,9 @@ test.each(Object.entries(LEASES))('a lease survives %s', (_, [count, plan]) => {
     plan: parsePlan(plan),
     disks: {},
   };
-  const { broken, sighted } = judge(raft, scenario, 1_500);
-  expect(broken).toEqual([]);
-  expect(sighted.map(({ law }) => law)).toContain('Answered');
+  const { violated, sighted } = runAndCheck(raft, scenario, 1_500);
+  expect(violated).toEqual([]);
+  expect(sighted.map(({ property }) => property)).toContain('Answered');
 });
 
 test.each([1, 3])(
@@ -124,9 +129,9 @@ test.each([1, 3])(
       plan: parsePlan('20ms fire n1 election\n100ms request c1 get x'),
       disks: Object.fromEntries(names.map((id) => [id, { currentTerm: 1, log: Array(1_000).fill(1) }])),
     };
-    const { broken, sighted, world } = judge(raft, scenario, 2_000);
-    expect([...broken, ...errorsIn(world)]).toEqual([]);
-    expect(sighted.map(({ law }) => law)).toContain('Answered');
+    const { violated, sighted, world } = runAndCheck(raft, scenario, 2_000);
+    expect([...violated, ...errorsIn(world)]).toEqual([]);
+    expect(sighted.map(({ property }) => property)).toContain('Answered');
     for (const id of names) expect(world.nodes[id]!.state).toMatchObject({ commitIndex: 1_001, lastApplied: 1_001 });
   },
 );
@@ -146,7 +151,7 @@ test('the same scenario leads to the same world', () => {
 
 test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
-  const notes = raft.words.en.notes;
+  const notes = raft.strings.en.notes;
   for (let seed = 1; seed <= 12; seed++) {
     const randomTest = randomRaft(seed);
     for (const { effects, node } of play(raft.protocol, randomTest.scenario, withTornSteps(randomTest), 3_000)) {
@@ -170,20 +175,20 @@ const OWN_TESTS = [
   ['timer-for-new-voters', 'LeaderInTime', 22],
 ] as const;
 
-sweep(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, law, seed) => {
+sweep(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, property, seed) => {
   const randomTest = raftTests(seed, [rule]);
-  const broken = judge(
+  const violated = runAndCheck(
     raft,
     randomTest.scenario,
     randomTest.until,
     withTornSteps(randomTest),
-    (now) => now.broken.length > 0,
-  ).broken;
-  expect(broken.map((verdict) => verdict.law)).toContain(law);
+    (now) => now.violated.length > 0,
+  ).violated;
+  expect(violated.map((verdict) => verdict.property)).toContain(property);
   for (let other = seed; other < seed + 8; other += 1) {
     const { scenario, ...rest } = raftTests(other, [rule]);
     const calm = { ...rest, scenario: { ...scenario, off: [] } };
-    const judged = judge(raft, calm.scenario, calm.until, withTornSteps(calm));
-    expect([...judged.broken, ...errorsIn(judged.world)], `seed ${other}`).toEqual([]);
+    const checked = runAndCheck(raft, calm.scenario, calm.until, withTornSteps(calm));
+    expect([...checked.violated, ...errorsIn(checked.world)], `seed ${other}`).toEqual([]);
   }
 });

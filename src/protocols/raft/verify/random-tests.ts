@@ -1,5 +1,5 @@
 /** Raft under random faults: clusters of all sizes and settings, busy clients, and people who change its members. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -19,9 +19,7 @@ export function raftTests(seed: number, off: readonly RuleId[]): RandomTest {
   if (off.length === 0 && seed % 4 === 2) return membersWithoutLeader(seed, off);
   if (off.length === 0 && seed % 4 === 3) return leasesInChain(seed, off);
   const randomTest = testsInTurn(TESTS_BY_RULE, randomRaft, seed, off);
-  return off.length === 0 && seed % 2 === 1
-    ? slowed(randomTest, new Dice(seed * 7919 + 2).pick([2, 4, 6]))
-    : randomTest;
+  return off.length === 0 && seed % 2 === 1 ? slowed(randomTest, new Rng(seed * 7919 + 2).pick([2, 4, 6])) : randomTest;
 }
 
 /** The same random test with heartbeats, timeouts, faults and clients so many times as slow, on the same network: 6 is etcd's election timeout, about. */
@@ -46,41 +44,41 @@ const SAVED_SEEDS = 100;
 
 /** A cluster and its troubles, all by the seed. `keeping`: pre-vote and check-quorum on, as laws about liveness demand. */
 export function randomRaft(seed: number, off: readonly RuleId[] = [], keeping = off.length > 0): RandomTest {
-  const dice = new Dice(seed * 7919 + 1);
-  const count = dice.pick([1, 2, 3, 3, 4, 5, 5]);
+  const rng = new Rng(seed * 7919 + 1);
+  const count = rng.pick([1, 2, 3, 3, 4, 5, 5]);
   const servers = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  const voters = dice.once(2) ? servers : servers.slice(0, Math.max(1, count - 1 - dice.below(2)));
-  const clients = Array.from({ length: 1 + dice.below(3) }, (_, i) => `c${i + 1}`);
-  const reads = dice.pick(['log', 'read-index', 'lease']);
-  const calmNetwork = dice.once(2);
+  const voters = rng.once(2) ? servers : servers.slice(0, Math.max(1, count - 1 - rng.below(2)));
+  const clients = Array.from({ length: 1 + rng.below(3) }, (_, i) => `c${i + 1}`);
+  const reads = rng.pick(['log', 'read-index', 'lease']);
+  const calmNetwork = rng.once(2);
   const rough = {
-    latency: [1, 10 + dice.below(100)] as const,
-    loss: dice.once(2) ? 0.05 : 0,
-    duplicate: dice.once(2) ? 0.1 : 0,
-    reorder: !dice.once(4),
+    latency: [1, 10 + rng.below(100)] as const,
+    loss: rng.once(2) ? 0.05 : 0,
+    duplicate: rng.once(2) ? 0.1 : 0,
+    reorder: !rng.once(4),
   };
-  const preVote = !dice.once(3);
+  const preVote = !rng.once(3);
   const config = {
     reads,
     voters: voters.join(),
     preVote: keeping || preVote,
     // A lease rests on voters that keep still.
-    checkQuorum: !dice.once(3) || reads === 'lease' || keeping,
-    snapshotEvery: dice.pick([0, 4, 16]),
-    batch: dice.pick([1, 2, 16]),
-    window: dice.pick([2, 64]),
-    followers: dice.pick(['redirect', 'forward']),
-    diskLatency: dice.pick([0, 5, 40]),
-    sessionLimit: dice.pick([1, 2, 16]),
-    sessions: !dice.once(6),
+    checkQuorum: !rng.once(3) || reads === 'lease' || keeping,
+    snapshotEvery: rng.pick([0, 4, 16]),
+    batch: rng.pick([1, 2, 16]),
+    window: rng.pick([2, 64]),
+    followers: rng.pick(['redirect', 'forward']),
+    diskLatency: rng.pick([0, 5, 40]),
+    sessionLimit: rng.pick([1, 2, 16]),
+    sessions: !rng.once(6),
   };
   const plan = clients.map(
-    (node, i) => [10 + i, { type: 'request', node, command: `workload ${20 + dice.below(100)}ms` }] as const,
+    (node, i) => [10 + i, { type: 'request', node, command: `workload ${20 + rng.below(100)}ms` }] as const,
   );
   const network = calmNetwork ? DEFAULT_NETWORK : rough;
   const scenario: Scenario = { protocol: 'raft', servers, clients, seed, off, disks: {}, network, config, plan };
-  const every = dice.pick([30, 100, 300]);
-  const commands = ['append x 1', 'put y 2', 'get x', ...administration(dice, servers)];
+  const every = rng.pick([30, 100, 300]);
+  const commands = ['append x 1', 'put y 2', 'get x', ...administration(rng, servers)];
   const until = 6_000;
   const faulty = withFaults(scenario, seed, { faults: FAULT_NAMES, every, until, commands });
   // No lease survives a voter that campaigns before its time.
@@ -90,33 +88,33 @@ export function randomRaft(seed: number, off: readonly RuleId[] = [], keeping = 
 }
 
 /** Every other run changes the members and transfers leadership. */
-function administration(dice: Dice, servers: readonly string[]): readonly string[] {
-  if (dice.once(2)) return [];
+function administration(rng: Rng, servers: readonly string[]): readonly string[] {
+  if (rng.once(2)) return [];
   return servers.flatMap((id) => [
     `add ${id}`,
     `remove ${id}`,
     `learner ${id}`,
     `transfer ${id}`,
-    `members ${servers.filter((other) => other === id || !dice.once(3)).join()}`,
+    `members ${servers.filter((other) => other === id || !rng.once(3)).join()}`,
   ]);
 }
 
 /** All servers begin at once with what an earlier life left them, some with less than others, and clocks that nobody corrects; then they are left alone. */
 function coldStart(seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 17);
-  const servers = Array.from({ length: dice.pick([3, 4, 5, 5]) }, (_, i) => `n${i + 1}`);
+  const rng = new Rng(seed * 7919 + 17);
+  const servers = Array.from({ length: rng.pick([3, 4, 5, 5]) }, (_, i) => `n${i + 1}`);
   const disks = Object.fromEntries(
-    servers.map((id) => [id, { currentTerm: 1 + dice.below(2), log: Array.from({ length: dice.below(4) }, () => 1) }]),
+    servers.map((id) => [id, { currentTerm: 1 + rng.below(2), log: Array.from({ length: rng.below(4) }, () => 1) }]),
   );
-  const network = { ...DEFAULT_NETWORK, latency: [1, 10 + dice.below(30)] as const };
-  const config = { electionTimeout: dice.pick([100, 150]), reads: dice.pick(['log', 'read-index']) };
+  const network = { ...DEFAULT_NETWORK, latency: [1, 10 + rng.below(30)] as const };
+  const config = { electionTimeout: rng.pick([100, 150]), reads: rng.pick(['log', 'read-index']) };
   const plan = servers.flatMap((node): readonly Planned[] =>
-    dice.once(3) ? [[1, { type: 'clock', node, rate: dice.pick([0.25, 0.5, 2, 3, 4]) }]] : [],
+    rng.once(3) ? [[1, { type: 'clock', node, rate: rng.pick([0.25, 0.5, 2, 3, 4]) }]] : [],
   );
   const scenario: Scenario = { protocol: 'raft', servers, clients: ['c1'], seed, off, disks, network, config, plan };
   const faults = ['crash', 'partition', 'oneWay', 'loss'] as const;
   const commands = ['put x 1', 'get x'];
-  const faulty = withFaults(scenario, seed, { faults, every: 200, until: dice.pick([1, 200, 600]), commands });
+  const faulty = withFaults(scenario, seed, { faults, every: 200, until: rng.pick([1, 200, 600]), commands });
   const mended = 800;
   const troubles = faulty.plan.filter(([at]) => at < mended);
   const repairs: readonly Planned[] = [
@@ -129,28 +127,28 @@ function coldStart(seed: number, off: readonly RuleId[]): RandomTest {
 
 /** Leadership is moved about on a quick network where some are far from each other, and impatient clients read by leases. */
 function handovers(seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 19);
-  const servers = Array.from({ length: dice.pick([3, 3, 3, 4, 5]) }, (_, i) => `n${i + 1}`);
-  const clients = ['c1', 'c2', 'c3'].slice(0, 1 + dice.below(3));
-  const electionTimeout = dice.pick([160, 200]);
+  const rng = new Rng(seed * 7919 + 19);
+  const servers = Array.from({ length: rng.pick([3, 3, 3, 4, 5]) }, (_, i) => `n${i + 1}`);
+  const clients = ['c1', 'c2', 'c3'].slice(0, 1 + rng.below(3));
+  const electionTimeout = rng.pick([160, 200]);
   const config = {
     reads: 'lease',
-    preVote: !dice.once(3),
+    preVote: !rng.once(3),
     checkQuorum: true,
     electionTimeout,
-    heartbeat: Math.floor(electionTimeout / dice.pick([2, 3, 4])),
-    snapshotEvery: dice.pick([0, 16]),
-    retryAfter: dice.pick([10, 50]),
+    heartbeat: Math.floor(electionTimeout / rng.pick([2, 3, 4])),
+    snapshotEvery: rng.pick([0, 16]),
+    retryAfter: rng.pick([10, 50]),
   };
-  const network = { ...DEFAULT_NETWORK, latency: [1, dice.pick([3, 6, 10])] as const };
-  const load = (): Planned => [10, { type: 'request', node: 'c1', command: `workload ${5 + dice.below(40)}ms` }];
-  const plan = dice.once(3) ? [load()] : [];
+  const network = { ...DEFAULT_NETWORK, latency: [1, rng.pick([3, 6, 10])] as const };
+  const load = (): Planned => [10, { type: 'request', node: 'c1', command: `workload ${5 + rng.below(40)}ms` }];
+  const plan = rng.once(3) ? [load()] : [];
   const scenario: Scenario = { protocol: 'raft', servers, clients, seed, off, disks: {}, network, config, plan };
   const until = 1_500;
   const reads = ['get x', 'get y'];
-  const reading = withFaults(scenario, seed, { faults: [], every: dice.pick([5, 10]), until, commands: reads });
+  const reading = withFaults(scenario, seed, { faults: [], every: rng.pick([5, 10]), until, commands: reads });
   const faults = ['slowLink', 'holdLink', 'oneWay', 'pause'] as const;
   const commands = ['put x 1', ...servers.map((id) => `transfer ${id}`)];
-  const moving = withFaults(reading, seed, { faults, every: dice.pick([30, 100]), until, commands });
+  const moving = withFaults(reading, seed, { faults, every: rng.pick([30, 100]), until, commands });
   return { scenario: moving, until, tears: 0 };
 }

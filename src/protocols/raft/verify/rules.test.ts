@@ -7,12 +7,12 @@ import { clockScheduler } from '#kernel/schedule.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { judge } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import type { RaftLaw } from './properties.ts';
+import type { RaftProperty } from './properties.ts';
 import { CORRECTIONS } from '#protocols/raft/node/corrections.ts';
-import { MANUAL_ELECTIONS, type LessonId } from '#protocols/raft/scenarios/scenarios.ts';
+import { MANUAL_ELECTIONS, type ScenarioId } from '#protocols/raft/scenarios/scenarios.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { sweep } from '#testing/sweep.ts';
 import { RAFT_RULES, type RaftRule } from './rules.ts';
@@ -21,19 +21,24 @@ import { randomRaft } from './random-tests.ts';
 const IDS = RAFT_RULES.map(({ id }) => id);
 
 type Proof =
-  | { readonly law: RaftLaw; readonly seeds: number; readonly from?: number }
-  | { readonly law: RaftLaw; readonly lesson: LessonId }
-  | { readonly law: RaftLaw; readonly plan: string; readonly scenario: Partial<Scenario>; readonly until: number };
+  | { readonly property: RaftProperty; readonly seeds: number; readonly from?: number }
+  | { readonly property: RaftProperty; readonly scenarioId: ScenarioId }
+  | {
+      readonly property: RaftProperty;
+      readonly plan: string;
+      readonly scenario: Partial<Scenario>;
+      readonly until: number;
+    };
 
 const PROOFS: { readonly [R in RaftRule]: Proof } = {
-  'vote-once': { law: 'VoteOnce', seeds: 20 },
-  'majority-quorum': { law: 'CommittedOnQuorum', seeds: 20 },
-  'persist-vote': { law: 'MessageOnDisk', seeds: 20 },
-  'persist-term': { law: 'MessageOnDisk', seeds: 20 },
-  'up-to-date': { law: 'LeaderCompleteness', seeds: 60 },
+  'vote-once': { property: 'VoteOnce', seeds: 20 },
+  'majority-quorum': { property: 'CommittedOnQuorum', seeds: 20 },
+  'persist-vote': { property: 'MessageOnDisk', seeds: 20 },
+  'persist-term': { property: 'MessageOnDisk', seeds: 20 },
+  'up-to-date': { property: 'LeaderCompleteness', seeds: 60 },
   // n1 has a long tail of term 1; n2 and n3 have less, but of term 2, and commit it in term 3.
   'up-to-date-term': {
-    law: 'LeaderCompleteness',
+    property: 'LeaderCompleteness',
     until: 400,
     scenario: {
       servers: servers(3),
@@ -53,10 +58,10 @@ const PROOFS: { readonly [R in RaftRule]: Proof } = {
       220ms fire n1 election
       250ms fire n1 election`,
   },
-  'up-to-date-length': { law: 'LeaderCompleteness', seeds: 60 },
+  'up-to-date-length': { property: 'LeaderCompleteness', seeds: 60 },
   // Two candidates with one vote each, delivered twice.
   'count-each-vote-once': {
-    law: 'ElectionSafety',
+    property: 'ElectionSafety',
     until: 300,
     scenario: { config: MANUAL_ELECTIONS, network: FIXED_LATENCY },
     plan: `
@@ -68,7 +73,7 @@ const PROOFS: { readonly [R in RaftRule]: Proof } = {
   },
   // n2 votes for n1 in term 1, and for n3 in term 2; its first vote reaches n1 when that stands in term 2.
   'count-own-term-votes': {
-    law: 'ElectionSafety',
+    property: 'ElectionSafety',
     until: 300,
     scenario: { servers: servers(3), config: MANUAL_ELECTIONS, network: FIXED_LATENCY },
     plan: `
@@ -80,12 +85,12 @@ const PROOFS: { readonly [R in RaftRule]: Proof } = {
       70ms  fire n3 election
       100ms fire n3 election`,
   },
-  'keep-vote-on-step-down': { law: 'ElectionSafety', lesson: 'double-vote' },
-  'pre-vote': { law: 'NoNeedlessElection', lesson: 'disruptive-server' },
-  'candidates-answer-pre-votes': { law: 'LeaderInTime', lesson: 'pre-vote-standoff' },
+  'keep-vote-on-step-down': { property: 'ElectionSafety', scenarioId: 'double-vote' },
+  'pre-vote': { property: 'NoNeedlessElection', scenarioId: 'disruptive-server' },
+  'candidates-answer-pre-votes': { property: 'LeaderInTime', scenarioId: 'pre-vote-standoff' },
   // Only n5 does not hear from n1; when it does, its term is newer.
   'pre-vote-heeds-leader': {
-    law: 'NoNeedlessElection',
+    property: 'NoNeedlessElection',
     until: 2_500,
     scenario: {},
     plan: `
@@ -93,31 +98,36 @@ const PROOFS: { readonly [R in RaftRule]: Proof } = {
       700ms  cut n1>n5
       1500ms mend n1-n5`,
   },
-  'pre-vote-checks-log': { law: 'LeaderInTime', lesson: 'pre-vote-log-behind' },
-  'pre-vote-for-last-leader': { law: 'LeaderInTime', lesson: 'pre-vote-last-leader' },
-  'transfer-skips-pre-vote': { law: 'TransferInTime', lesson: 'leader-leaves-in-vain' },
-  'check-quorum': { law: 'LeaderInReach', lesson: 'cut-off-leader' },
+  'pre-vote-checks-log': { property: 'LeaderInTime', scenarioId: 'pre-vote-log-behind' },
+  'pre-vote-for-last-leader': { property: 'LeaderInTime', scenarioId: 'pre-vote-last-leader' },
+  'transfer-skips-pre-vote': { property: 'TransferInTime', scenarioId: 'leader-leaves-in-vain' },
+  'check-quorum': { property: 'LeaderInReach', scenarioId: 'cut-off-leader' },
   // n5 does not hear from n1, but the others do, and vote for it nevertheless.
-  stickiness: { law: 'NoNeedlessElection', until: 1_500, scenario: {}, plan: '20ms fire n1 election\n700ms cut n1>n5' },
-  'stickiness-across-terms': { law: 'ReadSafety', lesson: 'lease-across-terms' },
-  'refused-append-counts': { law: 'TimeoutSinceLeader', lesson: 'refused-append' },
+  stickiness: {
+    property: 'NoNeedlessElection',
+    until: 1_500,
+    scenario: {},
+    plan: '20ms fire n1 election\n700ms cut n1>n5',
+  },
+  'stickiness-across-terms': { property: 'ReadSafety', scenarioId: 'lease-across-terms' },
+  'refused-append-counts': { property: 'TimeoutSinceLeader', scenarioId: 'refused-append' },
   // n5 can never win, but its clock is fast, so it asks before anybody else's timer ends.
   'timer-reset-only-on-grant': {
-    law: 'LeaderInTime',
+    property: 'LeaderInTime',
     until: 6_000,
     plan: '1ms clock n5 rate 4',
     scenario: {
       disks: Object.fromEntries(servers(5).map((id) => [id, { currentTerm: 1, log: id === 'n5' ? [] : [1, 1] }])),
     },
   },
-  'prev-log-check': { law: 'StateMachineSafety', seeds: 100 },
-  'truncate-conflicts': { law: 'MatchTruth', seeds: 60 },
-  'keep-matching-suffix': { law: 'CommittedOnQuorum', lesson: 'reordered-append' },
-  'match-what-was-sent': { law: 'MatchTruth', seeds: 120 },
-  'ignore-stale-refusals': { law: 'Monotone', seeds: 20 },
+  'prev-log-check': { property: 'StateMachineSafety', seeds: 100 },
+  'truncate-conflicts': { property: 'MatchTruth', seeds: 60 },
+  'keep-matching-suffix': { property: 'CommittedOnQuorum', scenarioId: 'reordered-append' },
+  'match-what-was-sent': { property: 'MatchTruth', seeds: 120 },
+  'ignore-stale-refusals': { property: 'Monotone', seeds: 20 },
   // An entry of term 1 is held on its way to n3; meanwhile n2 and n3 commit one of term 2 in its place.
   'refuse-old-term': {
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     until: 500,
     scenario: { servers: servers(3), config: MANUAL_ELECTIONS, network: FIXED_LATENCY },
     plan: `
@@ -128,15 +138,15 @@ const PROOFS: { readonly [R in RaftRule]: Proof } = {
       200ms fire n2 election
       300ms release n1>n3`,
   },
-  'clamp-commit': { law: 'StateMachineSafety', seeds: 120 },
-  'current-term-commit': { law: 'LeaderCompleteness', lesson: 'figure-8' },
-  'fsync-before-ack': { law: 'LeaderCompleteness', lesson: 'lost-writes' },
-  'noop-at-start': { law: 'OwnTermCommits', lesson: 'pre-vote-migration' },
-  'config-after-own-commit': { law: 'LeaderCompleteness', lesson: 'bug-of-2015' },
-  'one-config-at-a-time': { law: 'OneConfiguration', seeds: 80 },
+  'clamp-commit': { property: 'StateMachineSafety', seeds: 120 },
+  'current-term-commit': { property: 'LeaderCompleteness', scenarioId: 'figure-8' },
+  'fsync-before-ack': { property: 'LeaderCompleteness', scenarioId: 'lost-writes' },
+  'noop-at-start': { property: 'OwnTermCommits', scenarioId: 'pre-vote-migration' },
+  'config-after-own-commit': { property: 'LeaderCompleteness', scenarioId: 'bug-of-2015' },
+  'one-config-at-a-time': { property: 'OneConfiguration', seeds: 80 },
   // n1 reaches only those who come, not those who were there before.
   'joint-both-majorities': {
-    law: 'CommittedOnQuorum',
+    property: 'CommittedOnQuorum',
     until: 500,
     scenario: { config: { ...MANUAL_ELECTIONS, voters: 'n1,n2,n3' }, network: FIXED_LATENCY },
     plan: `
@@ -144,15 +154,15 @@ const PROOFS: { readonly [R in RaftRule]: Proof } = {
       150ms cut n1-n2,n1-n3
       160ms request c1>n1 members n1,n4,n5`,
   },
-  'removed-leader-not-counted': { law: 'CommittedOnQuorum', seeds: 60 },
-  'timer-for-new-voters': { law: 'LeaderInTime', lesson: 'new-voter-waits' },
-  'read-own-term': { law: 'ReadSafety', seeds: 120 },
-  'read-round': { law: 'ReadSafety', lesson: 'read-index' },
-  'read-own-context': { law: 'ReadSafety', lesson: 'read-index' },
+  'removed-leader-not-counted': { property: 'CommittedOnQuorum', seeds: 60 },
+  'timer-for-new-voters': { property: 'LeaderInTime', scenarioId: 'new-voter-waits' },
+  'read-own-term': { property: 'ReadSafety', seeds: 120 },
+  'read-round': { property: 'ReadSafety', scenarioId: 'read-index' },
+  'read-own-context': { property: 'ReadSafety', scenarioId: 'read-index' },
   // n3 is told to start an election, but late: n1 has given up the transfer when n3 is elected, and does not learn of
   // it.
   'lease-ends-on-transfer': {
-    law: 'Lease',
+    property: 'Lease',
     until: 800,
     scenario: { config: { reads: 'lease' }, network: FIXED_LATENCY },
     plan: `
@@ -164,10 +174,10 @@ const PROOFS: { readonly [R in RaftRule]: Proof } = {
       605ms cut n2>n1,n3>n1,n4>n1,n5>n1
       660ms request c1>n1 get x`,
   },
-  'lease-checked-again': { law: 'Lease', lesson: 'lease-pause' },
-  'session-table': { law: 'ExactlyOnce', lesson: 'duplicate-request-broken' },
-  'snapshot-sessions': { law: 'ExactlyOnce', seeds: 60 },
-  'snapshot-config': { law: 'OneConfiguration', seeds: 60 },
+  'lease-checked-again': { property: 'Lease', scenarioId: 'lease-pause' },
+  'session-table': { property: 'ExactlyOnce', scenarioId: 'duplicate-request-broken' },
+  'snapshot-sessions': { property: 'ExactlyOnce', seeds: 60 },
+  'snapshot-config': { property: 'OneConfiguration', seeds: 60 },
 };
 
 const BASE: Scenario = {
@@ -188,22 +198,24 @@ type Run = Pick<RandomTest, 'scenario' | 'until'>;
 function scenarioOf(proof: Exclude<Proof, { seeds: number }>): Run {
   if ('plan' in proof)
     return { scenario: { ...BASE, ...proof.scenario, plan: parsePlan(proof.plan) }, until: proof.until };
-  return raft.lessons.find(({ id }) => id === proof.lesson)!;
+  return raft.scenarios.find(({ id }) => id === proof.scenarioId)!;
 }
 
-function breaks({ scenario, until }: Run, law: RaftLaw, scheduler = clockScheduler(scenario)): boolean {
-  const { broken } = judge(raft, scenario, until, scheduler, (now) =>
-    now.broken.some((verdict) => verdict.law === law),
+function breaks({ scenario, until }: Run, property: RaftProperty, scheduler = clockScheduler(scenario)): boolean {
+  const { violated } = runAndCheck(raft, scenario, until, scheduler, (now) =>
+    now.violated.some((verdict) => verdict.property === property),
   );
-  for (const verdict of broken)
-    expect(raft.words.en.laws[verdict.law]!.violation(verdict.terms)).not.toMatch(/undefined|null|NaN|object/);
-  return broken.some((verdict) => verdict.law === law);
+  for (const verdict of violated)
+    expect(raft.strings.en.properties[verdict.property]!.violation(verdict.params)).not.toMatch(
+      /undefined|null|NaN|object/,
+    );
+  return violated.some((verdict) => verdict.property === property);
 }
 
-function foundWithin(rule: RaftRule, { law, seeds, from = 1 }: Extract<Proof, { seeds: number }>): boolean {
+function foundWithin(rule: RaftRule, { property, seeds, from = 1 }: Extract<Proof, { seeds: number }>): boolean {
   for (let seed = from; seed < from + seeds; seed++) {
     const randomTest = randomRaft(seed, [rule]);
-    if (breaks(randomTest, law, withTornSteps(randomTest))) return true;
+    if (breaks(randomTest, property, withTornSteps(randomTest))) return true;
   }
   return false;
 }
@@ -211,11 +223,14 @@ function foundWithin(rule: RaftRule, { law, seeds, from = 1 }: Extract<Proof, { 
 describe('without the rule a law is broken', () => {
   sweep(IDS)('%s', (rule) => {
     const proof = PROOFS[rule];
-    expect(raft.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
+    expect(raft.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);
     if ('seeds' in proof) return expect(foundWithin(rule, proof)).toBe(true);
     const { scenario, until } = scenarioOf(proof);
     expect(
-      breaks({ scenario: { ...scenario, off: [...scenario.off.filter((id) => id !== rule), rule] }, until }, proof.law),
+      breaks(
+        { scenario: { ...scenario, off: [...scenario.off.filter((id) => id !== rule), rule] }, until },
+        proof.property,
+      ),
     ).toBe(true);
   });
 });
@@ -224,7 +239,7 @@ describe('with the rule the same plan breaks none', () => {
   const planned = IDS.filter((rule) => 'plan' in PROOFS[rule]);
   test.each(planned)('%s', (rule) => {
     const { scenario, until } = scenarioOf(PROOFS[rule] as Extract<Proof, { plan: string }>);
-    expect(judge(raft, scenario, until).broken).toEqual([]);
+    expect(runAndCheck(raft, scenario, until).violated).toEqual([]);
   });
 });
 

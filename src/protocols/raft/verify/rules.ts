@@ -3,7 +3,7 @@
  * and the laws that guard it.
  */
 import { rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { RaftLaw } from './properties.ts';
+import type { RaftProperty } from './properties.ts';
 
 const RULES = {
   // Elections
@@ -73,7 +73,7 @@ const RULES = {
   'session-table': { source: 'Raft §6.3', guards: ['ExactlyOnce'] },
   'snapshot-sessions': { source: 'Raft §6.3, chapter 5', guards: ['ExactlyOnce'] },
   'snapshot-config': { source: 'Raft chapter 5', guards: ['OneConfiguration'] },
-} as const satisfies RuleTable<string, RaftLaw>;
+} as const satisfies RuleTable<string, RaftProperty>;
 
 export type RaftRule = keyof typeof RULES;
 

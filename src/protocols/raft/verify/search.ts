@@ -1,5 +1,5 @@
 /** Raft to be searched: pre-votes, leases, snapshots and slow disks only where the rule in question is about them. */
-import type { Bounds, SearchTerms } from '#model/search-config.ts';
+import type { Bounds, SearchConfig } from '#model/search-config.ts';
 import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/kit/verify/search.ts';
 import { observeClaims, type RaftObserved } from './observer.ts';
 import type { RaftRule } from './rules.ts';
@@ -53,7 +53,7 @@ const SPECIALS: SetupsByRule<RaftRule> = {
   'snapshot-config': { config: { snapshotEvery: 1 }, commands: ['remove n3'], bounds: { ...ONE_LEADER, requests: 1 } },
 };
 
-export const raftSearch: SearchTerms<State, Message, Durable, RaftObserved> = {
+export const raftSearch: SearchConfig<State, Message, Durable, RaftObserved> = {
   ...setupsOf(
     'raft',
     {

@@ -1,5 +1,5 @@
 /** Runs of a few faults at the moment that matters, which a long random test hardly ever comes to. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { LinkId } from '#model/ids.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
@@ -14,14 +14,14 @@ const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5'];
  * leader; no other timer fires early, which no lease tolerates. Nothing is written, or the last one could not win.
  */
 export function leasesInChain(seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 23);
-  const turn = dice.below(3);
+  const rng = new Rng(seed * 7919 + 23);
+  const turn = rng.below(3);
   const [first, middle, last] = [0, 1, 2].map((at) => SERVERS[(at + turn) % 3]!) as [NodeId, NodeId, NodeId];
-  const timeout = dice.pick([100, 150]);
+  const timeout = rng.pick([100, 150]);
   const config = {
     reads: 'lease',
     electionTimeout: timeout,
-    heartbeat: Math.floor(timeout / dice.pick([2, 3])),
+    heartbeat: Math.floor(timeout / rng.pick([2, 3])),
     leaseDrift: 1,
     sessions: false,
     retryAfter: 50,
@@ -31,20 +31,20 @@ export function leasesInChain(seed: number, off: readonly RuleId[]): RandomTest 
     [10, { type: 'fire', node: first, timer: 'election' }],
     [APART, { type: 'cut', links: bothWays(first, last) }],
   ];
-  for (let at = APART + timeout + 10; at < until; at += 1 + dice.below(0.3 * timeout))
+  for (let at = APART + timeout + 10; at < until; at += 1 + rng.below(0.3 * timeout))
     plan.push([at, { type: 'fire', node: last, timer: 'election' }]);
-  for (let at = APART + dice.below(timeout); at < until; at += 1 + dice.below(timeout)) {
+  for (let at = APART + rng.below(timeout); at < until; at += 1 + rng.below(timeout)) {
     const ways = bothWays(first, middle);
-    const links = dice.once(2) ? ways : [dice.pick(ways)];
+    const links = rng.once(2) ? ways : [rng.pick(ways)];
     plan.push([at, { type: 'cut', links }]);
-    at += dice.below(2 * timeout);
+    at += rng.below(2 * timeout);
     plan.push([at, { type: 'mend', links }]);
   }
-  for (let at = APART + dice.below(timeout); at < until; at += 1 + dice.below(timeout)) {
+  for (let at = APART + rng.below(timeout); at < until; at += 1 + rng.below(timeout)) {
     const links = [linkId(middle, last)];
-    const latency = dice.below(3 * timeout);
+    const latency = rng.below(3 * timeout);
     plan.push([at, { type: 'slow', links, latency: [latency, latency] }]);
-    at += 1 + dice.below(2 * timeout);
+    at += 1 + rng.below(2 * timeout);
     plan.push([at, { type: 'slow', links, latency: null }]);
   }
   for (let at = APART + timeout; at < until; at += 10)
@@ -61,43 +61,43 @@ function bothWays(one: NodeId, other: NodeId): readonly LinkId[] {
 
 /** Members join and leave, and the leader crashes permanently in the middle of it: the others must elect another. */
 export function membersWithoutLeader(seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 29);
-  const servers = SERVERS.slice(0, dice.pick([3, 3, 3, 5]));
+  const rng = new Rng(seed * 7919 + 29);
+  const servers = SERVERS.slice(0, rng.pick([3, 3, 3, 5]));
   // One of an even number crashes, and the others need the new one.
-  const voters = servers.slice(0, dice.pick([2, 2, 2, servers.length - 1]));
+  const voters = servers.slice(0, rng.pick([2, 2, 2, servers.length - 1]));
   const config = {
     voters: voters.join(),
-    snapshotEvery: dice.pick([0, 4, 64]),
-    diskLatency: dice.pick([0, 5, 20]),
-    sessions: !dice.once(2),
+    snapshotEvery: rng.pick([0, 4, 64]),
+    diskLatency: rng.pick([0, 5, 20]),
+    sessions: !rng.once(2),
   };
-  const latency = [5, dice.pick([5, 10, 20])] as const;
+  const latency = [5, rng.pick([5, 10, 20])] as const;
   const plan: Planned[] = [
-    [10, { type: 'fire', node: dice.pick(voters), timer: 'election' }],
+    [10, { type: 'fire', node: rng.pick(voters), timer: 'election' }],
     [100, { type: 'request', node: 'c1', command: 'put x 1' }],
   ];
   let at = 150;
-  for (let left = dice.pick([1, 1, 2]); left > 0; left -= 1) {
-    const command = dice.once(4) ? `remove ${dice.pick(voters)}` : `add ${dice.pick(servers.slice(voters.length))}`;
-    at += 50 + dice.below(100);
+  for (let left = rng.pick([1, 1, 2]); left > 0; left -= 1) {
+    const command = rng.once(4) ? `remove ${rng.pick(voters)}` : `add ${rng.pick(servers.slice(voters.length))}`;
+    at += 50 + rng.below(100);
     plan.push([at, { type: 'request', node: 'c1', command }]);
   }
-  at += 20 + dice.below(60);
-  const [from, to] = [dice.pick(voters), dice.pick(voters)];
+  at += 20 + rng.below(60);
+  const [from, to] = [rng.pick(voters), rng.pick(voters)];
   if (from !== to)
     plan.push(
-      [at - dice.below(40), { type: 'cut', links: [linkId(from, to), linkId(to, from)] }],
+      [at - rng.below(40), { type: 'cut', links: [linkId(from, to), linkId(to, from)] }],
       [at + 50, { type: 'heal' }],
     );
   plan.push([at, { type: 'crash', node: 'leader' }]);
   return randomTest({ servers, seed, off, config, latency, plan }, at + 5_000);
 }
 
-type Terms = Pick<Scenario, 'servers' | 'seed' | 'off' | 'config' | 'plan'> & Pick<Network, 'latency'>;
+type Params = Pick<Scenario, 'servers' | 'seed' | 'off' | 'config' | 'plan'> & Pick<Network, 'latency'>;
 
-function randomTest({ latency, plan, ...terms }: Terms, until: Millis): RandomTest {
+function randomTest({ latency, plan, ...params }: Params, until: Millis): RandomTest {
   const scenario: Scenario = {
-    ...terms,
+    ...params,
     protocol: 'raft',
     clients: ['c1'],
     disks: {},

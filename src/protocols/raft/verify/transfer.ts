@@ -7,7 +7,7 @@ import { changesTiming } from '#protocols/kit/interference.ts';
 import { connectivityChanged, connectedGroup } from '#protocols/kit/verify/connectivity.ts';
 import { overdue, stillConnected, type ConnectedGroup } from '#protocols/kit/verify/liveness.ts';
 import { votersOf } from '#protocols/raft/node/configuration.ts';
-import { amount } from '#protocols/raft/node/settings.ts';
+import { numberSetting } from '#protocols/raft/node/settings.ts';
 import type { Transfer } from '#protocols/raft/node/state.ts';
 import { SETTLING_TIMEOUTS, type StableLeader } from './liveness.ts';
 import { isTrueQuorum, latestOf, memoryOf, type RaftMoment, type RaftWorld } from './records.ts';
@@ -49,7 +49,7 @@ function transferBegun(
   if (stable === null || stable.leader !== node || transfer === null || !stable.group.includes(transfer.to))
     return null;
   const { leader, term, group } = stable;
-  const timeout = amount(memoryOf(world.nodes[leader])!.env, 'electionTimeout');
+  const timeout = numberSetting(memoryOf(world.nodes[leader])!.env, 'electionTimeout');
   if (overdue(world.now, SETTLING_TIMEOUTS * timeout, stable.since) === null) return null;
   return moved({ leader, term, group, since: world.now, to: transfer.to, sentAt: null }, transfer, world.now);
 }

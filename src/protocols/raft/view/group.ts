@@ -6,31 +6,31 @@ import type { RaftMoment, RaftRecord } from '#protocols/raft/verify/records.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';
 import { entryText, lastIndex, lastTerm } from '#protocols/raft/node/log.ts';
 import type { Claims, ServerState } from '#protocols/raft/node/state.ts';
-import type { RaftGroupWords } from '#protocols/raft/strings/group.ts';
+import type { RaftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { entriesText, messageView } from './message-view.ts';
 import { decisionName, logsPanel } from './panels.ts';
 import { serverView } from './view.ts';
 
 export function raftGroupView(
-  words: RaftGroupWords,
+  strings: RaftGroupStrings,
   commands: CommandTexts,
 ): GroupView<RaftState, RaftMessage, RaftDisk, RaftObserved, LogPanel> {
   return {
-    node: (record) => ({ ...serverView(record as RaftRecord, words.view, commands.text), acts: [] }),
+    node: (record) => ({ ...serverView(record as RaftRecord, strings.view, commands.text), acts: [] }),
     message(message) {
-      const seen = messageView(message, words);
+      const seen = messageView(message, strings);
       if (message.type !== 'AppendEntries') return seen;
       const value = entriesText(message.entries, commands.text);
       return { ...seen, fields: seen.fields.map((field) => (field.name === 'entries' ? { ...field, value } : field)) };
     },
-    logs: (moment, observed) => ({ ...logsPanel(moment as RaftMoment, observed, words.view, commands), lines: [] }),
+    logs: (moment, observed) => ({ ...logsPanel(moment as RaftMoment, observed, strings.view, commands), lines: [] }),
     decision(fact) {
       if (fact.type === 'decides') return decisionName(fact.slot, fact.epoch);
       if (fact.type !== 'claims' || fact.claim !== 'commits') return null;
       const { index, entryTerm } = fact.with as Claims['commits'];
       return decisionName(index, entryTerm);
     },
-    legend: legendOfGroup(words.view.legend),
+    legend: legendOfGroup(strings.view.legend),
   };
 }
 
@@ -44,9 +44,9 @@ export function briefDisk({ currentTerm, votedFor, log }: RaftDisk) {
 }
 
 /** As `briefDisk`, of what a member has in memory. */
-export function briefMemory(member: RaftState, words: RaftGroupWords) {
+export function briefMemory(member: RaftState, strings: RaftGroupStrings) {
   const { role, leaderId, commitIndex } = member as ServerState;
-  return { role: words.view.roles[role], leader: leaderId ?? '', commitIndex: String(commitIndex) };
+  return { role: strings.view.roles[role], leader: leaderId ?? '', commitIndex: String(commitIndex) };
 }
 
 /** For the command line and exports. Of a member that is down, what its disk knows. */

@@ -4,7 +4,7 @@ import { messageViews } from '#protocols/kit/view/message-view.ts';
 import { configText, entryText } from '#protocols/raft/node/log.ts';
 import type { Entry, Message, Snapshot } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
-import type { ViewWords } from '#protocols/raft/strings/types.ts';
+import type { ViewStrings } from '#protocols/raft/strings/types.ts';
 
 type Vote = { readonly granted: boolean };
 const VOTE = {
@@ -13,7 +13,7 @@ const VOTE = {
   label: ({ granted }: Vote, name: string) => `${granted ? '✓' : '✗'} ${name}`,
 } as const;
 
-export const messageView = messageViews<Message, ViewWords>({
+export const messageView = messageViews<Message, ViewStrings>({
   commands: raftCommands,
   looks: {
     PreVote: { letter: 'P' },

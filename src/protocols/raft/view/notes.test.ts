@@ -5,21 +5,21 @@ import type { RaftRule } from '#protocols/raft/verify/rules.ts';
 import { noteText, testClaims } from '#testing/note-claims.ts';
 
 describe('a note claims only what holds in its run', () => {
-  const terms = { candidate: 'n2', term: 3, lastLogTerm: 1, lastLogIndex: 1, ownLastTerm: 1, ownLastIndex: 1 };
+  const params = { candidate: 'n2', term: 3, lastLogTerm: 1, lastLogIndex: 1, ownLastTerm: 1, ownLastIndex: 1 };
 
   test('a second vote in a term is not called the first', () => {
-    expect(noteText(raft, 'vote-granted', terms)).toContain('It has no record of another vote in term 3.');
-    expect(noteText(raft, 'vote-granted', { ...terms, earlier: 'n1' }, ['vote-once'])).toContain(
+    expect(noteText(raft, 'vote-granted', params)).toContain('It has no record of another vote in term 3.');
+    expect(noteText(raft, 'vote-granted', { ...params, earlier: 'n1' }, ['vote-once'])).toContain(
       'It has already voted for n1',
     );
   });
   test('a vote for a log that is behind says so', () => {
-    expect(noteText(raft, 'vote-granted', terms)).toContain('at least as up to date');
-    expect(noteText(raft, 'vote-granted', { ...terms, lastLogIndex: 0 }, ['up-to-date'])).toContain('log is behind');
+    expect(noteText(raft, 'vote-granted', params)).toContain('at least as up to date');
+    expect(noteText(raft, 'vote-granted', { ...params, lastLogIndex: 0 }, ['up-to-date'])).toContain('log is behind');
   });
   testClaims<RaftRule>(raft, [
-    ['vote-granted', 'persist-vote', 'on disk', terms],
-    ['asks-for-votes', 'persist-term', 'disk', { ...terms, voters: [], force: false }],
+    ['vote-granted', 'persist-vote', 'on disk', params],
+    ['asks-for-votes', 'persist-term', 'disk', { ...params, voters: [], force: false }],
     ['election-won', 'majority-quorum', ', a majority.', { term: 3, votes: ['n3'] }],
     ['election-won', 'one-config-at-a-time', 'Any two majorities share a server', { term: 3, votes: ['n3'] }],
     ['election-lost', 'keep-vote-on-step-down', 'keeps its vote', { term: 3, refused: ['n1'] }],

@@ -9,31 +9,31 @@ import type { RaftMoment, RaftRecord, RaftWorld } from '#protocols/raft/verify/r
 import { diskOf, memoryOf, topLeader, writtenOf } from '#protocols/raft/verify/records.ts';
 import { isVoter, quorumIndex } from '#protocols/raft/node/configuration.ts';
 import { entryText, lastIndex, termAt } from '#protocols/raft/node/log.ts';
-import type { NoteTerms } from '#protocols/raft/node/notes.ts';
+import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { Entry, ServerState } from '#protocols/raft/node/state.ts';
-import type { ViewWords } from '#protocols/raft/strings/types.ts';
+import type { ViewStrings } from '#protocols/raft/strings/types.ts';
 
-export function raftPanels(moment: RaftMoment, observed: RaftObserved, words: ViewWords): readonly Panel[] {
+export function raftPanels(moment: RaftMoment, observed: RaftObserved, strings: ViewStrings): readonly Panel[] {
   const { world } = moment;
   return [
-    logsPanel(moment, observed, words),
-    progressPanel(world, words),
-    sessionsPanel(world, words),
-    storesPanel(world, words),
+    logsPanel(moment, observed, strings),
+    progressPanel(world, strings),
+    sessionsPanel(world, strings),
+    storesPanel(world, strings),
   ];
 }
 
-function progressPanel(world: RaftWorld, words: ViewWords): TablePanel {
+function progressPanel(world: RaftWorld, strings: ViewStrings): TablePanel {
   const peers = Object.entries(topLeader(world)?.leading?.peers ?? {});
   const rows = peers.map(([node, { mode, nextIndex, matchIndex, active }]) => ({
     node,
-    cells: [node, words.modes[mode], String(matchIndex), String(nextIndex), active ? '✓' : words.none],
+    cells: [node, strings.modes[mode], String(matchIndex), String(nextIndex), active ? '✓' : strings.none],
   }));
-  return tablePanel(words, 'progress', ['follower', 'mode', 'matchIndex', 'nextIndex', 'active'], rows);
+  return tablePanel(strings, 'progress', ['follower', 'mode', 'matchIndex', 'nextIndex', 'active'], rows);
 }
 
 /** Sessions are replicated, so those of the server that applied the most are shown. */
-function sessionsPanel(world: RaftWorld, words: ViewWords): TablePanel {
+function sessionsPanel(world: RaftWorld, strings: ViewStrings): TablePanel {
   const states = Object.values(world.nodes).flatMap((record) => memoryOf(record) ?? []);
   const latest = states.toSorted((a, b) => b.lastApplied - a.lastApplied)[0];
   const rows = Object.entries(latest?.machine.sessions ?? {}).map(([session, { client, seq, result }]) => ({
@@ -41,22 +41,22 @@ function sessionsPanel(world: RaftWorld, words: ViewWords): TablePanel {
     cells: [
       session,
       client,
-      seq === 0 ? words.none : String(seq),
-      result === null ? words.none : JSON.stringify(result),
+      seq === 0 ? strings.none : String(seq),
+      result === null ? strings.none : JSON.stringify(result),
     ],
   }));
-  return tablePanel(words, 'sessions', ['session', 'client', 'lastSeq', 'result'], rows);
+  return tablePanel(strings, 'sessions', ['session', 'client', 'lastSeq', 'result'], rows);
 }
 
-function storesPanel(world: RaftWorld, words: ViewWords): TablePanel {
+function storesPanel(world: RaftWorld, strings: ViewStrings): TablePanel {
   const rows = Object.entries(world.nodes).flatMap(([node, record]) => {
     const state = memoryOf(record);
     const snapshot = writtenOf(record)?.snapshot;
     const applied = state?.lastApplied ?? snapshot?.lastIndex;
     const store = (state ?? snapshot)?.machine.store;
-    return store === undefined ? [] : [{ node, cells: [node, String(applied), contentsText(store, words.none)] }];
+    return store === undefined ? [] : [{ node, cells: [node, String(applied), contentsText(store, strings.none)] }];
   });
-  return tablePanel(words, 'stores', ['server', 'applied', 'contents'], rows);
+  return tablePanel(strings, 'stores', ['server', 'applied', 'contents'], rows);
 }
 
 /** The role of a server as its configuration has it: one without a vote is no follower. */
@@ -78,23 +78,23 @@ export const TONES = {
 export function logsPanel(
   moment: RaftMoment,
   observed: RaftObserved,
-  words: ViewWords,
+  strings: ViewStrings,
   commands?: CommandTexts,
 ): LogPanel {
   const { world } = moment;
   const rows = Object.entries(world.nodes).flatMap(
-    ([id, record]) => rowOf(id, record, observed, words, commands) ?? [],
+    ([id, record]) => rowOf(id, record, observed, strings, commands) ?? [],
   );
   const leader = topLeader(world);
   const { config, configIndex = 0, commitIndex = 0 } = leader ?? {};
   return {
     type: 'logs',
     id: 'logs',
-    title: words.panels.logs.title,
+    title: strings.panels.logs.title,
     rows,
-    quorum: leader === null ? null : quorumLine(leader, words),
-    comparison: comparisonOf(moment, words),
-    lines: config === undefined ? [] : [words.log.config(config, configIndex, configIndex <= commitIndex)],
+    quorum: leader === null ? null : quorumLine(leader, strings),
+    comparison: comparisonOf(moment, strings),
+    lines: config === undefined ? [] : [strings.log.config(config, configIndex, configIndex <= commitIndex)],
   };
 }
 
@@ -102,7 +102,7 @@ function rowOf(
   node: NodeId,
   record: RaftRecord,
   observed: RaftObserved,
-  words: ViewWords,
+  strings: ViewStrings,
   commands?: CommandTexts,
 ): LogRow | null {
   const state = memoryOf(record);
@@ -110,7 +110,7 @@ function rowOf(
   if (latest === null) return null;
   const { log, snapshot, currentTerm } = latest;
   const { base: index, baseTerm: epoch } = log;
-  const text = words.log.snapshot(snapshot.lastIndex, snapshot.lastTerm);
+  const text = strings.log.snapshot(snapshot.lastIndex, snapshot.lastTerm);
   return {
     node,
     tone: state === null ? 'down' : TONES[shownRole(state)],
@@ -121,8 +121,8 @@ function rowOf(
       return {
         index: entry.index,
         epoch: entry.term,
-        label: labelOf(entry, words, commands?.label),
-        text: words.cells.cell(entry.index, entry.term, entryText(entry, commands?.text)),
+        label: labelOf(entry, strings, commands?.label),
+        text: strings.cells.cell(entry.index, entry.term, entryText(entry, commands?.text)),
         state: cellState(entry, record, observed),
         decision: decided ? decisionName(entry.index, entry.term) : undefined,
       };
@@ -151,33 +151,33 @@ function cellState({ index, term }: Entry, record: RaftRecord, observed: RaftObs
 }
 
 /** `x←1`: short enough for a cell. */
-function labelOf(entry: Entry, { cells }: ViewWords, label = keyValueLabel): string {
+function labelOf(entry: Entry, { cells }: ViewStrings, label = keyValueLabel): string {
   if (entry.kind === 'register') return `${cells.register}${entry.client}`;
   if (entry.kind !== 'command') return entry.kind === 'no-op' ? cells.noop : cells.config;
   return label(entry.command as KeyValueCommand);
 }
 
 /** What counting copies says, and whether the leader may believe it (Figure 8). */
-function quorumLine(leader: ServerState, { log: words }: ViewWords): LogPanel['quorum'] {
+function quorumLine(leader: ServerState, { log: strings }: ViewStrings): LogPanel['quorum'] {
   const { env, config, synced, leading, currentTerm, commitIndex, log } = leader;
   const index = quorumIndex(env, config, (id) => (id === env.self ? synced : (leading?.peers[id]?.matchIndex ?? 0)));
   const term = termAt(log, Math.min(index, lastIndex(log)));
   if (index <= commitIndex || term === null)
-    return { index: commitIndex, allowed: true, text: words.nothingToCommit(commitIndex) };
+    return { index: commitIndex, allowed: true, text: strings.nothingToCommit(commitIndex) };
   const allowed = term === currentTerm || !ruleOn(env, 'current-term-commit');
-  const text = allowed ? words.mayCommit(index) : words.mayNotCommit(index, term, currentTerm);
+  const text = allowed ? strings.mayCommit(index) : strings.mayNotCommit(index, term, currentTerm);
   return { index, allowed, text };
 }
 
-type Refusals = NoteTerms['append-refused-too-short'] & NoteTerms['append-refused-conflict'];
+type Refusals = NoteParams['append-refused-too-short'] & NoteParams['append-refused-conflict'];
 
-function comparisonOf({ node, effects }: RaftMoment, { log: words }: ViewWords): LogPanel['comparison'] {
+function comparisonOf({ node, effects }: RaftMoment, { log: strings }: ViewStrings): LogPanel['comparison'] {
   for (const effect of effects) {
     if (effect.type !== 'note') continue;
     const { prevLogIndex: index, lastIndex: end, prevLogTerm, ownTerm } = effect.with as Refusals;
-    if (effect.note === 'append-refused-too-short') return { node: node!, index, text: words.tooShort(index, end) };
+    if (effect.note === 'append-refused-too-short') return { node: node!, index, text: strings.tooShort(index, end) };
     if (effect.note === 'append-refused-conflict')
-      return { node: node!, index, text: words.conflict(index, prevLogTerm, ownTerm) };
+      return { node: node!, index, text: strings.conflict(index, prevLogTerm, ownTerm) };
   }
   return null;
 }

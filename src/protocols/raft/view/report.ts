@@ -1,5 +1,5 @@
 /** A server or client under the names of the paper, for the command line and exports. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { memoryOf, writtenOf } from '#protocols/raft/verify/records.ts';
@@ -8,7 +8,7 @@ import { configText, entryText } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, State } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
 
-type Report = Exhibit<State, Message, Durable, RaftObserved>['report'];
+type Report = ProtocolPlugin<State, Message, Durable, RaftObserved>['report'];
 
 /** Of a server that is down, what its disk knows: it has to learn again what is committed beyond its snapshot. */
 export const raftReport: Report = (record) => {

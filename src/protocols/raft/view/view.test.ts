@@ -1,28 +1,28 @@
 /** What is shown: roles, marks, the line about counting, the comparison at a refusal, and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import raft from '#protocols/raft/index.ts';
-import type { LessonId } from '#protocols/raft/scenarios/scenarios.ts';
+import type { ScenarioId } from '#protocols/raft/scenarios/scenarios.ts';
 import type { Message } from '#protocols/raft/node/state.ts';
 
 const view = raft.views.en;
 
 /** The last moment of a lesson up to a time that satisfies the condition, with its panels. */
-function shown(id: LessonId, until: number, when: (moment: Moment) => boolean = () => true) {
-  const { scenario } = raft.lessons.find((lesson) => lesson.id === id)!;
-  let judgement = initialJudgement(raft, scenario);
+function shown(id: ScenarioId, until: number, when: (moment: Moment) => boolean = () => true) {
+  const { scenario } = raft.scenarios.find((preset) => preset.id === id)!;
+  let checkState = initialCheckState(raft, scenario);
   let was: Moment | null = null;
   let found: { readonly moment: Moment; readonly logs: LogPanel; readonly tables: readonly TablePanel[] } | null = null;
   for (const moment of play(raft.protocol, scenario, clockScheduler(scenario), 100_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(raft, judgement, moment, was.world);
+    if (was !== null) checkState = checkMoment(raft, checkState, moment, was.world);
     was = moment;
     if (!when(moment)) continue;
-    const [logs, ...tables] = view.panels(moment, judgement.observed);
+    const [logs, ...tables] = view.panels(moment, checkState.observed);
     found = { moment, logs: logs as LogPanel, tables: tables as TablePanel[] };
   }
   return found!;

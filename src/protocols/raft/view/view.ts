@@ -9,41 +9,41 @@ import { votersOf } from '#protocols/raft/node/configuration.ts';
 import { configText, lastIndex } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, ServerDurable, ServerState, State } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
-import type { RaftWords, ViewWords } from '#protocols/raft/strings/types.ts';
+import type { RaftStrings, ViewStrings } from '#protocols/raft/strings/types.ts';
 import { entriesText, messageView } from './message-view.ts';
 import { decisionName, raftPanels, shownRole, TONES } from './panels.ts';
 
-export function raftView(words: RaftWords): View<State, Message, Durable, RaftObserved> {
+export function raftView(strings: RaftStrings): View<State, Message, Durable, RaftObserved> {
   return viewOf({
-    words,
+    strings,
     commands: raftCommands,
-    server: (record) => serverView(record, words.view),
-    message: (message) => messageView(message, words),
-    panels: (moment, observed) => raftPanels(moment, observed, words.view),
+    server: (record) => serverView(record, strings.view),
+    message: (message) => messageView(message, strings),
+    panels: (moment, observed) => raftPanels(moment, observed, strings.view),
     decision: (fact) => (fact.type === 'decides' ? decisionName(fact.slot, fact.epoch) : null),
   });
 }
 
-export function serverView(record: RaftRecord, words: ViewWords, text?: CommandTexts['text']): NodeView {
+export function serverView(record: RaftRecord, strings: ViewStrings, text?: CommandTexts['text']): NodeView {
   const state = memoryOf(record);
   const disk = state?.disk ?? writtenOf(record);
-  const onDisk = disk === null ? [] : diskFields(disk, words, text);
-  if (state === null) return downNode(words.roles.down, onDisk, disk?.currentTerm ?? null);
+  const onDisk = disk === null ? [] : diskFields(disk, strings, text);
+  if (state === null) return downNode(strings.roles.down, onDisk, disk?.currentTerm ?? null);
   const { votes, config, currentTerm } = state;
   const standing = shownRole(state);
   return {
-    role: words.roles[standing],
+    role: strings.roles[standing],
     tone: TONES[standing],
     epoch: currentTerm,
     timer: 'election',
     votes: votes === null ? [] : votesOf(votersOf(config), votes.granted, votes.refused),
-    badges: badgesOf(state, words),
-    fields: [...onDisk, ...memoryFields(state, words)],
+    badges: badgesOf(state, strings),
+    fields: [...onDisk, ...memoryFields(state, strings)],
     acts: state.stopping === true ? [] : ['stop'],
   };
 }
 
-function badgesOf({ leading, reads, log, disk, synced }: ServerState, { badges }: ViewWords): readonly string[] {
+function badgesOf({ leading, reads, log, disk, synced }: ServerState, { badges }: ViewStrings): readonly string[] {
   const { transfer = null, change = null } = leading ?? {};
   const unsynced = Math.min(lastIndex(log), lastIndex(disk.log)) - synced;
   return [
@@ -56,29 +56,29 @@ function badgesOf({ leading, reads, log, disk, synced }: ServerState, { badges }
 
 function diskFields(
   { currentTerm, votedFor, log, snapshot }: ServerDurable,
-  words: ViewWords,
+  strings: ViewStrings,
   text?: CommandTexts['text'],
 ): readonly Field[] {
   // The inspector shows the end of a log; the log grid shows all of it.
   const shown = entriesText(log.entries.slice(-SHOWN), text);
-  return titled(words.fields, 'disk', {
+  return titled(strings.fields, 'disk', {
     currentTerm: String(currentTerm),
-    votedFor: votedFor ?? words.none,
-    log: log.entries.length === 0 ? words.none : `${log.entries.length > SHOWN ? '… ' : ''}${shown}`,
-    snapshot: snapshot.lastIndex === 0 ? words.none : words.log.snapshot(snapshot.lastIndex, snapshot.lastTerm),
+    votedFor: votedFor ?? strings.none,
+    log: log.entries.length === 0 ? strings.none : `${log.entries.length > SHOWN ? '… ' : ''}${shown}`,
+    snapshot: snapshot.lastIndex === 0 ? strings.none : strings.log.snapshot(snapshot.lastIndex, snapshot.lastTerm),
   });
 }
 
 const SHOWN = 8;
 
 /** undefined: there is nothing to show. */
-function memoryFields(state: ServerState, words: ViewWords): readonly Field[] {
+function memoryFields(state: ServerState, strings: ViewStrings): readonly Field[] {
   const { role, leaderId, commitIndex, lastApplied, synced, config, votes, leading, reads, machine, heardAt } = state;
   const millis = (time: number | null | undefined) => (time == null ? undefined : `${time} ms`);
   const waiting = reads.map(({ client, seq, index }) => `${client}.${seq}@${index ?? '?'}`);
-  return titled(words.fields, 'memory', {
-    role: words.roles[role],
-    leaderId: leaderId ?? words.none,
+  return titled(strings.fields, 'memory', {
+    role: strings.roles[role],
+    leaderId: leaderId ?? strings.none,
     commitIndex: String(commitIndex),
     lastApplied: String(lastApplied),
     synced: String(synced),

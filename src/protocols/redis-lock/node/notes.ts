@@ -1,6 +1,6 @@
 /** What a master and its replicas say of replication and failover. */
 import type { NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import { KEY_NOTES, LIBRARY_NOTES } from '#protocols/redis/node/notes.ts';
 
 const REPLICATION = 'Redis replication';
@@ -17,6 +17,6 @@ export const REPLICATION_NOTES = {
   'follows-master': notable(note<{ master: NodeId; wasMaster: boolean }>(REPLICATION)),
 };
 
-export type ReplicationNotes = TermsOf<typeof REPLICATION_NOTES>;
+export type ReplicationNotes = ParamsOf<typeof REPLICATION_NOTES>;
 
 export const NOTES = { ...KEY_NOTES, ...LIBRARY_NOTES, ...REPLICATION_NOTES };

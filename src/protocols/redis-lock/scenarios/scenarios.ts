@@ -1,9 +1,9 @@
 /** Runs of a lock on one Redis master that are worth showing. */
-import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { commonLessons } from '#protocols/locks/scenarios/scenarios.ts';
+import { FIXED_LATENCY, preset, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonScenarios } from '#protocols/locks/scenarios/scenarios.ts';
 
-const lateUnlock = lesson(2_100, { clients: ['c1', 'c2', 'c3'] })`
+const lateUnlock = preset(2_100, { clients: ['c1', 'c2', 'c3'] })`
   500ms request c1 cycle x
   650ms pause c1
   1600ms request c2 lock x
@@ -11,38 +11,38 @@ const lateUnlock = lesson(2_100, { clients: ['c1', 'c2', 'c3'] })`
   1800ms request c3 lock x`;
 
 const SPECS = {
-  ...commonLessons(1_300, false),
-  'failover-keeps-lock': lesson(1_500)`
+  ...commonScenarios(1_300, false),
+  'failover-keeps-lock': preset(1_500)`
     500ms request c1 lock x
     600ms crash n1
     650ms request n2 promote
     680ms request c2>n2 lock x`,
-  'failover-hole': lesson(1_700)`
+  'failover-hole': preset(1_700)`
     490ms hold n1>n2
     500ms request c1 lock x
     600ms crash n1
     650ms request n2 promote
     680ms request c2>n2 lock x`,
-  'power-failure': lesson(1_300)`
+  'power-failure': preset(1_300)`
     500ms request c1 lock x
     600ms crash n1 lose 1
     650ms restart n1
     700ms request c2 lock x`,
-  'clock-jump': lesson(1_300)`
+  'clock-jump': preset(1_300)`
     500ms request c1 cycle x
     650ms clock n1 jump 10s
     700ms request c2 cycle x`,
   'plain-set': without(
     'set-if-absent',
     'OneHolder',
-    lesson(1_300)`
+    preset(1_300)`
       500ms request c1 cycle x
       700ms request c2 cycle x`,
   ),
   'expiry-set-later': without(
     'expiry-with-set',
     'HandedOn',
-    lesson(4_200)`
+    preset(4_200)`
       500ms request c1 cycle x
       515ms crash c1
       700ms request c2 cycle x`,
@@ -52,16 +52,16 @@ const SPECS = {
   'beyond-validity': without(
     'work-within-validity',
     'BeliefInside',
-    lesson(2_000)`
+    preset(2_000)`
       500ms request c1 lock x
       650ms cut c1-n1
       700ms request c2 lock x`,
   ),
 };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const LESSONS = lessonsOf(
+export const SCENARIOS = defineScenarios(
   { protocol: 'redis-lock', servers: servers(3), clients: ['c1', 'c2'], network: FIXED_LATENCY },
   SPECS,
 );

@@ -1,11 +1,11 @@
 /** English for a lock on one Redis master. */
 import { list } from '#protocols/kit/strings/en-phrases.ts';
-import { lessonTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import { commonLessonsEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import { scenarioTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
 import type { ReplicationNotes } from '#protocols/redis-lock/node/notes.ts';
-import { redisWords } from '#protocols/redis/strings/strings.ts';
+import { redisStrings } from '#protocols/redis/strings/strings.ts';
 import { englishView } from './en-view.ts';
-import type { RedisLockWords } from './types.ts';
+import type { RedisLockStrings } from './types.ts';
 
 const keysNamed = (locks: readonly string[]) =>
   locks.length === 0 ? 'no key' : `the ${locks.length === 1 ? 'key' : 'keys'} ${list(locks)}`;
@@ -27,7 +27,7 @@ const notes = noteTexts<ReplicationNotes>({
     It has heard that ${master} was promoted${wasMaster ? ', and stops accepting writes' : ''}.`,
 });
 
-export const english: RedisLockWords = {
+export const english: RedisLockStrings = {
   name: 'Redis lock',
   promise:
     'A lock is a key with a TTL on one Redis master, taken in one round trip. Replicas get it later, so a failover can give it to a second client.',
@@ -54,11 +54,11 @@ export const english: RedisLockWords = {
     'work-within-validity': `Stop when the validity is over
       A client that could not extend its lock stops relying on it before the key can expire.`,
   }),
-  laws: {},
-  notes: { ...redisWords.en.notes, ...notes },
-  lessons: {
-    ...commonLessonsEnglish,
-    ...lessonTexts({
+  properties: {},
+  notes: { ...redisStrings.en.notes, ...notes },
+  scenarios: {
+    ...commonScenariosEnglish,
+    ...scenarioTexts({
       'failover-keeps-lock': `A failover that keeps the lock
         The replica has the key when it is promoted. c2 is refused, and c1 extends its lock at the new master.`,
       'failover-hole': `A failover that loses the lock
@@ -80,13 +80,13 @@ export const english: RedisLockWords = {
     }),
   },
   settings: {
-    ...redisWords.en.settings,
+    ...redisStrings.en.settings,
     ...titledTexts({
       wallClock: `Expiry by the wall clock
         On, as in Redis: a key ends when the master’s wall clock reaches its stamp. Off: it ends by a timer, which no jump of the clock moves.`,
     }),
   },
   values: {},
-  timers: { ...redisWords.en.timers, ping: 'ping to the replicas' },
+  timers: { ...redisStrings.en.timers, ping: 'ping to the replicas' },
   view: englishView,
 };

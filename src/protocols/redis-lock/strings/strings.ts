@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { RedisLockWords } from './types.ts';
+import type { RedisLockStrings } from './types.ts';
 
-export const redisLockWords: { readonly [language in Language]: RedisLockWords } = { en: english };
+export const redisLockStrings: { readonly [language in Language]: RedisLockStrings } = { en: english };

@@ -2,13 +2,13 @@
 import type { Millis } from '#model/protocol.ts';
 import { MOST_DRIFT, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
 import { isInForce, type GrantRecord } from '#protocols/locks/verify/ledger.ts';
-import type { ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import { serverOf, type Cluster, type LockWorld } from '#protocols/locks/verify/records.ts';
 import type { LockChange } from '#protocols/locks/node/claims.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import { isMaster, usesWallClock, type RedisLockTypes } from '#protocols/redis-lock/node/state.ts';
 import { endOfKey, handOver, willAskAgain, withKeySpans, type KeySpans } from '#protocols/redis/verify/keys.ts';
-import { amount } from '#protocols/redis/node/settings.ts';
+import { numberSetting } from '#protocols/redis/node/settings.ts';
 
 type World = LockWorld<RedisLockTypes>;
 
@@ -31,9 +31,9 @@ function keeperOf(world: World, { lock, id }: GrantRecord, cluster: Cluster) {
     .find((state) => state !== null && isMaster(state) && state.keys[lock]?.grant === id);
 }
 
-const promisedEnd = ({ renewed }: GrantRecord, cluster: Cluster): Millis => renewed + amount(cluster, 'ttl');
+const promisedEnd = ({ renewed }: GrantRecord, cluster: Cluster): Millis => renewed + numberSetting(cluster, 'ttl');
 
-export const redisLockJudge: ServiceJudge<RedisLockTypes, KeySpans> = {
+export const redisLockChecker: ServiceChecker<RedisLockTypes, KeySpans> = {
   without: ['NoStaleWrite', 'TokensRise', 'OneEntry', 'OneWake', 'InLine'],
   assumes: {
     OneHolder: FORGETFUL,
@@ -51,7 +51,7 @@ export const redisLockJudge: ServiceJudge<RedisLockTypes, KeySpans> = {
   },
   willWake: willAskAgain,
   expiredEarly: ({ renewed }, { world }, { cluster }) =>
-    world.now - renewed < amount(cluster, 'ttl') * (1 - 2 * MOST_DRIFT),
+    world.now - renewed < numberSetting(cluster, 'ttl') * (1 - 2 * MOST_DRIFT),
   /** A grant whose key no running master has lasts as long as was promised: whoever gets the key meanwhile is a second holder. */
   changes: ({ world }, was, { cluster, ledger }) =>
     ledger.grants

@@ -6,14 +6,14 @@ import { PROTECTIONS } from '#protocols/redis/node/settings.ts';
 export const randomRedisLock = lockTests({
   protocol: 'redis-lock',
   protections: PROTECTIONS,
-  cluster(dice) {
-    const config = { ...randomTimes(dice), wallClock: !dice.once(4) };
-    return { servers: dice.pick([1, 2, 2, 3]), config, term: config.ttl };
+  cluster(rng) {
+    const config = { ...randomTimes(rng), wallClock: !rng.once(4) };
+    return { servers: rng.pick([1, 2, 2, 3]), config, term: config.ttl };
   },
   faults: {
-    promote: ({ dice, lockServers }) => [[`request ${dice.pick(lockServers)} promote`], []],
-    failover: ({ dice, lockServers }) => [
-      ['crash leader', `request ${dice.pick(lockServers)} promote`],
+    promote: ({ rng, lockServers }) => [[`request ${rng.pick(lockServers)} promote`], []],
+    failover: ({ rng, lockServers }) => [
+      ['crash leader', `request ${rng.pick(lockServers)} promote`],
       lockServers.map((server) => `restart ${server}`),
     ],
   },

@@ -1,9 +1,9 @@
 /** The rules of a lock on one Redis master that a scenario can switch off, with the laws that guard them. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { LockLaw } from '#protocols/locks/verify/observed.ts';
+import type { LockProperty } from '#protocols/locks/verify/observed.ts';
 import { REDIS_LOCKS, type SingleRule } from '#protocols/redis/node/notes.ts';
 
-const TABLE: RuleTable<SingleRule, LockLaw> = {
+const TABLE: RuleTable<SingleRule, LockProperty> = {
   'set-if-absent': guarded(REDIS_LOCKS, 'OneHolder'),
   'expiry-with-set': guarded(REDIS_LOCKS, 'HandedOn'),
   'random-value': guarded(REDIS_LOCKS, 'EndsRightly'),

@@ -8,7 +8,7 @@ import { lockServers } from '#protocols/locks/node/cluster.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { isMaster, usesWallClock, type RedisLockTypes } from '#protocols/redis-lock/node/state.ts';
-import type { RedisLockWords } from '#protocols/redis-lock/strings/types.ts';
+import type { RedisLockStrings } from '#protocols/redis-lock/strings/types.ts';
 import { endOfKey, type KeySpan, type KeySpans } from '#protocols/redis/verify/keys.ts';
 import {
   commandLooks,
@@ -20,18 +20,18 @@ import {
   libraryView,
 } from '#protocols/redis/view/view.ts';
 
-type Words = RedisLockWords['view'];
+type Strings = RedisLockStrings['view'];
 
-export function redisLockView({ view: words }: RedisLockWords): ServiceView<RedisLockTypes, KeySpans> {
-  const { replication, roles } = words;
+export function redisLockView({ view: strings }: RedisLockStrings): ServiceView<RedisLockTypes, KeySpans> {
+  const { replication, roles } = strings;
   return {
     server(record) {
       const [state, latest] = [serverOf(record), latestOf(record)];
       if (latest === null) return {};
       const { keys, master, stream, offset } = latest;
       const fields = [
-        ...keyFields(keys, words),
-        ...titled(words.fields, 'disk', { master, stream, offset: String(offset) }),
+        ...keyFields(keys, strings),
+        ...titled(strings.fields, 'disk', { master, stream, offset: String(offset) }),
       ];
       if (state === null) return { fields };
       const look = { fields, badges: keyBadges(keys) };
@@ -39,9 +39,9 @@ export function redisLockView({ view: words }: RedisLockWords): ServiceView<Redi
         ? { ...look, role: roles.master, tone: 'leading', acts: keyActs(keys) }
         : { ...look, role: roles.replica, acts: ['promote'] };
     },
-    client: (state) => libraryView(state, words),
+    client: (state) => libraryView(state, strings),
     messages: {
-      ...commandLooks(words),
+      ...commandLooks(strings),
       Replicate: {
         letter: 'C',
         label: ({ lock, key }) => replication.change(lock, key?.client ?? null),
@@ -58,36 +58,36 @@ export function redisLockView({ view: words }: RedisLockWords): ServiceView<Redi
         const end = ({ lock, key }: KeySpan) =>
           (state !== null && isMaster(state) ? endOfKey(world, node, lock, key, usesWallClock(cluster)) : null) ??
           world.now;
-        return { node, label: words.keyRow, bars: keyBars(world, node, own[node] ?? [], end, words) };
+        return { node, label: strings.keyRow, bars: keyBars(world, node, own[node] ?? [], end, strings) };
       }),
     panels: ({ world }, { cluster }): readonly Panel[] => [
       tablePanel(
-        words,
+        strings,
         'keys',
         ['server', 'role', 'keys', 'offset', 'behind'],
-        lockServers(cluster).flatMap((node) => serverRow(world, node, words)),
+        lockServers(cluster).flatMap((node) => serverRow(world, node, strings)),
       ),
     ],
     legend: [
       { mark: 'leading', text: roles.master },
       { mark: 'following', text: roles.replica },
-      ...(['request', 'reply', 'snapshot', 'heartbeat'] as const).map((mark) => ({ mark, text: words.legend[mark] })),
+      ...(['request', 'reply', 'snapshot', 'heartbeat'] as const).map((mark) => ({ mark, text: strings.legend[mark] })),
     ],
   };
 }
 
-function serverRow(world: LockWorld<RedisLockTypes>, node: NodeId, words: Words) {
+function serverRow(world: LockWorld<RedisLockTypes>, node: NodeId, strings: Strings) {
   const own = latestOf(world.nodes[node]!);
   if (own === null) return [];
   const master = latestOf(world.nodes[own.master]!);
-  const role = words.roles[world.nodes[node]!.state === null ? 'down' : own.master === node ? 'master' : 'replica'];
+  const role = strings.roles[world.nodes[node]!.state === null ? 'down' : own.master === node ? 'master' : 'replica'];
   const keys = Object.entries(own.keys).map(([lock, { value }]) => `${lock} = ${value}`);
   const missing = master?.stream === own.stream ? Math.max(0, master.offset - own.offset) : null;
   const behind =
     own.master === node
-      ? words.none
-      : { text: words.behind(missing), mood: missing === 0 ? ('good' as const) : ('warn' as const) };
-  return [{ node, cells: [node, role, keys.join(', ') || words.none, String(own.offset), behind] }];
+      ? strings.none
+      : { text: strings.behind(missing), mood: missing === 0 ? ('good' as const) : ('warn' as const) };
+  return [{ node, cells: [node, role, keys.join(', ') || strings.none, String(own.offset), behind] }];
 }
 
 export function redisLockReport(record: LockRecord<RedisLockTypes>): Report {

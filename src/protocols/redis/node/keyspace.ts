@@ -5,7 +5,7 @@ import type { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { Ending, LockChange } from '#protocols/locks/node/claims.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import type { KeyNotes } from './notes.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { Command, Key, Keys, KeyspaceDisk, KeyspaceState, KeyTimer, Reply } from './state.ts';
 
 /** As much of a server's turn as its keys need. */
@@ -134,7 +134,7 @@ export function timeKeys({ turn, wallClock }: Keyspace): void {
   const { keys, env } = turn.state;
   for (const [lock, { expireAt }] of Object.entries(keys))
     if (expireAt !== null)
-      turn.setTimer(`expire:${lock}`, wallClock ? Math.max(1, expireAt - turn.clock) : amount(env, 'ttl'));
+      turn.setTimer(`expire:${lock}`, wallClock ? Math.max(1, expireAt - turn.clock) : numberSetting(env, 'ttl'));
 }
 
 /** Redis has no sessions: an operator deletes the client's keys. */

@@ -6,7 +6,7 @@ import { ruleOn, type Env, type Millis, type NodeId } from '#model/protocol.ts';
 import type { ClientLibrary, ClientTurn } from '#protocols/locks/node/client-turn.ts';
 import { lockServers, nextServer } from '#protocols/locks/node/cluster.ts';
 import type { Failure, LibraryNotes } from './notes.ts';
-import { amount, asksInTurn, driftOf, retryRange } from './settings.ts';
+import { numberSetting, asksInTurn, driftOf, retryRange } from './settings.ts';
 import {
   majorityOf,
   type LibraryState,
@@ -86,11 +86,11 @@ function beginRound(turn: Turn, of: Round['of'], lock: string, grant: string): v
 function ask(turn: Turn, lock: string, round: Round, servers: readonly NodeId[]): void {
   const { env, library } = turn;
   const { of, grant, number } = round;
-  const command = { type: of, lock, grant, round: number, value: valueOf(env, grant), ttl: amount(env, 'ttl') };
+  const command = { type: of, lock, grant, round: number, value: valueOf(env, grant), ttl: numberSetting(env, 'ttl') };
   const withoutExpiry = of === 'Set' && !ruleOn(env, 'expiry-with-set');
   turn.update({ rounds: { ...library.rounds, [lock]: round } });
   turn.sendAll(servers, withoutExpiry ? { ...command, type: of, ttl: null } : command);
-  turn.setTimer(`answers:${lock}`, amount(env, 'answerTimeout'));
+  turn.setTimer(`answers:${lock}`, numberSetting(env, 'answerTimeout'));
 }
 
 /** In turn each master has its own time to answer, and all are asked before the client decides. `done` null: no answer. */
@@ -144,14 +144,14 @@ function onEnoughAgreed(turn: Turn, lock: string, round: Round): void {
   const { grant, agreed } = round;
   const elapsed = ruleOn(env, 'second-clock-look') ? elapsedIn(turn, round) : null;
   const drift = driftOf(env);
-  const validity = amount(env, 'ttl') - (elapsed ?? 0) - drift;
+  const validity = numberSetting(env, 'ttl') - (elapsed ?? 0) - drift;
   if (validity <= 0) return onFailure(turn, lock, round, 'late', null);
-  const terms = { lock, agreed, of: serversOf(turn).length, elapsed, drift, validity };
+  const params = { lock, agreed, of: serversOf(turn).length, elapsed, drift, validity };
   endRound(turn, lock);
   turn.setTimer(`validity:${lock}`, validity);
-  if (round.of === 'Extend') turn.note('lock-extended', terms);
+  if (round.of === 'Extend') turn.note('lock-extended', params);
   else {
-    turn.note('try-succeeds', { ...terms, grant });
+    turn.note('try-succeeds', { ...params, grant });
     turn.acquired({ id: grant, token: null, timer: `validity:${lock}` });
   }
   if (round.of === 'Extend' || ruleOn(env, 'expiry-with-set')) return extendLater(turn, lock);
@@ -160,7 +160,7 @@ function onEnoughAgreed(turn: Turn, lock: string, round: Round): void {
 }
 
 function extendLater(turn: Turn, lock: string): void {
-  const every = amount(turn.env, 'extendEvery');
+  const every = numberSetting(turn.env, 'extendEvery');
   if (every > 0) turn.setTimer(`extend:${lock}`, every);
 }
 
@@ -192,7 +192,7 @@ function clearTry(turn: Turn, lock: string, { grant }: Round): void {
 
 /** Clients that have split the servers among themselves must not come back at the same time. */
 function retryLater(turn: Turn, lock: string): void {
-  const delay = amount(turn.env, 'retryDelay');
+  const delay = numberSetting(turn.env, 'retryDelay');
   const [min, max] = ruleOn(turn.env, 'random-retry') ? retryRange(turn.env) : [delay, delay];
   turn.note('retries-later', { lock, min, max });
   turn.setTimer('retry', min, max);

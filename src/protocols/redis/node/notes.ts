@@ -1,6 +1,6 @@
 /** What Redis servers and their clients say of their steps. A service that lacks a rule always follows it. */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 
 export const REDIS_LOCKS = 'Redis distributed locks';
 
@@ -57,5 +57,5 @@ export const LIBRARY_NOTES = {
   'validity-over': note<{ stops: boolean }>(REDIS_LOCKS, 'work-within-validity'),
 };
 
-export type KeyNotes = TermsOf<typeof KEY_NOTES>;
-export type LibraryNotes = TermsOf<typeof LIBRARY_NOTES>;
+export type KeyNotes = ParamsOf<typeof KEY_NOTES>;
+export type LibraryNotes = ParamsOf<typeof LIBRARY_NOTES>;

@@ -17,7 +17,7 @@ export const IN_TURN = { key: 'inTurn', kind: 'switch', value: false } as const 
 /** A key has no number that rises, so there are no fencing tokens. */
 export const PROTECTIONS: readonly Protection[] = ['owner', 'version'];
 
-export const { amount } = settingsOf(REDIS_SETTINGS);
+export const { numberSetting } = settingsOf(REDIS_SETTINGS);
 
 type Config = Pick<Env, 'config'>;
 
@@ -25,11 +25,11 @@ export const asksInTurn = ({ config }: Config): boolean => config[IN_TURN.key] =
 
 /** By how much two clocks may differ after one TTL, with 2 ms for their precision. */
 export function driftOf(env: Config): Millis {
-  return Math.ceil((amount(env, 'ttl') * amount(env, 'drift')) / 100) + 2;
+  return Math.ceil((numberSetting(env, 'ttl') * numberSetting(env, 'drift')) / 100) + 2;
 }
 
 /** From half the setting to one and a half times it. */
 export function retryRange(env: Config): readonly [min: Millis, max: Millis] {
-  const delay = amount(env, 'retryDelay');
+  const delay = numberSetting(env, 'retryDelay');
   return [Math.round(delay / 2), Math.round(1.5 * delay)];
 }

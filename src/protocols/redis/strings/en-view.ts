@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from '#model/protocol.ts';
 
 /** Every language has what English has. */
-export type RedisViewWords = typeof redisViewEnglish;
+export type RedisViewStrings = typeof redisViewEnglish;
 
 export const redisViewEnglish = {
   none: '–',

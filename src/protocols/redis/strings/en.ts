@@ -48,10 +48,10 @@ const notes = noteTexts<KeyNotes & LibraryNotes>({
     Its clock reads ${clock} ms. It sends the value ${value} to ${list(servers)}${inTurn ? ', one after the other' : ''}.`,
   'asks-next': ({ lock, last, done, next }, node) => `${node} asks ${next} next about ${lock}
     ${last} has ${done === null ? 'not answered in time' : done ? 'agreed' : 'refused'}. The client decides when it has asked all masters.`,
-  'try-succeeds': (terms, node) => `${node} counts ${terms.lock} as acquired
-    ${agreement(terms)} ${reckoning(terms)}`,
-  'try-fails': (terms, node) => `${node} does not get ${terms.lock} with this try
-    ${FAILURES[terms.why](terms)} It asked ${terms.elapsed} ms ago.`,
+  'try-succeeds': (params, node) => `${node} counts ${params.lock} as acquired
+    ${agreement(params)} ${reckoning(params)}`,
+  'try-fails': (params, node) => `${node} does not get ${params.lock} with this try
+    ${FAILURES[params.why](params)} It asked ${params.elapsed} ms ago.`,
   'clears-try': ({ lock, unlocks }, node) =>
     unlocks
       ? `${node} unlocks ${lock} wherever it asked
@@ -62,10 +62,10 @@ const notes = noteTexts<KeyNotes & LibraryNotes>({
     It waits ${min === max ? `exactly ${min} ms, as every client does` : `a random time between ${min} and ${max} ms`}. Redis does not tell it when the key is gone.`,
   'expiry-follows': ({ lock }, node) => `${node} sends the expiry of ${lock} in a second command
     Unless that arrives, the key never expires.`,
-  'lock-extended': (terms, node) => `${node} counts ${terms.lock} as extended
-    ${agreement(terms)} ${reckoning(terms)}`,
-  'extension-fails': (terms, node) => `${node} could not extend ${terms.lock}
-    ${FAILURES[terms.why](terms)} ${terms.why === 'refused' ? 'The lock is lost.' : 'The validity ends when it would have.'}`,
+  'lock-extended': (params, node) => `${node} counts ${params.lock} as extended
+    ${agreement(params)} ${reckoning(params)}`,
+  'extension-fails': (params, node) => `${node} could not extend ${params.lock}
+    ${FAILURES[params.why](params)} ${params.why === 'refused' ? 'The lock is lost.' : 'The validity ends when it would have.'}`,
   'validity-over': ({ lock, stops }, node) => `The validity of ${lock} is over for ${node}
     ${stops ? 'From now on the key may expire at any moment.' : 'It goes on relying on the lock all the same.'}`,
 });

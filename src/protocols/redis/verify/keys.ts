@@ -6,7 +6,7 @@ import { MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
 import { dueOf, trueTimeOf, wantedBy, type Cluster } from '#protocols/locks/verify/records.ts';
 import type { ClientState } from '#protocols/locks/node/client-turn.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
-import { amount, asksInTurn, driftOf, retryRange } from '#protocols/redis/node/settings.ts';
+import { numberSetting, asksInTurn, driftOf, retryRange } from '#protocols/redis/node/settings.ts';
 import type { Key, Keys } from '#protocols/redis/node/state.ts';
 
 /** When a master will let that key expire, in true time; null: it has no expiry. */
@@ -24,8 +24,8 @@ export function endOfKey(
 /** The keys expire, and the next try comes after one that has just failed. */
 export function handOver(cluster: Cluster): Millis {
   const trips = asksInTurn(cluster) ? lockServers(cluster).length : 1;
-  const oneTry = trips * (amount(cluster, 'answerTimeout') + 2 * MOST_LATENCY) + retryRange(cluster)[1];
-  return amount(cluster, 'ttl') + driftOf(cluster) + oneTry;
+  const oneTry = trips * (numberSetting(cluster, 'answerTimeout') + 2 * MOST_LATENCY) + retryRange(cluster)[1];
+  return numberSetting(cluster, 'ttl') + driftOf(cluster) + oneTry;
 }
 
 /** Nobody is notified: a waiting client asks again by itself. */

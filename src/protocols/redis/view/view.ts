@@ -8,7 +8,7 @@ import { endSessionActs } from '#protocols/locks/view/nodes.ts';
 import type { MessageLooks, ServiceRow } from '#protocols/locks/view/service-view.ts';
 import type { KeySpan } from '#protocols/redis/verify/keys.ts';
 import type { Keys, LibraryState, RedisMessage } from '#protocols/redis/node/state.ts';
-import type { RedisViewWords } from '#protocols/redis/strings/en-view.ts';
+import type { RedisViewStrings } from '#protocols/redis/strings/en-view.ts';
 
 type Kind = { readonly kind: string };
 
@@ -22,10 +22,10 @@ export function latestOf<S extends Kind, D extends Kind>(record: {
   return latest?.kind === 'server' ? (latest as Extract<S | D, { readonly kind: 'server' }>) : null;
 }
 
-export function keyFields(keys: Keys, words: RedisViewWords): readonly Field[] {
+export function keyFields(keys: Keys, strings: RedisViewStrings): readonly Field[] {
   return Object.entries(keys).map(([lock, { value, expireAt }]) => ({
-    name: words.keyTitle(lock),
-    value: words.key(value, expireAt),
+    name: strings.keyTitle(lock),
+    value: strings.key(value, expireAt),
     on: 'disk',
   }));
 }
@@ -40,7 +40,7 @@ export function keyBars(
   node: NodeId,
   spans: readonly KeySpan[],
   end: (span: KeySpan) => Millis,
-  words: RedisViewWords,
+  strings: RedisViewStrings,
 ): ServiceRow['bars'] {
   return spans.map((span) => {
     const { lock, key, from } = span;
@@ -51,24 +51,24 @@ export function keyBars(
       kind: 'lease',
       client: key.client,
       label: key.client,
-      text: words.keyBar(node, lock, key.value, key.client),
+      text: strings.keyBar(node, lock, key.value, key.client),
     };
   });
 }
 
-export function libraryView({ library: { master, rounds } }: ClientState<LibraryState>, words: RedisViewWords) {
+export function libraryView({ library: { master, rounds } }: ClientState<LibraryState>, strings: RedisViewStrings) {
   const open = Object.entries(rounds).map(([lock, { agreed, refused, sent }]) =>
-    words.round(lock, agreed, refused, sent),
+    strings.round(lock, agreed, refused, sent),
   );
   return {
-    fields: titled(words.libraryFields, 'memory', {
+    fields: titled(strings.libraryFields, 'memory', {
       master: master ?? undefined,
-      rounds: open.join('; ') || words.none,
+      rounds: open.join('; ') || strings.none,
     }),
   };
 }
 
-export function commandLooks({ labels }: RedisViewWords): MessageLooks<RedisMessage> {
+export function commandLooks({ labels }: RedisViewStrings): MessageLooks<RedisMessage> {
   return {
     Set: { letter: 'S', label: ({ lock }) => labels.set(lock) },
     Extend: { letter: 'E', label: ({ lock }) => labels.extend(lock), kind: 'heartbeat' },

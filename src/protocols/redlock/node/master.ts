@@ -14,7 +14,7 @@ import {
   type Keyspace,
 } from '#protocols/redis/node/keyspace.ts';
 import type { KeyNotes } from '#protocols/redis/node/notes.ts';
-import { amount, driftOf } from '#protocols/redis/node/settings.ts';
+import { numberSetting, driftOf } from '#protocols/redis/node/settings.ts';
 import type { KeyspaceDisk, KeyTimer, RedisMessage } from '#protocols/redis/node/state.ts';
 import type { RestartNotes } from './notes.ts';
 import { usesWallClock, type MasterState } from './state.ts';
@@ -76,7 +76,7 @@ function recover(turn: Turn): void {
   const after = recoveryOf(env);
   timeKeys(keyspaceOf(turn));
   if (after !== 'wait') return turn.note('answers-again', { after });
-  const millis = amount(env, 'ttl') + driftOf(env);
+  const millis = numberSetting(env, 'ttl') + driftOf(env);
   turn.state.silent = true;
   turn.note('stays-silent', { millis });
   turn.setTimer('silence', millis);

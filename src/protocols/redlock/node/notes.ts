@@ -1,6 +1,6 @@
 /** What a master of Redlock says of its restart. */
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import { KEY_NOTES, LIBRARY_NOTES, REDIS_LOCKS, type RedlockRule } from '#protocols/redis/node/notes.ts';
 
 const note = noteSources<RedlockRule>();
@@ -11,6 +11,6 @@ export const RESTART_NOTES = {
   'answers-again': notable(note<{ after: 'wait' | 'fsync' | null }>(REDIS_LOCKS, 'fsync-or-wait')),
 };
 
-export type RestartNotes = TermsOf<typeof RESTART_NOTES>;
+export type RestartNotes = ParamsOf<typeof RESTART_NOTES>;
 
 export const NOTES = { ...KEY_NOTES, ...LIBRARY_NOTES, ...RESTART_NOTES };

@@ -1,7 +1,7 @@
 /** Runs of Redlock that are worth showing: its rules, and one for each question of the debate between Kleppmann and Sanfilippo. */
-import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { commonLessons } from '#protocols/locks/scenarios/scenarios.ts';
+import { FIXED_LATENCY, preset, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonScenarios } from '#protocols/locks/scenarios/scenarios.ts';
 
 /** c1 reaches n1 to n3, and c2 reaches n3 to n5: n3 alone stands between them. */
 const ONE_IN_COMMON = '400ms cut c1-n4,c1-n5,c2-n1,c2-n2';
@@ -27,19 +27,19 @@ const paused = (from: number, to: number) => ({
 });
 
 const SPECS = {
-  ...commonLessons(1_300, false),
-  'two-masters-down': lesson(2_000)`
+  ...commonScenarios(1_300, false),
+  'two-masters-down': preset(2_000)`
     500ms request c1 cycle x
     600ms crash n1
     650ms crash n2
     700ms request c2 cycle x`,
-  'masters-in-turn': lesson(1_300, { config: { inTurn: true } })`
+  'masters-in-turn': preset(1_300, { config: { inTurn: true } })`
     400ms crash n2
     500ms request c1 cycle x`,
   'two-of-five': without(
     'majority',
     'OneHolder',
-    lesson(1_300)`
+    preset(1_300)`
       400ms cut c1-n3,c1-n4,c1-n5
       500ms request c1 cycle x
       600ms request c2 cycle x`,
@@ -49,7 +49,7 @@ const SPECS = {
   'restart-without-fsync': without(
     'fsync-or-wait',
     'OneHolder',
-    lesson(1_200)`
+    preset(1_200)`
       ${ONE_IN_COMMON}
       500ms request c1 lock x
       600ms crash n3 lose 1
@@ -59,7 +59,7 @@ const SPECS = {
   'extended-on-a-minority': without(
     'extend-on-majority',
     'BeliefInside',
-    lesson(2_000)`
+    preset(2_000)`
       500ms request c1 lock x
       650ms cut c1-n3,c1-n4,c1-n5
       1600ms request c2 lock x`,
@@ -70,13 +70,13 @@ const SPECS = {
   'clock-jump': without(
     'monotonic-expiry',
     'OneHolder',
-    lesson(1_200)`
+    preset(1_200)`
       ${ONE_IN_COMMON}
       500ms request c1 lock x
       600ms clock n3 jump 10s
       650ms request c2 lock x`,
   ),
-  'slow-links': lesson(2_400, { config: { answerTimeout: 500 } })`
+  'slow-links': preset(2_400, { config: { answerTimeout: 500 } })`
     ${ONE_IN_COMMON}
     400ms slow n1>c1 300ms
     400ms slow n2>c1 300ms
@@ -85,9 +85,9 @@ const SPECS = {
     900ms request c2 cycle x`,
 };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const LESSONS = lessonsOf(
+export const SCENARIOS = defineScenarios(
   { protocol: 'redlock', servers: servers(6), clients: ['c1', 'c2'], network: FIXED_LATENCY },
   SPECS,
 );

@@ -1,11 +1,11 @@
 /** English for Redlock. */
-import { asTyped, lawTexts, lessonTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import { commonLessonsEnglish } from '#protocols/locks/strings/en-scenarios.ts';
-import { redisWords } from '#protocols/redis/strings/strings.ts';
-import type { LawTerms } from '#protocols/redlock/verify/properties.ts';
+import { asTyped, propertyTexts, scenarioTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import { redisStrings } from '#protocols/redis/strings/strings.ts';
+import type { PropertyParams } from '#protocols/redlock/verify/properties.ts';
 import type { RestartNotes } from '#protocols/redlock/node/notes.ts';
 import { englishView } from './en-view.ts';
-import type { RedlockWords } from './types.ts';
+import type { RedlockStrings } from './types.ts';
 
 const notes = noteTexts<RestartNotes>({
   'stays-silent': ({ millis }, node) => `${node} stays silent for ${millis} ms
@@ -16,7 +16,7 @@ const notes = noteTexts<RestartNotes>({
     ${after === 'wait' ? 'It has been silent for longer than the TTL.' : after === 'fsync' ? 'It forces every change to disk before it answers, so it has lost none.' : 'It does not wait, although a power failure may have cost it keys that clients rely on.'}`,
 });
 
-const laws = lawTexts<LawTerms>(
+const properties = propertyTexts<PropertyParams>(
   {
     MajorityAlive: `A majority keeps the key
       While a grant is in force, a majority of the masters have its key, are down, or are silent. Not promised with wrong clock rates, nor after an operator has deleted a key.`,
@@ -31,7 +31,7 @@ const laws = lawTexts<LawTerms>(
   },
 );
 
-export const english: RedlockWords = {
+export const english: RedlockStrings = {
   name: 'Redlock',
   promise:
     'A client holds a lock while its key stands on a majority of independent Redis masters. That needs clocks that run about equally fast, and gives no fencing token.',
@@ -63,11 +63,11 @@ export const english: RedlockWords = {
     'extend-on-majority': `Extend on a majority
       An extension counts only if more than half of the masters agree. Without the rule one master is enough.`,
   }),
-  laws,
-  notes: { ...redisWords.en.notes, ...notes },
-  lessons: {
-    ...commonLessonsEnglish,
-    ...lessonTexts({
+  properties,
+  notes: { ...redisStrings.en.notes, ...notes },
+  scenarios: {
+    ...commonScenariosEnglish,
+    ...scenarioTexts({
       'two-masters-down': `Two of five masters crash
         The lock of c1 stands on the other three, and they are enough for c2 afterwards. Nobody is promoted.`,
       'masters-in-turn': `The masters are asked in turn
@@ -95,7 +95,7 @@ export const english: RedlockWords = {
     }),
   },
   settings: {
-    ...redisWords.en.settings,
+    ...redisStrings.en.settings,
     ...titledTexts({
       inTurn: `Ask the masters in turn
         On: a client sets or extends its key on one master after the other, and gives each the time for answers. Off: it asks all at once, and decides as soon as it can.`,
@@ -104,6 +104,6 @@ export const english: RedlockWords = {
     }),
   },
   values: asTyped('wait', 'fsync'),
-  timers: { ...redisWords.en.timers, silence: 'end of the silence' },
+  timers: { ...redisStrings.en.timers, silence: 'end of the silence' },
   view: englishView,
 };

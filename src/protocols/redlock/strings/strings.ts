@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { RedlockWords } from './types.ts';
+import type { RedlockStrings } from './types.ts';
 
-export const redlockWords: { readonly [language in Language]: RedlockWords } = { en: english };
+export const redlockStrings: { readonly [language in Language]: RedlockStrings } = { en: english };

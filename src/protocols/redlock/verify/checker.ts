@@ -4,7 +4,7 @@
  */
 import type { DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
 import { inForceAmong } from '#protocols/locks/verify/ledger.ts';
-import type { ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import type { LockChange } from '#protocols/locks/node/claims.ts';
 import { handOver, willAskAgain } from '#protocols/redis/verify/keys.ts';
 import type { RedlockTypes } from '#protocols/redlock/node/state.ts';
@@ -23,7 +23,7 @@ import {
 /** After these a server may drop a key before its time. */
 export const EARLY_ENDS: readonly DisturbanceKind[] = ['clock-rate', 'operator'];
 
-export const redlockJudge: ServiceJudge<RedlockTypes, Seen> = {
+export const redlockChecker: ServiceChecker<RedlockTypes, Seen> = {
   // EndsRightly holds by the definition of a grant; MajorityAlive asks the same of the keys.
   without: ['NoStaleWrite', 'TokensRise', 'EndsRightly', 'OneEntry', 'OneWake', 'InLine'],
   // A client measures the time of its request on its wall clock.

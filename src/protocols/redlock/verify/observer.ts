@@ -8,7 +8,7 @@ import { clientOf, serverOf, type LockMoment, type LockWorld } from '#protocols/
 import { lockServers } from '#protocols/locks/node/cluster.ts';
 import { KEPT, recent, withKeySpans, type KeySpans } from '#protocols/redis/verify/keys.ts';
 import type { KeyNotes, LibraryNotes } from '#protocols/redis/node/notes.ts';
-import { amount } from '#protocols/redis/node/settings.ts';
+import { numberSetting } from '#protocols/redis/node/settings.ts';
 import { majorityOf, type LibraryState, type Round } from '#protocols/redis/node/state.ts';
 import type { RedlockTypes } from '#protocols/redlock/node/state.ts';
 
@@ -65,7 +65,7 @@ export function noteIn<N extends keyof Notes>({ effects }: Moment, note: N): Not
 
 /** The TTL in true time: servers count it on their own clocks. */
 export function trueTtl({ cluster, own }: Observed): Millis {
-  return Math.floor(amount(cluster, 'ttl') / own.fastest);
+  return Math.floor(numberSetting(cluster, 'ttl') / own.fastest);
 }
 
 /** Until when a majority has promised to keep the keys of a grant in force. */

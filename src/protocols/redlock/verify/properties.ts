@@ -1,8 +1,8 @@
 /** The laws that Redlock has of its own: about the keys behind a grant, and behind a try that has failed. */
 import type { NodeId } from '#model/protocol.ts';
-import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
-import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { servicePropertyMakers } from '#protocols/locks/verify/properties.ts';
 import { inForceAmong, type GrantRecord } from '#protocols/locks/verify/ledger.ts';
 import { serverOf, type Cluster } from '#protocols/locks/verify/records.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';
@@ -13,7 +13,7 @@ import { usesWallClock, type RedlockTypes } from '#protocols/redlock/node/state.
 import { EARLY_ENDS } from './checker.ts';
 import { noteIn, type Observed, type Seen, type World } from './observer.ts';
 
-const { timed, where } = serviceLawMakers<RedlockTypes, Seen>();
+const { timed, where } = servicePropertyMakers<RedlockTypes, Seen>();
 
 /** After these an unlock may come late, or never. */
 const LOST_UNLOCKS: readonly DisturbanceKind[] = ['delay', 'client-cut', 'server-pause', 'server-crash'];
@@ -64,6 +64,6 @@ const TABLE = {
   ),
 };
 
-export type LawTerms = LawTermsOf<typeof TABLE>;
+export type PropertyParams = PropertyParamsOf<typeof TABLE>;
 
-export const LAWS = lawsFromTable(TABLE);
+export const PROPERTIES = propertiesFromTable(TABLE);

@@ -14,9 +14,9 @@ const splitVote: Fault = ({ clients, lockServers }) => [
 ];
 
 /** Each client reaches a bare majority, so that one master can decide between two of them. */
-const bareMajorities: Fault = ({ dice, clients, lockServers }) => {
+const bareMajorities: Fault = ({ rng, clients, lockServers }) => {
   const links = clients.flatMap((client) => {
-    const first = dice.below(lockServers.length);
+    const first = rng.below(lockServers.length);
     return [...lockServers, ...lockServers]
       .slice(first, first + Math.floor((lockServers.length - 1) / 2))
       .map((server) => `${client}-${server}`);
@@ -28,23 +28,23 @@ export const randomRedlock = lockTests({
   protocol: 'redlock',
   protections: PROTECTIONS,
   leaderless: true,
-  cluster(dice, off) {
-    const config = { ...randomTimes(dice), recovery: dice.pick(['wait', 'fsync']) };
+  cluster(rng, off) {
+    const config = { ...randomTimes(rng), recovery: rng.pick(['wait', 'fsync']) };
     // Five round trips need a TTL that is long beside them.
     const inTurn = off.length === 0 && config.ttl === 3_000;
-    return { servers: dice.pick([3, 3, 4, 5, 5]), config: { ...config, inTurn }, term: config.ttl };
+    return { servers: rng.pick([3, 3, 4, 5, 5]), config: { ...config, inTurn }, term: config.ttl };
   },
   faults: {
     splitVote,
     bareMajorities,
     fastMaster(draw) {
-      const server = draw.dice.pick(draw.lockServers);
+      const server = draw.rng.pick(draw.lockServers);
       return [[...bareMajorities(draw)[0], `clock ${server} rate 10`], [`clock ${server} rate 1`]];
     },
     // Back at once, while the keys that it has lost still count.
-    reboot({ dice, lockServers }) {
-      const server = dice.pick(lockServers);
-      return [[`crash ${server} lose ${1 + dice.below(3)}`, `restart ${server}`], []];
+    reboot({ rng, lockServers }) {
+      const server = rng.pick(lockServers);
+      return [[`crash ${server} lose ${1 + rng.below(3)}`, `restart ${server}`], []];
     },
   },
   byRule: {

@@ -1,11 +1,11 @@
 /** The rules of Redlock that a scenario can switch off, with the laws that guard them. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { LockLaw } from '#protocols/locks/verify/observed.ts';
+import type { LockProperty } from '#protocols/locks/verify/observed.ts';
 import { SANFILIPPO } from '#protocols/locks/node/notes.ts';
 import { REDIS_LOCKS, type RedlockRule } from '#protocols/redis/node/notes.ts';
-import type { LawTerms } from './properties.ts';
+import type { PropertyParams } from './properties.ts';
 
-const TABLE: RuleTable<RedlockRule, LockLaw | keyof LawTerms> = {
+const TABLE: RuleTable<RedlockRule, LockProperty | keyof PropertyParams> = {
   majority: guarded(REDIS_LOCKS, 'OneHolder', 'MajorityAlive'),
   'second-clock-look': guarded(`${REDIS_LOCKS}; ${SANFILIPPO}`, 'OneHolder', 'LeaseInside'),
   'unlock-everywhere': guarded(REDIS_LOCKS, 'NoKeyLeft'),

@@ -21,79 +21,83 @@ import {
 import { isSilent, keeps } from '#protocols/redlock/verify/properties.ts';
 import type { Observed, Seen, World } from '#protocols/redlock/verify/observer.ts';
 import { usesWallClock, type RedlockTypes } from '#protocols/redlock/node/state.ts';
-import type { RedlockWords } from '#protocols/redlock/strings/types.ts';
+import type { RedlockStrings } from '#protocols/redlock/strings/types.ts';
 
-type Words = RedlockWords['view'];
+type Strings = RedlockStrings['view'];
 
-export function redlockView({ view: words }: RedlockWords): ServiceView<RedlockTypes, Seen> {
+export function redlockView({ view: strings }: RedlockStrings): ServiceView<RedlockTypes, Seen> {
   return {
     server(record) {
       const state = serverOf(record);
-      const fields = keyFields(latestOf(record)?.keys ?? {}, words);
+      const fields = keyFields(latestOf(record)?.keys ?? {}, strings);
       if (state === null) return { fields };
       const look = { fields, badges: keyBadges(state.keys), acts: keyActs(state.keys) };
       return state.silent
-        ? { ...look, role: words.roles.silent, tone: 'learning', timer: 'silence' }
-        : { ...look, role: words.roles.master };
+        ? { ...look, role: strings.roles.silent, tone: 'learning', timer: 'silence' }
+        : { ...look, role: strings.roles.master };
     },
     client(state) {
       const of = lockServers(state.env).length;
       const tries = Object.values(state.library.rounds).filter((round) => round.of === 'Set');
-      return { ...libraryView(state, words), badges: tries.map(({ agreed }) => words.count(agreed, of)) };
+      return { ...libraryView(state, strings), badges: tries.map(({ agreed }) => strings.count(agreed, of)) };
     },
-    messages: commandLooks(words),
+    messages: commandLooks(strings),
     rows: ({ world }, observed) => [
-      ...lockServers(observed.cluster).map((node) => masterRow(world, node, observed, words)),
-      ...observed.cluster.clients.map((client) => triesRow(client, observed, words)),
+      ...lockServers(observed.cluster).map((node) => masterRow(world, node, observed, strings)),
+      ...observed.cluster.clients.map((client) => triesRow(client, observed, strings)),
     ],
-    panels: ({ world }, observed) => [majoritiesPanel(world, observed, words)],
+    panels: ({ world }, observed) => [majoritiesPanel(world, observed, strings)],
     legend: [
-      { mark: 'following', text: words.roles.master },
-      { mark: 'learning', text: words.legend.silent },
-      { mark: 'heartbeat', text: words.legend.extension },
+      { mark: 'following', text: strings.roles.master },
+      { mark: 'learning', text: strings.legend.silent },
+      { mark: 'heartbeat', text: strings.legend.extension },
     ],
   };
 }
 
 /** From the first look at the clock to the decision. */
-function triesRow(client: NodeId, { own, cluster }: Observed, words: Words): ServiceRow {
+function triesRow(client: NodeId, { own, cluster }: Observed, strings: Strings): ServiceRow {
   const of = lockServers(cluster).length;
   const bars = (own.rounds[client] ?? []).map(({ of: command, lock, from, to, done }) => ({
     from,
     to,
     kind: 'request' as const,
     client,
-    label: words.count(done, of),
-    text: words.roundBar(client, lock, command === 'Extend', done, of),
+    label: strings.count(done, of),
+    text: strings.roundBar(client, lock, command === 'Extend', done, of),
   }));
-  return { node: client, label: words.triesRow, bars };
+  return { node: client, label: strings.triesRow, bars };
 }
 
-function masterRow(world: World, node: NodeId, { own, cluster }: Observed, words: Words): ServiceRow {
+function masterRow(world: World, node: NodeId, { own, cluster }: Observed, strings: Strings): ServiceRow {
   const end = ({ lock, key }: KeySpan) => endOfKey(world, node, lock, key, usesWallClock(cluster))!;
   const silences = (own.silences[node] ?? []).map(({ from, to }) => ({
     from,
     to: to ?? world.nodes[node]!.timers['silence']!.due,
     kind: 'closed' as const,
     client: null,
-    label: words.roles.silent,
-    text: words.silenceBar(node),
+    label: strings.roles.silent,
+    text: strings.silenceBar(node),
   }));
-  return { node, label: words.keyRow, bars: [...keyBars(world, node, own.keys[node] ?? [], end, words), ...silences] };
+  return {
+    node,
+    label: strings.keyRow,
+    bars: [...keyBars(world, node, own.keys[node] ?? [], end, strings), ...silences],
+  };
 }
 
-function majoritiesPanel(world: World, { ledger, cluster }: Observed, words: Words): Panel {
+function majoritiesPanel(world: World, { ledger, cluster }: Observed, strings: Strings): Panel {
   const servers = lockServers(cluster);
-  const named = (nodes: readonly NodeId[]) => nodes.join(' ') || words.none;
+  const named = (nodes: readonly NodeId[]) => nodes.join(' ') || strings.none;
   const silent = servers.filter((node) => isSilent(world, node));
   const rows = ledger.grants.filter(isInForce).map((grant) => {
     const kept = servers.filter((node) => !silent.includes(node) && keeps(world, node, grant, cluster));
     const lacking = majorityOf(servers.length) - kept.length;
     const mood = lacking <= 0 ? 'good' : lacking <= silent.length ? 'warn' : 'bad';
-    const count = { text: words.count(kept.length, servers.length), mood } as const;
+    const count = { text: strings.count(kept.length, servers.length), mood } as const;
     return { node: grant.client, cells: [grant.lock, grant.client, count, named(kept), named(silent)] };
   });
-  return tablePanel(words, 'majorities', ['lock', 'holder', 'count', 'kept', 'silent'], rows);
+  return tablePanel(strings, 'majorities', ['lock', 'holder', 'count', 'kept', 'silent'], rows);
 }
 
 export function redlockReport(record: LockRecord<RedlockTypes>): Report {

@@ -5,7 +5,7 @@ import { digestOf, sameItem, type Item } from './items.ts';
 import { childrenOf, depthOf, isLeaf, leafOf, treeOf, type Leaf, type Tree } from './merkle.ts';
 import { shareAlong, isOn, positionOf, type Arc } from './routes.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { HashedNode, KeyedItems, MessageOf, TreeNode } from './state.ts';
 import { mergeIntoStore } from './store.ts';
 
@@ -47,7 +47,7 @@ function ownTree({ env, disk }: ServerTurn, arc: Arc): Tree {
 export function onSyncTimer(turn: ServerTurn): void {
   const { env, syncTurn, suspects } = turn.state;
   const sharedWith = (node: NodeId) => sharedArcs(turn.routes.arcs, turn.self, node);
-  turn.beat('sync', amount(env, 'syncEvery'));
+  turn.beat('sync', numberSetting(env, 'syncEvery'));
   const peers = env.servers.filter(
     (node) => node !== turn.self && !suspects.includes(node) && sharedWith(node).length > 0,
   );

@@ -12,15 +12,15 @@ import type { NodeCode } from '#protocols/kit/node/code.ts';
 import { isWrite, keyOf } from './commands.ts';
 import { foundingRing, mergedRing } from './membership.ts';
 import { positionOf, routesOf } from './routes.ts';
-import { switchedOn } from './settings.ts';
+import { booleanSetting } from './settings.ts';
 import type { Message, RingClientState, RingReply } from './state.ts';
 
 export function ringClients(usual: Service): NodeCode<RingClientState, Message, ClientDurable> {
-  const service = { ...usual, knows: requestTerms };
+  const service = { ...usual, knows: requestParams };
   return {
     boot(env, durable, clock) {
       const [state, effects] = bootClient<Message>(env, durable, clock);
-      return [switchedOn(env, 'smartClients') ? { ...state, ring: foundingRing(env) } : state, effects];
+      return [booleanSetting(env, 'smartClients') ? { ...state, ring: foundingRing(env) } : state, effects];
     },
     step(state, input) {
       const next = input.type === 'message' ? afterAnswer(state, input.message as RingReply) : state;
@@ -44,7 +44,7 @@ function afterAnswer(state: RingClientState, reply: RingReply): RingClientState 
 }
 
 /** A write goes out with what the client has seen; a smart client sends its first attempt where the key is. */
-function requestTerms({ current, ring, env, contexts }: RingClientState) {
+function requestParams({ current, ring, env, contexts }: RingClientState) {
   const key = current === null ? null : keyOf(current.command);
   if (current === null || key === null) return { first: null, more: {} };
   const { command, to, attempts } = current;

@@ -12,7 +12,7 @@ import { answerOf, idsOf, mergedItem, sameItem, type Item } from './items.ts';
 import { learnRing } from './join-leave.ts';
 import { allReplicasOf, positionOf } from './routes.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount, quorumOf, switchedOn } from './settings.ts';
+import { numberSetting, quorumOf, booleanSetting } from './settings.ts';
 import type { MessageOf, Request, RingRequest } from './state.ts';
 import { mergeIntoStore, mergeIntoHints, knownItem, suspect } from './store.ts';
 import { makeVersion } from './versions.ts';
@@ -62,7 +62,7 @@ function ownersOf(turn: ServerTurn, key: string, kind: Request['kind']): readonl
 /** Dynamo §4.6: the first N healthy servers of the walk for a sloppy quorum; a strict one asks those of the list whether they seem well or not. */
 function targetsOf(turn: ServerTurn, key: string, kind: Request['kind']): readonly Target[] {
   const owners = ownersOf(turn, key, kind);
-  if (!switchedOn(turn.env, 'sloppy')) return owners.map((node) => [node, null]);
+  if (!booleanSetting(turn.env, 'sloppy')) return owners.map((node) => [node, null]);
   const spare = fallbackServers(turn, key, owners);
   return owners.flatMap((home): readonly Target[] => {
     if (home === turn.self || !turn.state.suspects.includes(home)) return [[home, null]];
@@ -73,7 +73,7 @@ function targetsOf(turn: ServerTurn, key: string, kind: Request['kind']): readon
 
 /** Who may stand in: healthy servers beyond the list, in the order of the walk. Nobody does for a strict quorum. */
 function* fallbackServers(turn: ServerTurn, key: string, taken: readonly NodeId[]): Generator<NodeId, undefined> {
-  if (!switchedOn(turn.env, 'sloppy')) return;
+  if (!booleanSetting(turn.env, 'sloppy')) return;
   const { suspects } = turn.state;
   for (const node of turn.routes.walk(positionOf(key)))
     if (!taken.includes(node) && !suspects.includes(node)) yield node;
@@ -93,7 +93,7 @@ function begin(turn: ServerTurn, request: Request, targets: readonly Target[]): 
     key,
     to: targets.map(([node]) => node),
     needs: quorumOf(turn.env, kind),
-    of: amount(turn.env, 'copies'),
+    of: numberSetting(turn.env, 'copies'),
   });
   wait(turn, ask(turn, request, targets));
 }
@@ -119,7 +119,7 @@ function sendTo(turn: ServerTurn, { op, key, kind, item }: Request, node: NodeId
 
 function wait(turn: ServerTurn, request: Request): void {
   turn.open(request);
-  turn.setTimer(`request:${request.op}`, amount(turn.env, 'replyTimeout'));
+  turn.setTimer(`request:${request.op}`, numberSetting(turn.env, 'replyTimeout'));
   settle(turn, request.op);
 }
 
@@ -128,7 +128,7 @@ function wait(turn: ServerTurn, request: Request): void {
  * server that may be asked.
  */
 function countedFor(turn: ServerTurn, { kind, key, asked, heard }: Request): readonly NodeId[] {
-  const sloppy = switchedOn(turn.env, 'sloppy');
+  const sloppy = booleanSetting(turn.env, 'sloppy');
   const nodes = Object.keys(heard);
   if (kind === 'put') {
     const hintsCount = sloppy || !ruleOn(turn.env, 'hints-do-not-count');
@@ -200,7 +200,7 @@ function answerRead(turn: ServerTurn, request: Request, nodes: readonly NodeId[]
 
 /** A smart client learns of the ring with every answer (Dynamo §6.4 has it ask now and then). */
 function reply(turn: ServerTurn, { client, seq }: Request, answer: { result: Plain; context?: Context }): void {
-  const ring = switchedOn(turn.env, 'smartClients') ? { ring: turn.ring } : {};
+  const ring = booleanSetting(turn.env, 'smartClients') ? { ring: turn.ring } : {};
   turn.send(client, { type: 'ClientReply', seq, status: 'ok', ...answer, ...ring });
 }
 
@@ -214,7 +214,7 @@ function finish(turn: ServerTurn, { kind, op, key, item, heard, asked }: Request
   close(turn, op);
   if (kind === 'put' || item === null) return;
   const stale = Object.keys(heard).filter((node) => asked[node] === null && !sameItem(heard[node]!, item));
-  if (stale.length === 0 || !switchedOn(turn.env, 'readRepair')) return;
+  if (stale.length === 0 || !booleanSetting(turn.env, 'readRepair')) return;
   turn.claim('finds-stale', { op, key, nodes: stale, ids: idsOf(item) });
   if (!ruleOn(turn.env, 'read-repair')) return turn.note('leaves-stale', { op, key, nodes: stale });
   turn.note('repairs', { op, key, to: stale });
@@ -282,7 +282,7 @@ function writeAgain(turn: ServerTurn, request: Request, silent: readonly NodeId[
 
 function keepHint(turn: ServerTurn, request: Request, home: NodeId, item: Item): Request {
   const { key, heard } = request;
-  const counts = !ruleOn(turn.env, 'hints-do-not-count') && !switchedOn(turn.env, 'sloppy');
+  const counts = !ruleOn(turn.env, 'hints-do-not-count') && !booleanSetting(turn.env, 'sloppy');
   if (getOwn(turn.disk.hints[home], key) === undefined) turn.note('keeps-hint', { key, home, counts });
   mergeIntoHints(turn, home, key, item);
   return counts ? { ...request, heard: withKey(heard, home, null) } : request;

@@ -14,7 +14,7 @@ import { isForward, mergedRing, memberInTransit, sameRing, statusOf, versionOf, 
 import type { Membership, Status } from './membership.ts';
 import { isOn, allReplicasOf, positionOf, type Arc } from './routes.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { KeyedItems, MessageOf } from './state.ts';
 import { mergeIntoStore, dropHint, dropKeys, handOverIfMisplaced } from './store.ts';
 
@@ -130,7 +130,7 @@ export function fetchMissing(turn: ServerTurn): void {
     const arcs = wanted.filter(([source]) => source === to).map(([, arc]) => arc);
     turn.send(to, { type: 'Fetch', ring: turn.ring, arcs });
   }
-  turn.beat('stream', 2 * amount(turn.env, 'probeEvery'));
+  turn.beat('stream', 2 * numberSetting(turn.env, 'probeEvery'));
 }
 
 export function onFetch(turn: ServerTurn, from: NodeId, { ring, arcs }: MessageOf<'Fetch'>): void {

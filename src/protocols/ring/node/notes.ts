@@ -3,7 +3,7 @@
  * Dynamo's, DeCandia et al. 2007), and the switch that turns the rule off. Then what servers claim, for those who judge them.
  */
 import type { NodeId, OpId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { Context } from './dvv.ts';
 
 type Nodes = readonly NodeId[];
@@ -97,9 +97,9 @@ export const RING_NOTES = {
   restarted: at<{ keys: number; hints: number; version: number }>('Dynamo §4.8.1'),
 };
 
-export type NoteTerms = TermsOf<typeof RING_NOTES>;
+export type NoteParams = ParamsOf<typeof RING_NOTES>;
 
-export interface ClaimTerms {
+export interface ClaimParams {
   writes: Written & {
     id: string;
     at: number;

@@ -8,7 +8,7 @@ import { murmur3x32 } from '#placement/hashes/murmur3.ts';
 import { spread } from '#placement/replicas.ts';
 import { clockwise, ringOf, type Ring } from '#placement/schemes/ring.ts';
 import type { Membership, Status } from './membership.ts';
-import { amount, racksIn } from './settings.ts';
+import { numberSetting, racksIn } from './settings.ts';
 
 /** The number of positions on the circle. */
 export const CIRCLE = 2 ** 32;
@@ -50,7 +50,7 @@ export function positionOf(key: string): number {
 
 /** The positions of a server's tokens: each server can work out everybody's. */
 export function tokensOf(env: Pick<Env, 'config'>, node: NodeId): readonly number[] {
-  return Array.from({ length: amount(env, 'tokens') }, (_, i) => murmur3x32(`${node}-${i}`));
+  return Array.from({ length: numberSetting(env, 'tokens') }, (_, i) => murmur3x32(`${node}-${i}`));
 }
 
 const known = new WeakMap<Membership, Routes>();
@@ -66,7 +66,7 @@ export function routesOf(env: Pick<Env, 'config' | 'servers'>, ring: Membership)
 
 function made(env: Pick<Env, 'config' | 'servers'>, ring: Membership): Routes {
   const racks = racksIn(env);
-  const copies = amount(env, 'copies');
+  const copies = numberSetting(env, 'copies');
   const of = (...statuses: readonly Status[]) =>
     ringOf(
       Object.keys(ring)

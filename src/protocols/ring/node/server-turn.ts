@@ -3,12 +3,12 @@ import { withKey } from '#base/table.ts';
 import { ruleOn, type Env, type NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import { statusOf, versionOf, type Membership, type Status } from './membership.ts';
-import type { ClaimTerms, NoteTerms } from './notes.ts';
+import type { ClaimParams, NoteParams } from './notes.ts';
 import { positionOf, routesOf, type Replicas, type Routes } from './routes.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { Message, Request, ServerDurable, ServerState, TimerName } from './state.ts';
 
-export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteTerms, TimerName, ClaimTerms> {
+export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteParams, TimerName, ClaimParams> {
   get env(): Env {
     return this.state.env;
   }
@@ -61,6 +61,6 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
       (ruleOn(env, 'hinted-handoff') && Object.keys(disk.hints).length > 0);
     if (!wanted || probing) return;
     this.state.probing = true;
-    this.beat('probe', amount(env, 'probeEvery'));
+    this.beat('probe', numberSetting(env, 'probeEvery'));
   }
 }

@@ -9,7 +9,7 @@ import { digestOf } from './items.ts';
 import { foundingRing, type Membership } from './membership.ts';
 import * as moving from './join-leave.ts';
 import { ServerTurn } from './server-turn.ts';
-import { amount, racksIn } from './settings.ts';
+import { numberSetting, racksIn } from './settings.ts';
 import type { Message, MessageOf, RingRequest, ServerDurable, ServerState, TimerKind } from './state.ts';
 import { mergeIntoStore, mergeIntoHints, deliverHints, markReachable, knownItem, onHintDelivered } from './store.ts';
 
@@ -31,8 +31,8 @@ export function bootServer(env: Env, durable: ServerDurable | null, clock: Milli
     const hints = Object.values(disk.hints).flatMap(Object.keys).length;
     turn.note('restarted', { keys: Object.keys(disk.store).length, hints, version: turn.version });
   }
-  turn.beat('gossip', amount(env, 'gossipEvery'));
-  if (amount(env, 'syncEvery') > 0) turn.beat('sync', amount(env, 'syncEvery'));
+  turn.beat('gossip', numberSetting(env, 'gossipEvery'));
+  if (numberSetting(env, 'syncEvery') > 0) turn.beat('sync', numberSetting(env, 'syncEvery'));
   moving.resumeMoving(turn);
   turn.keepProbing();
   return turn.end();
@@ -87,7 +87,7 @@ const HANDLERS: Handlers<ServerTurn, Message, TimerKind> = {
 function onGossipTimer(turn: ServerTurn): void {
   const { env, ring, self } = turn;
   const { gossipTurn } = turn.state;
-  turn.beat('gossip', amount(env, 'gossipEvery'));
+  turn.beat('gossip', numberSetting(env, 'gossipEvery'));
   const peers = env.servers.filter((node) => node !== self);
   const peer = peers[gossipTurn % peers.length];
   if (peer === undefined) return;

@@ -36,7 +36,7 @@ export const RING_SETTINGS = [
 
 export type RingSetting = (typeof RING_SETTINGS)[number]['key'];
 
-export const { amount, switchedOn } = settingsOf(RING_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(RING_SETTINGS);
 
 export function conflicts({ config }: Pick<Env, 'config'>): Conflicts {
   return config['conflicts'] as Conflicts;
@@ -44,12 +44,12 @@ export function conflicts({ config }: Pick<Env, 'config'>): Conflicts {
 
 /** How many must have a write, or answer a read. */
 export function quorumOf(env: Pick<Env, 'config'>, kind: 'put' | 'get'): number {
-  return amount(env, kind === 'put' ? 'writeQuorum' : 'readQuorum');
+  return numberSetting(env, kind === 'put' ? 'writeQuorum' : 'readQuorum');
 }
 
 /** True if any R servers and any W servers of the N share one (Gifford 1979). */
 export function overlaps(env: Pick<Env, 'config'>): boolean {
-  return quorumOf(env, 'get') + quorumOf(env, 'put') > amount(env, 'copies');
+  return quorumOf(env, 'get') + quorumOf(env, 'put') > numberSetting(env, 'copies');
 }
 
 /** Who is on the ring from the start: all servers, unless the scenario names some. Throws a TextError if it names none that is there. */

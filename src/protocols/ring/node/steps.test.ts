@@ -9,7 +9,7 @@ import { versionOf } from './membership.ts';
 import { clockText } from '#protocols/ring/view/report.ts';
 import { ring } from '#protocols/ring/ring.ts';
 import type { Durable, Message, Slots, State } from './state.ts';
-import { ringWords } from '#protocols/ring/strings/strings.ts';
+import { ringStrings } from '#protocols/ring/strings/strings.ts';
 
 const folder = new URL('./testdata/steps/', import.meta.url);
 
@@ -19,7 +19,7 @@ test.each(readdirSync(folder))('%s', async (file) => {
 
 /** `Put x←1 key=x item={[{n3,1,[1]}],[]}`. */
 function messageLine(message: Message): string {
-  const { type, label, fields } = messageView(message, ringWords.en);
+  const { type, label, fields } = messageView(message, ringStrings.en);
   return `${type} “${label}” ${fields
     .filter(({ name }) => !['ring', 'version', 'request'].includes(name))
     .map(({ name, value }) => `${name}=${value}`)

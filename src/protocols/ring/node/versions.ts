@@ -7,7 +7,7 @@ import { withKey, withoutKey } from '#base/table.ts';
 import { ruleOn, type NodeId } from '#model/protocol.ts';
 import type { WriteCommand } from './commands.ts';
 import { cellsOf, idsOf, writtenItem, type Cell } from './items.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { conflicts } from './settings.ts';
 import type { Request, RingRequest, Slot } from './state.ts';
@@ -65,7 +65,7 @@ export function makeVersion(
 /** `kept`: what stands now: the new cell, or one with a greater timestamp. */
 function noteStamp(
   turn: ServerTurn,
-  written: Omit<NoteTerms['stamps-version'], 'at'>,
+  written: Omit<NoteParams['stamps-version'], 'at'>,
   { id, at }: Cell,
   kept?: Cell,
 ): void {

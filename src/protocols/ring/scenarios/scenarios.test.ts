@@ -1,18 +1,18 @@
 /** Every lesson is replayed to its end, and what its words claim is looked for there. */
 import { items } from '#base/sequence.ts';
-import { expectVerdict, replayLesson, type LessonRun } from '#testing/scenario-run.ts';
+import { expectVerdict, replayScenario, type ScenarioRun } from '#testing/scenario-run.ts';
 import { describe, expect } from 'vitest';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
 import ring from '#protocols/ring/index.ts';
-import { LESSON_IDS, type LessonId } from './scenarios.ts';
-import type { NoteTerms } from '#protocols/ring/node/notes.ts';
+import { SCENARIO_IDS, type ScenarioId } from './scenarios.ts';
+import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { withinVersions } from '#protocols/ring/view/pbs.ts';
 import { sweep } from '#testing/sweep.ts';
 
-type Run = LessonRun<RingObserved>;
+type Run = ScenarioRun<RingObserved>;
 
 /** `390 n2`: when and where a note was left. */
-function noted({ moments }: Run, note: keyof NoteTerms, of: object = {}): readonly string[] {
+function noted({ moments }: Run, note: keyof NoteParams, of: object = {}): readonly string[] {
   return moments.flatMap(({ node, effects, world }) =>
     effects.flatMap((effect) =>
       effect.type === 'note' &&
@@ -56,8 +56,8 @@ function durations({ history }: Run, client: string): readonly number[] {
     .toSorted((a, b) => a - b);
 }
 
-const BROKEN = LESSON_IDS.filter((id) => ring.lessons.find((lesson) => lesson.id === id)!.breaks !== null);
-const CLAIMS: { readonly [L in LessonId]?: (run: Run) => void } = {
+const VIOLATING = SCENARIO_IDS.filter((id) => ring.scenarios.find((preset) => preset.id === id)!.violates !== null);
+const CLAIMS: { readonly [L in ScenarioId]?: (run: Run) => void } = {
   'one-write': (run) => {
     expect(answers(run, 'c1')).toEqual([null, '1']);
     expect(copies(run, 'x')).toEqual({ n1: '1', n2: '1', n3: '1' });
@@ -181,10 +181,10 @@ const CLAIMS: { readonly [L in LessonId]?: (run: Run) => void } = {
 };
 
 describe('at the end of each lesson stands what its words claim', () => {
-  sweep(LESSON_IDS)('%s', (id) => {
-    const run = replayLesson<RingObserved>(ring, id);
+  sweep(SCENARIO_IDS)('%s', (id) => {
+    const run = replayScenario<RingObserved>(ring, id);
     expectVerdict(ring, id, run);
-    expect(CLAIMS[id] !== undefined || BROKEN.includes(id)).toBe(true);
+    expect(CLAIMS[id] !== undefined || VIOLATING.includes(id)).toBe(true);
     CLAIMS[id]?.(run);
   });
 });

@@ -2,7 +2,7 @@
 import type { Moment, World } from '#model/world.ts';
 import type { Panel } from '#model/panels.ts';
 import { golden } from '#testing/datadriven.ts';
-import { lessonPlayer } from '#testing/scenario-player.ts';
+import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import ring from '#protocols/ring/index.ts';
@@ -71,7 +71,7 @@ const panel = (id: string) => (moment: Moment, observed: unknown) =>
 test.each(readdirSync(FOLDER))('%s', async (name) => {
   await golden(
     new URL(name, FOLDER),
-    lessonPlayer(ring, {
+    scenarioPlayer(ring, {
       quiet: QUIET,
       shows: {
         stores,

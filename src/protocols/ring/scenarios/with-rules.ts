@@ -2,12 +2,12 @@
  * What the store does, and what it promises not. Of three servers x is kept by n3, n2, n1; of four by n3, n4, n2, and n1
  * stands in. With n5, w falls to n5, n3, n4, and n2 loses it.
  */
-import { Dice } from '#base/rng.ts';
-import { servers, lesson, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { RingLaw } from '#protocols/ring/verify/properties.ts';
+import { Rng } from '#base/rng.ts';
+import { servers, preset, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { RingProperty } from '#protocols/ring/verify/properties.ts';
 import type { RingRule } from '#protocols/ring/verify/rules.ts';
 
-export type RingSpec = LessonSpec<RingRule, RingLaw>;
+export type RingSpec = PresetSpec<RingRule, RingProperty>;
 
 /** Only those of the preference list count, and nothing is repaired behind the scenes. */
 export const STRICT_QUORUM = { sloppy: false, syncEvery: 0 };
@@ -33,10 +33,10 @@ const PACE = 60;
  * Each at a random server, which reaches no other: a write has exactly one copy, and a read sees exactly one server.
  */
 function atRandom(seed: number): string {
-  const dice = new Dice(seed);
+  const rng = new Rng(seed);
   const pairs = Array.from({ length: PAIRS }, (_, i) => {
     const at = 100 + PACE * i;
-    return `${at}ms request c1>n${1 + dice.below(3)} put x ${i + 1}\n${at + PACE / 2}ms request c2>n${1 + dice.below(3)} get x`;
+    return `${at}ms request c1>n${1 + rng.below(3)} put x ${i + 1}\n${at + PACE / 2}ms request c2>n${1 + rng.below(3)} get x`;
   });
   return `0ms cut n1-n2,n1-n3,n2-n3\n${pairs.join('\n')}`;
 }
@@ -51,7 +51,7 @@ const LOAD = `
       20ms request c2 workload 90ms`;
 
 /** x is kept by n3, n4, n2; n3 is with n1 and n5, which stand in. */
-const sloppyStale: RingSpec = lesson(2_400, { servers: servers(5), config: { syncEvery: 0 } })`
+const sloppyStale: RingSpec = preset(2_400, { servers: servers(5), config: { syncEvery: 0 } })`
     100ms request c1>n3 put x 1
     200ms request c1>n3 get x
     300ms partition n1,n3,n5,c1 | n2,n4,c2
@@ -60,12 +60,12 @@ const sloppyStale: RingSpec = lesson(2_400, { servers: servers(5), config: { syn
     1000ms heal
     2000ms request c2>n2 get x`;
 
-const slowReplica: RingSpec = lesson(3_500, { servers: servers(3), config: { ...STRICT_QUORUM, replyTimeout: 600 } })`
+const slowReplica: RingSpec = preset(3_500, { servers: servers(3), config: { ...STRICT_QUORUM, replyTimeout: 600 } })`
     50ms slow n1>n3 250-260ms
     ${Array.from({ length: 8 }, (_, i) => `${100 + 100 * i}ms request c1>n3 put x ${i + 1}`).join('\n')}`;
 
 /** n3's clock is five seconds fast. */
-const clockSkew: RingSpec = lesson(800, {
+const clockSkew: RingSpec = preset(800, {
   servers: servers(3),
   config: { ...STRICT_QUORUM, conflicts: 'last-writer-wins' },
 })`
@@ -83,7 +83,7 @@ export const WITH_RULES = {
     plan: '100ms request c1>n3 put x 1\n200ms request c1>n3 get x',
     until: 300,
   },
-  'put-and-get': lesson(1_200)`
+  'put-and-get': preset(1_200)`
       100ms request c1>n1 put x 1
       300ms request c2>n2 get x
       500ms request c1>n1 get x
@@ -97,7 +97,7 @@ export const WITH_RULES = {
     until: 800,
   },
   /** Both have read what is there; then each side has two servers, and goes on. */
-  'partition-siblings': lesson(2_700)`
+  'partition-siblings': preset(2_700)`
       100ms request c1>n3 put x 1
       200ms request c1>n3 get x
       200ms request c2>n3 get x
@@ -108,7 +108,7 @@ export const WITH_RULES = {
       1900ms request c1>n3 get x
       2100ms request c1>n3 put x both
       2300ms request c2>n4 get x`,
-  'two-writers': lesson(1_000, THREE_SERVERS)`
+  'two-writers': preset(1_000, THREE_SERVERS)`
       100ms request c1>n3 put x white
       200ms request c1>n3 get x
       200ms request c2>n2 get x
@@ -118,7 +118,7 @@ export const WITH_RULES = {
       600ms request c1>n3 put x purple
       800ms request c2>n2 get x`,
   /** The cart is kept by n4, n1, n2. One takes the eggs out, the other puts bread in, and who merges adds carts up. */
-  'shopping-cart': lesson(2_700)`
+  'shopping-cart': preset(2_700)`
       100ms request c1>n1 put cart milk+eggs
       200ms request c1>n1 get cart
       200ms request c2>n4 get cart
@@ -130,7 +130,7 @@ export const WITH_RULES = {
       2100ms request c1>n1 put cart milk+eggs+bread
       2300ms request c2>n4 get cart`,
   /** The copy for n1 is on its way for long. */
-  'stale-read': lesson(1_000, { servers: servers(3), config: { ...STRICT_QUORUM, readQuorum: 1, writeQuorum: 1 } })`
+  'stale-read': preset(1_000, { servers: servers(3), config: { ...STRICT_QUORUM, readQuorum: 1, writeQuorum: 1 } })`
       100ms request c1>n3 put x 1
       200ms request c1>n3 get x
       300ms hold n3>n1
@@ -154,7 +154,7 @@ export const WITH_RULES = {
     until: 200 + PACE * PAIRS,
   },
   /** x = 2 is in progress: only n3 has it. The first reader asks n3; for the second, n3's answer is late. */
-  'new-then-old': lesson(1_400, {
+  'new-then-old': preset(1_400, {
     servers: servers(3),
     config: { ...STRICT_QUORUM, readRepair: false, replyTimeout: 900 },
   })`
@@ -169,13 +169,13 @@ export const WITH_RULES = {
       1000ms request c2>n1 get x`,
   'sloppy-stale': sloppyStale,
   'strict-refuses': { ...sloppyStale, config: STRICT_QUORUM },
-  'hinted-handoff': lesson(1_800, { config: { syncEvery: 0 } })`
+  'hinted-handoff': preset(1_800, { config: { syncEvery: 0 } })`
       100ms request c1>n3 put x 1
       200ms request c1>n3 get x
       300ms crash n4
       400ms request c1>n3 put x 2
       1000ms restart n4`,
-  'read-repair': lesson(1_600, { config: STRICT_QUORUM })`${MISSED_WRITE}
+  'read-repair': preset(1_600, { config: STRICT_QUORUM })`${MISSED_WRITE}
       900ms request c2>n2 get x`,
   merkle: {
     servers: servers(3),
@@ -186,16 +186,16 @@ export const WITH_RULES = {
   },
   'slow-replica': slowReplica,
   'slow-replica-all': { ...slowReplica, config: { ...STRICT_QUORUM, replyTimeout: 600, writeQuorum: 3 } },
-  join: lesson(2_000, { ...JOINING, clients: ['c1', 'c2', 'c3'] })`${LOAD}
+  join: preset(2_000, { ...JOINING, clients: ['c1', 'c2', 'c3'] })`${LOAD}
       40ms request c3>n3 put w 1
       600ms request c3 join n5
       1500ms request c3>n5 get w`,
-  leave: lesson(2_000, { servers: servers(5), config: STRICT_QUORUM, clients: ['c1', 'c2', 'c3'] })`${LOAD}
+  leave: preset(2_000, { servers: servers(5), config: STRICT_QUORUM, clients: ['c1', 'c2', 'c3'] })`${LOAD}
       40ms request c3>n2 put z 0 blind
       600ms request c3 leave n2
       1500ms request c3>n3 get z`,
   /** n4 never comes back. */
-  'permanent-loss': lesson(3_400, { config: { sloppy: false, syncEvery: 200 } })`
+  'permanent-loss': preset(3_400, { config: { sloppy: false, syncEvery: 200 } })`
       100ms request c1>n3 put x 1
       160ms request c1>n2 put y 2
       220ms request c1>n1 put u 3
@@ -204,7 +204,7 @@ export const WITH_RULES = {
       3000ms request c2>n1 get x`,
   'clock-skew': clockSkew,
   'clock-skew-siblings': { ...clockSkew, config: STRICT_QUORUM },
-  'smart-client': lesson(1_000, { config: { smartClients: true } })`
+  'smart-client': preset(1_000, { config: { smartClients: true } })`
       100ms request c1 put x 1
       300ms request c2 get x
       500ms request c1 get y

@@ -1,12 +1,12 @@
 /** Each safety rule is off once, and a law breaks. Where x and w are kept: see `with-rules.ts`. */
 import type { Millis } from '#model/protocol.ts';
-import { lesson } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { RingLaw } from '#protocols/ring/verify/properties.ts';
+import { preset } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { RingProperty } from '#protocols/ring/verify/properties.ts';
 import type { RingRule } from '#protocols/ring/verify/rules.ts';
 import { JOINING, MISSED_WRITE, WITH_RULES, STRICT_QUORUM, THREE_SERVERS, type RingSpec } from './with-rules.ts';
 
-const without = (rule: RingRule, breaks: RingLaw, until: Millis, parts: Partial<RingSpec> = {}) =>
-  lesson<RingRule, RingLaw>(until, { ...parts, off: [rule], breaks });
+const without = (rule: RingRule, violates: RingProperty, until: Millis, parts: Partial<RingSpec> = {}) =>
+  preset<RingRule, RingProperty>(until, { ...parts, off: [rule], violates });
 
 /** Nobody reads x after n4 has missed it. */
 const UNREAD = { config: { sloppy: false, syncEvery: 60 } };
@@ -41,7 +41,7 @@ export const WITHOUT_RULES = {
       400ms request c1>n3 put x 2
       700ms request c2>n1 get x
       900ms heal`,
-  'hints-stay': { ...WITH_RULES['hinted-handoff'], off: ['hinted-handoff'], until: 3_500, breaks: 'HintsHome' },
+  'hints-stay': { ...WITH_RULES['hinted-handoff'], off: ['hinted-handoff'], until: 3_500, violates: 'HintsHome' },
   /** Only n1 has it, for n3. It receives n3's messages and does not reach it. */
   'hint-dropped': without('hint-until-delivered', 'Durable', 2_200, { config: { ...ONE, gossipEvery: 100 } })`
       50ms cut n1-n2,n1-n3,n1-n4
@@ -49,7 +49,7 @@ export const WITHOUT_RULES = {
       300ms request c2>n1 put x 1
       600ms mend n3>n1
       1500ms mend n1-n2,n1-n3,n1-n4`,
-  'no-read-repair': { ...WITH_RULES['read-repair'], off: ['read-repair'], breaks: 'ReadRepaired' },
+  'no-read-repair': { ...WITH_RULES['read-repair'], off: ['read-repair'], violates: 'ReadRepaired' },
   'no-anti-entropy': without('anti-entropy', 'TreesEqual', 2_600, UNREAD)`${MISSED_WRITE}`,
   'hash-names-only': without('hash-versions', 'TreesEqual', 2_600, UNREAD)`${MISSED_WRITE}`,
   /** Two who know nothing of each other write at one server. */

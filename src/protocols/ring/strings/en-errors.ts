@@ -1,7 +1,7 @@
 /** English for what is wrong with a command, a setting or a disk. */
 import type { SettingProblems } from '#protocols/ring/node/settings.ts';
 
-export const complaintsEnglish = {
+export const errorsEnglish = {
   noCommand: (known: readonly string[]) => `a command is missing; one of: ${known.join(', ')}`,
   notACommand: (word: string, known: readonly string[]) => `'${word}' is not a command; one of: ${known.join(', ')}`,
   usage: {

@@ -2,7 +2,7 @@
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { RingRule } from '#protocols/ring/verify/rules.ts';
 import { DEPTH } from '#protocols/ring/node/merkle.ts';
-import type { NoteTerms } from '#protocols/ring/node/notes.ts';
+import type { NoteParams } from '#protocols/ring/node/notes.ts';
 import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { hasOrHave, itOrThem, versions, writtenValue } from './en-phrases.ts';
 
@@ -28,7 +28,7 @@ function replaced(seen: readonly string[], actor: string, off: Off): string {
     : `It replaces what the client has read: versions up to ${list(seen)}.`;
 }
 
-export const englishNotes = noteTexts<NoteTerms, RingRule>({
+export const englishNotes = noteTexts<NoteParams, RingRule>({
   // Coordinating
   forwards: ({ op, key, to, owners }, node) => `${node} forwards ${op} to ${to}
     A write is coordinated by one of the servers that will store it. For ${key} these are ${list(owners)}.`,

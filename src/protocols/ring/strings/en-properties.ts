@@ -1,10 +1,10 @@
 /** English for the laws: what each promises, and how its violation reads with the nodes and versions of the moment. */
-import { lawTexts } from '#protocols/kit/strings/texts.ts';
-import type { LawTerms } from '#protocols/ring/verify/properties.ts';
+import { propertyTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/ring/verify/properties.ts';
 import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { hasOrHave, operation, versions, writtenValue } from './en-phrases.ts';
 
-export const englishLaws = lawTexts<LawTerms>(
+export const englishProperties = propertyTexts<PropertyParams>(
   {
     Fresh: `Overlapping quorums read the latest write
       If R + W > N, quorums are strict and the ring does not change, a read that begins after a write was acknowledged returns this write or one that replaced it. Under last-writer-wins it returns a write with at least the same timestamp.`,

@@ -1,9 +1,9 @@
 /** English without terms: the rules (what each demands, and what can happen without it), the settings, the scenarios. */
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import { lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { RingRule } from '#protocols/ring/verify/rules.ts';
-import type { LessonId } from '#protocols/ring/scenarios/scenarios.ts';
-import type { RingWords } from './types.ts';
+import type { ScenarioId } from '#protocols/ring/scenarios/scenarios.ts';
+import type { RingStrings } from './types.ts';
 
 export const englishRules = titledTexts<RingRule>({
   'write-quorum': `Wait for W copies
@@ -44,7 +44,7 @@ export const englishRules = titledTexts<RingRule>({
     A server accepts only newer changes of the ring. Without this it accepts any ring that it receives, even an old one.`,
 });
 
-export const englishSettings: RingWords['settings'] = {
+export const englishSettings: RingStrings['settings'] = {
   giveUpAfter: clientEnglish.settings.giveUpAfter,
   ...titledTexts({
     retryAfter: `Client waits for
@@ -80,7 +80,7 @@ export const englishSettings: RingWords['settings'] = {
   }),
 };
 
-export const englishLessons = lessonTexts<LessonId>({
+export const englishScenarios = scenarioTexts<ScenarioId>({
   'one-write': `One write, one read
     Watch for n3 sending x to the other two servers, and for the answers to c1: two of three copies are enough, and so are two of three replies.`,
   'put-and-get': `Put and get

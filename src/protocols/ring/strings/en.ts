@@ -1,14 +1,14 @@
 /** English for the ring. */
-import type { ClientNoteTerms } from '#protocols/client/node/client.ts';
+import type { ClientNoteParams } from '#protocols/client/node/client.ts';
 import { asTyped, noteTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import { englishLaws } from './en-properties.ts';
+import { englishProperties } from './en-properties.ts';
 import { englishNotes } from './en-notes.ts';
-import { englishLessons, englishRules, englishSettings } from './en-texts.ts';
+import { englishScenarios, englishRules, englishSettings } from './en-texts.ts';
 import { englishView } from './en-view.ts';
-import type { RingWords } from './types.ts';
+import type { RingStrings } from './types.ts';
 
-export const english: RingWords = {
+export const english: RingStrings = {
   name: 'Hash ring (Dynamo)',
   epoch: 'ring version',
   epochText: String,
@@ -27,9 +27,9 @@ export const english: RingWords = {
     'data that is only on servers that are lost permanently',
   ],
   rules: englishRules,
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
-  lessons: englishLessons,
+  scenarios: englishScenarios,
   settings: englishSettings,
   values: asTyped('siblings', 'last-writer-wins'),
   timers: {
@@ -44,7 +44,7 @@ export const english: RingWords = {
     statuses: { ...clientEnglish.statuses, redirect: 'ask another server' },
     notes: {
       ...clientEnglish.notes,
-      ...noteTexts<Pick<ClientNoteTerms, 'client-follows' | 'client-pauses'>>({
+      ...noteTexts<Pick<ClientNoteParams, 'client-follows' | 'client-pauses'>>({
         'client-follows': ({ to, seq }, node) => `${node} is redirected to ${to}
           A server itself must be asked to join or leave, so operation ${seq} goes to ${to}.`,
         'client-pauses': ({ from, seq }, node) => `${node} waits before it asks again

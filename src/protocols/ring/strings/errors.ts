@@ -1,7 +1,7 @@
 /** What is wrong with a command, a setting or a starting disk, and what would be right. */
-import { complaintMaker } from '#protocols/kit/strings/errors.ts';
-import { complaintsEnglish } from './en-errors.ts';
+import { errorMaker } from '#protocols/kit/strings/errors.ts';
+import { errorsEnglish } from './en-errors.ts';
 
-export const ringComplaints = { en: complaintsEnglish };
+export const ringErrorStrings = { en: errorsEnglish };
 
-export const complaint = complaintMaker(ringComplaints);
+export const inputError = errorMaker(ringErrorStrings);

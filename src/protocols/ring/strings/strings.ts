@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { RingWords } from './types.ts';
+import type { RingStrings } from './types.ts';
 
-export const ringWords: { readonly [language in Language]: RingWords } = { en: english };
+export const ringStrings: { readonly [language in Language]: RingStrings } = { en: english };

@@ -1,7 +1,7 @@
 /** The words that a cluster understands: keys and values, with or without what the client has seen, and those of an administrator. */
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { commandText, RING_OPS, type RingCommand } from '#protocols/ring/node/commands.ts';
-import { complaint } from '#protocols/ring/strings/errors.ts';
+import { inputError } from '#protocols/ring/strings/errors.ts';
 
 /** What follows the first word. */
 const FIELDS = {
@@ -17,13 +17,13 @@ function parse(text: string): RingCommand {
   const [first = '', ...words] = text.trim().split(/\s+/);
   const op = RING_OPS.find((other) => other === first);
   if (op === undefined)
-    throw complaint((says) => (first === '' ? says.noCommand(RING_OPS) : says.notACommand(first, RING_OPS)));
+    throw inputError((says) => (first === '' ? says.noCommand(RING_OPS) : says.notACommand(first, RING_OPS)));
   const fields = FIELDS[op];
   const [blind, ...more] = words.slice(fields.length);
   const mayBeBlind = op === 'put' || op === 'delete';
   const isNode = fields[0] !== 'node' || /^[A-Za-z]\w*$/.test(words[0] ?? '');
   const tooMuch = more.length > 0 || (blind !== undefined && (blind !== 'blind' || !mayBeBlind));
-  if (words.length < fields.length || tooMuch || !isNode) throw complaint((says) => says.usage[op]);
+  if (words.length < fields.length || tooMuch || !isNode) throw inputError((says) => says.usage[op]);
   const said = Object.fromEntries(fields.map((field, i) => [field, words[i]!]));
   return { op, ...said, ...(blind === undefined ? {} : { blind: true }) } as RingCommand;
 }

@@ -8,14 +8,14 @@ import type { Item } from '#protocols/ring/node/items.ts';
 import { emptyDisk } from '#protocols/ring/node/server.ts';
 import { conflicts } from '#protocols/ring/node/settings.ts';
 import type { ServerDurable } from '#protocols/ring/node/state.ts';
-import { complaint } from '#protocols/ring/strings/errors.ts';
+import { inputError } from '#protocols/ring/strings/errors.ts';
 
 /** The one who wrote it: nobody else numbers versions under this name. */
 const BEFORE = 'before';
 
 /** Throws a TextError that says what is wrong with the disk. */
 export function format(disk: Plain, env: Env): ServerDurable {
-  const slots = storeOn(disk, complaint).map(([key, value]) => {
+  const slots = storeOn(disk, inputError).map(([key, value]) => {
     const cell = { id: `${BEFORE}.${key}=${value}`, value, at: 0 };
     const item: Item =
       conflicts(env) === 'siblings'

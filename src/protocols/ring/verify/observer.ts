@@ -13,7 +13,7 @@ import { observeFaultFree, type FaultFreeSince } from '#protocols/kit/verify/liv
 import { keyOf, isWrite } from '#protocols/ring/node/commands.ts';
 import type { Context } from '#protocols/ring/node/dvv.ts';
 import { memberInTransit, sameRing, statusOf } from '#protocols/ring/node/membership.ts';
-import type { ClaimTerms } from '#protocols/ring/node/notes.ts';
+import type { ClaimParams } from '#protocols/ring/node/notes.ts';
 import { allReplicasOf, positionOf, routesOf } from '#protocols/ring/node/routes.ts';
 import { RING_SETTINGS } from '#protocols/ring/node/settings.ts';
 import type { Durable, Message, ServerDurable, State } from '#protocols/ring/node/state.ts';
@@ -110,12 +110,12 @@ function observeEffect(observed: Written, moment: RingMoment, effect: Effect<Mes
     else delivered(observed, moment, effect.op, read);
   }
   if (effect.type !== 'fact' || effect.fact.type !== 'claims') return;
-  const { claim, with: terms } = effect.fact;
-  CLAIMS[claim as keyof ClaimTerms]?.(observed, terms as never, moment);
+  const { claim, with: params } = effect.fact;
+  CLAIMS[claim as keyof ClaimParams]?.(observed, params as never, moment);
 }
 
 const CLAIMS: {
-  readonly [C in keyof ClaimTerms]?: (observed: Written, terms: ClaimTerms[C], moment: RingMoment) => void;
+  readonly [C in keyof ClaimParams]?: (observed: Written, params: ClaimParams[C], moment: RingMoment) => void;
 } = {
   /** A step that was torn before its write has made no version: its number will be given again. */
   writes(observed, { id, op, key, value, at, dot, seen }, { node, world }) {

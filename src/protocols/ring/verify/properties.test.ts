@@ -1,5 +1,5 @@
 /** Laws that good code never breaks, or hardly ever, are shown broken moments, made by hand from a good one. */
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, Fact } from '#model/protocol.ts';
@@ -8,8 +8,8 @@ import { describe, expect, test } from 'vitest';
 import type { RingObserved } from './observer.ts';
 import ring from '#protocols/ring/index.ts';
 import type { Cell, Item } from '#protocols/ring/node/items.ts';
-import { RING_LAWS, type RingLaw } from './properties.ts';
-import type { LessonId } from '#protocols/ring/scenarios/scenarios.ts';
+import { RING_PROPERTIES, type RingProperty } from './properties.ts';
+import type { ScenarioId } from '#protocols/ring/scenarios/scenarios.ts';
 import type { RingMoment, RingWorld } from './records.ts';
 import type { Durable, Message, ServerDurable, ServerState } from '#protocols/ring/node/state.ts';
 import type { KnownVersion } from './causal-history.ts';
@@ -19,18 +19,18 @@ interface Scene {
   readonly observed: RingObserved;
 }
 
-function lastOf(id: LessonId, until: number): Scene {
-  const { scenario } = ring.lessons.find((lesson) => lesson.id === id)!;
-  let judgement: Judged = initialJudgement(ring, scenario);
+function lastOf(id: ScenarioId, until: number): Scene {
+  const { scenario } = ring.scenarios.find((preset) => preset.id === id)!;
+  let checkState: CheckState = initialCheckState(ring, scenario);
   let was: World | null = null;
   let last: RingMoment | null = null;
   for (const moment of play(ring.protocol, scenario, clockScheduler(scenario), 10_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(ring, judgement, moment, was);
+    if (was !== null) checkState = checkMoment(ring, checkState, moment, was);
     was = moment.world;
     last = moment as RingMoment;
   }
-  return { moment: last!, observed: judgement.observed as RingObserved };
+  return { moment: last!, observed: checkState.observed as RingObserved };
 }
 
 /** x = white everywhere, acknowledged; both clients have read it. n3 numbered it; n1, n2 and n3 keep it. */
@@ -38,9 +38,9 @@ const GOOD = lastOf('two-writers', 290);
 /** The same under last-writer-wins. */
 const STAMPED = lastOf('last-arrival', 480);
 
-const claim = (name: string, terms: object): Effect<Message, Durable> => ({
+const claim = (name: string, params: object): Effect<Message, Durable> => ({
   type: 'fact',
-  fact: { type: 'claims', claim: name, with: terms } as Fact,
+  fact: { type: 'claims', claim: name, with: params } as Fact,
 });
 
 interface Change {
@@ -80,12 +80,18 @@ function after(
   };
 }
 
-function verdict(law: RingLaw, scene: Scene, moment: RingMoment, observed: RingObserved = scene.observed): unknown {
+function verdict(
+  property: RingProperty,
+  scene: Scene,
+  moment: RingMoment,
+  observed: RingObserved = scene.observed,
+): unknown {
   const was: RingWorld = scene.moment.world;
   const seen = ring.observer.observe(observed, moment, was) as RingObserved;
-  const terms = RING_LAWS.find(({ name }) => name === law)!.check(moment, was, seen);
-  if (terms !== null) expect(ring.words.en.laws[law]!.violation(terms)).not.toMatch(/undefined|null|NaN|object/);
-  return terms;
+  const params = RING_PROPERTIES.find(({ name }) => name === property)!.check(moment, was, seen);
+  if (params !== null)
+    expect(ring.strings.en.properties[property]!.violation(params)).not.toMatch(/undefined|null|NaN|object/);
+  return params;
 }
 
 const cell = (id: string, value: string | null, at = 999): Cell => ({ id, value, at });
@@ -276,18 +282,22 @@ describe('a moment that breaks it', () => {
   });
 
   test('Fresh, Resurrection, QuorumMoved: not where nothing is promised', () => {
-    const broken = (law: RingLaw, config: object) => {
-      const scene = law === 'QuorumMoved' ? lastOf('serve-unready', 700) : null;
+    const broken = (property: RingProperty, config: object) => {
+      const scene = property === 'QuorumMoved' ? lastOf('serve-unready', 700) : null;
       if (scene !== null)
-        return verdict(law, scene, after(scene, 'n5'), {
+        return verdict(property, scene, after(scene, 'n5'), {
           ...scene.observed,
           config: { ...scene.observed.config, ...config },
         });
-      const judgement = lastOf('read-quorum-off', 220);
-      return RING_LAWS.find(({ name }) => name === law)!.check(judgement.moment, judgement.moment.world, {
-        ...judgement.observed,
-        config: { ...judgement.observed.config, ...config },
-      });
+      const checkResult = lastOf('read-quorum-off', 220);
+      return RING_PROPERTIES.find(({ name }) => name === property)!.check(
+        checkResult.moment,
+        checkResult.moment.world,
+        {
+          ...checkResult.observed,
+          config: { ...checkResult.observed.config, ...config },
+        },
+      );
     };
     expect(broken('Fresh', {})).toMatchObject({ op: 'c2.1', found: [] });
     expect(broken('Fresh', { sloppy: true })).toBeNull();

@@ -1,29 +1,41 @@
 /** All laws of the ring, those first that most runs are about, and what should be seen in a run that is meant to show something. Judged at every moment. */
 import { getOwn } from '#base/own.ts';
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
-import { claimsOf, lawsOnClaims } from '#protocols/kit/verify/claims.ts';
-import { firstViolation, lawMakers, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { claimsOf, propertiesOnClaims } from '#protocols/kit/verify/claims.ts';
+import {
+  firstViolation,
+  propertyMakers,
+  propertiesFromTable,
+  type PropertyParamsOf,
+} from '#protocols/kit/verify/properties.ts';
 import { overdue } from '#protocols/kit/verify/liveness.ts';
 import { covers, join } from '#protocols/ring/node/dvv.ts';
 import { cellsOf, idsOf, mergedItem, sameItem, type Item } from '#protocols/ring/node/items.ts';
 import { isForward, statusOf, versionOf, type Membership, type Status } from '#protocols/ring/node/membership.ts';
-import type { ClaimTerms } from '#protocols/ring/node/notes.ts';
+import type { ClaimParams } from '#protocols/ring/node/notes.ts';
 import { CIRCLE, allReplicasOf, positionOf, routesOf, tokensOf } from '#protocols/ring/node/routes.ts';
-import { amount, conflicts, overlaps, quorumOf, racksIn, switchedOn } from '#protocols/ring/node/settings.ts';
+import {
+  numberSetting,
+  conflicts,
+  overlaps,
+  quorumOf,
+  racksIn,
+  booleanSetting,
+} from '#protocols/ring/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
 import { MOST_VERSIONS, type RingObserved } from './observer.ts';
 import { changed, diskOf, disksIn, memoryOf, type Disk } from './records.ts';
 import { holders, idsOn, containsVersion, acknowledgedVersions, versionNamed } from './causal-history.ts';
 
-const { always, timed, converges, sometimes, where } = lawMakers<State, Message, Durable, RingObserved>();
-const claims = claimsOf<ClaimTerms>();
-const onClaims = lawsOnClaims<State, Message, Durable, RingObserved, ClaimTerms>();
+const { always, timed, converges, sometimes, where } = propertyMakers<State, Message, Durable, RingObserved>();
+const claims = claimsOf<ClaimParams>();
+const onClaims = propertiesOnClaims<State, Message, Durable, RingObserved, ClaimParams>();
 
 /** What is lost on the way is sent again by the probe timer, each time to all. */
 const HINT_ROUNDS = 8;
 const SLACK: Millis = 600;
 
-const LAWS = {
+const PROPERTIES = {
   // Answers to clients, and the disks
 
   /**
@@ -120,7 +132,7 @@ const LAWS = {
   WriteQuorum: onClaims('Dynamo §4.5', 'acknowledges', ({ key, id }, node, observed, world) => {
     const version = versionNamed(observed, key, id);
     if (version === undefined || version.value === null) return null;
-    const having = holders(observed, disksIn(world, diskOf), version, switchedOn(observed, 'sloppy'));
+    const having = holders(observed, disksIn(world, diskOf), version, booleanSetting(observed, 'sloppy'));
     const needs = quorumOf(observed, 'put');
     return having.length >= needs ? null : { node, key, version: id, value: version.value, holders: having, needs };
   }),
@@ -191,7 +203,7 @@ const LAWS = {
     (_moment, _was, { moved }) => moved.length === 1,
     always('CASSANDRA-2434, consistent range movement', (moment, was, observed) => {
       const [node] = observed.moved;
-      if (node === undefined || observed.moved.length > 1 || switchedOn(observed, 'sloppy')) return null;
+      if (node === undefined || observed.moved.length > 1 || booleanSetting(observed, 'sloppy')) return null;
       const change = changed(moment, was);
       const ring = memoryOf(moment.world.nodes[node])?.disk.ring;
       if (change?.id !== node || ring === undefined || ring === change.before?.ring) return null;
@@ -212,7 +224,7 @@ const LAWS = {
     firstViolation(observed.waiting, ({ what, node, home, key, since: from }) => {
       const since = overdue(
         world.now,
-        HINT_ROUNDS * amount(observed, 'probeEvery') + SLACK,
+        HINT_ROUNDS * numberSetting(observed, 'probeEvery') + SLACK,
         observed.faultFreeSince,
         from,
       );
@@ -224,7 +236,7 @@ const LAWS = {
 
   /** When nobody writes and nothing goes wrong, every replica of a key has the same, because every pair of them compares all that both keep; and nobody else has it. */
   TreesEqual: converges('Dynamo §4.7', ({ choice, world }, _was, observed) => {
-    const every = amount(observed, 'syncEvery');
+    const every = numberSetting(observed, 'syncEvery');
     if (every === 0 || choice?.type !== 'fire' || choice.timer !== 'gossip') return null;
     const since = overdue(
       world.now,
@@ -296,10 +308,10 @@ const LAWS = {
   }),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
-export type RingLaw = keyof LawTerms;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
+export type RingProperty = keyof PropertyParams;
 
-export const RING_LAWS = lawsFromTable(LAWS);
+export const RING_PROPERTIES = propertiesFromTable(PROPERTIES);
 
 /**
  * The read that has just been answered, if any R and any W servers share one, all coordinators ask the preference list
@@ -307,7 +319,7 @@ export const RING_LAWS = lawsFromTable(LAWS);
  */
 function promisedRead(observed: RingObserved): RingObserved['delivered'] {
   const { delivered } = observed;
-  return delivered?.era != null && overlaps(observed) && !switchedOn(observed, 'sloppy') ? delivered : null;
+  return delivered?.era != null && overlaps(observed) && !booleanSetting(observed, 'sloppy') ? delivered : null;
 }
 
 /** What the second disk has under a key, in its store or as a hint, that the first has not, or not the same. */
@@ -353,5 +365,5 @@ function expectedPreferenceList(
   const sharesRack = (node: NodeId, i: number) =>
     racks.has(node) && order.slice(0, i).some((before) => racks.get(before) === racks.get(node));
   const other = order.filter((node, i) => !sharesRack(node, i));
-  return [...other, ...order.filter((node) => !other.includes(node))].slice(0, amount(env, 'copies'));
+  return [...other, ...order.filter((node) => !other.includes(node))].slice(0, numberSetting(env, 'copies'));
 }

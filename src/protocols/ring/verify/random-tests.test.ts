@@ -2,7 +2,7 @@
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { World } from '#model/world.ts';
@@ -37,15 +37,15 @@ test(
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
         const randomTest = randomRing(seed);
-        const { broken, sighted, world, observed } = judge(
+        const { violated, sighted, world, observed } = runAndCheck(
           ring,
           randomTest.scenario,
           randomTest.until,
           withTornSteps(randomTest),
         );
-        expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+        expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
         expect([restless(world), (observed as RingObserved).era === null], `seed ${seed}`).toEqual([[], false]);
-        for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+        for (const { property } of sighted) seen.set(property, (seen.get(property) ?? 0) + 1);
       }),
       { numRuns: RUNS, seed: 1 },
     );
@@ -59,8 +59,13 @@ test('the same where a server is removed, which may come back and join again', {
   const removed: unknown[] = [];
   for (let seed = 1; seed <= 36; seed += 5) {
     const randomTest = ringTests(seed);
-    const { broken, world, observed } = judge(ring, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
-    expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+    const { violated, world, observed } = runAndCheck(
+      ring,
+      randomTest.scenario,
+      randomTest.until,
+      withTornSteps(randomTest),
+    );
+    expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
     expect([restless(world), (observed as RingObserved).era === null], `seed ${seed}`).toEqual([[], false]);
     removed.push(
       ...randomTest.scenario.plan.filter(([, line]) => line.type === 'request' && line.command.startsWith('remove')),
@@ -71,7 +76,9 @@ test('the same where a server is removed, which may come back and join again', {
 
 test('a key that has become its own again is handed to nobody', () => {
   const randomTest = randomRing(10_084);
-  expect(restless(judge(ring, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).world)).toEqual([]);
+  expect(restless(runAndCheck(ring, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).world)).toEqual(
+    [],
+  );
 });
 
 test.each([
@@ -81,7 +88,7 @@ test.each([
   [18, 'a replica that has heard meanwhile need not be repaired'],
 ])('seed %i: %s', (seed) => {
   const randomTest = randomRing(seed);
-  expect(judge(ring, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).broken).toEqual([]);
+  expect(runAndCheck(ring, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).violated).toEqual([]);
 });
 
 test('the same scenario leads to the same world', () => {
@@ -94,7 +101,7 @@ test('the same scenario leads to the same world', () => {
 
 test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
-  const notes = ring.words.en.notes;
+  const notes = ring.strings.en.notes;
   for (let seed = 1; seed <= 8; seed++) {
     const randomTest = randomRing(seed);
     for (const { effects, node } of play(ring.protocol, randomTest.scenario, withTornSteps(randomTest), 900)) {

@@ -1,5 +1,5 @@
 /** The ring under random faults: clusters of all sizes and quorums, clients that get into each other's way, and servers that come and go. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned } from '#model/trace.ts';
@@ -26,58 +26,58 @@ export function ringTests(seed: number, off: readonly RuleId[] = []): RandomTest
  */
 function withRemoval({ scenario, ...randomTest }: RandomTest): RandomTest {
   const { seed, servers, plan } = scenario;
-  const dice = new Dice(seed * 7919 + 29);
-  const removed = dice.pick(servers);
-  const to = dice.pick(servers.filter((id) => id !== removed));
-  const at = 500 + dice.below(3_000);
+  const rng = new Rng(seed * 7919 + 29);
+  const removed = rng.pick(servers);
+  const to = rng.pick(servers.filter((id) => id !== removed));
+  const at = 500 + rng.below(3_000);
   const asks = (when: Millis, command: string): Planned => [when, { type: 'request', node: 'c1', command, to }];
   const lines: Planned[] = [asks(at, `remove ${removed}`)];
-  if (dice.once(2)) lines.push([at - dice.below(400), { type: 'crash', node: removed }]);
-  if (dice.once(2)) lines.push(asks(at + 500 + dice.below(3_000), `join ${removed}`));
+  if (rng.once(2)) lines.push([at - rng.below(400), { type: 'crash', node: removed }]);
+  if (rng.once(2)) lines.push(asks(at + 500 + rng.below(3_000), `join ${removed}`));
   return { ...randomTest, scenario: { ...scenario, plan: [...plan, ...lines].toSorted(([a], [b]) => a - b) } };
 }
 
 /** A cluster and its troubles, all by the seed. */
 export function randomRing(seed: number, off: readonly RuleId[] = []): RandomTest {
-  const dice = new Dice(seed * 7919 + 5);
-  const servers = serversOf(dice.pick([3, 4, 4, 5, 5, 6]));
-  const clients = ['c1', 'c2', 'c3'].slice(0, 1 + dice.below(3));
-  const copies = dice.pick([2, 3, 3]);
-  const moves = dice.once(2) && servers.length > copies + 1;
+  const rng = new Rng(seed * 7919 + 5);
+  const servers = serversOf(rng.pick([3, 4, 4, 5, 5, 6]));
+  const clients = ['c1', 'c2', 'c3'].slice(0, 1 + rng.below(3));
+  const copies = rng.pick([2, 3, 3]);
+  const moves = rng.once(2) && servers.length > copies + 1;
   const config = {
     copies,
-    readQuorum: 1 + dice.below(copies),
-    writeQuorum: 1 + dice.below(copies),
-    sloppy: dice.once(2),
-    conflicts: dice.once(3) ? 'last-writer-wins' : 'siblings',
-    tokens: dice.pick([1, 2, 4]),
+    readQuorum: 1 + rng.below(copies),
+    writeQuorum: 1 + rng.below(copies),
+    sloppy: rng.once(2),
+    conflicts: rng.once(3) ? 'last-writer-wins' : 'siblings',
+    tokens: rng.pick([1, 2, 4]),
     members: moves ? servers.slice(0, -1).join() : '',
-    racks: dice.once(3) ? servers.map((id, i) => `${id}:${'ab'[i % 2]}`).join(' ') : '',
-    smartClients: dice.once(2),
-    readRepair: !dice.once(3),
-    syncEvery: dice.pick([150, 300]),
-    gossipEvery: dice.pick([100, 300]),
-    replyTimeout: dice.pick([60, 100, 200]),
-    probeEvery: dice.pick([60, 150]),
+    racks: rng.once(3) ? servers.map((id, i) => `${id}:${'ab'[i % 2]}`).join(' ') : '',
+    smartClients: rng.once(2),
+    readRepair: !rng.once(3),
+    syncEvery: rng.pick([150, 300]),
+    gossipEvery: rng.pick([100, 300]),
+    replyTimeout: rng.pick([60, 100, 200]),
+    probeEvery: rng.pick([60, 150]),
   };
-  const network = dice.once(2)
+  const network = rng.once(2)
     ? DEFAULT_NETWORK
     : {
-        latency: [1, 10 + dice.below(100)] as const,
-        loss: dice.once(2) ? 0.05 : 0,
-        duplicate: dice.once(2) ? 0.1 : 0,
-        reorder: !dice.once(4),
+        latency: [1, 10 + rng.below(100)] as const,
+        loss: rng.once(2) ? 0.05 : 0,
+        duplicate: rng.once(2) ? 0.1 : 0,
+        reorder: !rng.once(4),
       };
   const asks = (at: number, node: string, command: string): Planned => [at, { type: 'request', node, command }];
-  const plan = clients.map((node, i) => asks(10 + i, node, `workload ${40 + dice.below(160)}ms`));
+  const plan = clients.map((node, i) => asks(10 + i, node, `workload ${40 + rng.below(160)}ms`));
   if (moves) {
     // One joins in the random test, and another leaves after it: each must wait while another one moves.
-    const leaves = dice.pick(servers.slice(0, -1));
-    const at = 800 + dice.below(1_500);
+    const leaves = rng.pick(servers.slice(0, -1));
+    const at = 800 + rng.below(1_500);
     plan.push(asks(at, 'c1', `join ${servers.at(-1)}`));
-    plan.push(asks(at + 2_000 + dice.below(1_500), 'c1', `leave ${leaves}`));
+    plan.push(asks(at + 2_000 + rng.below(1_500), 'c1', `leave ${leaves}`));
   }
-  const mix = { faults: FAULTS, every: dice.pick([60, 150, 400]), commands: COMMANDS };
+  const mix = { faults: FAULTS, every: rng.pick([60, 150, 400]), commands: COMMANDS };
   return randomTestWithRepair(
     { protocol: 'ring', servers, clients, seed, off, disks: {}, network, config, plan },
     mix,

@@ -2,47 +2,51 @@
  * Each rule is switched off once, and a law is broken; with the rule on, the same run breaks none. A switch without
  * effect is no safety rule.
  */
-import { judge } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import ring from '#protocols/ring/index.ts';
-import type { RingLaw } from './properties.ts';
-import type { LessonId } from '#protocols/ring/scenarios/scenarios.ts';
+import type { RingProperty } from './properties.ts';
+import type { ScenarioId } from '#protocols/ring/scenarios/scenarios.ts';
 import { RING_RULES, type RingRule } from './rules.ts';
 
-const PROOFS: { readonly [R in RingRule]: { readonly law: RingLaw; readonly lesson: LessonId } } = {
-  'write-quorum': { law: 'WriteQuorum', lesson: 'write-quorum-off' },
-  'read-quorum': { law: 'Fresh', lesson: 'read-quorum-off' },
-  'persist-before-ack': { law: 'AckOnDisk', lesson: 'persist-off' },
-  'hints-do-not-count': { law: 'Fresh', lesson: 'hints-count' },
-  'hinted-handoff': { law: 'HintsHome', lesson: 'hints-stay' },
-  'hint-until-delivered': { law: 'Durable', lesson: 'hint-dropped' },
-  'read-repair': { law: 'ReadRepaired', lesson: 'no-read-repair' },
-  'anti-entropy': { law: 'TreesEqual', lesson: 'no-anti-entropy' },
-  'hash-versions': { law: 'TreesEqual', lesson: 'hash-names-only' },
-  dots: { law: 'ExactSiblings', lesson: 'plain-vectors' },
-  'client-context': { law: 'ExactSiblings', lesson: 'context-ignored' },
-  'fresh-names': { law: 'ExactSiblings', lesson: 'names-reused' },
-  tombstones: { law: 'Resurrection', lesson: 'no-tombstones' },
-  'greatest-timestamp': { law: 'GreatestStamp', lesson: 'last-arrival' },
-  'stream-before-serve': { law: 'QuorumMoved', lesson: 'serve-unready' },
-  'write-to-joining': { law: 'QuorumMoved', lesson: 'joining-not-written' },
-  'keep-until-handed-over': { law: 'Durable', lesson: 'dropped-early' },
-  'newer-ring': { law: 'RingForward', lesson: 'older-ring' },
+const PROOFS: { readonly [R in RingRule]: { readonly property: RingProperty; readonly scenarioId: ScenarioId } } = {
+  'write-quorum': { property: 'WriteQuorum', scenarioId: 'write-quorum-off' },
+  'read-quorum': { property: 'Fresh', scenarioId: 'read-quorum-off' },
+  'persist-before-ack': { property: 'AckOnDisk', scenarioId: 'persist-off' },
+  'hints-do-not-count': { property: 'Fresh', scenarioId: 'hints-count' },
+  'hinted-handoff': { property: 'HintsHome', scenarioId: 'hints-stay' },
+  'hint-until-delivered': { property: 'Durable', scenarioId: 'hint-dropped' },
+  'read-repair': { property: 'ReadRepaired', scenarioId: 'no-read-repair' },
+  'anti-entropy': { property: 'TreesEqual', scenarioId: 'no-anti-entropy' },
+  'hash-versions': { property: 'TreesEqual', scenarioId: 'hash-names-only' },
+  dots: { property: 'ExactSiblings', scenarioId: 'plain-vectors' },
+  'client-context': { property: 'ExactSiblings', scenarioId: 'context-ignored' },
+  'fresh-names': { property: 'ExactSiblings', scenarioId: 'names-reused' },
+  tombstones: { property: 'Resurrection', scenarioId: 'no-tombstones' },
+  'greatest-timestamp': { property: 'GreatestStamp', scenarioId: 'last-arrival' },
+  'stream-before-serve': { property: 'QuorumMoved', scenarioId: 'serve-unready' },
+  'write-to-joining': { property: 'QuorumMoved', scenarioId: 'joining-not-written' },
+  'keep-until-handed-over': { property: 'Durable', scenarioId: 'dropped-early' },
+  'newer-ring': { property: 'RingForward', scenarioId: 'older-ring' },
 };
 
-function broken(id: LessonId, off?: readonly RingRule[]): readonly string[] {
-  const { scenario, until } = ring.lessons.find((lesson) => lesson.id === id)!;
-  return judge(ring, off === undefined ? scenario : { ...scenario, off }, until, undefined, () => false).broken.map(
-    ({ law }) => law,
-  );
+function broken(id: ScenarioId, off?: readonly RingRule[]): readonly string[] {
+  const { scenario, until } = ring.scenarios.find((preset) => preset.id === id)!;
+  return runAndCheck(
+    ring,
+    off === undefined ? scenario : { ...scenario, off },
+    until,
+    undefined,
+    () => false,
+  ).violated.map(({ property }) => property);
 }
 
 describe('without the rule a law is broken, and with it none', () => {
   test.each(RING_RULES.map(({ id }) => id))('%s', (rule) => {
-    const { law, lesson } = PROOFS[rule];
-    expect(ring.lessons.find(({ id }) => id === lesson)!.scenario.off).toEqual([rule]);
-    expect(ring.rules.find(({ id }) => id === rule)!.guards).toContain(law);
-    expect(broken(lesson)).toContain(law);
-    expect(broken(lesson, [])).toEqual([]);
+    const { property, scenarioId } = PROOFS[rule];
+    expect(ring.scenarios.find(({ id }) => id === scenarioId)!.scenario.off).toEqual([rule]);
+    expect(ring.rules.find(({ id }) => id === rule)!.guards).toContain(property);
+    expect(broken(scenarioId)).toContain(property);
+    expect(broken(scenarioId, [])).toEqual([]);
   });
 });

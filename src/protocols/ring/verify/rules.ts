@@ -1,6 +1,6 @@
 /** The safety rules that a scenario may switch off, and the laws that notice. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { RingLaw } from './properties.ts';
+import type { RingProperty } from './properties.ts';
 
 /** In the order of the screen; the most significant law comes first. */
 const RULES = {
@@ -31,7 +31,7 @@ const RULES = {
   'write-to-joining': guarded('CASSANDRA-833', 'QuorumMoved'),
   'keep-until-handed-over': guarded('Dynamo §4.9; Riak, ownership handoff', 'Durable'),
   'newer-ring': guarded('Dynamo §4.8.1', 'RingForward'),
-} satisfies RuleTable<string, RingLaw>;
+} satisfies RuleTable<string, RingProperty>;
 
 export type RingRule = keyof typeof RULES;
 

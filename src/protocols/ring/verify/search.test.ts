@@ -1,5 +1,5 @@
 /** All schedules of the smallest cluster: with all rules on none breaks a law; without a rule one does, and it is found. */
-import { ExhibitSpace } from '#checks/explore/plugin/space.ts';
+import { PluginSpace } from '#checks/explore/plugin/space.ts';
 import { searchViolation, setupFor } from '#checks/explore/plugin/find.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { sweep } from '#testing/sweep.ts';
 import type { RingRule } from './rules.ts';
 
 test('a write and a read of three servers, in every order in which messages may arrive', () => {
-  const search = new Search(new ExhibitSpace(ring, setupFor(ring, [])), {
+  const search = new Search(new PluginSpace(ring, setupFor(ring, [])), {
     order: 'breadth',
     bounds: { ...NO_BOUNDS, states: 20_000 },
     all: true,
@@ -24,6 +24,6 @@ const FOUND: readonly RingRule[] = ['read-quorum', 'hints-do-not-count', 'dots',
 
 sweep(FOUND)('without %s', (rule) => {
   const { verdict, trace } = searchViolation(ring, rule, 100_000)!;
-  expect(ring.rules.find(({ id }) => id === rule)!.guards).toContain(verdict.law);
+  expect(ring.rules.find(({ id }) => id === rule)!.guards).toContain(verdict.property);
   expect(trace.scenario.off).toEqual([rule]);
 });

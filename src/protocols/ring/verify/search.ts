@@ -1,5 +1,5 @@
 /** The ring to be searched: three servers, one key, a write or two and a read. */
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/kit/verify/search.ts';
 import { ringObserver, type RingObserved } from './observer.ts';
 import type { Durable, Message, State } from '#protocols/ring/node/state.ts';
@@ -27,7 +27,7 @@ const SPECIALS: SetupsByRule<RingRule> = {
   'greatest-timestamp': { config: { conflicts: 'last-writer-wins' }, commands: ['put x 1', 'put x 2'] },
 };
 
-export const ringSearch: SearchTerms<State, Message, Durable, RingObserved> = {
+export const ringSearch: SearchConfig<State, Message, Durable, RingObserved> = {
   ...setupsOf('ring', USUAL, SPECIALS),
   // A server is known by its place on the ring.
   symmetric: () => [],

@@ -6,15 +6,15 @@ import { statement } from '#protocols/kit/view/panels.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
 import { memoryOf, type RingMoment } from '#protocols/ring/verify/records.ts';
 import { cellsOf } from '#protocols/ring/node/items.ts';
-import { amount, quorumOf, switchedOn } from '#protocols/ring/node/settings.ts';
-import type { RingWords, ViewWords } from '#protocols/ring/strings/types.ts';
+import { numberSetting, quorumOf, booleanSetting } from '#protocols/ring/node/settings.ts';
+import type { RingStrings, ViewStrings } from '#protocols/ring/strings/types.ts';
 import { withinVersions } from './pbs.ts';
 import { agreementOf, ringPanelOf, ringContents, type RingContents } from './ring-panel.ts';
 import { copyText } from './report.ts';
 
-export function panelsOf(moment: RingMoment, observed: RingObserved, { view }: RingWords): readonly Panel[] {
+export function panelsOf(moment: RingMoment, observed: RingObserved, { view }: RingStrings): readonly Panel[] {
   const contents = ringContents(moment, observed);
-  const titles = (id: 'ring' | 'copies' | 'requests' | 'staleness' | 'repair', tab: keyof ViewWords['tabs']) => {
+  const titles = (id: 'ring' | 'copies' | 'requests' | 'staleness' | 'repair', tab: keyof ViewStrings['tabs']) => {
     const { title, empty } = view[id];
     return { id, title, tab: view.tabs[tab], empty };
   };
@@ -35,7 +35,7 @@ export function panelsOf(moment: RingMoment, observed: RingObserved, { view }: R
 }
 
 /** A row a key, a column a server: what it has, after its place in the preference list, and what it keeps for others. */
-function copiesOf(contents: RingContents, key: string, says: ViewWords['copies']) {
+function copiesOf(contents: RingContents, key: string, says: ViewStrings['copies']) {
   const { state, natural } = agreementOf(contents, key);
   const agreement: TableCell = {
     text: says.states[state],
@@ -51,7 +51,7 @@ function copyCell(
   key: string,
   node: NodeId,
   place: number,
-  says: ViewWords['copies'],
+  says: ViewStrings['copies'],
 ): TableCell {
   const { store = {}, hints = {} } = disks.get(node) ?? {};
   const item = getOwn(store, key)?.item ?? null;
@@ -71,7 +71,7 @@ function copyCell(
 function requestLines(
   { world }: RingMoment,
   observed: RingObserved,
-  { requests: says }: ViewWords,
+  { requests: says }: ViewStrings,
 ): readonly Statement[] {
   return observed.servers.flatMap((node) =>
     Object.values(memoryOf(world.nodes[node])?.requests ?? {}).map((request) => {
@@ -84,7 +84,7 @@ function requestLines(
 function repairLines(
   { world: { now } }: RingMoment,
   { waiting, comparisons }: RingObserved,
-  { repair: says }: ViewWords,
+  { repair: says }: ViewStrings,
 ): readonly Statement[] {
   return [
     ...waiting.map(({ what, node, home, key, since }) =>
@@ -100,16 +100,16 @@ function repairLines(
 }
 
 /** What was measured in this run beside what theory says of random quorums that do not grow. */
-function stalenessLines(observed: RingObserved, { staleness: says }: ViewWords): readonly Statement[] {
+function stalenessLines(observed: RingObserved, { staleness: says }: ViewStrings): readonly Statement[] {
   const { reads, behind } = observed.staleness;
   if (reads === 0) return [];
-  const [n, r, w] = [amount(observed, 'copies'), quorumOf(observed, 'get'), quorumOf(observed, 'put')];
+  const [n, r, w] = [numberSetting(observed, 'copies'), quorumOf(observed, 'get'), quorumOf(observed, 'put')];
   const upTo = (k: number) => behind.slice(0, k).reduce((sum, count) => sum + count, 0);
   return [
     statement(upTo(1) === reads ? 'good' : 'warn', says.measured(reads, reads - upTo(1))),
     ...[1, 2, 3].map((k) =>
       statement('plain', says.within(k, upTo(k), reads, withinVersions(n, r, w, k)), 'Bailis et al. 2012, PBS'),
     ),
-    statement('muted', r + w > n ? says.strict(n, r, w, switchedOn(observed, 'sloppy')) : says.partial(n, r, w)),
+    statement('muted', r + w > n ? says.strict(n, r, w, booleanSetting(observed, 'sloppy')) : says.partial(n, r, w)),
   ];
 }

@@ -1,5 +1,5 @@
 /** How stale reads are: the closed form beside the published table, and the running protocol beside the closed form. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply } from '#kernel/kernel.ts';
 import type { Choice } from '#model/choice.ts';
@@ -35,7 +35,7 @@ const SERVERS = ['n1', 'n2', 'n3'];
 class Memoryless {
   private world: World;
   private readonly scenario: Scenario;
-  private readonly dice: Dice;
+  private readonly rng: Rng;
   private now = 0;
 
   constructor(readQuorum: number, writeQuorum: number, seed: number) {
@@ -58,7 +58,7 @@ class Memoryless {
       plan: [],
       disks: {},
     };
-    this.dice = new Dice(seed);
+    this.rng = new Rng(seed);
     this.world = initialWorld(ring, this.scenario) as World;
     for (const node of [...SERVERS, 'c1']) this.happen({ type: 'restart', node });
   }
@@ -73,10 +73,10 @@ class Memoryless {
   /** One operation at a coordinator drawn by chance, with a quorum of that size; its result. */
   operate(command: string, quorum: number, kind: 'Put' | 'Get'): unknown {
     this.now += 10;
-    const node = this.dice.pick(SERVERS);
+    const node = this.rng.pick(SERVERS);
     this.happen({ type: 'request', node: 'c1', to: node, command });
     const others = SERVERS.filter((id) => id !== node);
-    const heard = quorum === 1 ? [] : quorum === 3 ? others : [this.dice.pick(others)];
+    const heard = quorum === 1 ? [] : quorum === 3 ? others : [this.rng.pick(others)];
     for (let packet = this.world.packets[0]; packet !== undefined; packet = this.world.packets[0]) {
       const drop = (packet.message as Message).type === kind && !heard.includes(packet.to);
       const result = this.happen({ type: drop ? 'drop' : 'deliver', packet: packet.id });

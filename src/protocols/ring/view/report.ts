@@ -1,5 +1,5 @@
 /** A server or client under the names of the literature, for the command line and exports; and versions and rings as text. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
 import type { RingObserved } from '#protocols/ring/verify/observer.ts';
@@ -9,12 +9,12 @@ import { answerOf, type Item } from '#protocols/ring/node/items.ts';
 import { statusOf, versionOf, type Membership } from '#protocols/ring/node/membership.ts';
 import type { Durable, Message, RingClientState, Slots, State } from '#protocols/ring/node/state.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
-import type { ViewWords } from '#protocols/ring/strings/types.ts';
+import type { ViewStrings } from '#protocols/ring/strings/types.ts';
 
 const NOTHING = { store: {}, hints: {}, ring: {} };
 
 /** Of a server that is down, what its disk knows. */
-export const ringReport: Exhibit<State, Message, Durable, RingObserved>['report'] = (record, id) => {
+export const ringReport: ProtocolPlugin<State, Message, Durable, RingObserved>['report'] = (record, id) => {
   const client = clientReport(record, ringCommands);
   if (client !== null) {
     const { contexts = {} } = (record.state ?? {}) as Partial<RingClientState>;
@@ -42,7 +42,7 @@ function mapped<T>(table: { readonly [key: string]: T }, make: (value: T) => Pla
 }
 
 /** `n1 on the ring, n5 joining`. */
-export function ringText(ring: Membership, { statuses }: ViewWords): string {
+export function ringText(ring: Membership, { statuses }: ViewStrings): string {
   return Object.entries(ring)
     .map(([node, { status }]) => `${node} ${statuses[status]}`)
     .join(', ');

@@ -10,7 +10,7 @@ import { answerOf, sameItem } from '#protocols/ring/node/items.ts';
 import { sameRing, statusOf, versionOf } from '#protocols/ring/node/membership.ts';
 import { CIRCLE, positionOf, routesOf, type Arc } from '#protocols/ring/node/routes.ts';
 import type { ServerState } from '#protocols/ring/node/state.ts';
-import type { ViewWords } from '#protocols/ring/strings/types.ts';
+import type { ViewStrings } from '#protocols/ring/strings/types.ts';
 
 /** What panels ask for again and again: who has what, the newest ring, and all keys. null: nobody has a disk. */
 export function ringContents({ world }: RingMoment, observed: RingObserved) {
@@ -28,15 +28,15 @@ export type RingContents = NonNullable<ReturnType<typeof ringContents>>;
 
 export function ringPanelOf(
   contents: RingContents,
-  words: ViewWords,
+  strings: ViewStrings,
 ): Pick<RingPanel, 'owners' | 'arcs' | 'keys' | 'lines'> {
   const { ring, routes, keys } = contents;
   const owners = Object.keys(ring).filter((node) => statusOf(ring, node) !== 'gone');
   return {
-    owners: owners.toSorted().map((node) => ownerOf(contents, node, words)),
-    arcs: routes.arcs.map((arc) => arcOf(contents, arc, words)),
-    keys: keys.map((key) => keyOf(contents, key, words)),
-    lines: linesOf(contents, words),
+    owners: owners.toSorted().map((node) => ownerOf(contents, node, strings)),
+    arcs: routes.arcs.map((arc) => arcOf(contents, arc, strings)),
+    keys: keys.map((key) => keyOf(contents, key, strings)),
+    lines: linesOf(contents, strings),
   };
 }
 
@@ -50,10 +50,10 @@ export function toneOf({ requests, disk, env }: ServerState): Tone {
 
 const shareOf = ({ from, to }: Pick<Arc, 'from' | 'to'>) => ((to - from + CIRCLE) % CIRCLE || CIRCLE) / CIRCLE;
 
-function ownerOf({ world, ring, routes, disks }: RingContents, node: NodeId, words: ViewWords): RingOwner {
+function ownerOf({ world, ring, routes, disks }: RingContents, node: NodeId, strings: ViewStrings): RingOwner {
   const state = memoryOf(world.nodes[node]);
   const status = statusOf(ring, node);
-  const name = words.statuses[status];
+  const name = strings.statuses[status];
   const own = routes.arcs.filter(({ owner, natural }) => owner === node && natural.length > 0);
   const share = own.reduce((sum, arc) => sum + shareOf(arc), 0);
   return {
@@ -63,11 +63,11 @@ function ownerOf({ world, ring, routes, disks }: RingContents, node: NodeId, wor
     tone: state === null ? 'down' : toneOf(state),
     share,
     load: null,
-    text: words.ring.owner(node, name, share, Object.keys(disks.get(node)?.store ?? {}).length),
+    text: strings.ring.owner(node, name, share, Object.keys(disks.get(node)?.store ?? {}).length),
   };
 }
 
-function arcOf({ observed, disks, behind }: RingContents, arc: Arc, words: ViewWords): RingArc {
+function arcOf({ observed, disks, behind }: RingContents, arc: Arc, strings: ViewStrings): RingArc {
   const { from, to, owner, natural, future } = arc;
   const list = natural.join(' ');
   const moving = list !== future.join(' ');
@@ -79,7 +79,7 @@ function arcOf({ observed, disks, behind }: RingContents, arc: Arc, words: ViewW
     copies: natural,
     state: others.length > 0 ? 'stale' : moving ? 'moving' : 'settled',
     label: list,
-    text: words.ring.arc(shareOf(arc), natural, moving ? future : null, others),
+    text: strings.ring.arc(shareOf(arc), natural, moving ? future : null, others),
   };
 }
 
@@ -103,12 +103,12 @@ export function agreementOf({ observed, routes, disks }: RingContents, key: stri
   return { state: states.find(([, is]) => is)?.[0] ?? 'agreed', natural, hinted };
 }
 
-function keyOf(contents: RingContents, key: string, words: ViewWords): RingKey {
+function keyOf(contents: RingContents, key: string, strings: ViewStrings): RingKey {
   const { state, natural, hinted } = agreementOf(contents, key);
-  return { at: positionOf(key) / CIRCLE, label: key, state, text: words.ring.key(key, state, natural, hinted) };
+  return { at: positionOf(key) / CIRCLE, label: key, state, text: strings.ring.key(key, state, natural, hinted) };
 }
 
-function linesOf({ ring, disks, behind }: RingContents, { ring: says, statuses }: ViewWords): readonly Statement[] {
+function linesOf({ ring, disks, behind }: RingContents, { ring: says, statuses }: ViewStrings): readonly Statement[] {
   const moving = Object.entries(ring).filter(([, { status }]) => status === 'joining' || status === 'leaving');
   return [
     statement('plain', says.version(versionOf(ring)), 'Dynamo §4.3'),

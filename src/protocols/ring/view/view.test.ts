@@ -2,30 +2,30 @@
  * What is shown: the ring that nodes route with, the versions of each server, what is waited for, labels, and a report
  * for exports.
  */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Moment } from '#model/world.ts';
 import type { Panel } from '#model/panels.ts';
 import { expect, test } from 'vitest';
 import ring from '#protocols/ring/index.ts';
-import { LESSON_IDS, type LessonId } from '#protocols/ring/scenarios/scenarios.ts';
+import { SCENARIO_IDS, type ScenarioId } from '#protocols/ring/scenarios/scenarios.ts';
 import type { RingMoment } from '#protocols/ring/verify/records.ts';
 import { CIRCLE, positionOf, routesOf } from '#protocols/ring/node/routes.ts';
 import type { Message, ServerState } from '#protocols/ring/node/state.ts';
 
 const view = ring.views.en;
 
-function shown(id: LessonId, until: number) {
-  const { scenario } = ring.lessons.find((lesson) => lesson.id === id)!;
-  let judgement = initialJudgement(ring, scenario);
+function shown(id: ScenarioId, until: number) {
+  const { scenario } = ring.scenarios.find((preset) => preset.id === id)!;
+  let checkState = initialCheckState(ring, scenario);
   let was: Moment | null = null;
   for (const moment of play(ring.protocol, scenario, clockScheduler(scenario), 100_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(ring, judgement, moment, was.world);
+    if (was !== null) checkState = checkMoment(ring, checkState, moment, was.world);
     was = moment;
   }
-  const panels = view.panels(was!, judgement.observed);
+  const panels = view.panels(was!, checkState.observed);
   const of = <T extends Panel['type']>(type: T, panel: string) =>
     panels.find((other): other is Extract<Panel, { type: T }> => other.type === type && other.id === panel)!;
   return { moment: was!, panels, of };
@@ -128,8 +128,8 @@ test('how stale reads were, beside the theory', () => {
 
 test('every message of every lesson has a letter, a label and fields that say something', { tags: 'slow' }, () => {
   const types = new Set<string>();
-  for (const id of LESSON_IDS.filter((other) => other !== 'stale-share')) {
-    const { scenario, until } = ring.lessons.find((lesson) => lesson.id === id)!;
+  for (const id of SCENARIO_IDS.filter((other) => other !== 'stale-share')) {
+    const { scenario, until } = ring.scenarios.find((preset) => preset.id === id)!;
     for (const { effects, world } of play(ring.protocol, scenario, clockScheduler(scenario), 100_000)) {
       if (world.now > until) break;
       for (const effect of effects) {

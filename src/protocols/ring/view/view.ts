@@ -12,27 +12,27 @@ import type { Item } from '#protocols/ring/node/items.ts';
 import { quorumOf } from '#protocols/ring/node/settings.ts';
 import type { Durable, Message, RingClientState, ServerState, Slots, State } from '#protocols/ring/node/state.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
-import type { RingWords, ViewWords } from '#protocols/ring/strings/types.ts';
+import type { RingStrings, ViewStrings } from '#protocols/ring/strings/types.ts';
 import { panelsOf } from './panels.ts';
 import { toneOf } from './ring-panel.ts';
 import { clockText, ringText } from './report.ts';
 
-export function ringView(words: RingWords): View<State, Message, Durable, RingObserved> {
+export function ringView(strings: RingStrings): View<State, Message, Durable, RingObserved> {
   return viewOf({
-    words,
+    strings,
     commands: ringCommands,
-    server: (record, id) => serverView(record, id, words.view),
-    client: (state) => clientNode(state, words),
-    message: (message) => messageView(message, words),
-    panels: (moment, observed) => panelsOf(moment, observed, words),
+    server: (record, id) => serverView(record, id, strings.view),
+    client: (state) => clientNode(state, strings),
+    message: (message) => messageView(message, strings),
+    panels: (moment, observed) => panelsOf(moment, observed, strings),
   });
 }
 
-function serverView(record: RingRecord, id: NodeId, words: ViewWords): NodeView {
+function serverView(record: RingRecord, id: NodeId, strings: ViewStrings): NodeView {
   const state = memoryOf(record);
   const disk = contents(record);
-  const fields = disk === null ? [] : diskFields(disk, words);
-  if (state === null) return downNode(words.down, fields);
+  const fields = disk === null ? [] : diskFields(disk, strings);
+  if (state === null) return downNode(strings.down, fields);
   const {
     requests,
     disk: { ring, hints },
@@ -43,9 +43,9 @@ function serverView(record: RingRecord, id: NodeId, words: ViewWords): NodeView 
   } = state;
   const status = ring[id]?.status ?? 'gone';
   const open = Object.values(requests).filter(({ answered }) => !answered);
-  const { badges } = words;
+  const { badges } = strings;
   return {
-    role: words.statuses[status],
+    role: strings.statuses[status],
     tone: toneOf(state),
     epoch: versionOf(ring),
     timer: open.length > 0 ? `request:${open[0]!.op}` : status === 'joining' ? 'stream' : probing ? 'probe' : null,
@@ -56,15 +56,15 @@ function serverView(record: RingRecord, id: NodeId, words: ViewWords): NodeView 
       ...(suspects.length === 0 ? [] : [badges.suspects(suspects)]),
       ...(fetched.length === 0 ? [] : [badges.arcs(fetched.length)]),
     ],
-    fields: [...fields, ...memoryFields(state, words)],
+    fields: [...fields, ...memoryFields(state, strings)],
   };
 }
 
 /** The usual client; and what it has seen of each key. */
-function clientNode(state: RingClientState | null, words: RingWords): NodeView {
-  const view = clientView(state, ringCommands, words.client);
+function clientNode(state: RingClientState | null, strings: RingStrings): NodeView {
+  const view = clientView(state, ringCommands, strings.client);
   if (state === null) return view;
-  const { none, fields } = words.view;
+  const { none, fields } = strings.view;
   const contexts = Object.entries(state.contexts ?? {}).map(
     ([key, { context }]) => `${key} ${context.map((entry) => entry.join(':')).join(' ') || none}`,
   );
@@ -83,27 +83,27 @@ function slotsText(slots: Slots, none: string): string {
   return [...text, ...(entries.length > SHOWN ? [`… (${entries.length})`] : [])].join(' ') || none;
 }
 
-function diskFields({ store, hints, ring, names }: NonNullable<Disk>, words: ViewWords): readonly Field[] {
-  const kept = Object.entries(hints).map(([home, slots]) => `${home}: ${slotsText(slots, words.none)}`);
-  return titled(words.fields, 'disk', {
-    store: slotsText(store, words.none),
-    hints: kept.join('; ') || words.none,
-    ring: ringText(ring, words),
+function diskFields({ store, hints, ring, names }: NonNullable<Disk>, strings: ViewStrings): readonly Field[] {
+  const kept = Object.entries(hints).map(([home, slots]) => `${home}: ${slotsText(slots, strings.none)}`);
+  return titled(strings.fields, 'disk', {
+    store: slotsText(store, strings.none),
+    hints: kept.join('; ') || strings.none,
+    ring: ringText(ring, strings),
     names: names === 0 ? undefined : String(names),
   });
 }
 
-function memoryFields({ requests, suspects, handed, fetched }: ServerState, words: ViewWords): readonly Field[] {
+function memoryFields({ requests, suspects, handed, fetched }: ServerState, strings: ViewStrings): readonly Field[] {
   const coordinates = Object.values(requests).map(({ op, kind, key }) => `${op} ${kind} ${key}`);
-  return titled(words.fields, 'memory', {
-    coordinates: coordinates.join(', ') || words.none,
-    suspects: suspects.join(', ') || words.none,
+  return titled(strings.fields, 'memory', {
+    coordinates: coordinates.join(', ') || strings.none,
+    suspects: suspects.join(', ') || strings.none,
     handed: Object.keys(handed).join(', ') || undefined,
     fetched: fetched.length === 0 ? undefined : String(fetched.length),
   });
 }
 
-const usualMessage = messageViews<Message, ViewWords>({
+const usualMessage = messageViews<Message, ViewStrings>({
   commands: ringCommands,
   looks: {
     Forward: { letter: 'F' },
@@ -131,12 +131,12 @@ const usualMessage = messageViews<Message, ViewWords>({
 });
 
 /** Servers send the ring to each other and to clients. */
-export function messageView(message: Message, words: RingWords): MessageView {
-  const view = usualMessage(message, words);
+export function messageView(message: Message, strings: RingStrings): MessageView {
+  const view = usualMessage(message, strings);
   const { ring } = message as { readonly ring?: Membership };
   if (ring === undefined) return view;
   const fields = view.fields.map((field) =>
-    field.name === 'ring' ? { ...field, value: ringText(ring, words.view) } : field,
+    field.name === 'ring' ? { ...field, value: ringText(ring, strings.view) } : field,
   );
   return { ...view, fields, epoch: view.kind === 'client' ? null : versionOf(ring) };
 }

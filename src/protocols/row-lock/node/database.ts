@@ -5,8 +5,8 @@ import { changed, type Ending, type LockChange } from '#protocols/locks/node/cla
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import { NO_LISTS, serveInService, type ResourceRequest } from '#protocols/locks/node/resource.ts';
 import type { LockServer } from '#protocols/locks/node/service.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount, expiryOf, switchedOn } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting, expiryOf, booleanSetting } from './settings.ts';
 import {
   databaseOf,
   grantOf,
@@ -19,7 +19,7 @@ import {
   type Row,
 } from './state.ts';
 
-type Turn = NamedTurn<DatabaseState, DatabaseMessage, DatabaseDisk, NoteTerms & OperatorNotes, never>;
+type Turn = NamedTurn<DatabaseState, DatabaseMessage, DatabaseDisk, NoteParams & OperatorNotes, never>;
 type Of<T extends Request['type']> = Extract<Request, { readonly type: T }>;
 
 export const database = {
@@ -126,7 +126,7 @@ function renew(turn: Turn, client: NodeId, request: Request, row: Row, token: nu
 /** The stamp is the client's, unless the database's clock judges. */
 function leased({ state: { env }, clock }: Turn, { sent }: Request, row: Row): Row {
   const now = expiryOf(env) === 'database-clock' ? clock : sent;
-  return { ...row, version: row.version + 1, until: now + amount(env, 'lease') };
+  return { ...row, version: row.version + 1, until: now + numberSetting(env, 'lease') };
 }
 
 const freed = (row: Row): Row => ({ ...row, owner: null, version: row.version + 1, until: 0 });
@@ -140,7 +140,7 @@ function ended(lock: string, { owner }: Row, why: Ending, by?: NodeId): readonly
 }
 
 /** All rows of that client; false: it has none. */
-function free(turn: Turn, owner: NodeId, why: NoteTerms['row-freed']['why']): boolean {
+function free(turn: Turn, owner: NodeId, why: NoteParams['row-freed']['why']): boolean {
   const owned = Object.entries(turn.state.rows).filter(([, row]) => row.owner?.client === owner);
   for (const [lock, row] of owned) {
     turn.note('row-freed', { lock, owner, why });
@@ -152,7 +152,7 @@ function free(turn: Turn, owner: NodeId, why: NoteTerms['row-freed']['why']): bo
 function store(turn: Turn, lock: string, row: Row, changes: readonly LockChange[]): void {
   const { env, lists } = turn.state;
   const rows = (turn.state.rows = { ...turn.state.rows, [lock]: row });
-  turn[switchedOn(env, 'synchronousCommit') ? 'persist' : 'write']({ kind: 'server', rows, lists });
+  turn[booleanSetting(env, 'synchronousCommit') ? 'persist' : 'write']({ kind: 'server', rows, lists });
   turn.fact(changed(...changes));
 }
 

@@ -1,12 +1,12 @@
 /** The client library: takes the row by one conditional statement, renews it, and while another client has it, asks again and again. */
 import { ruleOn } from '#model/protocol.ts';
 import type { Attempt, ClientLibrary, ClientTurn } from '#protocols/locks/node/client-turn.ts';
-import { amount as cycleAmount } from '#protocols/locks/node/settings.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount, expiryOf, hasLease } from './settings.ts';
+import { numberSetting as cycleNumberSetting } from '#protocols/locks/node/settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting, expiryOf, hasLease } from './settings.ts';
 import { databaseOf, grantOf, type LibraryState, type Message, type Result, type RowTimer } from './state.ts';
 
-type Turn = ClientTurn<LibraryState, Message, NoteTerms, RowTimer>;
+type Turn = ClientTurn<LibraryState, Message, NoteParams, RowTimer>;
 
 const NOTHING_SEEN: LibraryState = { seen: null, expired: false };
 
@@ -37,7 +37,7 @@ export const library: ClientLibrary<LibraryState, Message, Turn> = {
         turn.note('row-unchanged', {
           lock: wanted.lock,
           version: turn.library.seen!,
-          lease: amount(turn.env, 'lease'),
+          lease: numberSetting(turn.env, 'lease'),
         });
       }
       ask(turn, wanted);
@@ -53,7 +53,7 @@ function ask(turn: Turn, attempt: Attempt): void {
   const { seen, expired } = turn.library;
   if (ruleOn(turn.env, 'conditional-take') || expired) take(turn, attempt, expired ? seen : null);
   else turn.send(databaseOf(turn.env), { type: 'Select', ...statement(turn, attempt) });
-  turn.setTimer('poll', amount(turn.env, 'poll'));
+  turn.setTimer('poll', numberSetting(turn.env, 'poll'));
 }
 
 function take(turn: Turn, attempt: Attempt, version: number | null): void {
@@ -63,13 +63,13 @@ function take(turn: Turn, attempt: Attempt, version: number | null): void {
 function renew(turn: Turn, lock: string): void {
   const { attempt, grant } = turn.state.beliefs[lock]!;
   turn.send(databaseOf(turn.env), { type: 'Renew', ...statement(turn, attempt), token: grant.token! });
-  turn.setTimer(`renew:${lock}`, amount(turn.env, 'renewEvery'));
+  turn.setTimer(`renew:${lock}`, numberSetting(turn.env, 'renewEvery'));
 }
 
 function sendRelease(turn: Turn): void {
   const { attempt, grant } = turn.state.current!;
   turn.send(databaseOf(turn.env), { type: 'Release', ...statement(turn, attempt), token: grant?.token ?? null });
-  turn.setTimer('poll', cycleAmount(turn.env, 'retryAfter'));
+  turn.setTimer('poll', cycleNumberSetting(turn.env, 'retryAfter'));
 }
 
 function onResult(turn: Turn, result: Result): void {
@@ -95,9 +95,9 @@ function rely(turn: Turn, { of, lock, sent }: Result): boolean {
   const { env } = turn;
   const elapsed = Math.max(0, turn.clock - sent);
   // Kubernetes counts its renew deadline from the first renewal that fails, which is the next one at the earliest.
-  const nextRenewal = amount(env, 'renewEvery') - (of === 'Renew' ? elapsed : 0);
-  const deadline = nextRenewal + (amount(env, 'renewDeadline') || Infinity);
-  const left = Math.min(Math.floor(amount(env, 'lease') * RELIED_ON) - elapsed, deadline);
+  const nextRenewal = numberSetting(env, 'renewEvery') - (of === 'Renew' ? elapsed : 0);
+  const deadline = nextRenewal + (numberSetting(env, 'renewDeadline') || Infinity);
+  const left = Math.min(Math.floor(numberSetting(env, 'lease') * RELIED_ON) - elapsed, deadline);
   if (left > 0) turn.setTimer(`lease:${lock}`, left);
   return left > 0;
 }
@@ -107,7 +107,7 @@ function onTaken(turn: Turn, result: Result): void {
   const leased = hasLease(turn.env);
   if (leased && !rely(turn, result)) return;
   stopWatching(turn);
-  if (leased) turn.setTimer(`renew:${lock}`, amount(turn.env, 'renewEvery'));
+  if (leased) turn.setTimer(`renew:${lock}`, numberSetting(turn.env, 'renewEvery'));
   turn.acquired({ id: grantOf(row.owner!), token: row.owner!.token, timer: leased ? `lease:${lock}` : null });
 }
 
@@ -122,7 +122,7 @@ function onBusy(turn: Turn, wanted: Attempt, { lock, row: { version, until } }: 
     return take(turn, wanted, version);
   }
   if (version === turn.library.seen) return;
-  const lease = amount(env, 'lease');
+  const lease = numberSetting(env, 'lease');
   turn.update({ seen: version, expired: false });
   turn.note('watches-version', { lock, version, lease });
   turn.setTimer('unchanged', lease);

@@ -1,6 +1,6 @@
 /** What the database and its clients say of their steps. */
 import type { NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 
 export const DYNAMODB = 'DynamoDB lock client';
 export const KUBERNETES = 'Kubernetes leaderelection';
@@ -34,4 +34,4 @@ export const ROW_NOTES = {
   'stamp-passed': notable(note<{ until: number; clock: number }>(KUBERNETES, 'relative-lease')),
 };
 
-export type NoteTerms = TermsOf<typeof ROW_NOTES>;
+export type NoteParams = ParamsOf<typeof ROW_NOTES>;

@@ -16,7 +16,7 @@ export const ROW_SETTINGS = [
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version', 'transaction'];
 
-export const { amount, switchedOn } = settingsOf(ROW_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(ROW_SETTINGS);
 
 export const expiryOf = ({ config }: Pick<Env, 'config'>) => config['expiry'] as (typeof EXPIRIES)[number];
 

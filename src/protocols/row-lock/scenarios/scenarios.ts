@@ -1,15 +1,15 @@
 /** Runs of a lock row that are worth showing, and those of the resource, which is easiest to see beside the simplest service. */
-import { FIXED_LATENCY, lesson, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { commonLessons, holderGone } from '#protocols/locks/scenarios/scenarios.ts';
+import { FIXED_LATENCY, preset, servers, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonScenarios, holderGone } from '#protocols/locks/scenarios/scenarios.ts';
 
-const paused = (config: { readonly [key: string]: string }): LessonSpec<never, never> => ({
+const paused = (config: { readonly [key: string]: string }): PresetSpec<never, never> => ({
   plan: `${holderGone('pause c1')}\n2900ms resume c1`,
   until: 3_400,
   config,
 });
 
-const latePacket = lesson(3_200)`
+const latePacket = preset(3_200)`
   500ms request c1 cycle x
   600ms hold c1>n2
   700ms request c2 cycle x
@@ -20,12 +20,12 @@ const latePacket = lesson(3_200)`
 const KUBERNETES_TIMES = { lease: 1_500, renewDeadline: 1_000, renewEvery: 200, poll: 200 };
 
 const SPECS = {
-  ...commonLessons(1_200, true),
+  ...commonScenarios(1_200, true),
   'late-packet': latePacket,
   'writes-fenced-only': without(
     'fence-reads',
     'NoLostUpdate',
-    lesson(2_600)`
+    preset(2_600)`
       500ms request c1 cycle x
       650ms pause c1
       700ms request c2 cycle x
@@ -34,7 +34,7 @@ const SPECS = {
   'forgotten-token': without(
     'persist-highest',
     'NoStaleWrite',
-    lesson(3_400)`
+    preset(3_400)`
       500ms request c1 cycle x
       650ms pause c1
       700ms request c2 cycle x
@@ -43,7 +43,7 @@ const SPECS = {
       2900ms resume c1`,
   ),
   'no-version-check': without('version-check', 'NoLostUpdate', paused({ protection: 'version' })),
-  'late-starter': lesson(2_500, { config: { protection: 'owner' } })`
+  'late-starter': preset(2_500, { config: { protection: 'owner' } })`
     500ms request c1 cycle x
     515ms hold c1>n2
     530ms pause c1
@@ -53,20 +53,20 @@ const SPECS = {
   'look-then-write': without(
     'conditional-take',
     'OneHolder',
-    lesson(1_400)`
+    preset(1_400)`
       500ms request c1 cycle x
       503ms request c2 cycle x`,
   ),
   'no-expiry': { plan: holderGone('crash c1'), until: 4_000, config: { expiry: 'never' } },
   'lock-of-a-connection': { plan: holderGone('crash c1'), until: 1_500, config: { expiry: 'connection' } },
-  'renew-deadline': lesson(2_900, { config: KUBERNETES_TIMES })`
+  'renew-deadline': preset(2_900, { config: KUBERNETES_TIMES })`
     500ms request c1 lock x
     600ms request c2 lock x
     1000ms cut c1-n1`,
   'skewed-clock': without(
     'relative-lease',
     'EndsRightly',
-    lesson(1_500)`
+    preset(1_500)`
       400ms clock c2 jump 2s
       500ms request c1 cycle x
       600ms request c2 cycle x`,
@@ -74,7 +74,7 @@ const SPECS = {
   'old-term-renews': without(
     'renew-own-term',
     'EndsRightly',
-    lesson(2_600)`
+    preset(2_600)`
       500ms request c1 lock x
       650ms pause c1
       700ms request c2 lock x
@@ -83,7 +83,7 @@ const SPECS = {
   'late-unlock': without(
     'release-own',
     'EndsRightly',
-    lesson(2_600)`
+    preset(2_600)`
       500ms request c1 cycle x
       650ms pause c1
       700ms request c2 lock x
@@ -92,7 +92,7 @@ const SPECS = {
   'deleted-row': without(
     'token-rises',
     'TokensRise',
-    lesson(3_400)`
+    preset(3_400)`
       500ms request c1 cycle x
       650ms crash c1
       700ms request c2 cycle x
@@ -101,9 +101,9 @@ const SPECS = {
   'check-outside-transaction': without('same-transaction', 'NoStaleWrite', paused({ protection: 'transaction' })),
 };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const ROW_LESSONS = lessonsOf(
+export const ROW_SCENARIOS = defineScenarios(
   { protocol: 'row-lock', servers: servers(2), clients: ['c1', 'c2'], network: FIXED_LATENCY },
   SPECS,
 );

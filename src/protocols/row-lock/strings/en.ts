@@ -1,11 +1,11 @@
 /** English for a lock row. */
-import { asTyped, lessonTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import { commonLessonsEnglish } from '#protocols/locks/strings/en-scenarios.ts';
-import type { NoteTerms, RowRule } from '#protocols/row-lock/node/notes.ts';
+import { asTyped, scenarioTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import type { NoteParams, RowRule } from '#protocols/row-lock/node/notes.ts';
 import { englishView } from './en-view.ts';
-import type { RowWords } from './types.ts';
+import type { RowStrings } from './types.ts';
 
-const notes = noteTexts<NoteTerms, RowRule>({
+const notes = noteTexts<NoteParams, RowRule>({
   'row-taken': ({ client, lock, token, from, blind }, node) => `${node} gives the row ${lock} to ${client}
     ${from === null ? 'The row was free.' : blind ? `The statement has no condition, and overwrites the owner ${from}.` : `The lease of ${from} counts as over.`} Its token is now ${token}.`,
   'row-busy': ({ client, lock, owner }, node) => `${node} does not give ${lock} to ${client}
@@ -30,7 +30,7 @@ const notes = noteTexts<NoteTerms, RowRule>({
     The holder’s stamp says ${until} ms, and its own clock reads ${clock} ms. These are two different clocks.`,
 });
 
-export const english: RowWords = {
+export const english: RowStrings = {
   name: 'Lock row',
   promise:
     'A lock is a row in one database, taken by a conditional update. It is as safe and as available as that database.',
@@ -58,11 +58,11 @@ export const english: RowWords = {
     'same-transaction': `Check the lock in the transaction that writes
       Where the data stands in the same database, each transaction checks the lock row. In use with the protection “transaction”.`,
   }),
-  laws: {},
+  properties: {},
   notes,
-  lessons: {
-    ...commonLessonsEnglish,
-    ...lessonTexts({
+  scenarios: {
+    ...commonScenariosEnglish,
+    ...scenarioTexts({
       'late-packet': `A late write, without any pause
         The write of c1 is held up in the network, and c1 crashes. The write arrives after c2 has had the lock.`,
       'writes-fenced-only': `Tokens on writes only

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { RowWords } from './types.ts';
+import type { RowStrings } from './types.ts';
 
-export const rowWords: { readonly [language in Language]: RowWords } = { en: english };
+export const rowStrings: { readonly [language in Language]: RowStrings } = { en: english };

@@ -3,15 +3,15 @@ import type { Guarantee } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { MOST_DRIFT, MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
 import { grantNamed, isInForce } from '#protocols/locks/verify/ledger.ts';
-import type { LockObserved, ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { LockObserved, ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import { dueOf, serverOf, trueTimeOf, type Cluster } from '#protocols/locks/verify/records.ts';
 import type { LockChange } from '#protocols/locks/node/claims.ts';
 import { granted } from '#protocols/row-lock/node/database.ts';
-import { amount, expiryOf, hasLease, switchedOn } from '#protocols/row-lock/node/settings.ts';
+import { numberSetting, expiryOf, hasLease, booleanSetting } from '#protocols/row-lock/node/settings.ts';
 import { databaseOf, grantOf, type DatabaseDisk, type RowTypes } from '#protocols/row-lock/node/state.ts';
 
 const unforced = (cluster: Cluster): readonly DisturbanceKind[] =>
-  switchedOn(cluster, 'synchronousCommit') ? [] : ['lost-write'];
+  booleanSetting(cluster, 'synchronousCommit') ? [] : ['lost-write'];
 
 const BY_EXPIRY: { readonly [expiry in ReturnType<typeof expiryOf>]: readonly DisturbanceKind[] } = {
   unchanged: [],
@@ -42,7 +42,7 @@ function foundOnDisk(
   return [...ended, ...begun];
 }
 
-export const rowJudge: ServiceJudge<RowTypes> = {
+export const rowChecker: ServiceChecker<RowTypes> = {
   without: ['OneEntry', 'OneWake', 'InLine'],
   assumes: {
     NoLostUpdate: unforced,
@@ -54,17 +54,17 @@ export const rowJudge: ServiceJudge<RowTypes> = {
     HandedOn: (cluster) => (expiryOf(cluster) === 'database-clock' ? ['clock-jump'] : []),
   },
   handOver: (cluster) =>
-    hasLease(cluster) ? amount(cluster, 'lease') + amount(cluster, 'poll') + 2 * MOST_LATENCY : Infinity,
+    hasLease(cluster) ? numberSetting(cluster, 'lease') + numberSetting(cluster, 'poll') + 2 * MOST_LATENCY : Infinity,
   deadline(world, { lock, renewed }, { cluster }) {
     if (!hasLease(cluster)) return null;
-    if (expiryOf(cluster) === 'unchanged') return renewed + amount(cluster, 'lease');
+    if (expiryOf(cluster) === 'unchanged') return renewed + numberSetting(cluster, 'lease');
     const record = world.nodes[databaseOf(cluster)]!;
     const row = serverOf(record)?.rows[lock];
     return row === undefined ? null : trueTimeOf(record, row.until);
   },
   willWake: (world, client) => dueOf(world, client, 'poll') !== null,
   expiredEarly: ({ renewed }, { world }, { cluster }) =>
-    hasLease(cluster) && world.now - renewed < amount(cluster, 'lease') * (1 - 2 * MOST_DRIFT),
+    hasLease(cluster) && world.now - renewed < numberSetting(cluster, 'lease') * (1 - 2 * MOST_DRIFT),
   changes({ node, world }, _was, observed) {
     const record = node === databaseOf(observed.cluster) ? world.nodes[node]! : null;
     if (record?.status !== 'down') return [];

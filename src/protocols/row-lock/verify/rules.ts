@@ -1,10 +1,10 @@
 /** The rules of a lock row that a scenario can switch off, with the laws that guard them. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { LockLaw } from '#protocols/locks/verify/observed.ts';
+import type { LockProperty } from '#protocols/locks/verify/observed.ts';
 import { KLEPPMANN } from '#protocols/locks/node/notes.ts';
 import { DYNAMODB, KUBERNETES, POSTGRESQL, type RowRule } from '#protocols/row-lock/node/notes.ts';
 
-const RULES: RuleTable<RowRule, LockLaw> = {
+const RULES: RuleTable<RowRule, LockProperty> = {
   'conditional-take': guarded(DYNAMODB, 'OneHolder'),
   'token-rises': guarded(KLEPPMANN, 'TokensRise'),
   'renew-own-term': guarded(DYNAMODB, 'EndsRightly', 'TokensRise'),

@@ -8,7 +8,7 @@ import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { hasLease } from '#protocols/row-lock/node/settings.ts';
 import { databaseOf, type DatabaseDisk, type RowTypes } from '#protocols/row-lock/node/state.ts';
-import type { RowWords } from '#protocols/row-lock/strings/types.ts';
+import type { RowStrings } from '#protocols/row-lock/strings/types.ts';
 
 /** In memory, or what a restart would find. */
 function rowsOf({ state, durable, unsynced }: LockRecord<RowTypes>): DatabaseDisk['rows'] {
@@ -16,28 +16,28 @@ function rowsOf({ state, durable, unsynced }: LockRecord<RowTypes>): DatabaseDis
   return latest?.kind === 'server' ? latest.rows : {};
 }
 
-export function rowView({ view: words }: RowWords): ServiceView<RowTypes> {
-  const { labels, none } = words;
+export function rowView({ view: strings }: RowStrings): ServiceView<RowTypes> {
+  const { labels, none } = strings;
   return {
     server(record) {
       const state = serverOf(record);
       const rows = Object.entries(rowsOf(record));
       const fields = rows.map(([lock, { owner, token, version }]) => ({
-        name: words.rowTitle(lock),
-        value: words.row(owner?.client ?? null, token, version),
+        name: strings.rowTitle(lock),
+        value: strings.row(owner?.client ?? null, token, version),
         on: 'disk' as const,
       }));
       if (state === null) return { fields };
-      if (state.env.self !== databaseOf(state.env)) return { role: words.roles.unused, tone: 'idle' };
+      if (state.env.self !== databaseOf(state.env)) return { role: strings.roles.unused, tone: 'idle' };
       const owners = rows.flatMap(([lock, { owner }]) => (owner === null ? [] : [{ lock, ...owner }]));
       return {
-        role: words.roles.database,
+        role: strings.roles.database,
         badges: owners.map(({ lock, client }) => `${lock}: ${client}`),
         fields,
         acts: endSessionActs([...new Set(owners.map(({ client }) => client))]),
       };
     },
-    client: ({ library: { seen } }) => ({ fields: titled(words.fields, 'memory', { seen: String(seen ?? none) }) }),
+    client: ({ library: { seen } }) => ({ fields: titled(strings.fields, 'memory', { seen: String(seen ?? none) }) }),
     messages: {
       Select: { letter: 'S', label: ({ lock }) => labels.select(lock) },
       Take: { letter: 'T', label: ({ lock }) => labels.take(lock) },
@@ -60,11 +60,11 @@ export function rowView({ view: words }: RowWords): ServiceView<RowTypes> {
         const stamp = owner !== null && hasLease(cluster) ? `${until} ms` : none;
         return { node, cells: [lock, owner?.attempt ?? none, String(token), String(version), stamp] };
       });
-      return [tablePanel(words, 'rows', ['name', 'owner', 'token', 'version', 'until'], rows)];
+      return [tablePanel(strings, 'rows', ['name', 'owner', 'token', 'version', 'until'], rows)];
     },
     legend: [
-      { mark: 'following', text: words.roles.database },
-      { mark: 'heartbeat', text: words.renewal },
+      { mark: 'following', text: strings.roles.database },
+      { mark: 'heartbeat', text: strings.renewal },
     ],
   };
 }

@@ -6,7 +6,7 @@
 import type { NodeId, Plain } from '#model/protocol.ts';
 import { ruleOn } from '#model/protocol.ts';
 import { bootClient, finishOperation, stepClient } from '#protocols/client/node/client.ts';
-import type { ClientDurable, ClientNoteTerms, ClientTurn, RoutedService } from '#protocols/client/node/client.ts';
+import type { ClientDurable, ClientNoteParams, ClientTurn, RoutedService } from '#protocols/client/node/client.ts';
 import { keyValueSemantics, type CommandReader } from '#protocols/client/node/service.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import { isTransaction } from '#protocols/transactions/node/operations.ts';
@@ -14,12 +14,12 @@ import { transactionSemantics } from '#protocols/transactions/node/service.ts';
 import { commandText, isAdmin, isClientCommand } from './commands.ts';
 import { CONTROLLER, membersOf, nextOf, ownerOf } from './layout.ts';
 import { keysIn } from './machine.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting } from './settings.ts';
 import type { ClientReply, ClientState, Config, GroupId, Message } from './state.ts';
 import { shardedLoad } from './workload.ts';
 
-type Turn = ClientTurn<ClientState, Message, ClientNoteTerms & NoteTerms>;
+type Turn = ClientTurn<ClientState, Message, ClientNoteParams & NoteParams>;
 
 export function shardedClients(reader: CommandReader): NodeCode<ClientState, Message, ClientDurable> {
   const service: RoutedService = {
@@ -54,7 +54,7 @@ function send(turn: Turn): void {
 
 /** For an answer, for a map, or for a moment to pass; then it asks again. */
 function waitFor(turn: Turn, what: ClientState['waits']): void {
-  const retryAfter = amount(turn.state.env, 'retryAfter');
+  const retryAfter = numberSetting(turn.state.env, 'retryAfter');
   turn.state.waits = what;
   if (what === 'pause') turn.setTimer('retry', Math.ceil(retryAfter / 4), Math.ceil(retryAfter / 2));
   else turn.setTimer('retry', retryAfter, retryAfter);

@@ -32,8 +32,8 @@ export function isClientCommand(command: Plain): command is ClientCommand {
 }
 
 export function adminText(command: AdminCommand): string {
-  const words = command as { readonly [word: string]: Plain };
-  return [command.op, ...ADMIN_USAGE[command.op].takes.map((word) => words[word])].join(' ');
+  const strings = command as { readonly [word: string]: Plain };
+  return [command.op, ...ADMIN_USAGE[command.op].takes.map((word) => strings[word])].join(' ');
 }
 
 /** A command as it is typed. A single operation that would be taken for one of the store's says that it is a transaction. */

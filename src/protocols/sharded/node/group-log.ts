@@ -5,7 +5,7 @@ import { CORRECTIONS, raftGroup } from '#protocols/raft/node/group.ts';
 import { membersOf } from './layout.ts';
 import { logCommandText } from './log-text.ts';
 import { applied, emptyMachine } from './machine.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { Event, GroupId, Machine, Replica } from './state.ts';
 
 /** Raft knows the members of its group; the machine needs the whole cluster, and which group it is. */
@@ -28,8 +28,8 @@ export function groupEnv(cluster: Env, group: GroupId): GroupEnv {
   const config = {
     snapshotEvery: 0,
     diskLatency: 0,
-    electionTimeout: amount(cluster, 'electionTimeout'),
-    heartbeat: amount(cluster, 'heartbeat'),
+    electionTimeout: numberSetting(cluster, 'electionTimeout'),
+    heartbeat: numberSetting(cluster, 'heartbeat'),
   };
   return { self: cluster.self, servers: membersOf(cluster, group), clients: [], config, off: [], cluster, group };
 }

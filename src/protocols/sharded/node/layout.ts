@@ -5,7 +5,7 @@ import { murmur3x32 } from '#placement/hashes/murmur3.ts';
 import { rebalanced } from '#placement/balance.ts';
 import { ringOf, successor } from '#placement/schemes/ring.ts';
 import type { Operation } from '#protocols/transactions/node/operations.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { Config, GroupId, PlacementKind, ShardId } from './state.ts';
 
 export const CONTROLLER: GroupId = 'g0';
@@ -27,7 +27,7 @@ export function numberIn(colour: number): number {
 
 /** `g1`, `g2`, …: all groups that may keep shards. */
 export function dataGroups(env: Env): readonly GroupId[] {
-  return Array.from({ length: amount(env, 'groups') }, (_, i) => `g${i + 1}`);
+  return Array.from({ length: numberSetting(env, 'groups') }, (_, i) => `g${i + 1}`);
 }
 
 /** All groups, the controller first. */
@@ -38,7 +38,7 @@ export function allGroups(env: Env): readonly GroupId[] {
 /** The servers of a group: each group begins two servers after the one before, so that they overlap and load is spread. */
 export function membersOf(env: Env, group: GroupId): readonly NodeId[] {
   const { servers } = env;
-  const replicas = Math.min(amount(env, 'replicas'), servers.length);
+  const replicas = Math.min(numberSetting(env, 'replicas'), servers.length);
   const step = replicas === 1 ? 1 : 2;
   const place = Number(group.slice(1)) * step;
   const start = place + Math.floor(place / servers.length);
@@ -59,8 +59,8 @@ export function groupsOf(env: Env, node: NodeId): readonly GroupId[] {
 /** The configuration with which everybody begins: the first groups, as many as the scenario says, share the shards. */
 export function firstConfig(env: Env): Config {
   const placement = env.config['placement'] as PlacementKind;
-  const owners = Array.from({ length: amount(env, 'shards') }, () => null);
-  const joined = dataGroups(env).slice(0, amount(env, 'joined'));
+  const owners = Array.from({ length: numberSetting(env, 'shards') }, () => null);
+  const joined = dataGroups(env).slice(0, numberSetting(env, 'joined'));
   const groups = Object.fromEntries(joined.map((group) => [group, membersOf(env, group)]));
   // They begin with letters at equal distances.
   const even = owners.map((_, shard) => ({ shard, from: shard === 0 ? '' : letters(shard / owners.length) }));
@@ -94,7 +94,7 @@ export function liveShards({ owners, ranges }: Pick<Config, 'owners' | 'ranges'>
 /** Of a ring on which each group has points, the group that comes first at or after that share of a turn (Dynamo §6.2, strategy 3). */
 function onRing(env: Env, groups: readonly GroupId[], share: number): GroupId | null {
   const points = groups.flatMap((group) =>
-    Array.from({ length: amount(env, 'points') }, (_, i) => [murmur3x32(`${group}-${i}`), group] as const),
+    Array.from({ length: numberSetting(env, 'points') }, (_, i) => [murmur3x32(`${group}-${i}`), group] as const),
   );
   const ring = ringOf(points);
   const at = successor(ring, Math.floor(share * TURN));

@@ -10,7 +10,7 @@ import { CONTROLLER } from './layout.ts';
 import { EVENT_NOTES } from './notes.ts';
 import { propose, proposeOnce } from './replica.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import { inTransit } from './shards.ts';
 import type { CoordinatedTransaction, Decision, Event, Events, GroupId, GroupMachine, Reason } from './state.ts';
 
@@ -18,7 +18,7 @@ import type { CoordinatedTransaction, Decision, Event, Events, GroupId, GroupMac
 export function onPoll(turn: ServerTurn, group: GroupId): void {
   const machine = turn.led(group)?.machine;
   if (machine === undefined) return;
-  const interval = amount(turn.state.env, 'poll');
+  const interval = numberSetting(turn.state.env, 'poll');
   turn.setTimer(timerName('poll', group), interval, interval);
   turn.lookElsewhere(group);
   askForConfig(turn, machine);
@@ -52,7 +52,7 @@ function coordinate(turn: ServerTurn, group: GroupId, known: CoordinatedTransact
   }
   const since = waits[tid];
   if (since === undefined) turn.remember(group, { waits: { ...waits, [tid]: turn.clock } });
-  else if (turn.clock - since > amount(turn.state.env, 'voteTimeout'))
+  else if (turn.clock - since > numberSetting(turn.state.env, 'voteTimeout'))
     return decide(turn, group, { tid, outcome: 'abort' }, 'silence');
   askForVotes(turn, group, known);
 }
@@ -106,10 +106,10 @@ const AFTER_EVENTS: { readonly [E in keyof Events]?: (turn: ServerTurn, group: G
   presumed: (turn, group, { tid, to }) => turn.say(group, to, { type: 'Decide', tid, outcome: 'abort' }),
 };
 
-export function afterApplying(turn: ServerTurn, group: GroupId, { event, ...terms }: Event): void {
+export function afterApplying(turn: ServerTurn, group: GroupId, { event, ...params }: Event): void {
   if (!isLeader(turn.replica(group))) return;
-  if (event in EVENT_NOTES) turn.note(event as keyof typeof EVENT_NOTES, { group, ...terms } as never);
-  AFTER_EVENTS[event]?.(turn, group, terms as never);
+  if (event in EVENT_NOTES) turn.note(event as keyof typeof EVENT_NOTES, { group, ...params } as never);
+  AFTER_EVENTS[event]?.(turn, group, params as never);
 }
 
 /** Answers a client; where there is no result, the why card gives the reason. */

@@ -3,7 +3,7 @@
  * Those of Raft come with the group that they are about (`verify/rules.ts`).
  */
 import type { NodeId, RuleId } from '#model/protocol.ts';
-import { noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { ClientReply, Events, GroupId, Move } from './state.ts';
 
 type Of = { group: GroupId };
@@ -54,4 +54,4 @@ const OTHER_NOTES = {
 
 export const OWN_NOTES = { ...EVENT_NOTES, ...OTHER_NOTES };
 
-export type NoteTerms = TermsOf<typeof OTHER_NOTES> & { readonly [E in keyof typeof EVENT_NOTES]: Of & Events[E] };
+export type NoteParams = ParamsOf<typeof OTHER_NOTES> & { readonly [E in keyof typeof EVENT_NOTES]: Of & Events[E] };

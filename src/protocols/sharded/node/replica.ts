@@ -10,7 +10,7 @@ import type { RaftDisk, RaftMessage } from '#protocols/raft/node/group.ts';
 import { groupEnv, log } from './group-log.ts';
 import { colourOf } from './layout.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { amount } from './settings.ts';
+import { numberSetting } from './settings.ts';
 import type { GroupId, LogCommand } from './state.ts';
 
 /** Adds a group to a server that starts. */
@@ -60,7 +60,7 @@ function changeLeading(turn: ServerTurn, group: GroupId, { role, epoch: term }: 
     const leading = { term, contacts: {}, proposed: {}, votes: {}, acks: {}, waits: {} };
     turn.setReplica(group, { ...replica, leading });
     // Soon: what the leader before it left undone is not known to be done.
-    turn.setTimer(timerName('poll', group), 1, amount(turn.state.env, 'heartbeat'));
+    turn.setTimer(timerName('poll', group), 1, numberSetting(turn.state.env, 'heartbeat'));
   } else if (role !== 'leader' && replica.leading !== null) {
     turn.setReplica(group, { ...replica, leading: null });
     turn.cancelTimer(timerName('poll', group));

@@ -4,10 +4,10 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import { isLeader, statusOf } from './group-log.ts';
 import { CONTROLLER, membersOf, nextOf } from './layout.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import type { Event, GroupId, Message, Leading, PeerBody, Replica, ServerDurable, ServerState } from './state.ts';
 
-export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteTerms, string> {
+export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteParams, string> {
   /** Groups may have their leaders on one server: what one says to the other does not touch the network. */
   readonly toSelf: Message[] = [];
   /** What entries of the own term did, on groups that this server leads, and is not drawn conclusions from yet. */

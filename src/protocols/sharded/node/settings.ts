@@ -19,4 +19,4 @@ export const SHARDED_SETTINGS = [
 
 export type ShardedSetting = (typeof SHARDED_SETTINGS)[number]['key'];
 
-export const { amount } = settingsOf(SHARDED_SETTINGS);
+export const { numberSetting } = settingsOf(SHARDED_SETTINGS);

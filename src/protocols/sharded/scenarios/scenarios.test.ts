@@ -1,17 +1,17 @@
 /** Every lesson is replayed to its end, and what its words claim is looked for there. */
-import { answersTo, expectVerdict, notesIn, replayLesson, type LessonRun } from '#testing/scenario-run.ts';
+import { answersTo, expectVerdict, notesIn, replayScenario, type ScenarioRun } from '#testing/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import { groupMachines, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
 import sharded from '#protocols/sharded/index.ts';
-import type { LessonId } from './scenarios.ts';
-import type { NoteTerms } from '#protocols/sharded/node/notes.ts';
+import type { ScenarioId } from './scenarios.ts';
+import type { NoteParams } from '#protocols/sharded/node/notes.ts';
 import { sweep } from '#testing/sweep.ts';
 
-const LESSON_IDS = sharded.lessons.map(({ id }) => id as LessonId);
+const SCENARIO_IDS = sharded.scenarios.map(({ id }) => id as ScenarioId);
 
-type Run = LessonRun<ShardedObserved>;
+type Run = ScenarioRun<ShardedObserved>;
 
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 
 const answers = (run: Run, client: string) => answersTo(sharded, run, client, JSON.stringify);
 
@@ -38,7 +38,7 @@ function served({ observed }: Run): string {
     .join(' · ');
 }
 
-const CLAIMS: { readonly [L in LessonId]: (run: Run) => void } = {
+const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
   'two-groups': (run) => {
     expect([answers(run, 'c1'), answers(run, 'c2')]).toEqual([['put a 1 → null'], ['put b 2 → null']]);
     expect(notes(run, 'installed')).toEqual([]);
@@ -187,7 +187,7 @@ const CLAIMS: { readonly [L in LessonId]: (run: Run) => void } = {
 };
 
 /** Scenarios in which clients get impossible answers, besides the law that is broken. */
-const WRONG: readonly LessonId[] = [
+const WRONG: readonly ScenarioId[] = [
   'two-owners',
   'forgotten-session',
   'done-twice',
@@ -198,23 +198,23 @@ const WRONG: readonly LessonId[] = [
 ];
 
 test('a transaction that is decided after its client went on leaves the later answer where it is', () => {
-  const run = replayLesson<ShardedObserved>(sharded, 'late-decision', { off: [] });
+  const run = replayScenario<ShardedObserved>(sharded, 'late-decision', { off: [] });
   expect(notes(run, 'later-answer-kept')[0]!.with).toMatchObject({ client: 'c1', seq: 2, latest: 3 });
   expect(answers(run, 'c1').at(-1)).toBe('get e → "2"');
   expect(run.monitor!.wrong).toBeNull();
 });
 
 describe('a lesson comes to the end that its words claim', () => {
-  sweep(LESSON_IDS)('%s', (id) => {
-    const run = replayLesson<ShardedObserved>(sharded, id);
+  sweep(SCENARIO_IDS)('%s', (id) => {
+    const run = replayScenario<ShardedObserved>(sharded, id);
     CLAIMS[id](run);
     expectVerdict(sharded, id, run);
     expect(run.monitor!.lost).toBeNull();
     expect(run.monitor!.wrong !== null).toBe(WRONG.includes(id));
   });
 
-  sweep(LESSON_IDS.filter((id) => sharded.lessons.find((lesson) => lesson.id === id)!.breaks !== null))(
+  sweep(SCENARIO_IDS.filter((id) => sharded.scenarios.find((preset) => preset.id === id)!.violates !== null))(
     'with its rule on nothing breaks in %s',
-    (id) => expect(replayLesson(sharded, id, { off: [] }).broken).toEqual([]),
+    (id) => expect(replayScenario(sharded, id, { off: [] }).violated).toEqual([]),
   );
 });

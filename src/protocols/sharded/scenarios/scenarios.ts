@@ -2,12 +2,12 @@
  * All scenarios, in the order of the picker: six servers, each in two or three groups, whose leaders are chosen by hand
  * at the start; four shards by default.
  */
-import { lessonsOf } from '#protocols/kit/scenarios/scenarios.ts';
-import { FIXED_LATENCY, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { ShardedLaw } from '#protocols/sharded/verify/properties.ts';
+import { defineScenarios } from '#protocols/kit/scenarios/scenarios.ts';
+import { FIXED_LATENCY, servers, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { ShardedProperty } from '#protocols/sharded/verify/properties.ts';
 import type { ShardedRule } from '#protocols/sharded/verify/rules.ts';
 
-type ShardedSpec = LessonSpec<ShardedRule, ShardedLaw>;
+type ShardedSpec = PresetSpec<ShardedRule, ShardedProperty>;
 /** Without `until` it ends at 2,500 ms. */
 type Specs = { readonly [id: string]: Omit<ShardedSpec, 'until'> & Partial<ShardedSpec> };
 
@@ -27,7 +27,7 @@ const TRANSFER = `100ms request c1 put a 10
   300ms request c1 transfer a b 4`;
 
 /** That rule is off, and so the law is broken. */
-const without = (rule: ShardedRule, breaks: ShardedLaw) => ({ off: [rule], breaks });
+const without = (rule: ShardedRule, violates: ShardedProperty) => ({ off: [rule], violates });
 
 const SPECS = {
   // Shards that move while clients write, and what may go wrong meanwhile
@@ -279,14 +279,14 @@ const TWO_GROUPS: ShardedSpec = {
   until: 400,
 };
 
-export type LessonId = 'two-groups' | keyof typeof SPECS;
+export type ScenarioId = 'two-groups' | keyof typeof SPECS;
 
 const specs = Object.entries<Specs[string]>(SPECS).map(([id, spec]) => [
   id,
   { until: 2_500, ...spec, plan: ELECTED + spec.plan },
 ]);
 
-export const SHARDED_LESSONS = lessonsOf(
+export const SHARDED_SCENARIOS = defineScenarios(
   { protocol: 'sharded', servers: servers(6), clients: ['c1', 'c2'], network: FIXED_LATENCY, config: FOUR },
   { 'two-groups': TWO_GROUPS, ...(Object.fromEntries(specs) as { readonly [id: string]: ShardedSpec }) },
 );

@@ -4,7 +4,7 @@
 import type { Moment } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';
 import { golden } from '#testing/datadriven.ts';
-import { lessonPlayer } from '#testing/scenario-player.ts';
+import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
@@ -55,5 +55,5 @@ function logs({ world }: Moment): string {
 }
 
 test.each(readdirSync(FOLDER))('%s', async (name) => {
-  await golden(new URL(name, FOLDER), lessonPlayer(sharded, { quiet: QUIET, shows: { shards, logs } }));
+  await golden(new URL(name, FOLDER), scenarioPlayer(sharded, { quiet: QUIET, shows: { shards, logs } }));
 });

@@ -1,5 +1,5 @@
 /** English for what is wrong with a command or a starting disk. */
-export const complaintsEnglish = {
+export const errorsEnglish = {
   usage: (op: string, usage: string) => `'${op}' needs other words; write ${usage}`,
   notAGroup: (word: string, usage: string) => `'${word}' is not a group of the store (g1, g2, …); write ${usage}`,
   notAShard: (word: string, usage: string) => `'${word}' is not the number of a shard; write ${usage}`,

@@ -1,13 +1,13 @@
 /** English for notes: moves of shards, transactions, and clients. Raft's notes have the name of their group in front. */
-import { raftGroupWords } from '#protocols/raft/strings/group.ts';
+import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { RAFT_NOTES } from '#protocols/sharded/verify/rules.ts';
-import type { NoteTerms } from '#protocols/sharded/node/notes.ts';
+import type { NoteParams } from '#protocols/sharded/node/notes.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import type { ShardedRule } from '#protocols/sharded/verify/rules.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { shardsText } from './en-view.ts';
-import type { ShardedWords } from './types.ts';
+import type { ShardedStrings } from './types.ts';
 
 const BUSY = {
   pulling: 'the shard has not arrived yet',
@@ -38,7 +38,7 @@ const ADMIN: { readonly [why: string]: string } = {
 
 type Off = readonly ShardedRule[];
 
-const own = noteTexts<NoteTerms, ShardedRule>({
+const own = noteTexts<NoteParams, ShardedRule>({
   'redirected-client': ({ group, client, leader }, node) =>
     leader === null
       ? `${node} does not know the leader of ${group}
@@ -142,14 +142,14 @@ function changesText(pulls: readonly number[], leaves: readonly number[], off: O
 
 /** Raft's notes about one group, with its name in front. */
 const ofGroups = Object.keys(RAFT_NOTES).map((name) => {
-  const say = raftGroupWords.en.notes[name]!;
+  const say = raftGroupStrings.en.notes[name]!;
   return [
     name,
-    (terms: { readonly group: string }, node: string) => {
-      const why = say(terms, node);
-      return { ...why, title: `${terms.group}: ${why.title}` };
+    (params: { readonly group: string }, node: string) => {
+      const why = say(params, node);
+      return { ...why, title: `${params.group}: ${why.title}` };
     },
   ];
 });
 
-export const englishNotes: ShardedWords['notes'] = { ...Object.fromEntries(ofGroups), ...own };
+export const englishNotes: ShardedStrings['notes'] = { ...Object.fromEntries(ofGroups), ...own };

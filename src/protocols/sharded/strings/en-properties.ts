@@ -1,9 +1,9 @@
 /** English for the rules and the laws: what each says, what goes wrong without a rule, and what a violation is. */
-import type { Terms } from '#model/protocol.ts';
-import { lawTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import type { Params } from '#model/protocol.ts';
+import { propertyTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { ShardedRule } from '#protocols/sharded/verify/rules.ts';
-import type { GroupLaw, LawTerms } from '#protocols/sharded/verify/properties.ts';
-import { raftGroupWords } from '#protocols/raft/strings/group.ts';
+import type { GroupProperty, PropertyParams } from '#protocols/sharded/verify/properties.ts';
+import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { shardsText } from './en-view.ts';
@@ -44,9 +44,12 @@ export const englishRules = titledTexts<ShardedRule>({
 });
 
 /** Raft's own law, with the group that breaks it. */
-function inGroup(name: GroupLaw) {
-  const law = raftGroupWords.en.laws[name]!;
-  return { ...law, violation: (terms: Terms & { group: string }) => `${terms.group}: ${law.violation(terms)}` };
+function inGroup(name: GroupProperty) {
+  const property = raftGroupStrings.en.properties[name]!;
+  return {
+    ...property,
+    violation: (params: Params & { group: string }) => `${params.group}: ${property.violation(params)}`,
+  };
 }
 
 const WHY = {
@@ -95,12 +98,12 @@ const promises = {
     An operation of a client succeeded.`,
 };
 
-export const englishLaws = {
+export const englishProperties = {
   ElectionSafety: inGroup('ElectionSafety'),
   LogMatching: inGroup('LogMatching'),
   LeaderCompleteness: inGroup('LeaderCompleteness'),
   StateMachineSafety: inGroup('StateMachineSafety'),
-  ...lawTexts<Omit<LawTerms, GroupLaw>>(promises, {
+  ...propertyTexts<Omit<PropertyParams, GroupProperty>>(promises, {
     ServedByOne: ({ shard, groups }) => `${list(groups, 'none')} serve shard ${shard} at the same time.`,
     ShardKept: ({ shard }) => `No group has the data of shard ${shard} any more.`,
     MovedWhole: ({ group, shard, from, what }) =>

@@ -1,8 +1,8 @@
 /** English for the scenarios: what each is called, and what to watch for. */
-import { lessonTexts } from '#protocols/kit/strings/texts.ts';
-import type { LessonId } from '#protocols/sharded/scenarios/scenarios.ts';
+import { scenarioTexts } from '#protocols/kit/strings/texts.ts';
+import type { ScenarioId } from '#protocols/sharded/scenarios/scenarios.ts';
 
-export const englishLessons = lessonTexts<LessonId>({
+export const englishScenarios = scenarioTexts<ScenarioId>({
   'two-groups': `Two groups, two writes
     Watch for the clients asking the controller, n1, which group has which shard. Then c1 writes a to g2, led by n3, and c2 writes b to g1, led by n2.`,
   'second-join': `A second group joins, and half the shards move

@@ -1,10 +1,10 @@
 /** English for what stands beside nodes, on messages, in panels and in the legend. */
 import type { LegendMark } from '#model/view.ts';
-import { raftGroupWords } from '#protocols/raft/strings/group.ts';
+import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { asTyped } from '#protocols/kit/strings/texts.ts';
 import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 
-const raft = raftGroupWords.en;
+const raft = raftGroupStrings.en;
 /** Groups have no learners and no snapshots, and votes are not shown. */
 const { learning: _, votes: __, snapshot: ___, ...legend } = raft.view.legend;
 

@@ -1,17 +1,17 @@
 /** English for the sharded store. */
 import { asTyped, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import { raftGroupWords } from '#protocols/raft/strings/group.ts';
+import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { numberIn } from '#protocols/sharded/node/layout.ts';
-import { englishLaws, englishRules } from './en-properties.ts';
-import { englishLessons } from './en-scenarios.ts';
+import { englishProperties, englishRules } from './en-properties.ts';
+import { englishScenarios } from './en-scenarios.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishView } from './en-view.ts';
-import type { ShardedWords } from './types.ts';
+import type { ShardedStrings } from './types.ts';
 
 const { retryAfter, giveUpAfter } = clientEnglish.settings;
 
-export const english: ShardedWords = {
+export const english: ShardedStrings = {
   name: 'Sharded store',
   epoch: 'group',
   epochText: (epoch) => String(numberIn(epoch)),
@@ -29,9 +29,9 @@ export const english: ShardedWords = {
     'logs that grow without limit: they are not compacted here',
   ],
   rules: englishRules,
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
-  lessons: englishLessons,
+  scenarios: englishScenarios,
   settings: {
     ...titledTexts({
       groups: `Groups
@@ -59,7 +59,7 @@ export const english: ShardedWords = {
     giveUpAfter,
   },
   values: asTyped('groups', 'servers', 'shards', 'slots', 'range', 'ring', 'points'),
-  timers: { ...raftGroupWords.en.timers, poll: 'poll' },
+  timers: { ...raftGroupStrings.en.timers, poll: 'poll' },
   client: clientEnglish,
   view: englishView,
 };

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { ShardedWords } from './types.ts';
+import type { ShardedStrings } from './types.ts';
 
-export const shardedWords: { readonly [language in Language]: ShardedWords } = { en: english };
+export const shardedStrings: { readonly [language in Language]: ShardedStrings } = { en: english };

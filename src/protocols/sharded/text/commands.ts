@@ -5,25 +5,25 @@ import { keyValueLanguage } from '#protocols/client/text/key-value.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { ADMIN_USAGE, commandText } from '#protocols/sharded/node/commands.ts';
 import type { AdminCommand } from '#protocols/sharded/node/state.ts';
-import { complaint } from '#protocols/sharded/strings/errors.ts';
+import { inputError } from '#protocols/sharded/strings/errors.ts';
 import { parseTransaction, TRANSACTION_OPS } from '#protocols/transactions/text/commands.ts';
 
 function parseAdmin(text: string): AdminCommand | null {
   const [op = '', ...words] = text.trim().split(/\s+/);
   if (!ADMIN_OPS.includes(op)) return null;
   const { example, takes } = ADMIN_USAGE[op as AdminCommand['op']];
-  if (words.length !== takes.length) throw complaint((says) => says.usage(op, example));
+  if (words.length !== takes.length) throw inputError((says) => says.usage(op, example));
   const read = takes.map((name, i) => [name, READERS[name](words[i]!, example)]);
   return { op, ...Object.fromEntries(read) } as AdminCommand;
 }
 
 const READERS = {
   group(word: string, usage: string): string {
-    if (!/^g[1-9]$/.test(word)) throw complaint((says) => says.notAGroup(word, usage));
+    if (!/^g[1-9]$/.test(word)) throw inputError((says) => says.notAGroup(word, usage));
     return word;
   },
   shard(word: string, usage: string): number {
-    if (!/^\d{1,2}$/.test(word)) throw complaint((says) => says.notAShard(word, usage));
+    if (!/^\d{1,2}$/.test(word)) throw inputError((says) => says.notAShard(word, usage));
     return Number(word);
   },
   at: (word: string) => word,
@@ -43,7 +43,7 @@ function parse(text: string): Plain {
   const [op = ''] = bare.split(/\s+/);
   if (bare !== text.trim() || bare.includes(';') || OTHER_OPS.includes(op)) return parseTransaction(bare);
   if (op !== '' && !KEY_VALUE_OPS.includes(op))
-    throw complaint((says) => says.notACommand(op, [...KEY_VALUE_OPS, ...OTHER_OPS, ...ADMIN_OPS]));
+    throw inputError((says) => says.notACommand(op, [...KEY_VALUE_OPS, ...OTHER_OPS, ...ADMIN_OPS]));
   return keyValue.parse(text);
 }
 

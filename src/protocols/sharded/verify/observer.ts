@@ -8,7 +8,7 @@ import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { memoryOf } from '#protocols/kit/verify/records.ts';
 import { observeFaultFree, updateSince, type FaultFreeSince, type Since } from '#protocols/kit/verify/liveness.ts';
-import { appliedEntries, raftGroupJudge, type RaftObserved } from '#protocols/raft/verify/group.ts';
+import { appliedEntries, raftGroupChecker, type RaftObserved } from '#protocols/raft/verify/group.ts';
 import { allGroups } from '#protocols/sharded/node/layout.ts';
 import { applied, emptyMachine } from '#protocols/sharded/node/machine.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
@@ -86,7 +86,7 @@ export function observeLogs(observed: ShardedObserved, moment: ShardedMoment, wa
   if (groups.length === 0) return begun.fresh.length === 0 ? begun : { ...begun, fresh: NOTHING };
   const raft = { ...begun.raft };
   for (const group of groups)
-    raft[group] = raftGroupJudge.observe(
+    raft[group] = raftGroupChecker.observe(
       raftObserved(begun, group),
       raftIn(group).moment(moment),
       raftIn(group).world(was),
@@ -96,7 +96,7 @@ export function observeLogs(observed: ShardedObserved, moment: ShardedMoment, wa
 
 /** What Raft's laws and its grid know of a group. */
 export function raftObserved({ raft, scenario }: ShardedObserved, group: GroupId): RaftObserved {
-  return raft[group] ?? raftGroupJudge.initial(scenario.servers);
+  return raft[group] ?? raftGroupChecker.initial(scenario.servers);
 }
 
 /** Any server knows which groups there are. */

@@ -1,5 +1,5 @@
 /** Laws that good code never breaks are shown broken moments, made by hand from a good one. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, Fact, Plain } from '#model/protocol.ts';
@@ -7,9 +7,9 @@ import type { Entry, ServerState as RaftState } from '#protocols/raft/node/state
 import { describe, expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
 import type { NewEvent, ShardedObserved } from './observer.ts';
-import { SHARDED_LAWS } from './properties.ts';
-import type { ShardedLaw } from './properties.ts';
-import type { LessonId } from '#protocols/sharded/scenarios/scenarios.ts';
+import { SHARDED_PROPERTIES } from './properties.ts';
+import type { ShardedProperty } from './properties.ts';
+import type { ScenarioId } from '#protocols/sharded/scenarios/scenarios.ts';
 import type { ShardedMoment, ShardedWorld } from './records.ts';
 import type {
   ControllerMachine,
@@ -21,17 +21,17 @@ import type {
 } from '#protocols/sharded/node/state.ts';
 
 /** The end of a lesson in which nothing breaks. */
-function endOf(id: LessonId): { readonly moment: ShardedMoment; readonly observed: ShardedObserved } {
-  const { scenario, until } = sharded.lessons.find((lesson) => lesson.id === id)!;
-  let judgement = initialJudgement(sharded, scenario);
+function endOf(id: ScenarioId): { readonly moment: ShardedMoment; readonly observed: ShardedObserved } {
+  const { scenario, until } = sharded.scenarios.find((preset) => preset.id === id)!;
+  let checkState = initialCheckState(sharded, scenario);
   let last: ShardedMoment | null = null;
   for (const moment of play(sharded.protocol, scenario, clockScheduler(scenario), 10_000)) {
     if (moment.world.now > until) break;
-    if (last !== null) judgement = judgeMoment(sharded, judgement, moment, last.world);
+    if (last !== null) checkState = checkMoment(sharded, checkState, moment, last.world);
     last = moment as ShardedMoment;
   }
-  expect(judgement.broken).toEqual([]);
-  return { moment: last!, observed: judgement.observed as ShardedObserved };
+  expect(checkState.violated).toEqual([]);
+  return { moment: last!, observed: checkState.observed as ShardedObserved };
 }
 
 /** g1 has shards 0, 2 and 3, g2 has 1; a = 12 lies in 3. n4 leads g1, n6 leads g2. */
@@ -39,12 +39,12 @@ const { moment: GOOD, observed: OBSERVED } = endOf('stale-client');
 const TRANSFER = endOf('transfer').observed;
 
 function verdict(
-  law: ShardedLaw,
+  property: ShardedProperty,
   moment: ShardedMoment,
   observed: ShardedObserved = OBSERVED,
   was: ShardedWorld = GOOD.world,
 ): unknown {
-  return SHARDED_LAWS.find(({ name }) => name === law)!.check(moment, was, observed);
+  return SHARDED_PROPERTIES.find(({ name }) => name === property)!.check(moment, was, observed);
 }
 
 const machineOf = (group: string, observed = OBSERVED) => observed.groups[group]!.machine as GroupMachine;
@@ -73,8 +73,8 @@ function says(node: string, message: Message): ShardedMoment {
 
 test('a good moment breaks nothing', () => {
   const quiet = { ...OBSERVED, fresh: [] };
-  for (const { name, kind } of SHARDED_LAWS)
-    if (kind === 'always') expect(verdict(name as ShardedLaw, { ...GOOD, effects: [] }, quiet), name).toBeNull();
+  for (const { name, kind } of SHARDED_PROPERTIES)
+    if (kind === 'always') expect(verdict(name as ShardedProperty, { ...GOOD, effects: [] }, quiet), name).toBeNull();
 });
 
 describe('shards', () => {
@@ -299,8 +299,8 @@ describe('each group is a Raft cluster', () => {
     };
   }
   const raftOf = (node: string) => (GOOD.world.nodes[node]!.state as ServerState).groups['g1']!.raft as RaftState;
-  const broken = (law: ShardedLaw, moment: ShardedMoment) =>
-    verdict(law, moment, sharded.observer.observe(OBSERVED, moment, GOOD.world) as ShardedObserved);
+  const broken = (property: ShardedProperty, moment: ShardedMoment) =>
+    verdict(property, moment, sharded.observer.observe(OBSERVED, moment, GOOD.world) as ShardedObserved);
 
   test('ElectionSafety and LeaderCompleteness: a second leader, a leader that lacks an entry', () => {
     expect(broken('ElectionSafety', after('n3', { role: 'leader' }, [{ type: 'leads', epoch: 1 }]))).toEqual({

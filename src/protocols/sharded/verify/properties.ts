@@ -1,24 +1,24 @@
 /** All laws of the sharded store, those first that most runs are about. Judged at every moment. */
 import { canonical } from '#base/fingerprint.ts';
 import { at } from '#base/sequence.ts';
-import type { Terms } from '#model/protocol.ts';
+import type { Params } from '#model/protocol.ts';
 import { clientAnswered } from '#protocols/kit/verify/each.ts';
 import {
   firstViolation,
-  lawMakers,
-  lawsFromTable,
-  type LawEntry,
-  type LawTermsOf,
+  propertyMakers,
+  propertiesFromTable,
+  type PropertyEntry,
+  type PropertyParamsOf,
 } from '#protocols/kit/verify/properties.ts';
 import { overdue, type Since } from '#protocols/kit/verify/liveness.ts';
-import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { liveShards } from '#protocols/sharded/node/layout.ts';
-import { amount } from '#protocols/sharded/node/settings.ts';
+import { numberSetting } from '#protocols/sharded/node/settings.ts';
 import type { Config, Durable, Event, GroupId, Message, ShardId, State } from '#protocols/sharded/node/state.ts';
 import { groupMachines, holdersOf, type NewEvent, type ShardedObserved } from './observer.ts';
 import { envIn, raftIn, changedGroups, type ShardedMoment, type ShardedWorld } from './records.ts';
 
-const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, ShardedObserved>();
+const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, ShardedObserved>();
 
 const CONTROLLER = 'MIT 6.5840, lab 5A';
 const MOVES = 'MIT 6.5840, lab 5B';
@@ -26,15 +26,15 @@ const SPANNER = 'Spanner §4.2.1';
 
 /** Laws that are asked of each event of one kind that no server had applied before. */
 const onEvents =
-  (law: typeof always) =>
-  <E extends Event['event'], const T extends Terms>(
+  (property: typeof always) =>
+  <E extends Event['event'], const T extends Params>(
     source: string,
     name: E,
     check: (event: Extract<Event, { event: E }>, fresh: NewEvent, observed: ShardedObserved) => T | null,
   ) =>
     where(
       (_moment, _was, { fresh }) => fresh.some(({ event }) => event.event === name),
-      law(source, (_moment, _was, observed) =>
+      property(source, (_moment, _was, observed) =>
         firstViolation(observed.fresh, (fresh) =>
           fresh.event.event === name ? check(fresh.event as never, fresh, observed) : null,
         ),
@@ -118,7 +118,7 @@ const SHARDS = {
     const moved = shards.filter((shard) => was.owners[shard] !== made.owners[shard]);
     const least =
       made.placement === 'ring'
-        ? concerned(was, made, shards) + movedByHand(observed, was)
+        ? concerned(was, made, shards) + movedManually(observed, was)
         : leastMoves(was, made, shards);
     return moved.length > least ? { config: made.num, moved, least } : null;
   }),
@@ -140,7 +140,7 @@ function shardIn(machine: NewEvent['machine'] | undefined, shard: ShardId) {
 }
 
 /** Asks of each configuration that a Join or a Leave makes of the one before. */
-function onDeal<const T extends Terms>(
+function onDeal<const T extends Params>(
   source: string,
   check: (was: Config, made: Config, observed: ShardedObserved) => T | null,
 ) {
@@ -174,7 +174,7 @@ function concerned(was: Config, made: Config, shards: readonly ShardId[]): numbe
 }
 
 /** A ring takes back what was moved by hand. */
-function movedByHand({ groups }: ShardedObserved, { num }: Config): number {
+function movedManually({ groups }: ShardedObserved, { num }: Config): number {
   const controller = groups['g0']?.machine;
   const configs = controller?.kind === 'controller' ? controller.configs.slice(0, num + 1) : [];
   return configs.length - 1 - configs.findLastIndex(({ by }) => !by.startsWith('move '));
@@ -244,27 +244,27 @@ function* sentFirst<T extends 'Vote' | 'Decide'>({ effects }: ShardedMoment, typ
 }
 
 /** Those of Raft that each group has to obey. */
-export type GroupLaw = 'ElectionSafety' | 'LogMatching' | 'LeaderCompleteness' | 'StateMachineSafety';
-type InGroup = Terms & { readonly group: GroupId };
+export type GroupProperty = 'ElectionSafety' | 'LogMatching' | 'LeaderCompleteness' | 'StateMachineSafety';
+type InGroup = Params & { readonly group: GroupId };
 
 /** Raft's own law, asked of each group as if it were alone: the replicated logs under everything else. */
-function perGroup(name: GroupLaw): LawEntry<State, Message, Durable, ShardedObserved, InGroup> {
-  const law = raftGroupJudge.laws.find((known) => known.name === name)!;
+function perGroup(name: GroupProperty): PropertyEntry<State, Message, Durable, ShardedObserved, InGroup> {
+  const property = raftGroupChecker.properties.find((known) => known.name === name)!;
   const check = (moment: ShardedMoment, was: ShardedWorld, { raft }: ShardedObserved): InGroup | null => {
     for (const group of changedGroups(moment, was)) {
       const [own, before] = [raftIn(group).moment(moment), raftIn(group).world(was)];
-      if (law.of === 'facts' && own.effects.length === 0) continue;
-      const terms = raft[group] === undefined ? null : law.check(own, before, raft[group]);
-      if (terms !== null) return { ...terms, group };
+      if (property.of === 'facts' && own.effects.length === 0) continue;
+      const params = raft[group] === undefined ? null : property.check(own, before, raft[group]);
+      if (params !== null) return { ...params, group };
     }
     return null;
   };
-  const judges = (moment: ShardedMoment, was: ShardedWorld, { raft }: ShardedObserved): boolean =>
+  const appliesTo = (moment: ShardedMoment, was: ShardedWorld, { raft }: ShardedObserved): boolean =>
     changedGroups(moment, was).some((group) => {
       const [own, before] = [raftIn(group).moment(moment), raftIn(group).world(was)];
-      return raft[group] !== undefined && (law.judges?.(own, before, raft[group]) ?? own.effects.length > 0);
+      return raft[group] !== undefined && (property.appliesTo?.(own, before, raft[group]) ?? own.effects.length > 0);
     });
-  return { kind: law.kind, source: law.source, of: 'moments', judges, check };
+  return { kind: property.kind, source: property.source, of: 'moments', appliesTo, check };
 }
 
 /** Once everything is whole again, moves and transactions end within so long, virtual ms: some elections, a timeout, many questions. */
@@ -272,7 +272,7 @@ function limitIn(world: ShardedWorld): number {
   const env = envIn(world);
   return env === null
     ? Infinity
-    : 12 * amount(env, 'poll') + 6 * amount(env, 'electionTimeout') + amount(env, 'voteTimeout');
+    : 12 * numberSetting(env, 'poll') + 6 * numberSetting(env, 'electionTimeout') + numberSetting(env, 'voteTimeout');
 }
 
 /** The first that lasts longer than that: the group, and what it is about. */
@@ -285,7 +285,7 @@ function tooLong({ world }: ShardedMoment, { faultFreeSince }: ShardedObserved, 
   return null;
 }
 
-const LAWS = {
+const PROPERTIES = {
   ...SHARDS,
   ...TRANSACTIONS,
   ElectionSafety: perGroup('ElectionSafety'),
@@ -307,7 +307,7 @@ const LAWS = {
   Answered: sometimes('MIT 6.5840, lab 5', clientAnswered),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
-export type ShardedLaw = keyof LawTerms;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
+export type ShardedProperty = keyof PropertyParams;
 
-export const SHARDED_LAWS = lawsFromTable(LAWS);
+export const SHARDED_PROPERTIES = propertiesFromTable(PROPERTIES);

@@ -4,7 +4,7 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { play } from '#kernel/replay.ts';
 import type { World } from '#model/world.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
@@ -54,15 +54,15 @@ test(
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
         const randomTest = randomSharded(seed);
-        const { broken, sighted, world, observed } = judge(
+        const { violated, sighted, world, observed } = runAndCheck(
           sharded,
           randomTest.scenario,
           randomTest.until,
           withTornSteps(randomTest),
         );
-        expect([...broken, ...errorsIn(world), ...differing(world)], `seed ${seed}`).toEqual([]);
+        expect([...violated, ...errorsIn(world), ...differing(world)], `seed ${seed}`).toEqual([]);
         expect(restless(world, observed as ShardedObserved), `seed ${seed}`).toEqual([]);
-        for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+        for (const { property } of sighted) seen.set(property, (seen.get(property) ?? 0) + 1);
       }),
       { numRuns: RUNS, seed: 1 },
     );
@@ -87,7 +87,7 @@ test('the same scenario leads to the same world', () => {
 
 test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
-  const notes = sharded.words.en.notes;
+  const notes = sharded.strings.en.notes;
   for (let seed = 1; seed <= 8; seed++) {
     const randomTest = randomSharded(seed);
     for (const { effects, node } of play(sharded.protocol, randomTest.scenario, withTornSteps(randomTest), 1_500)) {

@@ -1,5 +1,5 @@
 /** The sharded store under random faults: clusters and placements of all kinds, busy clients, and groups that come and go. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -13,43 +13,43 @@ const SILENT_FROM = 6_000;
 const ENDS = 10_500;
 
 export function randomSharded(seed: number, off: readonly RuleId[] = []): RandomTest {
-  const dice = new Dice(seed * 7919 + 11);
-  const servers = serversOf(dice.pick([3, 4, 5, 6]));
-  const clients = Array.from({ length: 1 + dice.below(3) }, (_, i) => `c${i + 1}`);
+  const rng = new Rng(seed * 7919 + 11);
+  const servers = serversOf(rng.pick([3, 4, 5, 6]));
+  const clients = Array.from({ length: 1 + rng.below(3) }, (_, i) => `c${i + 1}`);
   const rough = {
-    latency: [1, 10 + dice.below(60)] as const,
-    loss: dice.once(2) ? 0.03 : 0,
-    duplicate: dice.once(2) ? 0.1 : 0,
-    reorder: !dice.once(4),
+    latency: [1, 10 + rng.below(60)] as const,
+    loss: rng.once(2) ? 0.03 : 0,
+    duplicate: rng.once(2) ? 0.1 : 0,
+    reorder: !rng.once(4),
   };
-  const groups = dice.pick([2, 3]);
-  const placement = dice.pick(['slots', 'slots', 'range', 'ring']);
+  const groups = rng.pick([2, 3]);
+  const placement = rng.pick(['slots', 'slots', 'range', 'ring']);
   const config = {
     groups,
-    joined: 1 + dice.below(groups),
+    joined: 1 + rng.below(groups),
     placement,
-    shards: dice.pick([4, 6, 10]),
-    replicas: dice.pick([1, 3, 3, 3]),
-    poll: dice.pick([80, 150]),
-    voteTimeout: dice.pick([300, 1_500]),
-    retryAfter: dice.pick([150, 300]),
-    giveUpAfter: dice.pick([1_500, 5_000]),
+    shards: rng.pick([4, 6, 10]),
+    replicas: rng.pick([1, 3, 3, 3]),
+    poll: rng.pick([80, 150]),
+    voteTimeout: rng.pick([300, 1_500]),
+    retryAfter: rng.pick([150, 300]),
+    giveUpAfter: rng.pick([1_500, 5_000]),
   };
   const plan = clients.map((node, i): Planned => [
     600 + 10 * i,
-    { type: 'request', node, command: `workload ${60 + dice.below(120)}ms` },
+    { type: 'request', node, command: `workload ${60 + rng.below(120)}ms` },
   ]);
-  const network = dice.once(2) ? DEFAULT_NETWORK : rough;
+  const network = rng.once(2) ? DEFAULT_NETWORK : rough;
   const scenario: Scenario = { protocol: 'sharded', servers, clients, seed, off, disks: {}, network, config, plan };
   const faulty = withFaults(scenario, seed, {
     faults: FAULT_NAMES,
-    every: dice.pick([100, 300]),
+    every: rng.pick([100, 300]),
     until: CALM_FROM,
     commands: [],
   });
   const plans = [
     ...faulty.plan.filter(([at]) => at < CALM_FROM),
-    ...administration(dice, clients, groups, placement),
+    ...administration(rng, clients, groups, placement),
     ...repairAll(CALM_FROM, servers),
     ...stopLoads(SILENT_FROM, clients),
   ];
@@ -62,23 +62,23 @@ export function randomSharded(seed: number, off: readonly RuleId[] = []): Random
 }
 
 /** Groups join and leave, shards are moved by hand, ranges split and merge. */
-function administration(dice: Dice, clients: readonly NodeId[], groups: number, placement: string): readonly Planned[] {
-  const group = () => `g${1 + dice.below(groups)}`;
+function administration(rng: Rng, clients: readonly NodeId[], groups: number, placement: string): readonly Planned[] {
+  const group = () => `g${1 + rng.below(groups)}`;
   const commands = [
     () => `join ${group()}`,
     () => `leave ${group()}`,
-    () => `move ${dice.below(10)} ${group()}`,
-    () => `move ${dice.below(4)} ${group()}`,
+    () => `move ${rng.below(10)} ${group()}`,
+    () => `move ${rng.below(4)} ${group()}`,
     () => 'transfer b h 1; get n',
   ];
   if (placement === 'range')
     commands.push(
-      () => `split ${dice.below(6)} ${dice.pick(['e', 'k', 'r', 'u'])}`,
-      () => `merge ${dice.below(6)}`,
+      () => `split ${rng.below(6)} ${rng.pick(['e', 'k', 'r', 'u'])}`,
+      () => `merge ${rng.below(6)}`,
     );
   const planned: Planned[] = [];
-  for (let at = 700 + dice.below(600); at < SILENT_FROM - 500; at += 200 + dice.below(900)) {
-    planned.push([at, { type: 'request', node: dice.pick(clients), command: dice.pick(commands)() }]);
+  for (let at = 700 + rng.below(600); at < SILENT_FROM - 500; at += 200 + rng.below(900)) {
+    planned.push([at, { type: 'request', node: rng.pick(clients), command: rng.pick(commands)() }]);
   }
   return planned;
 }

@@ -9,15 +9,15 @@ import { SHARDED_RULES } from './rules.ts';
 const RULES = SHARDED_RULES.map(({ id }) => id);
 
 test.each(RULES)('%s has its story', (rule) => {
-  const [lesson, ...more] = sharded.lessons.filter(({ scenario: { off } }) => off.includes(rule));
-  expect([lesson?.scenario.off, more]).toEqual([[rule], []]);
-  expect(sharded.rules.find(({ id }) => id === rule)!.guards).toContain(lesson!.breaks);
+  const [preset, ...more] = sharded.scenarios.filter(({ scenario: { off } }) => off.includes(rule));
+  expect([preset?.scenario.off, more]).toEqual([[rule], []]);
+  expect(sharded.rules.find(({ id }) => id === rule)!.guards).toContain(preset!.violates);
 });
 
 test('every other story has all rules on', () => {
-  expect(sharded.lessons.filter(({ breaks, scenario: { off } }) => (breaks === null) !== (off.length === 0))).toEqual(
-    [],
-  );
+  expect(
+    sharded.scenarios.filter(({ violates, scenario: { off } }) => (violates === null) !== (off.length === 0)),
+  ).toEqual([]);
 });
 
 test('a note that speaks of a rule speaks of one that there is', () => {

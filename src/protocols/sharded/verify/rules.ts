@@ -3,9 +3,9 @@ import type { RuleId } from '#model/protocol.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import { noteSources } from '#protocols/kit/node/notes.ts';
-import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { OWN_NOTES } from '#protocols/sharded/node/notes.ts';
-import type { ShardedLaw } from './properties.ts';
+import type { ShardedProperty } from './properties.ts';
 
 const LAB = 'MIT 6.5840, lab 5B';
 const SPANNER = 'Spanner §4.2.1';
@@ -30,7 +30,7 @@ const RULES = {
   'presume-through-log': { source: 'Raft §6.4; R* §3', guards: ['ToldIsDecided', 'Atomic'] },
   'late-prepare-refused': { source: 'R* §2', guards: ['Atomic'] },
   'latest-answer-kept': { source: 'Raft §6.3', guards: ['ExactlyOnce'], since: 2 },
-} as const satisfies RuleTable<string, ShardedLaw>;
+} as const satisfies RuleTable<string, ShardedProperty>;
 
 export type ShardedRule = keyof typeof RULES;
 
@@ -40,7 +40,7 @@ const from = noteSources<RuleId>();
 
 /** Those of Raft keep their source. Here its groups take no snapshots and never wait for the disk; no run stops at them. */
 export const RAFT_NOTES = Object.fromEntries(
-  Object.entries(raftGroupJudge.notes)
+  Object.entries(raftGroupChecker.notes)
     .filter(([name]) => name !== 'synced' && !name.startsWith('snapshot-'))
     .map(([name, { source }]) => [name, from(source)] as const),
 );

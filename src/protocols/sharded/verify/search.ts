@@ -1,7 +1,7 @@
 /** The sharded store to be searched: groups of one server each, so that what is searched is this layer and not Raft again. */
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { setupsOf, type SetupsByRule } from '#protocols/kit/verify/search.ts';
-import { raftGroupJudge } from '#protocols/raft/verify/group.ts';
+import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { observeLogs, type ShardedObserved } from './observer.ts';
 import type { ShardedRule } from './rules.ts';
 import type { Durable, Message, State } from '#protocols/sharded/node/state.ts';
@@ -37,7 +37,7 @@ const SPECIALS: SetupsByRule<ShardedRule> = {
   'late-prepare-refused': { commands: TRANSFER, bounds: { requests: 1, duplicates: 2 } },
 };
 
-export const shardedSearch: SearchTerms<State, Message, Durable, ShardedObserved> = {
+export const shardedSearch: SearchConfig<State, Message, Durable, ShardedObserved> = {
   ...setupsOf('sharded', USUAL, SPECIALS),
   // Each server has its own groups.
   symmetric: () => [],
@@ -46,7 +46,7 @@ export const shardedSearch: SearchTerms<State, Message, Durable, ShardedObserved
   goals: ['Moved', 'Committed'],
   epochOf: (state) =>
     state.kind === 'server'
-      ? Math.max(0, ...Object.values(state.groups).map(({ raft }) => raftGroupJudge.epochOf(raft)))
+      ? Math.max(0, ...Object.values(state.groups).map(({ raft }) => raftGroupChecker.epochOf(raft)))
       : 0,
   observe: observeLogs,
   forget: (observed) => (observed.fresh.length === 0 ? observed : { ...observed, fresh: [] }),

@@ -7,7 +7,7 @@ import { colourOf } from '#protocols/sharded/node/layout.ts';
 import { configText, shortTid } from '#protocols/sharded/node/log-text.ts';
 import type { Config, Message } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
-import type { ShardedWords, ViewWords } from '#protocols/sharded/strings/types.ts';
+import type { ShardedStrings, ViewStrings } from '#protocols/sharded/strings/types.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
 import { raftViewIn } from './raft.ts';
 
@@ -16,7 +16,7 @@ type Of<T extends Message['type']> = Extract<Message, { readonly type: T }>;
 const ofShard = ({ shard }: { readonly shard: number }, name: string) => `${name} ${shard}`;
 const ofTransaction = ({ tid }: { readonly tid: string }, name: string) => `${name} ${shortTid(tid)}`;
 
-const ownView = messageViews<Exclude<Message, Of<'Raft' | 'ClientRequest' | 'ClientReply'>>, ViewWords>({
+const ownView = messageViews<Exclude<Message, Of<'Raft' | 'ClientRequest' | 'ClientReply'>>, ViewStrings>({
   commands: shardedCommands,
   looks: {
     // What groups ask the controller for again and again is drawn thin, and so is the answer that there is nothing new.
@@ -51,15 +51,15 @@ const ownView = messageViews<Exclude<Message, Of<'Raft' | 'ClientRequest' | 'Cli
   epoch: (message) => ('from' in message && message.from !== null ? colourOf(message.from) : null),
 });
 
-export function messageView(message: Message, words: ShardedWords): MessageView {
-  if (message.type === 'Raft') return ofRaft(message, words);
-  if (message.type !== 'ClientRequest' && message.type !== 'ClientReply') return ownView(message, words);
-  const seen = clientMessageView(message as unknown as ClientMessage, shardedCommands, words.client);
+export function messageView(message: Message, strings: ShardedStrings): MessageView {
+  if (message.type === 'Raft') return ofRaft(message, strings);
+  if (message.type !== 'ClientRequest' && message.type !== 'ClientReply') return ownView(message, strings);
+  const seen = clientMessageView(message as unknown as ClientMessage, shardedCommands, strings.client);
   const isWrong = message.type === 'ClientReply' && message.status === 'wrongGroup';
-  return isWrong ? { ...seen, label: words.view.wrongGroup(message.config) } : seen;
+  return isWrong ? { ...seen, label: strings.view.wrongGroup(message.config) } : seen;
 }
 
-function ofRaft({ group, message }: Of<'Raft'>, { view }: ShardedWords): MessageView {
+function ofRaft({ group, message }: Of<'Raft'>, { view }: ShardedStrings): MessageView {
   const seen = raftViewIn(view).message(message);
   return {
     ...seen,

@@ -18,20 +18,24 @@ import { allGroups, colourOf, liveShards } from '#protocols/sharded/node/layout.
 import { ownersText, shortTid } from '#protocols/sharded/node/log-text.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
 import type { GroupId, Shard } from '#protocols/sharded/node/state.ts';
-import type { ViewWords } from '#protocols/sharded/strings/types.ts';
+import type { ViewStrings } from '#protocols/sharded/strings/types.ts';
 import { placementPanel } from './placement-panel.ts';
 import { raftViewIn } from './raft.ts';
 
-export function shardedPanels(moment: ShardedMoment, observed: ShardedObserved, words: ViewWords): readonly Panel[] {
+export function shardedPanels(
+  moment: ShardedMoment,
+  observed: ShardedObserved,
+  strings: ViewStrings,
+): readonly Panel[] {
   const env = envIn(moment.world);
   const groups = env === null ? [] : allGroups(env);
   return [
-    placementPanel(moment.world, observed, words),
-    groupsTable(moment, observed, groups, words),
-    shardsTable(moment, observed, words),
-    transactionsTable(moment, observed, words),
-    configsTable(moment, words),
-    ...groups.map((group) => logPanel(moment, observed, group, words)),
+    placementPanel(moment.world, observed, strings),
+    groupsTable(moment, observed, groups, strings),
+    shardsTable(moment, observed, strings),
+    transactionsTable(moment, observed, strings),
+    configsTable(moment, strings),
+    ...groups.map((group) => logPanel(moment, observed, group, strings)),
   ];
 }
 
@@ -43,7 +47,7 @@ function groupsTable(
   { world }: ShardedMoment,
   observed: ShardedObserved,
   groups: readonly GroupId[],
-  words: ViewWords,
+  strings: ViewStrings,
 ) {
   const newest = newestConfig(world)?.num ?? 0;
   const rows = groups.map((group) => {
@@ -59,18 +63,18 @@ function groupsTable(
       cells: [
         groupCell(group),
         servers.join(' '),
-        leader ?? cell(words.none, true),
-        replica == null ? words.none : String(statusOf(replica).epoch),
+        leader ?? cell(strings.none, true),
+        replica == null ? strings.none : String(statusOf(replica).epoch),
         cell(String(config), config < newest),
-        shards.join(' ') || words.none,
-        machine?.kind === 'group' ? String(requests) : words.none,
+        shards.join(' ') || strings.none,
+        machine?.kind === 'group' ? String(requests) : strings.none,
       ],
     };
   });
-  return tablePanel(words, 'groups', ['group', 'servers', 'leader', 'term', 'config', 'shards', 'requests'], rows);
+  return tablePanel(strings, 'groups', ['group', 'servers', 'leader', 'term', 'config', 'shards', 'requests'], rows);
 }
 
-function shardsTable({ world }: ShardedMoment, observed: ShardedObserved, words: ViewWords): TablePanel {
+function shardsTable({ world }: ShardedMoment, observed: ShardedObserved, strings: ViewStrings): TablePanel {
   const config = newestConfig(world);
   const rows = (config === null ? [] : liveShards(config)).flatMap((shard) =>
     holdersOf(observed, shard).map(([group, here]) => ({
@@ -78,23 +82,23 @@ function shardsTable({ world }: ShardedMoment, observed: ShardedObserved, words:
       cells: [
         String(shard),
         groupCell(group),
-        cell(stateOf(here, words), isMoving(here)),
+        cell(stateOf(here, strings), isMoving(here)),
         String(observed.load[shard] ?? 0),
-        contentsText(here.data, words.none),
+        contentsText(here.data, strings.none),
       ],
     })),
   );
-  return tablePanel(words, 'shards', ['shard', 'group', 'state', 'requests', 'contents'], rows);
+  return tablePanel(strings, 'shards', ['shard', 'group', 'state', 'requests', 'contents'], rows);
 }
 
 /** What a group has to do with a shard. */
-export function stateOf({ state, other }: Shard, { states }: ViewWords): string {
+export function stateOf({ state, other }: Shard, { states }: ViewStrings): string {
   if (other === null) return states.serving;
   return state === 'serving' ? states.owes(other) : states[state](other);
 }
 
 /** As the groups' logs have them: at who coordinates, and where a share is prepared. */
-function transactionsTable({ world }: ShardedMoment, observed: ShardedObserved, words: ViewWords): TablePanel {
+function transactionsTable({ world }: ShardedMoment, observed: ShardedObserved, strings: ViewStrings): TablePanel {
   const machines = [...groupMachines(observed)];
   const coordinators = new Map<string, GroupId>();
   for (const [group, { coordinating, prepared }] of machines) {
@@ -113,18 +117,18 @@ function transactionsTable({ world }: ShardedMoment, observed: ShardedObserved, 
         shortTid(tid),
         groupCell(coordinator),
         participants.join(' ') || promised.join(' '),
-        known === undefined ? words.none : words.phases[known.phase](missing),
-        prepared.flatMap(([, machine]) => machine.prepared[tid]!.keys).join(' ') || words.none,
+        known === undefined ? strings.none : strings.phases[known.phase](missing),
+        prepared.flatMap(([, machine]) => machine.prepared[tid]!.keys).join(' ') || strings.none,
       ],
     };
   });
-  return tablePanel(words, 'transactions', ['transaction', 'coordinator', 'participants', 'phase', 'keys'], rows);
+  return tablePanel(strings, 'transactions', ['transaction', 'coordinator', 'participants', 'phase', 'keys'], rows);
 }
 
 const SHOWN = 12;
 
 /** The newest first. */
-function configsTable({ world }: ShardedMoment, words: ViewWords): TablePanel {
+function configsTable({ world }: ShardedMoment, strings: ViewStrings): TablePanel {
   const [node, replica] = mostAdvancedReplica(world, 'g0') ?? [null, null];
   const configs = replica?.machine.kind === 'controller' ? replica.machine.configs : [];
   const rows = configs
@@ -132,21 +136,21 @@ function configsTable({ world }: ShardedMoment, words: ViewWords): TablePanel {
     .toReversed()
     .map((config) => ({
       node,
-      cells: [String(config.num), config.by || words.none, ownersText(config) || words.nobody],
+      cells: [String(config.num), config.by || strings.none, ownersText(config) || strings.nobody],
     }));
-  return tablePanel(words, 'configs', ['number', 'by', 'owners'], rows);
+  return tablePanel(strings, 'configs', ['number', 'by', 'owners'], rows);
 }
 
 /** As the cells of the groups' logs name it. */
-export function decisionOf(fact: Fact, words: ViewWords): string | null {
+export function decisionOf(fact: Fact, strings: ViewStrings): string | null {
   if (fact.type !== 'claims' || fact.claim !== 'raft') return null;
-  const decision = raftViewIn(words).decision(fact.with['fact'] as unknown as Fact);
+  const decision = raftViewIn(strings).decision(fact.with['fact'] as unknown as Fact);
   return decision && `${String(fact.with['group'])}: ${decision}`;
 }
 
 /** Raft's own log grid, of one group, in the group's colour. */
-function logPanel(moment: ShardedMoment, observed: ShardedObserved, group: GroupId, words: ViewWords): LogPanel {
-  const grid = raftViewIn(words).logs(raftIn(group).moment(moment), raftObserved(observed, group));
+function logPanel(moment: ShardedMoment, observed: ShardedObserved, group: GroupId, strings: ViewStrings): LogPanel {
+  const grid = raftViewIn(strings).logs(raftIn(group).moment(moment), raftObserved(observed, group));
   const epoch = colourOf(group);
   const rows = grid.rows.map((row) => {
     const cells = row.cells.map((shown) => {
@@ -155,5 +159,5 @@ function logPanel(moment: ShardedMoment, observed: ShardedObserved, group: Group
     });
     return { ...row, epoch, cells };
   });
-  return { ...grid, id: `log-${group}`, tab: words.logs.tab, title: words.logs.title(group), rows };
+  return { ...grid, id: `log-${group}`, tab: strings.logs.tab, title: strings.logs.title(group), rows };
 }

@@ -9,22 +9,22 @@ import { shardOf, ringPosition } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { blockersOf } from '#protocols/sharded/node/shards.ts';
 import type { Config, Shard, ShardId } from '#protocols/sharded/node/state.ts';
-import type { ViewWords } from '#protocols/sharded/strings/types.ts';
+import type { ViewStrings } from '#protocols/sharded/strings/types.ts';
 
-export function placementPanel(world: ShardedWorld, observed: ShardedObserved, words: ViewWords): RingPanel {
+export function placementPanel(world: ShardedWorld, observed: ShardedObserved, strings: ViewStrings): RingPanel {
   const config = newestConfig(world);
-  const base = { type: 'ring', id: 'ring', ...words.panels.ring } as const;
+  const base = { type: 'ring', id: 'ring', ...strings.panels.ring } as const;
   if (config === null) return { ...base, form: 'slots', owners: [], arcs: [], keys: [], lines: [] };
   const spans = spansOf(config);
   const busiest = Math.max(1, ...spans.map(({ shard }) => observed.load[shard] ?? 0));
-  const arcs = spans.map((span) => arcOf(world, observed, config, span, busiest, words));
+  const arcs = spans.map((span) => arcOf(world, observed, config, span, busiest, strings));
   return {
     ...base,
     form: config.placement === 'range' ? 'line' : config.placement,
     arcs,
-    owners: ownersOf(world, observed, arcs, words),
-    keys: keysOf(observed, config, words),
-    lines: linesOf(world, observed, config, words),
+    owners: ownersOf(world, observed, arcs, strings),
+    keys: keysOf(observed, config, strings),
+    lines: linesOf(world, observed, config, strings),
   };
 }
 
@@ -61,7 +61,7 @@ function arcOf(
   config: Config,
   { shard, from, to, range }: Span,
   busiest: number,
-  { ring, nobody }: ViewWords,
+  { ring, nobody }: ViewStrings,
 ): RingArc {
   const held = holdersOf(observed, shard);
   const holder = (wanted: Shard['state']) => held.find(([, { state }]) => state === wanted) ?? [null, null];
@@ -96,7 +96,7 @@ function ownersOf(
   world: ShardedWorld,
   { groups, load }: ShardedObserved,
   arcs: readonly RingArc[],
-  { ring, nobody }: ViewWords,
+  { ring, nobody }: ViewStrings,
 ): readonly RingOwner[] {
   const requestsOf = (some: readonly RingArc[]) => some.reduce((sum, { label }) => sum + (load[Number(label)] ?? 0), 0);
   const total = requestsOf(arcs);
@@ -122,14 +122,14 @@ function ownersOf(
 /** Keys as they are stored, at most so many. */
 const MOST_KEYS = 80;
 
-function keysOf(observed: ShardedObserved, config: Config, words: ViewWords): readonly RingKey[] {
+function keysOf(observed: ShardedObserved, config: Config, strings: ViewStrings): readonly RingKey[] {
   const keys = new Map<string, RingKey>();
   for (const [, { shards, locks }] of groupMachines(observed)) {
     for (const { state, data } of Object.values(shards)) {
       for (const key in data) {
         if (keys.size >= MOST_KEYS || (keys.has(key) && state !== 'serving')) continue;
         const holder = getOwn(locks, key) ?? null;
-        const text = words.ring.key(key, data[key]!, holder === null ? null : shortTid(holder));
+        const text = strings.ring.key(key, data[key]!, holder === null ? null : shortTid(holder));
         keys.set(key, { at: position(config, key), label: key, state: holder === null ? 'agreed' : 'differs', text });
       }
     }
@@ -145,7 +145,12 @@ function position(config: Config, key: string): number {
 }
 
 /** What is not as it should be, or waits, group by group. */
-function linesOf(world: ShardedWorld, observed: ShardedObserved, { num, groups }: Config, { lines: says }: ViewWords) {
+function linesOf(
+  world: ShardedWorld,
+  observed: ShardedObserved,
+  { num, groups }: Config,
+  { lines: says }: ViewStrings,
+) {
   const lines: Statement[] = [];
   const say = (...parts: Parameters<typeof statement>) => lines.push(statement(...parts));
   for (const [group, machine] of groupMachines(observed)) {

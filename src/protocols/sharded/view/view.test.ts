@@ -1,12 +1,12 @@
 /** What is shown: the owners of shards, what is moving, the groups that a server leads, and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, RingPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import sharded from '#protocols/sharded/index.ts';
-import type { LessonId } from '#protocols/sharded/scenarios/scenarios.ts';
+import type { ScenarioId } from '#protocols/sharded/scenarios/scenarios.ts';
 import type { Message } from '#protocols/sharded/node/state.ts';
 import { sweep } from '#testing/sweep.ts';
 
@@ -20,14 +20,14 @@ interface Seen {
 }
 
 /** The last moment of a lesson up to each of these times, with its panels. */
-function shown(id: LessonId, ...times: readonly number[]): readonly Seen[] {
-  const { scenario } = sharded.lessons.find((lesson) => lesson.id === id)!;
-  let judgement = initialJudgement(sharded, scenario);
+function shown(id: ScenarioId, ...times: readonly number[]): readonly Seen[] {
+  const { scenario } = sharded.scenarios.find((preset) => preset.id === id)!;
+  let checkState = initialCheckState(sharded, scenario);
   let was: Moment | null = null;
   const seen: Seen[] = [];
   for (const moment of play(sharded.protocol, scenario, clockScheduler(scenario), 100_000)) {
     while (seen.length < times.length && moment.world.now > times[seen.length]!) {
-      const [ring, ...panels] = view.panels(was!, judgement.observed);
+      const [ring, ...panels] = view.panels(was!, checkState.observed);
       seen.push({
         moment: was!,
         ring: ring as RingPanel,
@@ -36,7 +36,7 @@ function shown(id: LessonId, ...times: readonly number[]): readonly Seen[] {
       });
     }
     if (seen.length === times.length) break;
-    if (was !== null) judgement = judgeMoment(sharded, judgement, moment, was.world);
+    if (was !== null) checkState = checkMoment(sharded, checkState, moment, was.world);
     was = moment;
   }
   return seen;
@@ -213,10 +213,10 @@ test('a server is reported under the names of the literature, also when it is do
   expect(report('c1')).toMatchObject({ role: 'client', config: 0, waitsFor: 'transfer a b 4' });
 });
 
-sweep(sharded.lessons.slice(0, 12).map(({ id }) => id as LessonId))(
+sweep(sharded.scenarios.slice(0, 12).map(({ id }) => id as ScenarioId))(
   'every word of the panels of %s says something',
   (id) => {
-    const { until } = sharded.lessons.find((lesson) => lesson.id === id)!;
+    const { until } = sharded.scenarios.find((preset) => preset.id === id)!;
     for (const { ring, tables, logs } of shown(id, until * 0.2, until * 0.5))
       expect(JSON.stringify({ ring, tables, logs })).not.toMatch(/undefined|NaN|\[object/);
   },

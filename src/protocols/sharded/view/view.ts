@@ -15,14 +15,14 @@ import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
 import type { ClientState, GroupId, Replica, ServerState } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
-import type { ShardedWords, ViewWords } from '#protocols/sharded/strings/types.ts';
+import type { ShardedStrings, ViewStrings } from '#protocols/sharded/strings/types.ts';
 import { messageView } from './message-view.ts';
 import { decisionOf, shardedPanels, stateOf } from './panels.ts';
 
-export function shardedView(words: ShardedWords) {
-  const { view } = words;
+export function shardedView(strings: ShardedStrings) {
+  const { view } = strings;
   return viewOf({
-    words,
+    strings,
     commands: shardedCommands,
     server: (record) =>
       serverNode(record, {
@@ -31,16 +31,16 @@ export function shardedView(words: ShardedWords) {
         fields: ({ groups }) => Object.entries(groups).flatMap(([group, disk]) => diskFields(group, disk, view)),
         up: (state) => upView(state, view),
       }),
-    client: (state) => clientWithMap(state, words),
-    message: (message) => messageView(message, words),
+    client: (state) => clientWithMap(state, strings),
+    message: (message) => messageView(message, strings),
     panels: (moment: ShardedMoment, observed: ShardedObserved) => shardedPanels(moment, observed, view),
-    decision: (fact) => decisionOf(fact, words.view),
+    decision: (fact) => decisionOf(fact, strings.view),
     epochsRise: false,
   });
 }
 
 /** As every client, with what it knows of the placement in place of a session and one server. */
-function clientWithMap(state: ClientState | null, { client, view }: ShardedWords): NodeView {
+function clientWithMap(state: ClientState | null, { client, view }: ShardedStrings): NodeView {
   const seen = clientView(state, shardedCommands, client);
   if (state === null) return seen;
   const leaders = Object.entries(state.leaders).map(([group, node]) => `${group}: ${node}`);
@@ -49,13 +49,13 @@ function clientWithMap(state: ClientState | null, { client, view }: ShardedWords
   return { ...seen, fields: [...usual, ...titled(view.fields, 'memory', known)] };
 }
 
-function upView({ groups, disk }: ServerState, words: ViewWords): NodeView {
+function upView({ groups, disk }: ServerState, strings: ViewStrings): NodeView {
   const replicas = Object.entries(groups);
   const inRole = (role: GroupStatus['role']) => replicas.filter(([, replica]) => statusOf(replica).role === role);
   const [led, seeking] = [inRole('leader'), inRole('candidate')];
   const names = (some: typeof replicas) => some.map(([group]) => group);
   const follows = replicas.find(([, replica]) => !isLeader(replica));
-  const { roles } = words;
+  const { roles } = strings;
   const [role, tone] =
     led.length > 0
       ? ([roles.leads(names(led)), 'leading'] as const)
@@ -68,15 +68,15 @@ function upView({ groups, disk }: ServerState, words: ViewWords): NodeView {
     epoch: led[0] === undefined ? null : colourOf(led[0][0]),
     timer: follows === undefined ? null : `election:${follows[0]}`,
     votes: [],
-    badges: led.flatMap(([group, replica]) => badgesOf(group, replica, words)),
+    badges: led.flatMap(([group, replica]) => badgesOf(group, replica, strings)),
     fields: replicas.flatMap(([group, replica]) => [
-      ...(disk.groups[group] === undefined ? [] : diskFields(group, disk.groups[group], words)),
-      ...memoryFields(group, replica, words),
+      ...(disk.groups[group] === undefined ? [] : diskFields(group, disk.groups[group], strings)),
+      ...memoryFields(group, replica, strings),
     ]),
   };
 }
 
-function badgesOf(group: GroupId, replica: Replica, { badges }: ViewWords): readonly string[] {
+function badgesOf(group: GroupId, replica: Replica, { badges }: ViewStrings): readonly string[] {
   const { machine } = replica;
   const leads = badges.leads(group, statusOf(replica).epoch);
   if (machine.kind === 'controller') return [leads];
@@ -95,8 +95,8 @@ function badgesOf(group: GroupId, replica: Replica, { badges }: ViewWords): read
 function fieldsIn(
   group: GroupId,
   on: Field['on'],
-  { fields, inGroup, none }: ViewWords,
-  values: { readonly [name in keyof ViewWords['fields']]?: string },
+  { fields, inGroup, none }: ViewStrings,
+  values: { readonly [name in keyof ViewStrings['fields']]?: string },
 ): readonly Field[] {
   return titled(fields, on, values).map(({ name, value }) => ({
     name: inGroup(group, name),
@@ -105,21 +105,21 @@ function fieldsIn(
   }));
 }
 
-function diskFields(group: GroupId, disk: RaftDisk, words: ViewWords): readonly Field[] {
-  return fieldsIn(group, 'disk', words, briefDisk(disk));
+function diskFields(group: GroupId, disk: RaftDisk, strings: ViewStrings): readonly Field[] {
+  return fieldsIn(group, 'disk', strings, briefDisk(disk));
 }
 
-function memoryFields(group: GroupId, { raft, machine }: Replica, words: ViewWords): readonly Field[] {
-  const common = briefMemory(raft, words.raft);
+function memoryFields(group: GroupId, { raft, machine }: Replica, strings: ViewStrings): readonly Field[] {
+  const common = briefMemory(raft, strings.raft);
   if (machine.kind === 'controller')
-    return fieldsIn(group, 'memory', words, { ...common, configs: String(machine.configs.length - 1) });
+    return fieldsIn(group, 'memory', strings, { ...common, configs: String(machine.configs.length - 1) });
   const { config, pending, prepared, coordinating } = machine;
   const shards = Object.entries(machine.shards).map(([id, shard]) => {
     const contents = contentsText(shard.data);
-    return `${id}${shard.other === null ? '' : ` (${stateOf(shard, words)})`}${contents && ` {${contents}}`}`;
+    return `${id}${shard.other === null ? '' : ` (${stateOf(shard, strings)})`}${contents && ` {${contents}}`}`;
   });
   const locks = Object.entries(machine.locks).map(([key, tid]) => `${key}: ${shortTid(tid)}`);
-  return fieldsIn(group, 'memory', words, {
+  return fieldsIn(group, 'memory', strings, {
     ...common,
     config: `${config.num}${pending === null ? '' : ` (${pending.num} …)`}`,
     shards: shards.join(', '),

@@ -2,11 +2,11 @@
 import { ruleOn, type Env, type Input, type Millis, type Step } from '#model/protocol.ts';
 import { isClientAnswer, isClientCall, type ClientCall } from '#protocols/client/node/wire.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
-import type { Message, NoteTerms, ServerDurable, ServerState, SkeletonRule, Text } from './state.ts';
+import type { Message, NoteParams, ServerDurable, ServerState, SkeletonRule, Text } from './state.ts';
 
 type Result = Step<ServerState, Message, ServerDurable>;
 
-class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteTerms, never> {}
+class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteParams, never> {}
 
 const DELIVER_ONCE: SkeletonRule = 'deliver-once';
 

@@ -24,7 +24,7 @@ export type Message = ClientMessage | ({ readonly type: 'Tell' } & Text);
 
 export type SkeletonRule = 'deliver-once';
 
-export interface NoteTerms {
+export interface NoteParams {
   delivers: { id: string; text: string };
   'known-already': { id: string };
 }

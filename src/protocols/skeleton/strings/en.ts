@@ -1,30 +1,30 @@
 /** English for the skeleton. */
-import { allOn, lawTexts, lessonTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import type { LawTerms } from '#protocols/skeleton/verify/properties.ts';
-import type { NoteTerms, SkeletonRule } from '#protocols/skeleton/node/state.ts';
-import type { SkeletonWords } from './types.ts';
+import { allOn, propertyTexts, scenarioTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/skeleton/verify/properties.ts';
+import type { NoteParams, SkeletonRule } from '#protocols/skeleton/node/state.ts';
+import type { SkeletonStrings } from './types.ts';
 
-export const skeletonEnglish: SkeletonWords = {
+export const skeletonEnglish: SkeletonStrings = {
   name: 'Skeleton',
   usage: "write 'say' and a text, such as 'say tea'",
   rules: titledTexts({
     'deliver-once': `Deliver once
       A server ignores a message that it has already delivered. Without this it delivers every copy.`,
   }),
-  laws: lawTexts<LawTerms>(
+  properties: propertyTexts<PropertyParams>(
     {
       NoDuplication: `No duplication
         No server delivers a message twice.`,
     },
     { NoDuplication: ({ node, id }) => `${node} delivers message ${id} a second time.` },
   ),
-  notes: noteTexts<NoteTerms, SkeletonRule>({
+  notes: noteTexts<NoteParams, SkeletonRule>({
     delivers: ({ id, text }, node, off) => `${node} delivers “${text}”
       ${allOn(off, 'deliver-once') ? `It has received message ${id} for the first time.` : `It has received message ${id}.`}`,
     'known-already': ({ id }, node) => `${node} ignores message ${id}
       It has already delivered it.`,
   }),
-  lessons: lessonTexts({
+  scenarios: scenarioTexts({
     'first-message': `One message
       Watch for every server sending the message to all others when it receives it for the first time.`,
     'sender-crashes': `The first server crashes

@@ -1,11 +1,11 @@
 /** What clients may ask: `say tea`. */
 import type { CommandLanguage } from '#model/plugin.ts';
-import { skeletonComplaint } from '#protocols/skeleton/strings/strings.ts';
+import { skeletonError } from '#protocols/skeleton/strings/strings.ts';
 
 export const skeletonCommands: CommandLanguage = {
   parse(text) {
     const [, said] = /^say\s+(\S.*)$/.exec(text.trim()) ?? [];
-    if (said === undefined) throw skeletonComplaint((words) => words.usage);
+    if (said === undefined) throw skeletonError((strings) => strings.usage);
     return said;
   },
   print: (command) => `say ${String(command)}`,

@@ -1,12 +1,12 @@
 /** What must hold at every moment, and what catches a rule that is off. */
-import { lawMakers, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { propertyMakers, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { memoryOf } from '#protocols/kit/verify/records.ts';
 import { rulesIn } from '#protocols/kit/verify/rules.ts';
 import type { Durable, Message, State } from '#protocols/skeleton/node/state.ts';
 
-const { always } = lawMakers<State, Message, Durable, null>();
+const { always } = propertyMakers<State, Message, Durable, null>();
 
-const LAWS = {
+const PROPERTIES = {
   NoDuplication: always('Reliable broadcast', ({ node, world }) => {
     const delivered = node === null ? [] : (memoryOf(world.nodes[node])?.delivered ?? []);
     const last = delivered.at(-1);
@@ -16,9 +16,9 @@ const LAWS = {
   }),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 
-export const SKELETON_LAWS = lawsFromTable(LAWS);
+export const SKELETON_PROPERTIES = propertiesFromTable(PROPERTIES);
 
 export const SKELETON_RULES = rulesIn({
   'deliver-once': { source: 'Reliable broadcast', guards: ['NoDuplication'] },

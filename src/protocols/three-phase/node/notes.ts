@@ -3,7 +3,7 @@
  * there is one.
  */
 import type { NodeId, RuleId } from '#model/protocol.ts';
-import { notable, noteTable, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { Entry, Nodes, Outcome, Reason, Wait } from './state.ts';
 
 /**
@@ -111,4 +111,4 @@ export const THREE_PHASE_NOTES = {
   redirected: at<'client' | 'coordinator'>('§7.1'),
 };
 
-export type NoteTerms = TermsOf<typeof THREE_PHASE_NOTES>;
+export type NoteParams = ParamsOf<typeof THREE_PHASE_NOTES>;

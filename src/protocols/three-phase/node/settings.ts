@@ -18,7 +18,7 @@ export const THREE_PHASE_SETTINGS = [
 
 export type ThreePhaseSetting = (typeof THREE_PHASE_SETTINGS)[number]['key'];
 
-export const { amount } = settingsOf(THREE_PHASE_SETTINGS);
+export const { numberSetting } = settingsOf(THREE_PHASE_SETTINGS);
 
 export function variantOf(env: Env): Variant {
   return env.config['variant'] as Variant;
@@ -43,7 +43,7 @@ export function decidesAlone(env: Env): boolean {
  * proves nothing.
  */
 export function timeoutOf(env: Env): Millis {
-  return amount(env, 'timeout');
+  return numberSetting(env, 'timeout');
 }
 
 /** Possible errors in the settings; their texts stand in `strings/`. */
@@ -59,7 +59,7 @@ const problem = settingErrors<SettingProblems>();
  * set otherwise. By default Vc is a majority and Va the smallest that fits; more than there are sites means all.
  */
 export function quorumsOf(env: Env, votes: number) {
-  const [Vc, Va] = [amount(env, 'Vc'), amount(env, 'Va')];
+  const [Vc, Va] = [numberSetting(env, 'Vc'), numberSetting(env, 'Va')];
   const all = env.servers.length;
   if (Vc > 0 && Va > 0 && Vc + Va <= all) throw problem('tooFewVotes', Vc, Va, all);
   const commit = Math.min(votes, Vc > 0 ? Vc : Va > 0 ? Math.max(1, all + 1 - Va) : Math.floor(votes / 2) + 1);

@@ -10,15 +10,15 @@ import { timerName } from '#protocols/kit/node/timer-name.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { TransactionId } from '#protocols/transactions/node/operations.ts';
 import { numberOf } from '#protocols/transactions/node/placement.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount, countsVotes, timeoutOf } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting, countsVotes, timeoutOf } from './settings.ts';
 import { TIMEOUTS } from './state.ts';
 import type { DecisionRecord, Entry, ActiveTransaction, Message, SiteDurable, SiteState, Wait } from './state.ts';
 
 /** Other transactions may have to wait for its locks meanwhile. */
 const LOCKING: readonly Wait[] = ['locks', 'votes', 'preCommit'];
 
-export class SiteTurn extends NamedTurn<SiteState, Message, SiteDurable, NoteTerms, `wait:${TransactionId}`> {
+export class SiteTurn extends NamedTurn<SiteState, Message, SiteDurable, NoteParams, `wait:${TransactionId}`> {
   /** The copy of `live` that this turn has made: most steps change a transaction two or three times. */
   private ownLive: { [tid: TransactionId]: ActiveTransaction } | null = null;
 
@@ -120,7 +120,7 @@ export class SiteTurn extends NamedTurn<SiteState, Message, SiteDurable, NoteTer
     [min, max]: readonly [number, number] = TIMEOUTS[change.wait],
   ): ActiveTransaction {
     const { env } = this.state;
-    const locking = LOCKING.includes(change.wait) ? amount(env, 'lockWait') : 0;
+    const locking = LOCKING.includes(change.wait) ? numberSetting(env, 'lockWait') : 0;
     const timeout = timeoutOf(env);
     this.setTimer(timerName('wait', live.entry.tid), locking + min * timeout, locking + max * timeout);
     return this.put(changed(live, change));

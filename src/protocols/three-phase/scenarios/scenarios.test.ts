@@ -4,20 +4,20 @@ import {
   expectVerdict,
   namesOf,
   notesIn,
-  replayLesson,
-  type LessonExpectations,
-  type LessonRun,
+  replayScenario,
+  type ScenarioExpectations,
+  type ScenarioRun,
 } from '#testing/scenario-run.ts';
 import { describe, expect } from 'vitest';
 import type { ThreePhaseObserved } from '#protocols/three-phase/verify/observer.ts';
 import threePhase from '#protocols/three-phase/index.ts';
-import type { LessonId } from './scenarios.ts';
-import type { NoteTerms } from '#protocols/three-phase/node/notes.ts';
+import type { ScenarioId } from './scenarios.ts';
+import type { NoteParams } from '#protocols/three-phase/node/notes.ts';
 import { sweep } from '#testing/sweep.ts';
 
-type Run = LessonRun<ThreePhaseObserved>;
+type Run = ScenarioRun<ThreePhaseObserved>;
 
-const notes = notesIn<NoteTerms>();
+const notes = notesIn<NoteParams>();
 
 /** `n1 commit`, in the order in which they decided c1.1; with `until`, up to then. */
 function endings({ moments }: Run, until = Infinity): readonly string[] {
@@ -63,7 +63,7 @@ function answers({ history }: Run, client = 'c1'): readonly string[] {
 
 const all = (outcome: string, ...sites: readonly string[]) => sites.map((site) => `${site} ${outcome}`);
 
-const CLAIMS: LessonExpectations<LessonId, Run> = {
+const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   steady: (run) => {
     expect(answers(run)[0]).toBe('{}');
     expect(notes(run, 'all-acknowledged')[0]!.at).toBeLessThan(300);
@@ -129,7 +129,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
   },
   'split-quorum-uncounted': (run) => {
     expect(endings(run)).toEqual([...all('commit', 'n1', 'n2'), ...all('abort', 'n3', 'n4', 'n5')]);
-    expect(run.broken).toContain('Quorum');
+    expect(run.violated).toContain('Quorum');
   },
   'split-e3pc': (run) => {
     expect(notes(run, 'weighs-attempts').find(({ node }) => node === 'n3')).toMatchObject({
@@ -156,7 +156,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
   },
   'skipped-acks': (run) => {
     expect(notes(run, 'commits-unacknowledged')).toMatchObject([{ node: 'n1', at: 40 }]);
-    expect(run.broken).toContain('NB2');
+    expect(run.violated).toContain('NB2');
   },
   'recovered-asks': (run) => {
     expect(notes(run, 'recovers')).toMatchObject([{ node: 'n2', with: { state: 'p' } }]);
@@ -180,7 +180,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
     expect(endings(run).toSorted()).toEqual(all('abort', 'n1', 'n2', 'n3', 'n4'));
   },
   'old-coordinator-obeyed': (run) => {
-    expect(run.broken).toContain('Rank');
+    expect(run.violated).toContain('Rank');
     expect(endings(run)).toEqual(expect.arrayContaining(['n1 commit', 'n2 abort']));
   },
   'naive-crash': (run) => {
@@ -229,7 +229,7 @@ const STUCK: readonly string[] = ['participant-crash-waits'];
 
 describe('lessons', () => {
   sweep(namesOf(threePhase))('%s', (id) => {
-    const run = replayLesson<ThreePhaseObserved>(threePhase, id);
+    const run = replayScenario<ThreePhaseObserved>(threePhase, id);
     expectVerdict(threePhase, id, run);
     expect(
       Object.values(run.world.nodes)

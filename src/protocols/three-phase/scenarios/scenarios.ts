@@ -1,12 +1,12 @@
 /** The scenarios, in the order of the picker. A test replays each to its end and checks what its texts claim. */
 import { DEFAULT_NETWORK } from '#model/trace.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { FIXED_LATENCY, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { ThreePhaseLaw } from '#protocols/three-phase/verify/properties.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { FIXED_LATENCY, servers, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { ThreePhaseProperty } from '#protocols/three-phase/verify/properties.ts';
 import type { ThreePhaseRule } from '#protocols/three-phase/verify/rules.ts';
 
 /** Changes to the default: four sites, one client, and a network with fixed latency. */
-type ThreePhaseSpec = LessonSpec<ThreePhaseRule, ThreePhaseLaw>;
+type ThreePhaseSpec = PresetSpec<ThreePhaseRule, ThreePhaseProperty>;
 
 /** All three participants vote yes; n1 coordinates. */
 const THREE = '10ms request c1>n1 put x 1; put y 2; put z 3';
@@ -84,13 +84,13 @@ const SPECS = {
   /** All are uncertain: here two-phase commit blocks. */
   'crash-uncertain': { plan: `${THREE}\n35ms crash n1\n700ms restart n1`, until: 1_000 },
   'participant-crash': { plan: `${THREE}\n45ms crash n4\n600ms restart n4`, until: 900 },
-  'participant-crash-waits': { plan: `${THREE}\n45ms crash n4`, off: ['ack-timeout'], until: 4_800, breaks: 'NB' },
+  'participant-crash-waits': { plan: `${THREE}\n45ms crash n4`, off: ['ack-timeout'], until: 4_800, violates: 'NB' },
   // Partitions and false suspicion: plain three-phase commit does not survive them, the variants with votes do.
   'split-brain': {
     ...split,
     plan: `${split.plan}\n1400ms request c1>n1 get x; get y; get z; get w`,
     until: 1_700,
-    breaks: 'AC1',
+    violates: 'AC1',
   },
   'split-quorum': { ...split, config: { variant: 'quorum' } },
   'split-quorum-uncounted': {
@@ -98,7 +98,7 @@ const SPECS = {
     config: { variant: 'quorum' },
     off: ['quorum-needed'],
     until: 1_700,
-    breaks: 'AC1',
+    violates: 'AC1',
   },
   'split-e3pc': { ...split, config: { variant: 'e3pc' } },
   /** No site crashes and no message is lost: n1 is only slow. */
@@ -108,7 +108,7 @@ const SPECS = {
       31ms slow n1-n2,n1-n3,n1-n4 700ms
       900ms slow n1-n2,n1-n3,n1-n4 off`,
     until: 1_200,
-    breaks: 'AC1',
+    violates: 'AC1',
   },
   // Succession: which site takes over, and which ones take part.
   /** n2 takes over, and crashes before it has finished. */
@@ -126,7 +126,7 @@ const SPECS = {
     plan: `${THREE}\n31ms slow n1>n3,n1>n4 40ms\n60ms slow n1>n3,n1>n4 off`,
     off: ['wait-for-acks'],
     until: 300,
-    breaks: 'NB1',
+    violates: 'NB1',
   },
   /** n2 alone is committable, and crashes; n3 and n4 abort without it. */
   'recovered-decides': without('recovery-never-decides-alone', 'AC1', {
@@ -168,7 +168,7 @@ const SPECS = {
   }),
   // Timers instead of a protocol, crashes of all sites, and what is discovered too late.
   'naive-crash': { config: naive, plan: `${THREE}\n55ms crash n1\n600ms restart n1`, until: 900 },
-  'naive-torn': { config: naive, plan: TORN, until: 700, breaks: 'AC1' },
+  'naive-torn': { config: naive, plan: TORN, until: 700, violates: 'AC1' },
   'naive-torn-cured': { plan: TORN, until: 700 },
   'naive-partition': {
     config: naive,
@@ -179,7 +179,7 @@ const SPECS = {
       46ms  slow n1>n3,n1>n4 off
       1000ms heal`,
     until: 1_200,
-    breaks: 'AC1',
+    violates: 'AC1',
   },
   /** n2, n4 and n3 crash after n1, in this order, before any site has decided. */
   'total-failure': {
@@ -205,7 +205,7 @@ const SPECS = {
       1500ms restart n3`,
     off: ['last-to-fail-decides'],
     until: 1_900,
-    breaks: 'AC1',
+    violates: 'AC1',
   },
   /** n1 commits, and crashes before it can say so; n2, then n3 and n4 crash, too. The latter two come back. */
   'pre-commit-lost': without('precommit-durable', 'AC1', {
@@ -234,12 +234,12 @@ const SPECS = {
   // A partition that heals when both sides have acted.
   'merge-quorum': { ...merge, config: { variant: 'quorum' } },
   'merge-e3pc': { ...merge, config: { variant: 'e3pc' } },
-  'merge-e3pc-broken': { ...merge, config: { variant: 'e3pc' }, off: ['last-attempt-decides'], breaks: 'AC1' },
+  'merge-e3pc-broken': { ...merge, config: { variant: 'e3pc' }, off: ['last-attempt-decides'], violates: 'AC1' },
 } satisfies { readonly [id: string]: ThreePhaseSpec };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const THREE_PHASE_LESSONS = lessonsOf(
+export const THREE_PHASE_SCENARIOS = defineScenarios(
   { protocol: 'three-phase', servers: servers(4), clients: ['c1'], network: FIXED_LATENCY },
   SPECS,
 );

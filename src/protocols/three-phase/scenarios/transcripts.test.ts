@@ -1,7 +1,7 @@
 /** The best-known schedules as prose: commands, what the why card said meanwhile, and where every site stands at the end. */
 import type { Moment } from '#model/world.ts';
 import { golden } from '#testing/datadriven.ts';
-import { lessonPlayer } from '#testing/scenario-player.ts';
+import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';
@@ -40,5 +40,5 @@ function sites(moment: Moment): string {
 }
 
 test.each(readdirSync(FOLDER))('%s', async (name) => {
-  await golden(new URL(name, FOLDER), lessonPlayer(threePhase, { quiet: QUIET, shows: { sites } }));
+  await golden(new URL(name, FOLDER), scenarioPlayer(threePhase, { quiet: QUIET, shows: { sites } }));
 });

@@ -1,7 +1,7 @@
 /** English for what is wrong with a starting disk or with quorums. `shown` is JSON. */
 import type { SettingProblems } from '#protocols/three-phase/node/settings.ts';
 
-export const complaintsEnglish = {
+export const errorsEnglish = {
   notADisk: (shown: string) =>
     `a disk is an object such as {"store": {"x": "5"}, "undecided": [{"tid": "c1.1", "state": "p", "ops": "put x 1"}], "decided": {}}, not ${shown}`,
   noField: (field: string, known: readonly string[]) => `there is no '${field}' here, but ${known.join(', ')}`,
@@ -19,4 +19,4 @@ export const complaintsEnglish = {
     `decided says of each transaction commit or abort, such as {"c1.1": "commit"}, not ${shown}`,
   tooFewVotes: (commit: number, abort: number, votes: number) =>
     `Vc and Va must be more than ${votes} together, for there are ${votes} votes: ${commit} and ${abort} are not`,
-} satisfies SettingProblems & { readonly [complaint: string]: unknown };
+} satisfies SettingProblems & { readonly [inputError: string]: unknown };

@@ -2,7 +2,7 @@
 import { hasOrHave, isOrAre, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { ThreePhaseRule } from '#protocols/three-phase/verify/rules.ts';
-import type { NoteTerms } from '#protocols/three-phase/node/notes.ts';
+import type { NoteParams } from '#protocols/three-phase/node/notes.ts';
 import type { Reason } from '#protocols/three-phase/node/state.ts';
 import { valueFound, queued } from '#protocols/transactions/strings/en-phrases.ts';
 import { DONE, rank, STATES } from './en-phrases.ts';
@@ -29,7 +29,7 @@ const NO_BECAUSE: { readonly [why in Reason]?: string } = {
 
 /** What the latest attempt of E3PC leads to. */
 function attemptText(
-  { attempt, latest, committable }: NoteTerms['weighs-attempts'],
+  { attempt, latest, committable }: NoteParams['weighs-attempts'],
   off: readonly ThreePhaseRule[],
 ): string {
   if (attempt === 0) return 'No attempt is known yet';
@@ -38,7 +38,7 @@ function attemptText(
   return `The latest attempt is ${rank(attempt)}, and ${list(latest)} ${isOrAre(latest)} ${committable ? '' : 'not '}committable`;
 }
 
-export const englishNotes = noteTexts<NoteTerms, ThreePhaseRule>({
+export const englishNotes = noteTexts<NoteParams, ThreePhaseRule>({
   restarted: ({ undecided, decided }, node) => `${node} starts from its disk
     Its log has ${undecided > 0 ? quantity(undecided, 'undecided transaction') : decided > 0 ? 'only decided transactions' : 'no transaction'}.`,
   begins: ({ tid, sites }, node, off) => `${node} begins ${tid}
@@ -194,10 +194,10 @@ export const englishNotes = noteTexts<NoteTerms, ThreePhaseRule>({
         ? `A commit needs ${commit} of ${of} committable, an abort ${abort} abortable; uncertain sites can become either.`
         : 'It decides without a quorum: the rule that it needs one is off.'
     }`,
-  'weighs-attempts': (terms, node, off) => `${node} compares the attempts to decide ${terms.tid}
-    ${attemptText(terms, off)}, so it tries to ${terms.committable ? 'commit' : 'abort'}.${
+  'weighs-attempts': (params, node, off) => `${node} compares the attempts to decide ${params.tid}
+    ${attemptText(params, off)}, so it tries to ${params.committable ? 'commit' : 'abort'}.${
       allOn(off, 'quorum-needed')
-        ? ` That needs ${terms.committable ? terms.commit : terms.abort} of ${terms.of} sites, and ${terms.here} can be counted.`
+        ? ` That needs ${params.committable ? params.commit : params.abort} of ${params.of} sites, and ${params.here} can be counted.`
         : ''
     }`,
   recovers: ({ tid, state, up }, node, off) => `${node} recovers ${tid}: ${STATES[state]}

@@ -1,15 +1,15 @@
 /** English for rules, laws, settings and lessons: a title, and below it what each says; with terms only where a law is broken. */
-import type { LawTerms } from '#protocols/three-phase/verify/properties.ts';
+import type { PropertyParams } from '#protocols/three-phase/verify/properties.ts';
 import { hasOrHave, isOrAre, list } from '#protocols/kit/strings/en-phrases.ts';
 import { DONE, rank, STATES } from './en-phrases.ts';
-import { lawTexts, lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { propertyTexts, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import type { ThreePhaseWords } from './types.ts';
+import type { ThreePhaseStrings } from './types.ts';
 
 const { retryAfter, giveUpAfter } = clientEnglish.settings;
 
 /** What each says, and what goes wrong without it. */
-export const englishRules: ThreePhaseWords['rules'] = titledTexts({
+export const englishRules: ThreePhaseStrings['rules'] = titledTexts({
   'terminate-by-protocol': `Decide by the termination protocol
     If the coordinator does not answer, the other sites elect a new one, which asks for their states. Without this each site decides after its own timeout: it aborts if it is uncertain, and commits if it is committable.`,
   unanimous: `Pre-commit only if all vote yes
@@ -52,7 +52,7 @@ const RECORDS = {
 } as const;
 
 /** What each promises, and how its violation reads. */
-export const englishLaws = lawTexts<LawTerms>(
+export const englishProperties = propertyTexts<PropertyParams>(
   {
     AC1: `Agreement
       All sites that decide a transaction decide the same. The variants that do not count votes promise this only as long as every silent site has really crashed. A partition breaks it.`,
@@ -119,7 +119,7 @@ export const englishLaws = lawTexts<LawTerms>(
   },
 );
 
-export const englishSettings: ThreePhaseWords['settings'] = {
+export const englishSettings: ThreePhaseStrings['settings'] = {
   retryAfter,
   giveUpAfter,
   ...titledTexts({
@@ -136,7 +136,7 @@ export const englishSettings: ThreePhaseWords['settings'] = {
   }),
 };
 
-export const englishLessons: ThreePhaseWords['lessons'] = lessonTexts({
+export const englishScenarios: ThreePhaseStrings['scenarios'] = scenarioTexts({
   steady: `Transactions, one after another
     Watch for the three phases of each: votes, pre-commits, commits. Some transactions wait for locks, and one in six is aborted because a site votes no.`,
   'three-phases': `The three phases

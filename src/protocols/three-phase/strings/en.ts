@@ -3,11 +3,11 @@ import { asTyped } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
 import { nameOf } from '#protocols/transactions/node/placement.ts';
 import { englishNotes } from './en-notes.ts';
-import { englishLaws, englishLessons, englishRules, englishSettings } from './en-texts.ts';
+import { englishProperties, englishScenarios, englishRules, englishSettings } from './en-texts.ts';
 import { englishView } from './en-view.ts';
-import type { ThreePhaseWords } from './types.ts';
+import type { ThreePhaseStrings } from './types.ts';
 
-export const english: ThreePhaseWords = {
+export const english: ThreePhaseStrings = {
   name: 'Three-phase commit',
   epoch: 'transaction',
   epochText: nameOf,
@@ -24,9 +24,9 @@ export const english: ThreePhaseWords = {
     'with quorums: sites without enough votes are blocked',
   ],
   rules: englishRules,
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
-  lessons: englishLessons,
+  scenarios: englishScenarios,
   settings: englishSettings,
   values: asTyped('termination', 'naive', 'quorum', 'e3pc', 'votes'),
   timers: { wait: 'timeout' },

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { ThreePhaseWords } from './types.ts';
+import type { ThreePhaseStrings } from './types.ts';
 
-export const threePhaseWords: { readonly [language in Language]: ThreePhaseWords } = { en: english };
+export const threePhaseStrings: { readonly [language in Language]: ThreePhaseStrings } = { en: english };

@@ -12,7 +12,7 @@ import { numberOf } from '#protocols/transactions/node/placement.ts';
 import { parseTransaction } from '#protocols/transactions/text/commands.ts';
 import { firstRank, type Entry, type Rank, type SiteDurable } from '#protocols/three-phase/node/state.ts';
 import { withItemAt } from '#protocols/three-phase/node/turn.ts';
-import { threePhaseComplaint, type DiskProblem } from '#protocols/three-phase/strings/errors.ts';
+import { threePhaseError, type DiskProblem } from '#protocols/three-phase/strings/errors.ts';
 
 /** Throws a TextError that says what is wrong, unless it is valid. `known`: the valid values. */
 function check(
@@ -21,12 +21,12 @@ function check(
   value: Plain | undefined,
   known: readonly string[] = [],
 ): asserts right {
-  if (!right) throw threePhaseComplaint((words) => words[problem](JSON.stringify(value ?? null), known));
+  if (!right) throw threePhaseError((strings) => strings[problem](JSON.stringify(value ?? null), known));
 }
 
 function onlyFields(value: Fields, known: readonly string[]): void {
   const odd = Object.keys(value).find((key) => !known.includes(key));
-  if (odd !== undefined) throw threePhaseComplaint((words) => words.noField(odd, known));
+  if (odd !== undefined) throw threePhaseError((strings) => strings.noField(odd, known));
 }
 
 export function format(disk: Plain, env: Env): SiteDurable {

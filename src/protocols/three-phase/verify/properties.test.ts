@@ -1,6 +1,6 @@
 /** Laws that good code never breaks are shown broken moments, made by hand from a good one. */
 import { append, replace } from '#base/sequence.ts';
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, NodeId } from '#model/protocol.ts';
@@ -8,12 +8,12 @@ import type { Packet, World } from '#model/world.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { judge } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/run-and-check.ts';
 import { expect, test } from 'vitest';
 import type { ThreePhaseObserved } from './observer.ts';
 import threePhase from '#protocols/three-phase/index.ts';
-import { THREE_PHASE_LAWS, type LawTerms, type ThreePhaseLaw } from './properties.ts';
-import type { LessonId } from '#protocols/three-phase/scenarios/scenarios.ts';
+import { THREE_PHASE_PROPERTIES, type PropertyParams, type ThreePhaseProperty } from './properties.ts';
+import type { ScenarioId } from '#protocols/three-phase/scenarios/scenarios.ts';
 import type { SiteMoment, SiteWorld } from './records.ts';
 import type {
   Durable,
@@ -26,28 +26,28 @@ import type {
 
 interface Good {
   readonly moment: SiteMoment;
-  readonly judgement: Judged;
+  readonly checkState: CheckState;
 }
 
 /** All three participants vote yes, and nothing goes wrong. */
 const UNDISTURBED: Scenario = {
-  ...threePhase.lessons.find(({ id }) => id === 'three-phases')!.scenario,
+  ...threePhase.scenarios.find(({ id }) => id === 'three-phases')!.scenario,
   servers: servers(4),
   plan: parsePlan('10ms request c1>n1 put x 1; put y 2; put z 3'),
 };
 
 /** The last moment of a lesson up to a time; null: of the transaction in which nothing goes wrong. */
-function goodAt(id: LessonId | null, until: number, config = {}): Good {
-  const usual = id === null ? UNDISTURBED : threePhase.lessons.find((each) => each.id === id)!.scenario;
+function goodAt(id: ScenarioId | null, until: number, config = {}): Good {
+  const usual = id === null ? UNDISTURBED : threePhase.scenarios.find((each) => each.id === id)!.scenario;
   const scenario = { ...usual, config: { ...usual.config, ...config } };
-  let judgement = initialJudgement(threePhase, scenario);
+  let checkState = initialCheckState(threePhase, scenario);
   let last: SiteMoment | null = null;
   for (const moment of play(threePhase.protocol, scenario, clockScheduler(scenario), 10_000)) {
     if (moment.world.now > until) break;
-    if (last !== null) judgement = judgeMoment(threePhase, judgement, moment, last.world as World);
+    if (last !== null) checkState = checkMoment(threePhase, checkState, moment, last.world as World);
     last = moment as SiteMoment;
   }
-  return { moment: last!, judgement };
+  return { moment: last!, checkState };
 }
 
 /** n1 has all votes, and the pre-commit has reached no site. */
@@ -91,14 +91,14 @@ function after(good: Good, node: NodeId, { state = {}, disk = {}, effects = [], 
   };
 }
 
-function verdict<L extends ThreePhaseLaw>(law: L, good: Good, moment: SiteMoment): LawTerms[L] | null {
+function verdict<L extends ThreePhaseProperty>(property: L, good: Good, moment: SiteMoment): PropertyParams[L] | null {
   const observed = threePhase.observer.observe(
-    good.judgement.observed,
+    good.checkState.observed,
     moment,
     good.moment.world,
   ) as ThreePhaseObserved;
-  return THREE_PHASE_LAWS.find(({ name }) => name === law)!.check(moment, good.moment.world, observed) as
-    | LawTerms[L]
+  return THREE_PHASE_PROPERTIES.find(({ name }) => name === property)!.check(moment, good.moment.world, observed) as
+    | PropertyParams[L]
     | null;
 }
 
@@ -122,9 +122,9 @@ function ending(
 
 test('a good moment breaks nothing', () => {
   for (const good of [VOTED, READY, DONE]) {
-    expect(good.judgement.broken).toEqual([]);
-    for (const { name, kind } of THREE_PHASE_LAWS)
-      if (kind === 'always') expect(verdict(name as ThreePhaseLaw, good, after(good, 'n2', {}))).toBeNull();
+    expect(good.checkState.violated).toEqual([]);
+    for (const { name, kind } of THREE_PHASE_PROPERTIES)
+      if (kind === 'always') expect(verdict(name as ThreePhaseProperty, good, after(good, 'n2', {}))).toBeNull();
   }
 });
 
@@ -154,13 +154,13 @@ test('AC2: a commit without every vote', () => {
 
 test('AC3: an abort though all said yes and nothing failed', () => {
   const calm = goodAt('steady', 150);
-  expect(calm.judgement.broken).toEqual([]);
+  expect(calm.checkState.violated).toEqual([]);
   // The faults of a lesson are its beginning, too: its trouble is long ago only in one that starts late.
   const settled = {
     ...VOTED,
-    judgement: {
-      ...VOTED.judgement,
-      observed: { ...(VOTED.judgement.observed as ThreePhaseObserved), lastFault: -10_000 },
+    checkState: {
+      ...VOTED.checkState,
+      observed: { ...(VOTED.checkState.observed as ThreePhaseObserved), lastFault: -10_000 },
     },
   };
   expect(verdict('AC3', settled, after(settled, 'n1', ending(settled, 'n1', 'abort', 'vote-timeout')))).toEqual({
@@ -173,7 +173,7 @@ test('AC3: an abort though all said yes and nothing failed', () => {
 
 test('AC3: votes that wait behind late copies are no reason to commit', () => {
   const copied = (reorder: boolean) =>
-    judge(
+    runAndCheck(
       threePhase,
       {
         ...UNDISTURBED,
@@ -186,7 +186,7 @@ test('AC3: votes that wait behind late copies are no reason to commit', () => {
       1_600,
     );
   const [inOrder, free] = [copied(false), copied(true)];
-  expect(inOrder.broken).toEqual([]);
+  expect(inOrder.violated).toEqual([]);
   expect((inOrder.observed as ThreePhaseObserved).slowUntil).toBeGreaterThan(1_000);
   // Where messages may overtake a late copy, it delays nobody, and the law goes on looking.
   expect((free.observed as ThreePhaseObserved).slowUntil).toBe(0);
@@ -236,9 +236,9 @@ test('Rank: an answer to a coordinator that is older than one answered before', 
     held: false,
   } as const;
   const state = says('n1', { type: 'State', tid: 'c1.1', rank: 10, reported: { state: 'p', attempt: 10, reads: {} } });
-  const observed = READY.judgement.observed as ThreePhaseObserved;
+  const observed = READY.checkState.observed as ThreePhaseObserved;
   const seen = { ...observed.seen[0]!, obeyed: { n2: 12 } };
-  const good = { moment, judgement: { ...READY.judgement, observed: { ...observed, seen: [seen] } } };
+  const good = { moment, checkState: { ...READY.checkState, observed: { ...observed, seen: [seen] } } };
   expect(verdict('Rank', good, after(good, 'n2', { packet, effects: [state] }))).toEqual({
     tid: 'c1.1',
     site: 'n2',
@@ -292,7 +292,7 @@ test('InDoubtLocks: a lock let go too early', () => {
 });
 
 test('what a run should show is sighted', () => {
-  const sighted = ({ judgement }: Good) => judgement.sighted.map(({ law }) => law);
+  const sighted = ({ checkState }: Good) => checkState.sighted.map(({ property }) => property);
   expect(sighted(DONE)).toEqual(expect.arrayContaining(['Committed', 'Answered']));
   expect(sighted(goodAt('crash-uncertain', 700))).toEqual(expect.arrayContaining(['Aborted', 'Terminated']));
 });
@@ -304,5 +304,5 @@ test.each([
   ['split-quorum', true],
   ['total-failure', true],
 ] as const)('Blocked in %s: %s', (id, blocked) => {
-  expect(goodAt(id, 1_400).judgement.sighted.some(({ law }) => law === 'Blocked')).toBe(blocked);
+  expect(goodAt(id, 1_400).checkState.sighted.some(({ property }) => property === 'Blocked')).toBe(blocked);
 });

@@ -1,17 +1,22 @@
 /** What must hold at every moment, and what a run should show at some time; those that concern most runs come first. */
 import { at, items } from '#base/sequence.ts';
-import type { Env, Millis, NodeId, Terms } from '#model/protocol.ts';
+import type { Env, Millis, NodeId, Params } from '#model/protocol.ts';
 import { clientAnswered } from '#protocols/kit/verify/each.ts';
-import { firstViolation, lawMakers, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import {
+  firstViolation,
+  propertyMakers,
+  propertiesFromTable,
+  type PropertyParamsOf,
+} from '#protocols/kit/verify/properties.ts';
 import { overdue } from '#protocols/kit/verify/liveness.ts';
 import { unlockedKey } from '#protocols/transactions/node/locks.ts';
-import { amount, countsVotes, quorumsOf, timeoutOf, variantOf } from '#protocols/three-phase/node/settings.ts';
+import { numberSetting, countsVotes, quorumsOf, timeoutOf, variantOf } from '#protocols/three-phase/node/settings.ts';
 import type { Durable, StateLetter, Message, SiteDurable, State } from '#protocols/three-phase/node/state.ts';
 import { isFastEnough, transactionSeen, type NewDecision, type ThreePhaseObserved } from './observer.ts';
 import { recordChange, diskOf, memoryOf, isOperational, type SiteMoment, type SiteWorld } from './records.ts';
 import type { SeenTransaction } from './seen.ts';
 
-const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, ThreePhaseObserved>();
+const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, ThreePhaseObserved>();
 
 interface Around extends Pick<SiteMoment, 'world' | 'effects'> {
   readonly observed: ThreePhaseObserved;
@@ -21,14 +26,14 @@ interface Around extends Pick<SiteMoment, 'world' | 'effects'> {
 
 /** Laws about each decision of a moment, with what is known of its transaction. */
 const ofNews =
-  (law: typeof always) =>
-  <const T extends Terms>(
+  (property: typeof always) =>
+  <const T extends Params>(
     source: string,
     ask: (news: NewDecision, known: SeenTransaction | undefined, around: Around) => T | null,
   ) =>
     where(
       (_moment, _was, { news }) => news.length > 0,
-      law(source, 'states', ({ node, world, effects }, _was, observed) => {
+      property(source, 'states', ({ node, world, effects }, _was, observed) => {
         if (observed.news.length === 0) return null;
         const around = { world, effects, observed, env: memoryOf(world.nodes[node!])?.env ?? null };
         return firstViolation(observed.news, (news) => ask(news, transactionSeen(observed, news.ending.tid), around));
@@ -39,7 +44,7 @@ const [alwaysOf, timedOf, sometimesOf] = [ofNews(always), ofNews(timed), ofNews(
 /**
  * Laws about each other site of a transaction that has just been committed. Where votes are counted they do not apply.
  */
-function besideCommitted<const T extends Terms>(
+function besideCommitted<const T extends Params>(
   source: string,
   ask: (beside: { tid: string; site: NodeId; other: NodeId; state: StateLetter }) => T | null,
 ) {
@@ -60,12 +65,12 @@ const MOST_TIMEOUTS = 40;
 type Overdue = Pick<SeenTransaction, 'tid' | 'sites'> & { site: NodeId; state: StateLetter; since: Millis; env: Env };
 
 /** Laws about each undecided transaction of the acting site that has had enough time. */
-function ofOverdue<const T extends Terms>(source: string, ask: (late: Overdue, world: SiteWorld) => T | null) {
+function ofOverdue<const T extends Params>(source: string, ask: (late: Overdue, world: SiteWorld) => T | null) {
   return timed(source, ({ node: site, world }, _was, observed) => {
     const memory = site === null ? null : memoryOf(world.nodes[site]);
     if (memory === null) return null;
     const { env, live } = memory;
-    const limit = amount(env, 'lockWait') + MOST_TIMEOUTS * timeoutOf(env);
+    const limit = numberSetting(env, 'lockWait') + MOST_TIMEOUTS * timeoutOf(env);
     if (world.now - observed.lastFault <= limit) return null;
     return firstViolation(Object.values(live), ({ entry: { tid, state } }) => {
       const known = state === 'q' ? undefined : transactionSeen(observed, tid);
@@ -79,7 +84,7 @@ function ofOverdue<const T extends Terms>(source: string, ask: (late: Overdue, w
 /** In timeouts: until slow messages are surely gone. */
 const SETTLED = 10;
 
-const LAWS = {
+const PROPERTIES = {
   /** `assumed`: 3PC promises this only without partitions and false suspicion. */
   AC1: alwaysOf('BHG §7.3, AC1', ({ site, ending: { tid, outcome } }, known, { observed, env }) => {
     const first =
@@ -206,10 +211,10 @@ const LAWS = {
   Answered: sometimes('BHG §7.1', clientAnswered),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
-export type ThreePhaseLaw = keyof LawTerms;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
+export type ThreePhaseProperty = keyof PropertyParams;
 
-export const THREE_PHASE_LAWS = lawsFromTable(LAWS);
+export const THREE_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES);
 
 /** True if messages are in time and clocks are correct: then silence for a whole timeout proves a crash. */
 function isTimely({ network, links, nodes, packets }: SiteWorld, env: Env): boolean {

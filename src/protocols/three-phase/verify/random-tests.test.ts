@@ -4,7 +4,7 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import type { Scenario } from '#model/trace.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ThreePhaseObserved } from './observer.ts';
@@ -20,17 +20,17 @@ sweep(VARIANTS)('%s: no law breaks, nothing throws, and most runs get something 
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
       const randomTest = randomThreePhase(seed, [], [variant]);
-      const { broken, sighted, world, observed } = judge(
+      const { violated, sighted, world, observed } = runAndCheck(
         threePhase,
         randomTest.scenario,
         randomTest.until,
         withTornSteps(randomTest),
       );
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+      expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
       // Crashes alone, on a prompt network: nobody is taken for crashed who is not.
       if (variant === 'termination')
         expect((observed as ThreePhaseObserved).seen.flatMap(({ misjudged }) => misjudged)).toEqual([]);
-      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+      for (const { property } of sighted) seen.set(property, (seen.get(property) ?? 0) + 1);
     }),
     { numRuns: RUNS, seed: 1 },
   );
@@ -47,7 +47,7 @@ test('once the faults are over nothing stays undecided', () => {
       fc.constantFrom('termination', 'quorum', 'e3pc'),
       (seed, variant) => {
         const { scenario, until } = randomThreePhase(seed, [], [variant as 'termination']);
-        const { world } = judge(threePhase, scenario, until + 4_000);
+        const { world } = runAndCheck(threePhase, scenario, until + 4_000);
         for (const site of scenario.servers)
           expect(threePhase.report(world.nodes[site]!, site)['undecided'], `seed ${seed}`).toEqual([]);
       },
@@ -74,12 +74,12 @@ function* manyRuns(): Generator<readonly [Scenario, Scheduler, number]> {
   const randomTests = Array.from({ length: 12 }, (_, i) => randomThreePhase(i + 1));
   for (const randomTest of [...randomTests, randomThreePhase(5, ['yes-durable']), randomThreePhase(5, ['unanimous'])])
     yield [randomTest.scenario, withTornSteps(randomTest), randomTest.until];
-  for (const { scenario, until } of threePhase.lessons) yield [scenario, clockScheduler(scenario), until];
+  for (const { scenario, until } of threePhase.scenarios) yield [scenario, clockScheduler(scenario), until];
 }
 
 test('every note has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
-  const { notes } = threePhase.words.en;
+  const { notes } = threePhase.strings.en;
   for (const [scenario, scheduler, until] of manyRuns()) {
     for (const { effects, node, world } of play(threePhase.protocol, scenario, scheduler, 3_000)) {
       if (world.now > until) break;

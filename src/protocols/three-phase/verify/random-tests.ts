@@ -3,7 +3,7 @@
  * assumes that silence proves a crash; those that count votes get all faults. The textbook's timeouts tolerate the
  * crash of one site, between steps.
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { parse } from '#model/text.ts';
@@ -32,34 +32,34 @@ export function randomThreePhase(
   off: readonly RuleId[] = [],
   only: readonly Variant[] = VARIANTS,
 ): RandomTest {
-  const dice = new Dice(seed * 7919 + 3);
-  const variant = dice.pick(only);
+  const rng = new Rng(seed * 7919 + 3);
+  const variant = rng.pick(only);
   const counting = variant === 'quorum' || variant === 'e3pc';
-  const servers = Array.from({ length: dice.pick([2, 3, 4, 4, 5, 5]) }, (_, i) => `n${i + 1}`);
-  const clients = Array.from({ length: 1 + dice.below(3) }, (_, i) => `c${i + 1}`);
+  const servers = Array.from({ length: rng.pick([2, 3, 4, 4, 5, 5]) }, (_, i) => `n${i + 1}`);
+  const clients = Array.from({ length: 1 + rng.below(3) }, (_, i) => `c${i + 1}`);
   const rough = {
-    latency: [1, 5 + dice.below(44)] as const,
-    loss: counting && dice.once(2) ? 0.05 : 0,
-    duplicate: dice.once(2) ? 0.1 : 0,
-    reorder: !dice.once(4),
+    latency: [1, 5 + rng.below(44)] as const,
+    loss: counting && rng.once(2) ? 0.05 : 0,
+    duplicate: rng.once(2) ? 0.1 : 0,
+    reorder: !rng.once(4),
   };
   const plan = clients.map((node, i): Planned => [
     10 + i,
-    { type: 'request', node, command: `workload ${60 + dice.below(300)}ms` },
+    { type: 'request', node, command: `workload ${60 + rng.below(300)}ms` },
   ]);
-  const network = dice.once(2) ? DEFAULT_NETWORK : rough;
+  const network = rng.once(2) ? DEFAULT_NETWORK : rough;
   const config = {
     variant,
     retryAfter: 400,
-    giveUpAfter: dice.pick([800, 3_000]),
-    lockWait: dice.pick([50, 200]),
-    ...(counting ? quorumsOf(dice, servers.length) : {}),
+    giveUpAfter: rng.pick([800, 3_000]),
+    lockWait: rng.pick([50, 200]),
+    ...(counting ? quorumsOf(rng, servers.length) : {}),
   };
   const scenario: Scenario = { protocol: 'three-phase', servers, clients, seed, off, disks: {}, network, plan, config };
   const faults = counting ? FAULT_NAMES : variant === 'naive' ? [] : (['crash', 'crashLeader'] as const);
-  const every = dice.pick([60, 200, 500]);
+  const every = rng.pick([60, 200, 500]);
   const faulty = withFaults(scenario, seed, { faults, every, until: CALM - 1, commands: COMMANDS }).plan;
-  const falls = variant === 'naive' ? fallsOf(dice, dice.pick(servers)) : [];
+  const falls = variant === 'naive' ? fallsOf(rng, rng.pick(servers)) : [];
   const all = [...faulty, ...falls, ...repairAll(CALM * 2, servers), ...stopLoads(CALM, clients)];
   // Nowhere else can a coordinator crash between two messages; the textbook's timeouts do not tolerate that.
   const tears = seed % 3 === 0 && variant !== 'naive' ? 60 : 0;
@@ -67,16 +67,16 @@ export function randomThreePhase(
 }
 
 /** Overlapping quorums of all sizes; mostly the default ones. */
-function quorumsOf(dice: Dice, count: number): Scenario['config'] {
-  const Vc = 1 + dice.below(count);
-  return dice.pick([{}, {}, { Vc }, { Va: Vc }, { Vc, Va: count + 1 - Vc }, { Vc: count, Va: count }]);
+function quorumsOf(rng: Rng, count: number): Scenario['config'] {
+  const Vc = 1 + rng.below(count);
+  return rng.pick([{}, {}, { Vc }, { Va: Vc }, { Vc, Va: count + 1 - Vc }, { Vc: count, Va: count }]);
 }
 
 /** One site crashes and restarts now and then. */
-function fallsOf(dice: Dice, victim: string): readonly Planned[] {
+function fallsOf(rng: Rng, victim: string): readonly Planned[] {
   const plan: Planned[] = [];
-  for (let at = 200 + dice.below(600); at < CALM - 1_500; at += 900 + dice.below(900)) {
-    plan.push([at, parse(`crash ${victim}`)], [at + 20 + dice.below(800), parse(`restart ${victim}`)]);
+  for (let at = 200 + rng.below(600); at < CALM - 1_500; at += 900 + rng.below(900)) {
+    plan.push([at, parse(`crash ${victim}`)], [at + 20 + rng.below(800), parse(`restart ${victim}`)]);
   }
   return plan;
 }

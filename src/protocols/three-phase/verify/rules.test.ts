@@ -5,58 +5,58 @@
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { RandomTest } from '#model/plugin.ts';
-import { judge } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';
-import type { ThreePhaseLaw } from './properties.ts';
-import type { LessonId } from '#protocols/three-phase/scenarios/scenarios.ts';
+import type { ThreePhaseProperty } from './properties.ts';
+import type { ScenarioId } from '#protocols/three-phase/scenarios/scenarios.ts';
 import { THREE_PHASE_RULES, type ThreePhaseRule } from './rules.ts';
 import type { Variant } from '#protocols/three-phase/node/settings.ts';
 import { randomThreePhase } from './random-tests.ts';
 
 /** `only`: the variants that the random test is made for. A lesson is played with the rule off, and then with every rule on. */
 type Proof =
-  | { readonly law: ThreePhaseLaw; readonly seeds: number; readonly only: readonly Variant[] }
-  | { readonly law: ThreePhaseLaw; readonly lesson: LessonId };
+  | { readonly property: ThreePhaseProperty; readonly seeds: number; readonly only: readonly Variant[] }
+  | { readonly property: ThreePhaseProperty; readonly scenarioId: ScenarioId };
 
 const PROOFS: { readonly [R in ThreePhaseRule]: readonly [Proof, ...Proof[]] } = {
   // A crash between two messages, and nothing else.
-  'terminate-by-protocol': [{ law: 'AC1', lesson: 'naive-torn-cured' }],
+  'terminate-by-protocol': [{ property: 'AC1', scenarioId: 'naive-torn-cured' }],
   unanimous: [
-    { law: 'AC2', seeds: 6, only: ['termination'] },
-    { law: 'AC1', seeds: 6, only: ['termination'] },
+    { property: 'AC2', seeds: 6, only: ['termination'] },
+    { property: 'AC1', seeds: 6, only: ['termination'] },
   ],
   'wait-for-acks': [
-    { law: 'NB1', lesson: 'skipped-acks' },
-    { law: 'Quorum', seeds: 3, only: ['quorum', 'e3pc'] },
+    { property: 'NB1', scenarioId: 'skipped-acks' },
+    { property: 'Quorum', seeds: 3, only: ['quorum', 'e3pc'] },
   ],
-  'ack-timeout': [{ law: 'NB', lesson: 'participant-crash-waits' }],
-  'tr4-precommits-first': [{ law: 'AC1', lesson: 'tr4-shortcut' }],
+  'ack-timeout': [{ property: 'NB', scenarioId: 'participant-crash-waits' }],
+  'tr4-precommits-first': [{ property: 'AC1', scenarioId: 'tr4-shortcut' }],
   'obey-newest-coordinator': [
-    { law: 'AC1', lesson: 'old-coordinator-obeyed' },
-    { law: 'Rank', seeds: 25, only: ['quorum', 'e3pc'] },
+    { property: 'AC1', scenarioId: 'old-coordinator-obeyed' },
+    { property: 'Rank', seeds: 25, only: ['quorum', 'e3pc'] },
   ],
-  'decide-once': [{ law: 'AC4', lesson: 'late-yes-counted' }],
+  'decide-once': [{ property: 'AC4', scenarioId: 'late-yes-counted' }],
   'recovery-never-decides-alone': [
-    { law: 'AC1', lesson: 'recovered-decides' },
-    { law: 'AC1', seeds: 8, only: ['termination'] },
+    { property: 'AC1', scenarioId: 'recovered-decides' },
+    { property: 'AC1', seeds: 8, only: ['termination'] },
   ],
-  'recovered-stay-out': [{ law: 'AC1', lesson: 'recovered-joins' }],
+  'recovered-stay-out': [{ property: 'AC1', scenarioId: 'recovered-joins' }],
   'last-to-fail-decides': [
-    { law: 'AC1', lesson: 'total-failure-impatient' },
-    { law: 'AC1', seeds: 12, only: ['termination'] },
+    { property: 'AC1', scenarioId: 'total-failure-impatient' },
+    { property: 'AC1', seeds: 12, only: ['termination'] },
   ],
-  'yes-durable': [{ law: 'WAL', seeds: 2, only: ['termination'] }],
-  'precommit-durable': [{ law: 'AC1', lesson: 'pre-commit-lost' }],
-  'retake-locks': [{ law: 'InDoubtLocks', seeds: 6, only: ['termination'] }],
+  'yes-durable': [{ property: 'WAL', seeds: 2, only: ['termination'] }],
+  'precommit-durable': [{ property: 'AC1', scenarioId: 'pre-commit-lost' }],
+  'retake-locks': [{ property: 'InDoubtLocks', seeds: 6, only: ['termination'] }],
   'quorum-needed': [
-    { law: 'AC1', lesson: 'split-quorum-uncounted' },
-    { law: 'AC1', lesson: 'split-e3pc' },
+    { property: 'AC1', scenarioId: 'split-quorum-uncounted' },
+    { property: 'AC1', scenarioId: 'split-e3pc' },
   ],
-  'last-attempt-decides': [{ law: 'AC1', lesson: 'merge-e3pc-broken' }],
+  'last-attempt-decides': [{ property: 'AC1', scenarioId: 'merge-e3pc-broken' }],
   'elected-durable': [
-    { law: 'WAL', seeds: 3, only: ['e3pc'] },
-    { law: 'Rank', seeds: 40, only: ['e3pc'] },
+    { property: 'WAL', seeds: 3, only: ['e3pc'] },
+    { property: 'Rank', seeds: 40, only: ['e3pc'] },
   ],
 };
 
@@ -64,43 +64,50 @@ const CASES = THREE_PHASE_RULES.flatMap(({ id: rule }) =>
   PROOFS[rule].map((proof) => ({
     rule,
     proof,
-    how: 'seeds' in proof ? `${proof.law} in ${proof.seeds} random tests` : `${proof.law} in ${proof.lesson}`,
+    how:
+      'seeds' in proof
+        ? `${proof.property} in ${proof.seeds} random tests`
+        : `${proof.property} in ${proof.scenarioId}`,
   })),
 );
 
 function breaks(
   { scenario, until }: Pick<RandomTest, 'scenario' | 'until'>,
-  law: ThreePhaseLaw,
+  property: ThreePhaseProperty,
   scheduler = clockScheduler(scenario),
 ): boolean {
-  const { broken } = judge(threePhase, scenario, until, scheduler, (now) =>
-    now.broken.some((verdict) => verdict.law === law),
+  const { violated } = runAndCheck(threePhase, scenario, until, scheduler, (now) =>
+    now.violated.some((verdict) => verdict.property === property),
   );
-  for (const verdict of broken)
-    expect(threePhase.words.en.laws[verdict.law]!.violation(verdict.terms)).not.toMatch(/undefined|null|NaN|object/);
-  return broken.some((verdict) => verdict.law === law);
+  for (const verdict of violated)
+    expect(threePhase.strings.en.properties[verdict.property]!.violation(verdict.params)).not.toMatch(
+      /undefined|null|NaN|object/,
+    );
+  return violated.some((verdict) => verdict.property === property);
 }
 
-function foundWithin(rule: ThreePhaseRule, { law, seeds, only }: Extract<Proof, { seeds: number }>): boolean {
+function foundWithin(rule: ThreePhaseRule, { property, seeds, only }: Extract<Proof, { seeds: number }>): boolean {
   for (let seed = 1; seed <= seeds; seed++) {
     const randomTest = randomThreePhase(seed, [rule], only);
-    if (breaks(randomTest, law, withTornSteps(randomTest))) return true;
+    if (breaks(randomTest, property, withTornSteps(randomTest))) return true;
   }
   return false;
 }
 
 describe('without the rule a law is broken', () => {
   test.each(CASES)('$rule: $how', ({ rule, proof }) => {
-    expect(threePhase.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
+    expect(threePhase.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);
     if ('seeds' in proof) return expect(foundWithin(rule, proof)).toBe(true);
-    const { scenario, until } = threePhase.lessons.find(({ id }) => id === proof.lesson)!;
-    expect(breaks({ scenario: { ...scenario, off: [rule] }, until }, proof.law)).toBe(true);
+    const { scenario, until } = threePhase.scenarios.find(({ id }) => id === proof.scenarioId)!;
+    expect(breaks({ scenario: { ...scenario, off: [rule] }, until }, proof.property)).toBe(true);
   });
 });
 
 describe('with every rule the same story breaks none', () => {
-  test.each(CASES.filter(({ proof }) => 'lesson' in proof))('$rule: $how', ({ proof }) => {
-    const { scenario, until } = threePhase.lessons.find(({ id }) => id === (proof as { lesson: LessonId }).lesson)!;
-    expect(judge(threePhase, { ...scenario, off: [] }, until).broken).toEqual([]);
+  test.each(CASES.filter(({ proof }) => 'scenarioId' in proof))('$rule: $how', ({ proof }) => {
+    const { scenario, until } = threePhase.scenarios.find(
+      ({ id }) => id === (proof as { scenarioId: ScenarioId }).scenarioId,
+    )!;
+    expect(runAndCheck(threePhase, { ...scenario, off: [] }, until).violated).toEqual([]);
   });
 });

@@ -3,13 +3,13 @@
  * sites decide together, a timer that fires too early makes a running site look crashed, and nothing is promised any
  * more. So searches use E3PC, which counts votes; otherwise they would find nothing else.
  */
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { roundOf } from '#protocols/ballots/node/ballot.ts';
 import { rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/kit/verify/search.ts';
 import type { Durable, Message, State } from '#protocols/three-phase/node/state.ts';
 import { INITIAL_OBSERVED, type ThreePhaseObserved } from './observer.ts';
-import type { ThreePhaseLaw } from './properties.ts';
+import type { ThreePhaseProperty } from './properties.ts';
 import type { SeenTransaction } from './seen.ts';
 
 const RULES = {
@@ -29,7 +29,7 @@ const RULES = {
   'quorum-needed': { source: 'Skeen ’82', guards: ['Quorum', 'AC1'] },
   'last-attempt-decides': { source: 'E3PC, step 3', guards: ['AC1', 'Quorum'] },
   'elected-durable': { source: 'E3PC, last_elected', guards: ['WAL', 'Rank', 'AC1'] },
-} as const satisfies RuleTable<string, ThreePhaseLaw>;
+} as const satisfies RuleTable<string, ThreePhaseProperty>;
 
 export type ThreePhaseRule = keyof typeof RULES;
 
@@ -50,7 +50,7 @@ const SPECIALS: SetupsByRule<ThreePhaseRule> = {
   'last-attempt-decides': { bounds: { timeouts: 4, crashes: 0 } },
 };
 
-export const threePhaseSearch: SearchTerms<State, Message, Durable, ThreePhaseObserved> = {
+export const threePhaseSearch: SearchConfig<State, Message, Durable, ThreePhaseObserved> = {
   ...setupsOf('three-phase', USUAL, SPECIALS),
   // The order of the sites is the order of succession.
   symmetric: () => [],

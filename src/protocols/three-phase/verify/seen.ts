@@ -5,7 +5,7 @@
 import { withField, withLast } from '#base/copies.ts';
 import { getOwn } from '#base/own.ts';
 import { at } from '#base/sequence.ts';
-import { shallowEqual, type Draft, type Effect, type Millis, type NodeId, type Terms } from '#model/protocol.ts';
+import { shallowEqual, type Draft, type Effect, type Millis, type NodeId, type Params } from '#model/protocol.ts';
 import type { RecordChange } from '#protocols/kit/verify/records.ts';
 import { nextPeriod, type Period } from '#protocols/transactions/verify/periods.ts';
 import { NO_LOCKS, type Lock, type LockTable } from '#protocols/transactions/node/locks.ts';
@@ -155,14 +155,14 @@ export function observeTransaction(
 }
 
 /** It has taken over, or takes others for crashed that may be up or only paused. */
-function observeClaim(sketch: Sketch, id: NodeId, claim: string, terms: Terms, { nodes, now }: SiteWorld): void {
+function observeClaim(sketch: Sketch, id: NodeId, claim: string, params: Params, { nodes, now }: SiteWorld): void {
   if (claim === 'coordinates') {
-    const rank = terms['rank'] as Rank;
+    const rank = params['rank'] as Rank;
     observeRank(sketch, id, rank);
     sketch.coordinators = [...sketch.coordinators, { rank, node: id, at: now }];
     return;
   }
-  const wronged = (terms['sites'] as readonly NodeId[]).filter(
+  const wronged = (params['sites'] as readonly NodeId[]).filter(
     (site) =>
       (nodes[site]?.status === 'paused' || nodes[site]?.status === 'up') &&
       !sketch.absent.includes(site) &&

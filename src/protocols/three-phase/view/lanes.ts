@@ -13,7 +13,7 @@ import { memoryOf, isOperational, writtenOf, type SiteWorld } from '#protocols/t
 import { isOver, EMPTY_LANE, wasDown, type SeenTransaction } from '#protocols/three-phase/verify/seen.ts';
 import { countsVotes, decidesAlone, quorumsOf } from '#protocols/three-phase/node/settings.ts';
 import type { StateLetter, ActiveTransaction, SiteState } from '#protocols/three-phase/node/state.ts';
-import type { ViewWords } from '#protocols/three-phase/strings/types.ts';
+import type { ViewStrings } from '#protocols/three-phase/strings/types.ts';
 
 /** How long a finished transaction is shown after its end. */
 const TAIL: Millis = 40;
@@ -22,7 +22,7 @@ export function lanesPanel(
   seen: SeenTransaction,
   { firsts }: ThreePhaseObserved,
   world: SiteWorld,
-  words: ViewWords,
+  strings: ViewStrings,
 ): LanesPanel {
   const { tid, sites, began, number, ops, lanes } = seen;
   const over = isOver(seen);
@@ -32,13 +32,13 @@ export function lanesPanel(
   return {
     type: 'lanes',
     id: `lanes-${tid}`,
-    tab: words.panels.lanes.title,
-    title: words.lanes.title(tid, operationsText(ops)),
+    tab: strings.panels.lanes.title,
+    title: strings.lanes.title(tid, operationsText(ops)),
     from: began,
     to,
-    lanes: sites.map((site) => laneOf(site, seen, world, to, words)),
-    decision: first && { at: first.at, outcome: first.outcome, text: words.lanes.decided(first.outcome, first.by) },
-    lines: over ? [] : linesOf(seen, world, words),
+    lanes: sites.map((site) => laneOf(site, seen, world, to, strings)),
+    decision: first && { at: first.at, outcome: first.outcome, text: strings.lanes.decided(first.outcome, first.by) },
+    lines: over ? [] : linesOf(seen, world, strings),
   };
 }
 
@@ -56,10 +56,10 @@ function laneOf(
   { tid, sites, lanes }: SeenTransaction,
   { nodes }: SiteWorld,
   to: Millis,
-  words: ViewWords,
+  strings: ViewStrings,
 ): Lane {
   const { spans, marks, locks } = lanes[node] ?? EMPTY_LANE;
-  const { roles, lanes: says } = words;
+  const { roles, lanes: says } = strings;
   const record = nodes[node];
   const leads = memoryOf(record)?.live[tid]?.leader === node;
   const [role, tone] =
@@ -93,7 +93,7 @@ function laneOf(
 }
 
 /** Problems are shown once, above, for all transactions. */
-function linesOf(seen: SeenTransaction, world: SiteWorld, words: ViewWords): readonly Statement[] {
+function linesOf(seen: SeenTransaction, world: SiteWorld, strings: ViewStrings): readonly Statement[] {
   const { tid, sites, endings, lanes } = seen;
   const each = sites.flatMap((site): readonly Statement[] => {
     const record = world.nodes[site];
@@ -101,19 +101,19 @@ function linesOf(seen: SeenTransaction, world: SiteWorld, words: ViewWords): rea
     const live = state?.live[tid];
     const entry = record?.status === 'down' ? writtenOf(record)?.entries[tid] : undefined;
     if (endings[site] !== undefined) return [];
-    if (state !== null && live !== undefined) return [lineOf(site, live, state, wasDown(lanes[site]), words)];
+    if (state !== null && live !== undefined) return [lineOf(site, live, state, wasDown(lanes[site]), strings)];
     return state === null && entry !== undefined
-      ? [statement('warn', words.lines.down(site, words.states[entry.state]), 'BHG §7.5, recovery', site)]
+      ? [statement('warn', strings.lines.down(site, strings.states[entry.state]), 'BHG §7.5, recovery', site)]
       : [];
   });
-  return [...survivors(seen, world, words), ...each];
+  return [...survivors(seen, world, strings), ...each];
 }
 
 /** Without the coordinator: what the remaining sites would conclude if they were asked now (BHG §7.5, TR1 to TR4). */
 function survivors(
   { tid, sites, letters }: SeenTransaction,
   { nodes }: SiteWorld,
-  { lines, rules }: ViewWords,
+  { lines, rules }: ViewStrings,
 ): readonly Statement[] {
   const env = sites.flatMap((site) => memoryOf(nodes[site])?.env ?? [])[0];
   if (env === undefined || countsVotes(env) || decidesAlone(env) || isOperational(nodes[sites[0]!], tid)) return [];
@@ -134,9 +134,9 @@ function lineOf(
   live: ActiveTransaction,
   { env, locks }: SiteState,
   crashed: boolean,
-  words: ViewWords,
+  strings: ViewStrings,
 ): Statement {
-  const { lines, states } = words;
+  const { lines, states } = strings;
   const { wait, leader, said, reported, recovering, entry } = live;
   const { tid, sites, up, state } = entry;
   const line = (mood: Severity, text: string, source: string) => statement(mood, text, source, site);

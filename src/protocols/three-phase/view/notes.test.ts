@@ -16,8 +16,9 @@ test.each([
   ['tr3-abort', { tid: 'c1.1', uncertain: ['n2'] }, 'wait-for-acks', 'no site has committed'],
   ['recovers', { tid: 'c1.1', state: 'w', up: ['n2'] }, 'retake-locks', 'It locks its keys again'],
   ['total-failure', { tid: 'c1.1', group: ['n2'], sites: ['n2'] }, 'last-to-fail-decides', 'the last to fail is among'],
-] as const)('%s without its rule leaves out: %#', (note, terms, rule, claim) => {
-  const says = (off: readonly string[]) => Object.values(threePhase.words.en.notes[note]!(terms, 'n2', off)).join(' ');
+] as const)('%s without its rule leaves out: %#', (note, params, rule, claim) => {
+  const says = (off: readonly string[]) =>
+    Object.values(threePhase.strings.en.notes[note]!(params, 'n2', off)).join(' ');
   expect(says([])).toContain(claim);
   expect(says([rule])).not.toContain(claim);
 });

@@ -17,7 +17,7 @@ import {
   type ActiveTransaction,
   type Outcome,
 } from '#protocols/three-phase/node/state.ts';
-import type { ViewWords } from '#protocols/three-phase/strings/types.ts';
+import type { ViewStrings } from '#protocols/three-phase/strings/types.ts';
 import { lanesPanel } from './lanes.ts';
 
 type Rows = TablePanel['rows'];
@@ -28,7 +28,7 @@ const SHOWN = 3;
 export function threePhasePanels(
   { world }: SiteMoment,
   observed: ThreePhaseObserved,
-  words: ViewWords,
+  strings: ViewStrings,
 ): readonly Panel[] {
   const env = runningServers(world)[0]?.[1].env ?? null;
   const counting = env !== null && countsVotes(env);
@@ -36,16 +36,16 @@ export function threePhasePanels(
   const all = observed.seen.toReversed();
   const undecided = all.filter((seen) => !isOver(seen));
   const recent = [...undecided, ...all.filter(isOver)].slice(0, SHOWN);
-  const quorums = undecided.map((seen) => quorumRow(seen, world, env, words));
+  const quorums = undecided.map((seen) => quorumRow(seen, world, env, strings));
   const columns = ['transaction', 'uncertain', 'committable', 'commit', 'abortable', 'abort', 'attempt'] as const;
   return [
-    verdictsPanel(observed, env, words),
-    ...recent.map((seen) => lanesPanel(seen, observed, world, words)),
-    terminationPanel(world, words),
-    ...(counting ? [tablePanel(words, 'quorums', columns, quorums)] : []),
-    concurrencyPanel(observed, counting, words),
-    locksPanel(world, words),
-    sitesPanel(world, words),
+    verdictsPanel(observed, env, strings),
+    ...recent.map((seen) => lanesPanel(seen, observed, world, strings)),
+    terminationPanel(world, strings),
+    ...(counting ? [tablePanel(strings, 'quorums', columns, quorums)] : []),
+    concurrencyPanel(observed, counting, strings),
+    locksPanel(world, strings),
+    sitesPanel(world, strings),
   ];
 }
 
@@ -53,7 +53,7 @@ export function threePhasePanels(
 function verdictsPanel(
   { firsts, seen }: ThreePhaseObserved,
   env: Env | null,
-  { lines, panels }: ViewWords,
+  { lines, panels }: ViewStrings,
 ): StatementsPanel {
   const splits = seen.flatMap(({ tid, endings }): readonly Statement[] => {
     const who = (outcome: Outcome) => Object.keys(endings).filter((site) => endings[site]!.outcome === outcome);
@@ -91,22 +91,22 @@ function mistaken(misjudged: SeenTransaction['misjudged']) {
  * All sites that coordinate an undecided transaction, with the rule that each applies: after a partition or a pause
  * there may be several.
  */
-function terminationPanel(world: SiteWorld, words: ViewWords): TablePanel {
+function terminationPanel(world: SiteWorld, strings: ViewStrings): TablePanel {
   const rows: Rows = runningServers(world).flatMap(([node, { live, env }]) =>
     Object.values(live)
       .filter(({ leader, recovering, wait }) => leader === node && !recovering && wait !== 'answers')
       .map((each) => {
         const { wait, entry } = each;
         const transaction = { text: entry.tid, epoch: colourOf(entry.tid) };
-        const rule = { text: ruleOf(each, env, words), mood: wait === 'retry' ? 'bad' : 'plain' } as const;
+        const rule = { text: ruleOf(each, env, strings), mood: wait === 'retry' ? 'bad' : 'plain' } as const;
         const rank = ballotLabel(entry.elected);
-        return { node, cells: [transaction, node, rank, words.waits[wait], answersOf(each, words), rule] };
+        return { node, cells: [transaction, node, rank, strings.waits[wait], answersOf(each, strings), rule] };
       }),
   );
-  return tablePanel(words, 'termination', ['transaction', 'coordinator', 'rank', 'waits', 'answers', 'rule'], rows);
+  return tablePanel(strings, 'termination', ['transaction', 'coordinator', 'rank', 'waits', 'answers', 'rule'], rows);
 }
 
-function answersOf({ entry, wait, said, reported }: ActiveTransaction, { states, none }: ViewWords): string {
+function answersOf({ entry, wait, said, reported }: ActiveTransaction, { states, none }: ViewStrings): string {
   if (wait === 'votes' || wait === 'acks') return said.join(', ');
   const answers = entry.sites.flatMap((site) =>
     reported[site] === undefined ? [] : [`${site} ${states[reported[site].state]}`],
@@ -115,7 +115,7 @@ function answersOf({ entry, wait, said, reported }: ActiveTransaction, { states,
 }
 
 /** What the answers so far would lead to. */
-function ruleOf({ entry: { sites }, wait, reported }: ActiveTransaction, env: Env, { rules }: ViewWords): string {
+function ruleOf({ entry: { sites }, wait, reported }: ActiveTransaction, env: Env, { rules }: ViewStrings): string {
   const all = sites.filter((site) => reported[site] !== undefined);
   if (all.length === 0) return wait === 'votes' || wait === 'acks' ? rules.first : rules.asks;
   const by = (state: string) => all.filter((site) => reported[site]!.state === state);
@@ -139,7 +139,7 @@ function quorumRow(
   { tid, sites, letters }: SeenTransaction,
   { nodes }: SiteWorld,
   env: Env | null,
-  words: ViewWords,
+  strings: ViewStrings,
 ): Rows[number] {
   const { commit, abort } = env === null ? { commit: 0, abort: 0 } : quorumsOf(env, sites.length);
   const count = (wanted: readonly StateLetter[], need: number): TableCell => {
@@ -160,7 +160,7 @@ function quorumRow(
       String(commit),
       count(['pa', 'a'], abort),
       String(abort),
-      attempts.join(', ') || words.none,
+      attempts.join(', ') || strings.none,
     ],
   };
 }
@@ -186,13 +186,13 @@ const COUNTED: Concurrent = {
   a: ['q', 'w', 'p', 'pa', 'a'],
 };
 
-function concurrencyPanel({ concurrent }: ThreePhaseObserved, counting: boolean, words: ViewWords): TablePanel {
+function concurrencyPanel({ concurrent }: ThreePhaseObserved, counting: boolean, strings: ViewStrings): TablePanel {
   const theory = counting ? COUNTED : THEORY;
-  const name = (letter: StateLetter) => `${words.states[letter]} (${letter})`;
+  const name = (letter: StateLetter) => `${strings.states[letter]} (${letter})`;
   const text = (letters: readonly StateLetter[]) =>
     STATE_LETTERS.filter((letter) => letters.includes(letter))
       .map(name)
-      .join(', ') || words.none;
+      .join(', ') || strings.none;
   const rows: Rows = STATE_LETTERS.filter((letter) => counting || letter !== 'pa').map((letter) => {
     const seen = concurrent[letter];
     const torn = seen.includes('c') && seen.includes('a');
@@ -200,34 +200,36 @@ function concurrencyPanel({ concurrent }: ThreePhaseObserved, counting: boolean,
     const cell: TableCell = { text: text(seen), mood: torn ? 'bad' : odd ? 'warn' : 'plain' };
     return { node: null, cells: [name(letter), text(theory[letter]), cell] };
   });
-  return tablePanel(words, 'concurrency', ['state', 'theory', 'seen'], rows);
+  return tablePanel(strings, 'concurrency', ['state', 'theory', 'seen'], rows);
 }
 
 /** A warning, if there is one. */
-function warning(all: readonly string[], { none }: ViewWords): TableCell {
+function warning(all: readonly string[], { none }: ViewStrings): TableCell {
   return { text: all.join(', ') || none, mood: all.length > 0 ? 'warn' : 'plain' };
 }
 
-function locksPanel(world: SiteWorld, words: ViewWords): TablePanel {
+function locksPanel(world: SiteWorld, strings: ViewStrings): TablePanel {
   const rows: Rows = runningServers(world).flatMap(([node, { locks }]) =>
     Object.entries(locks).map(([key, lock]) => {
       const [held, waiting] = [lock.held.map(({ tid }) => tid), lock.waiting.map(({ tid }) => tid)];
-      return { node, cells: [node, key, held.join(', '), warning(waiting, words)] };
+      return { node, cells: [node, key, held.join(', '), warning(waiting, strings)] };
     }),
   );
-  return tablePanel(words, 'locks', ['site', 'key', 'holder', 'waiting'], rows);
+  return tablePanel(strings, 'locks', ['site', 'key', 'holder', 'waiting'], rows);
 }
 
-function sitesPanel({ nodes }: SiteWorld, words: ViewWords): TablePanel {
+function sitesPanel({ nodes }: SiteWorld, strings: ViewStrings): TablePanel {
   const rows: Rows = Object.entries(nodes).flatMap(([node, record]) => {
     if (latestOf(record) === null) return [];
     const { entries, endings, store } = writtenOf(record) ?? { entries: {}, endings: { chunks: [] }, store: {} };
-    const undecided = Object.values(entries).map(({ tid, state }) => `${tid} ${words.states[state]}`);
+    const undecided = Object.values(entries).map(({ tid, state }) => `${tid} ${strings.states[state]}`);
     const decided = endings.chunks
       .flat()
-      .flatMap((ending) => (ending === null ? [] : [`${ending.tid} ${words.outcomes[ending.outcome]}`]));
+      .flatMap((ending) => (ending === null ? [] : [`${ending.tid} ${strings.outcomes[ending.outcome]}`]));
     const last = decided.slice(-SHOWN).join(', ');
-    return [{ node, cells: [node, warning(undecided, words), last || words.none, contentsText(store, words.none)] }];
+    return [
+      { node, cells: [node, warning(undecided, strings), last || strings.none, contentsText(store, strings.none)] },
+    ];
   });
-  return tablePanel(words, 'sites', ['site', 'undecided', 'decided', 'store'], rows);
+  return tablePanel(strings, 'sites', ['site', 'undecided', 'decided', 'store'], rows);
 }

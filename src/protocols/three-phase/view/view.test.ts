@@ -2,12 +2,12 @@
  * What is shown: roles, votes, lanes, lines that say which sites cannot decide and why, tables, and a report for
  * exports.
  */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LanesPanel, Panel, StatementsPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { lessonOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/scenario-run.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { servers } from '#protocols/kit/scenarios/scenario-spec.ts';
@@ -21,7 +21,7 @@ const view = threePhase.views.en;
 
 /** All three participants vote yes, and nothing goes wrong. */
 const UNDISTURBED: Scenario = {
-  ...threePhase.lessons.find(({ id }) => id === 'three-phases')!.scenario,
+  ...threePhase.scenarios.find(({ id }) => id === 'three-phases')!.scenario,
   servers: servers(4),
   plan: parsePlan('10ms request c1>n1 put x 1; put y 2; put z 3'),
 };
@@ -31,14 +31,14 @@ function* shownThroughout(
   id: string | null,
   until: number,
 ): Generator<{ readonly moment: Moment; readonly panels: readonly Panel[] }> {
-  const scenario = id === null ? UNDISTURBED : lessonOf(threePhase, id).scenario;
-  let judgement = initialJudgement(threePhase, scenario);
+  const scenario = id === null ? UNDISTURBED : presetOf(threePhase, id).scenario;
+  let checkState = initialCheckState(threePhase, scenario);
   let was: Moment | null = null;
   for (const moment of play(threePhase.protocol, scenario, clockScheduler(scenario), 100_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(threePhase, judgement, moment, was.world);
+    if (was !== null) checkState = checkMoment(threePhase, checkState, moment, was.world);
     was = moment;
-    yield { moment, panels: view.panels(moment, judgement.observed) };
+    yield { moment, panels: view.panels(moment, checkState.observed) };
   }
 }
 
@@ -222,7 +222,7 @@ test.each<[Message, string, string, string]>([
 });
 
 test('a transaction is coloured and written by its name', () => {
-  for (const tid of ['c1.1', 'c2.1', 'c5.7', 'c1.40']) expect(threePhase.words.en.epochText(colourOf(tid))).toBe(tid);
+  for (const tid of ['c1.1', 'c2.1', 'c5.7', 'c1.40']) expect(threePhase.strings.en.epochText(colourOf(tid))).toBe(tid);
   expect(nameOf(colourOf('c3.2'))).toBe('c3.2');
 });
 
@@ -253,8 +253,8 @@ test('a site that is down is reported from its disk', () => {
 });
 
 describe('at every moment of every lesson all that is shown has words', () => {
-  sweep(threePhase.lessons.map((lesson) => lesson.id))('%s', (id) => {
-    const { until } = lessonOf(threePhase, id);
+  sweep(threePhase.scenarios.map((preset) => preset.id))('%s', (id) => {
+    const { until } = presetOf(threePhase, id);
     let looked = 0;
     for (const { moment, panels } of shownThroughout(id, Math.min(until, 1_500))) {
       if (++looked % 4 !== 0) continue;

@@ -27,28 +27,28 @@ import type {
   State,
 } from '#protocols/three-phase/node/state.ts';
 import { threePhaseCommands } from '#protocols/three-phase/text/commands.ts';
-import type { ThreePhaseWords, ViewWords } from '#protocols/three-phase/strings/types.ts';
+import type { ThreePhaseStrings, ViewStrings } from '#protocols/three-phase/strings/types.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
 import type { Operation, Reads } from '#protocols/transactions/node/operations.ts';
 import { colourOf } from '#protocols/transactions/node/placement.ts';
 import { threePhasePanels } from './panels.ts';
 
-export function threePhaseView(words: ThreePhaseWords): View<State, Message, Durable, ThreePhaseObserved> {
+export function threePhaseView(strings: ThreePhaseStrings): View<State, Message, Durable, ThreePhaseObserved> {
   return viewOf({
-    words,
+    strings,
     commands: threePhaseCommands,
-    server: (record, id) => serverView(record, id, words.view),
+    server: (record, id) => serverView(record, id, strings.view),
     message(message): MessageView {
-      const seen = messageView(message, words);
-      const titles: { readonly [name: string]: string } = words.view.fields;
+      const seen = messageView(message, strings);
+      const titles: { readonly [name: string]: string } = strings.view.fields;
       return { ...seen, fields: seen.fields.map((field) => ({ ...field, name: titles[field.name] ?? field.name })) };
     },
-    panels: (moment, observed) => threePhasePanels(moment, observed, words.view),
+    panels: (moment, observed) => threePhasePanels(moment, observed, strings.view),
     epochsRise: false,
   });
 }
 
-const messageView = messageViews<Message, ViewWords>({
+const messageView = messageViews<Message, ViewStrings>({
   commands: threePhaseCommands,
   looks: {
     CanCommit: { letter: 'C' },
@@ -88,7 +88,7 @@ const messageView = messageViews<Message, ViewWords>({
   epoch: ({ tid }) => colourOf(tid),
 });
 
-const TONES: { readonly [R in keyof ViewWords['roles']]: Tone } = {
+const TONES: { readonly [R in keyof ViewStrings['roles']]: Tone } = {
   coordinator: 'leading',
   elected: 'seeking',
   participant: 'following',
@@ -101,8 +101,8 @@ const TONES: { readonly [R in keyof ViewWords['roles']]: Tone } = {
 const BADGES = 2;
 
 /** Of a site that is down only the disk is left. */
-function serverView(record: SiteRecord, id: NodeId, words: ViewWords): NodeView {
-  const { badges: says, states } = words;
+function serverView(record: SiteRecord, id: NodeId, strings: ViewStrings): NodeView {
+  const { badges: says, states } = strings;
   const state = memoryOf(record);
   const disk = state?.disk ?? writtenOf(record);
   const live = Object.values(state?.live ?? {});
@@ -113,13 +113,16 @@ function serverView(record: SiteRecord, id: NodeId, words: ViewWords): NodeView 
     isStuck(live[place]) ? says.blocked(tid) : says.live(tid, states[letter]),
   );
   return {
-    role: words.roles[role],
+    role: strings.roles[role],
     tone: TONES[role],
     epoch: entries[0] === undefined ? null : colourOf(entries[0].tid),
     timer: state === null ? null : soonest(record),
     votes: asking === undefined ? [] : answersTo(asking, id),
     badges: badges.length > BADGES ? [...badges.slice(0, BADGES), says.more(badges.length - BADGES)] : badges,
-    fields: [...(disk === null ? [] : diskFields(disk, words)), ...(state === null ? [] : memoryFields(state, words))],
+    fields: [
+      ...(disk === null ? [] : diskFields(disk, strings)),
+      ...(state === null ? [] : memoryFields(state, strings)),
+    ],
   };
 }
 
@@ -128,7 +131,7 @@ function isStuck(live: ActiveTransaction | undefined): boolean {
 }
 
 /** The most serious state of its transactions. */
-export function roleOf({ env, live }: SiteState): keyof ViewWords['roles'] {
+export function roleOf({ env, live }: SiteState): keyof ViewStrings['roles'] {
   const all = Object.values(live);
   const first = env.self === env.servers[0];
   const leads = ({ leader, wait }: ActiveTransaction) =>
@@ -157,33 +160,33 @@ function answersTo({ entry, wait, said, reported }: ActiveTransaction, id: NodeI
 /** The inspector shows the latest. */
 const SHOWN = 5;
 
-function diskFields({ entries, endings, store }: SiteDurable, words: ViewWords): readonly Field[] {
-  const { none, states, outcomes } = words;
+function diskFields({ entries, endings, store }: SiteDurable, strings: ViewStrings): readonly Field[] {
+  const { none, states, outcomes } = strings;
   const entryText = ({ tid, state, attempt, elected }: Entry) =>
     `${tid} ${states[state]} (${state}), last_elected ${ballotLabel(elected)}, last_attempt ${ballotLabel(attempt)}`;
   const decided = items(endings).flatMap((ending) => ending ?? []);
   const shown = decided.slice(-SHOWN).map(({ tid, outcome }) => `${tid} ${outcomes[outcome]}`);
-  return titled(words.fields, 'disk', {
+  return titled(strings.fields, 'disk', {
     undecided: Object.values(entries).map(entryText).join(' · ') || none,
     decided: `${decided.length > SHOWN ? '… ' : ''}${shown.join(' · ')}` || none,
     store: contentsText(store, none),
   });
 }
 
-function memoryFields({ live, locks }: SiteState, words: ViewWords): readonly Field[] {
+function memoryFields({ live, locks }: SiteState, strings: ViewStrings): readonly Field[] {
   const each = (say: (live: ActiveTransaction) => string) =>
     Object.values(live)
       .map((one) => `${one.entry.tid}: ${say(one)}`)
-      .join(' · ') || words.none;
+      .join(' · ') || strings.none;
   const lines = Object.entries(locks).map(
     ([key, { held, waiting }]) =>
       `${key}: ${[...held.map(({ tid }) => tid), ...waiting.map(({ tid }) => `(${tid})`)].join(' ')}`,
   );
-  return titled(words.fields, 'memory', {
-    waits: each(({ wait, leader }) => `${words.waits[wait]}, ${leader}`),
+  return titled(strings.fields, 'memory', {
+    waits: each(({ wait, leader }) => `${strings.waits[wait]}, ${leader}`),
     up: each(({ entry }) => entry.up.join(', ')),
     ranks: each(({ entry }) => ballotLabel(entry.elected)),
-    locks: lines.join(' · ') || words.none,
+    locks: lines.join(' · ') || strings.none,
   });
 }
 

@@ -1,7 +1,7 @@
 /** Errors about a transaction as text: what is wrong, and what would be right. */
-import { complaintMaker } from '#protocols/kit/strings/errors.ts';
-import { transactionComplaintsEnglish } from './en.ts';
+import { errorMaker } from '#protocols/kit/strings/errors.ts';
+import { transactionErrorsEnglish } from './en.ts';
 
-export const transactionComplaints = { en: transactionComplaintsEnglish };
+export const transactionErrorStrings = { en: transactionErrorsEnglish };
 
-export const transactionComplaint = complaintMaker(transactionComplaints);
+export const transactionError = errorMaker(transactionErrorStrings);

@@ -6,12 +6,12 @@ import type { CommandLanguage } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
 import { add, isTransaction, type Operation, type Transaction } from '#protocols/transactions/node/operations.ts';
-import { transactionComplaint } from '#protocols/transactions/strings/errors.ts';
+import { transactionError } from '#protocols/transactions/strings/errors.ts';
 
-type Words = readonly string[];
+type Strings = readonly string[];
 
 /** What each takes, by names that an error may name. */
-const ARGUMENTS: { readonly [op in Operation['op'] | 'transfer']: Words } = {
+const ARGUMENTS: { readonly [op in Operation['op'] | 'transfer']: Strings } = {
   get: ['key'],
   put: ['key', 'value'],
   add: ['key', 'amount'],
@@ -20,13 +20,13 @@ const ARGUMENTS: { readonly [op in Operation['op'] | 'transfer']: Words } = {
 };
 
 /** The first words of operations. */
-export const TRANSACTION_OPS: Words = Object.keys(ARGUMENTS);
+export const TRANSACTION_OPS: Strings = Object.keys(ARGUMENTS);
 
-function parseOperation(op: keyof typeof ARGUMENTS, words: Words): readonly Operation[] {
+function parseOperation(op: keyof typeof ARGUMENTS, strings: Strings): readonly Operation[] {
   const names = ARGUMENTS[op];
-  if (words.length < names.length) throw transactionComplaint((says) => says.lacks(op, names[words.length]!, names));
-  if (words.length > names.length) throw transactionComplaint((says) => says.tooMuch(words.at(-1)!, op, names));
-  const [key = '', second = '', third = ''] = words;
+  if (strings.length < names.length) throw transactionError((says) => says.lacks(op, names[strings.length]!, names));
+  if (strings.length > names.length) throw transactionError((says) => says.tooMuch(strings.at(-1)!, op, names));
+  const [key = '', second = '', third = ''] = strings;
   if (op === 'get') return [{ op, key }];
   if (op === 'add') return [add(key, wholeNumber(second, /^-?\d{1,9}$/))];
   if (op !== 'transfer') return [{ op, key, value: second }];
@@ -35,7 +35,7 @@ function parseOperation(op: keyof typeof ARGUMENTS, words: Words): readonly Oper
 }
 
 function wholeNumber(word: string, form: RegExp): number {
-  if (!form.test(word)) throw transactionComplaint((says) => says.notAnAmount(word));
+  if (!form.test(word)) throw transactionError((says) => says.notAnAmount(word));
   return Number(word);
 }
 
@@ -44,14 +44,14 @@ const MOST_OPERATIONS = 12;
 export function parseTransaction(text: string): Transaction {
   const parts = text.trim().split(/\s*;\s*/);
   if (parts.at(-1) === '') parts.pop();
-  if (parts.length === 0) throw transactionComplaint((says) => says.noOperation(TRANSACTION_OPS));
+  if (parts.length === 0) throw transactionError((says) => says.noOperation(TRANSACTION_OPS));
   const ops = parts.flatMap((part) => {
     const [op = '', ...words] = part.split(/\s+/);
-    if (op === '') throw transactionComplaint((says) => says.noOperation(TRANSACTION_OPS));
-    if (!TRANSACTION_OPS.includes(op)) throw transactionComplaint((says) => says.notAnOperation(op, TRANSACTION_OPS));
+    if (op === '') throw transactionError((says) => says.noOperation(TRANSACTION_OPS));
+    if (!TRANSACTION_OPS.includes(op)) throw transactionError((says) => says.notAnOperation(op, TRANSACTION_OPS));
     return parseOperation(op as Operation['op'], words);
   });
-  if (ops.length > MOST_OPERATIONS) throw transactionComplaint((says) => says.tooLong(MOST_OPERATIONS));
+  if (ops.length > MOST_OPERATIONS) throw transactionError((says) => says.tooLong(MOST_OPERATIONS));
   return { op: 'txn', ops };
 }
 

@@ -21,7 +21,7 @@ import {
   participantsIn,
   presumedDecision,
   presumption,
-  switchedOn,
+  booleanSetting,
 } from './settings.ts';
 import { changedCoordination, decisionIn, isDecided, PHASE_AFTER, NEW_COORDINATION } from './state.ts';
 import type { Coordination, Decision, MessageOf, Nodes, Request, Vote } from './state.ts';
@@ -101,7 +101,12 @@ function askForVotes(turn: ServerTurn, known: Coordination): void {
   turn.coordinate(changedCoordination(known, { phase: 'voting' }));
   if (logsParticipants(env))
     turn.record({ kind: 'collecting', tid, client, seq, participants }, turn.on('force-collecting-record'));
-  turn.note('asks-for-votes', { tid, participants, variant: presumption(env), paxos: switchedOn(env, 'paxosCommit') });
+  turn.note('asks-for-votes', {
+    tid,
+    participants,
+    variant: presumption(env),
+    paxos: booleanSetting(env, 'paxosCommit'),
+  });
   turn.sayTo(participants, { type: 'PREPARE', tid, participants });
   turn.start('votes', tid);
 }
@@ -183,7 +188,7 @@ export function decide(turn: ServerTurn, known: Coordination, decision: Decision
   // Before PREPARE is sent no participant can be in doubt.
   const early = phase === 'working';
   const noted = logsParticipants(env);
-  const forced = !switchedOn(env, 'paxosCommit') && (decision === 'abort' || turn.on('force-commit-record'));
+  const forced = !booleanSetting(env, 'paxosCommit') && (decision === 'abort' || turn.on('force-commit-record'));
   // If all have only read no record is needed, but a list of participants without a decision would mean abort.
   const logged = !early && coordinatorLogs(env, decision) && (recipients.length > 0 || decision === 'abort' || noted);
   if (logged)

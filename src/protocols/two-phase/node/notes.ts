@@ -3,7 +3,7 @@
  * there is one. R*: Mohan, Lindsay and Obermarck (1986). BHG: Bernstein, Hadzilacos and Goodman (1987).
  */
 import type { NodeId, RuleId } from '#model/protocol.ts';
-import { notable, noteTable, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { Presumption } from './settings.ts';
 import type { Decision, ParticipantOutcome, Nodes, ParticipantPhase, Vote } from './state.ts';
 
@@ -111,4 +111,4 @@ export const TWO_PHASE_NOTES = {
   'takeover-ignored': at<'from' | 'ballot'>('Paxos Commit §4.2'),
 };
 
-export type NoteTerms = TermsOf<typeof TWO_PHASE_NOTES>;
+export type NoteParams = ParamsOf<typeof TWO_PHASE_NOTES>;

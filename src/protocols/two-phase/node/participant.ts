@@ -17,7 +17,7 @@ import {
   mustConfirm,
   coordinatorsIn,
   participantForces,
-  switchedOn,
+  booleanSetting,
   unpreparedForces,
 } from './settings.ts';
 import { changedParticipation, decisionIn, isDecided, NEW_PARTICIPATION } from './state.ts';
@@ -100,7 +100,7 @@ function vote(turn: ServerTurn, known: Participation): void {
   if (refusal !== null) {
     turn.note('votes-no', obstacleOf(known));
     voteNo(turn, known);
-  } else if (readsOnly(ops) && switchedOn(state.env, 'readOnlyVotes')) {
+  } else if (readsOnly(ops) && booleanSetting(state.env, 'readOnlyVotes')) {
     // T6: nothing to undo or redo: no record, no second phase.
     turn.note('votes-read-only', { tid, keys });
     claimVote(turn, known, 'readOnly');
@@ -148,7 +148,7 @@ function sendVote(turn: ServerTurn, { tid, coordinator, participants, reads }: P
   const { env } = turn.state;
   const said = { type: 'VOTE', tid, vote, reads: vote === 'no' ? {} : reads, participants } as const;
   const message = coordinatorsIn(env).length > 1 ? { ...said, coordinator } : said;
-  const acceptors = switchedOn(env, 'paxosCommit') ? acceptorsIn(env) : [];
+  const acceptors = booleanSetting(env, 'paxosCommit') ? acceptorsIn(env) : [];
   // In ballot 0 a participant proposes one value only, whatever happens to it afterwards.
   if (acceptors.length > 0 && vote !== 'yes') turn.save(true);
   turn.sayTo(acceptors, message);

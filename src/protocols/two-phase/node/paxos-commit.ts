@@ -12,7 +12,7 @@ import { numberIn, requestOf } from '#protocols/transactions/node/placement.ts';
 import { answer, decide, onVote, onVotesTimeout, sendDecision, noteWaiting } from './coordinator.ts';
 import { lookup, withRecent } from './recent.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { acceptorQuorum, acceptorsIn, amount, coordinatorsIn } from './settings.ts';
+import { acceptorQuorum, acceptorsIn, numberSetting, coordinatorsIn } from './settings.ts';
 import type { Acceptance, Decision, MessageOf, Nodes, Request, Takeover } from './state.ts';
 
 const BLANK: Acceptance = { promised: NO_BALLOT, accepted: {}, participants: [] };
@@ -144,7 +144,7 @@ function takeOver(
     accepted: [],
   } as const;
   turn.state.takeovers = withKey(takeovers, tid, begun);
-  turn.start('resend', tid, amount(env, 'voteTimeout'));
+  turn.start('resend', tid, numberSetting(env, 'voteTimeout'));
   turn.fact({ type: 'leads', epoch: numberIn(tid) });
   turn.note('takes-over', { tid, ballot, acceptors });
   turn.sayTo(acceptors, { type: 'PHASE_1A', tid, ballot });

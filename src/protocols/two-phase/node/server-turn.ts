@@ -4,12 +4,12 @@
  */
 import { withLast } from '#base/copies.ts';
 import { withKey } from '#base/table.ts';
-import { ruleOn, type Millis, type NodeId, type RuleId, type Terms } from '#model/protocol.ts';
+import { ruleOn, type Millis, type NodeId, type RuleId, type Params } from '#model/protocol.ts';
 import { timerName } from '#protocols/kit/node/timer-name.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { TransactionId } from '#protocols/transactions/node/operations.ts';
-import type { NoteTerms } from './notes.ts';
-import { amount } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { numberSetting } from './settings.ts';
 import type {
   CommitMessage,
   Coordination,
@@ -32,7 +32,7 @@ const TIMEOUTS = {
   locks: 'lockTimeout',
 } as const;
 
-export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteTerms, TimerName> {
+export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, NoteParams, TimerName> {
   /** Messages to itself, because an acceptor may be a participant as well. They need no network. */
   readonly own: CommitMessage[] = [];
 
@@ -85,11 +85,11 @@ export class ServerTurn extends NamedTurn<ServerState, Message, ServerDurable, N
     this.persist(disk);
   }
 
-  override claim(claim: string, terms: Terms & { readonly tid: TransactionId }): void {
-    this.fact({ type: 'claims', claim, with: terms });
+  override claim(claim: string, params: Params & { readonly tid: TransactionId }): void {
+    this.fact({ type: 'claims', claim, with: params });
   }
 
-  start(timer: TimerKind, tid: TransactionId, after = amount(this.state.env, TIMEOUTS[timer])): void {
+  start(timer: TimerKind, tid: TransactionId, after = numberSetting(this.state.env, TIMEOUTS[timer])): void {
     this.setTimer(timerName(timer, tid), after, after);
   }
 

@@ -20,7 +20,7 @@ import {
 } from './paxos-commit.ts';
 import { lookup } from './recent.ts';
 import { ServerTurn } from './server-turn.ts';
-import { acceptorsIn, mustConfirm, coordinates, participantsIn, switchedOn } from './settings.ts';
+import { acceptorsIn, mustConfirm, coordinates, participantsIn, booleanSetting } from './settings.ts';
 import {
   decisionIn,
   isDecided,
@@ -75,7 +75,7 @@ function finish(turn: ServerTurn): Result {
   return turn.end();
 }
 
-const withAcceptors = ({ state }: ServerTurn) => switchedOn(state.env, 'paxosCommit');
+const withAcceptors = ({ state }: ServerTurn) => booleanSetting(state.env, 'paxosCommit');
 
 const HANDLERS: Handlers<ServerTurn, Message, TimerKind> = {
   client: onClientCall,

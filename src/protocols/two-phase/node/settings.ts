@@ -35,7 +35,7 @@ export const TWO_PHASE_SETTINGS = [
 
 export type TwoPhaseSetting = (typeof TWO_PHASE_SETTINGS)[number]['key'];
 
-export const { amount, switchedOn } = settingsOf(TWO_PHASE_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(TWO_PHASE_SETTINGS);
 
 export function presumption(env: Env): Presumption {
   return env.config['presumption'] as Presumption;
@@ -113,7 +113,7 @@ function named(
  * acceptors remember it.
  */
 export function mustConfirm(env: Env, decision: Decision): boolean {
-  return !switchedOn(env, 'paxosCommit') && presumption(env) !== decision;
+  return !booleanSetting(env, 'paxosCommit') && presumption(env) !== decision;
 }
 
 /** Whether a participant forces this decision: it must be on disk before it is confirmed. */
@@ -126,7 +126,7 @@ export function participantForces(env: Env, decision: Decision): boolean {
  * Paxos Commit: so that a repeated request is not executed twice.
  */
 export function logsParticipants(env: Env): boolean {
-  return presumption(env) === 'commit' || switchedOn(env, 'paxosCommit');
+  return presumption(env) === 'commit' || booleanSetting(env, 'paxosCommit');
 }
 
 /**
@@ -135,7 +135,7 @@ export function logsParticipants(env: Env): boolean {
  * vote is forced anyway.
  */
 export function unpreparedForces(env: Env, decision: Decision, why: 'told' | 'alone'): boolean {
-  const answers = why === 'told' ? participantForces(env, decision) : !switchedOn(env, 'paxosCommit');
+  const answers = why === 'told' ? participantForces(env, decision) : !booleanSetting(env, 'paxosCommit');
   return answers && ruleOn(env, 'answer-after-durable');
 }
 
@@ -144,7 +144,7 @@ export function unpreparedForces(env: Env, decision: Decision, why: 'told' | 'al
  * without a commit record already means abort. With Paxos Commit the record only saves asking the acceptors again.
  */
 export function coordinatorLogs(env: Env, decision: Decision): boolean {
-  return decision === 'commit' || presumption(env) === 'nothing' || switchedOn(env, 'paxosCommit');
+  return decision === 'commit' || presumption(env) === 'nothing' || booleanSetting(env, 'paxosCommit');
 }
 
 /**

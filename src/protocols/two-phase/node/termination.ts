@@ -4,7 +4,7 @@ import type { TransactionId } from '#protocols/transactions/node/operations.ts';
 import { claimNoVote, voteNo, applyDecision } from './participant.ts';
 import { isComplete, lookup, withRecent } from './recent.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { acceptorsIn, amount, switchedOn } from './settings.ts';
+import { acceptorsIn, numberSetting, booleanSetting } from './settings.ts';
 import { isDecided, type Decision, type MessageOf, type Participation } from './state.ts';
 
 /** Doubles after each attempt, up to this multiple of the first wait. */
@@ -25,15 +25,15 @@ export function inquire(turn: ServerTurn, known: Participation): void {
   const attempt = asked + 1;
   if (!turn.on('inquire')) return turn.note('keeps-waiting', { tid });
   turn.participate({ ...known, asked: attempt });
-  turn.start('decision', tid, amount(env, 'decisionTimeout') * Math.min(2 ** asked, BACK_OFF));
-  if (switchedOn(env, 'paxosCommit')) {
+  turn.start('decision', tid, numberSetting(env, 'decisionTimeout') * Math.min(2 ** asked, BACK_OFF));
+  if (booleanSetting(env, 'paxosCommit')) {
     // First the coordinator, then one acceptor after the other, so that one of them takes over.
     const acceptors = acceptorsIn(env);
     const acceptor = asked === 0 ? coordinator : acceptors[(asked - 1) % acceptors.length]!;
     turn.note('inquires-acceptor', { tid, acceptor, attempt });
     return turn.say(acceptor, { type: 'INQUIRY', tid, participants });
   }
-  const cooperative = switchedOn(env, 'cooperative') && phase === 'prepared';
+  const cooperative = booleanSetting(env, 'cooperative') && phase === 'prepared';
   const peers = cooperative ? participants.filter((node) => node !== env.self) : [];
   turn.note('inquires', { tid, coordinator, peers, attempt });
   turn.say(coordinator, { type: 'INQUIRY', tid, participants });
@@ -77,7 +77,7 @@ function answerOfUndecided(turn: ServerTurn, to: NodeId, known: Participation): 
  */
 function answerOfStranger(turn: ServerTurn, to: NodeId, tid: TransactionId): Decision | 'unknown' {
   const { state } = turn;
-  if (switchedOn(state.env, 'readOnlyVotes') || !isComplete(state.finished)) {
+  if (booleanSetting(state.env, 'readOnlyVotes') || !isComplete(state.finished)) {
     turn.note('peer-cannot-tell', { tid, to, finish: null });
     return 'unknown';
   }

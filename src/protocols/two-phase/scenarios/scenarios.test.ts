@@ -3,22 +3,22 @@ import { items } from '#base/sequence.ts';
 import {
   expectVerdict,
   namesOf,
-  replayLesson,
-  type LessonExpectations,
-  type LessonRun,
+  replayScenario,
+  type ScenarioExpectations,
+  type ScenarioRun,
 } from '#testing/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import type { TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
-import type { LessonId } from './scenarios.ts';
-import type { NoteTerms } from '#protocols/two-phase/node/notes.ts';
+import type { ScenarioId } from './scenarios.ts';
+import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
 import type { Message } from '#protocols/two-phase/node/state.ts';
 import { sweep } from '#testing/sweep.ts';
 
-type Run = LessonRun<TwoPhaseObserved>;
+type Run = ScenarioRun<TwoPhaseObserved>;
 
 /** `390 n2`: when and where a note was left, of one transaction or of any. */
-function noted(run: Run, note: keyof NoteTerms, tid: string | null = null): readonly string[] {
+function noted(run: Run, note: keyof NoteParams, tid: string | null = null): readonly string[] {
   return run.moments.flatMap(({ node, effects, world }) =>
     effects.flatMap((effect) =>
       effect.type === 'note' && effect.note === note && (tid === null || effect.with['tid'] === tid)
@@ -28,12 +28,12 @@ function noted(run: Run, note: keyof NoteTerms, tid: string | null = null): read
   );
 }
 
-function nodesThat(run: Run, note: keyof NoteTerms, tid: string | null = null): readonly string[] {
+function nodesThat(run: Run, note: keyof NoteParams, tid: string | null = null): readonly string[] {
   return noted(run, note, tid).map((line) => line.split(' ')[1]!);
 }
 
 /** How many messages of the commit protocol a transaction took: from PREPARE to ACK. */
-function words({ moments }: Run, tid: string): number {
+function strings({ moments }: Run, tid: string): number {
   return moments.flatMap(({ effects }) =>
     effects.filter(
       (effect) =>
@@ -83,7 +83,7 @@ function outcome({ observed }: Run, tid = 'c1.1') {
 
 const ALL = { x: '1', y: '2', z: '3' };
 
-const CLAIMS: LessonExpectations<LessonId, Run> = {
+const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   'one-transaction': (run) => {
     expect(nodesThat(run, 'votes-yes')).toEqual(['n2', 'n3']);
     expect([nodesThat(run, 'decides-commit'), nodesThat(run, 'commits')]).toEqual([['n1'], ['n2', 'n3']]);
@@ -98,7 +98,7 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
   'presumed-nothing': (run) => {
     expect([outcome(run), outcome(run, 'c1.2')]).toEqual(['commit', 'abort']);
     expect(noted(run, 'ack-counted').length).toBe(3 + 2);
-    expect([words(run, 'c1.1'), words(run, 'c1.2')]).toEqual([12, 10]);
+    expect([strings(run, 'c1.1'), strings(run, 'c1.2')]).toEqual([12, 10]);
     expect(records(run, 'c1.2')).toEqual(['abort!', 'end']);
   },
   'presumed-abort': (run) => {
@@ -322,12 +322,12 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 
 describe('a lesson ends as its words claim', () => {
   sweep(namesOf(twoPhase))('%s', (id) => {
-    const run = replayLesson<TwoPhaseObserved>(twoPhase, id);
+    const run = replayScenario<TwoPhaseObserved>(twoPhase, id);
     expectVerdict(twoPhase, id, run);
     CLAIMS[id]!(run);
   });
 });
 
 test('who forgets early answers by presumption, against a decision that was told', () => {
-  expect(nodesThat(replayLesson<TwoPhaseObserved>(twoPhase, 'early-forget'), 'presumes')).toContain('n1');
+  expect(nodesThat(replayScenario<TwoPhaseObserved>(twoPhase, 'early-forget'), 'presumes')).toContain('n1');
 });

@@ -1,12 +1,12 @@
 /** The scenarios, in the order of the picker. A test replays each to its end and checks what its texts claim. */
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { FIXED_LATENCY, servers, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { TwoPhaseLaw } from '#protocols/two-phase/verify/properties.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { FIXED_LATENCY, servers, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { TwoPhaseProperty } from '#protocols/two-phase/verify/properties.ts';
 import type { TwoPhaseRule } from '#protocols/two-phase/verify/rules.ts';
 
 /** Changes to the default: coordinator n1, participants n2 to n4, one client. */
-type TwoPhaseSpec = LessonSpec<TwoPhaseRule, TwoPhaseLaw>;
+type TwoPhaseSpec = PresetSpec<TwoPhaseRule, TwoPhaseProperty>;
 
 /** The stores at the start: x at n2, y at n3, z at n4. */
 const RICH: Scenario['disks'] = { n2: { store: { x: '10' } }, n3: { store: { y: '10' } }, n4: { store: { z: '10' } } };
@@ -241,7 +241,7 @@ const SPECS = {
     off: ['unanimous'],
     plan: '100ms request c1>n1 put x 1; put y 2; check z 1',
     until: 500,
-    breaks: 'AC2',
+    violates: 'AC2',
   },
   /** COMMIT is lost on its way to n3. */
   impatient: {
@@ -251,7 +251,7 @@ const SPECS = {
       145ms cut n1>n3
       500ms mend n1>n3`,
     until: 900,
-    breaks: 'AC1',
+    violates: 'AC1',
   },
   /** PREPARE to n4 is late, n4 gives up, and its no is lost. */
   'late-prepare': without('late-prepare-refused', 'AC1', {
@@ -324,12 +324,12 @@ const SPECS = {
   }),
   // What an operator can do about blocking.
   'heuristic-right': heuristic('commit'),
-  'heuristic-wrong': { ...heuristic('abort'), breaks: 'HeuristicDamage' },
+  'heuristic-wrong': { ...heuristic('abort'), violates: 'HeuristicDamage' },
   // Answers to clients.
   /** n4 does not get its work. c1 asks again, and that copy arrives after a power failure at n1. */
   'request-forgotten': {
     off: ['answer-after-durable'],
-    breaks: 'AnsweredOnce',
+    violates: 'AnsweredOnce',
     config: { retryAfter: 400 },
     plan: `
       100ms request c1>n1 put x 1; put y 2; put z 3
@@ -345,7 +345,7 @@ const SPECS = {
   /** Only n3 reaches n1 again, and learns that its operator was wrong. Then n2 and n4 ask it. */
   'guess-told': {
     off: ['guesses-stay-local'],
-    breaks: 'AC1',
+    violates: 'AC1',
     plan: `${beforeAnyCommit}
       900ms request n3 heuristic abort
       1600ms mend n1>n3
@@ -355,9 +355,9 @@ const SPECS = {
   },
 } satisfies { readonly [id: string]: TwoPhaseSpec };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const TWO_PHASE_LESSONS = lessonsOf(
+export const TWO_PHASE_SCENARIOS = defineScenarios(
   { protocol: 'two-phase', servers: servers(4), clients: ['c1'], network: FIXED_LATENCY },
   SPECS,
 );

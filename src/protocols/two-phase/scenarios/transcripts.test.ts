@@ -2,7 +2,7 @@
 import type { Moment, World } from '#model/world.ts';
 import type { LanesPanel } from '#model/panels.ts';
 import { golden } from '#testing/datadriven.ts';
-import { lessonPlayer } from '#testing/scenario-player.ts';
+import { scenarioPlayer } from '#testing/scenario-player.ts';
 import { readdirSync } from 'node:fs';
 import { test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
@@ -55,5 +55,5 @@ function lines(moment: Moment, observed: unknown): string {
 }
 
 test.each(readdirSync(FOLDER))('%s', async (name) => {
-  await golden(new URL(name, FOLDER), lessonPlayer(twoPhase, { quiet: QUIET, shows: { stores, lines } }));
+  await golden(new URL(name, FOLDER), scenarioPlayer(twoPhase, { quiet: QUIET, shows: { stores, lines } }));
 });

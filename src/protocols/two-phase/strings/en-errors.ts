@@ -1,7 +1,7 @@
 /** English for what is wrong with a command, a setting or a disk. */
 import type { SettingProblems } from '#protocols/two-phase/node/settings.ts';
 
-export const complaintsEnglish = {
+export const errorsEnglish = {
   notAServer: (setting: string, word: string, servers: readonly string[]) =>
     `the setting '${setting}' names '${word}', which is not a server; the servers are ${servers.join(', ')}`,
   namedTwice: (setting: string, text: string) => `the setting '${setting}' names a server twice: ${text}`,
@@ -12,4 +12,4 @@ export const complaintsEnglish = {
   notADisk: (value: string) => `${value} is not a disk; write { store: { x: '5' } }`,
   noDiskField: (field: string) => `a disk has no field '${field}'; it has a store`,
   notAStore: (value: string) => `${value} is not a store; write { x: '5', y: '7' }`,
-} satisfies SettingProblems & { readonly [complaint: string]: unknown };
+} satisfies SettingProblems & { readonly [inputError: string]: unknown };

@@ -3,7 +3,7 @@ import { ballotLabel, type Ballot } from '#protocols/ballots/node/ballot.ts';
 import { hasOrHave, isOrAre, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { TwoPhaseRule } from '#protocols/two-phase/verify/rules.ts';
-import type { NoteTerms } from '#protocols/two-phase/node/notes.ts';
+import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
 import { valueFound, keys, queued } from '#protocols/transactions/strings/en-phrases.ts';
 import { DONE, nth, VARIANTS, VOTES } from './en-phrases.ts';
 
@@ -29,7 +29,7 @@ function commitRecord(forced: boolean, needed: boolean, off: readonly TwoPhaseRu
     : 'It needs no forced record for that.';
 }
 
-export const englishNotes = noteTexts<NoteTerms, TwoPhaseRule>({
+export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
   begins: ({ tid, client, command, participants }, node) => `${node} begins ${tid}
     ${client} asks for “${command}”. The keys belong to ${list(participants)}, which get the work.
     The commit protocol starts when all of it is done.`,

@@ -1,15 +1,15 @@
 /** English for rules, laws, settings and lessons: a title, and below it what each says; with terms only where a law is broken. */
-import type { LawTerms } from '#protocols/two-phase/verify/properties.ts';
+import type { PropertyParams } from '#protocols/two-phase/verify/properties.ts';
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { DONE, nth } from './en-phrases.ts';
-import { lawTexts, lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { propertyTexts, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import type { TwoPhaseWords } from './types.ts';
+import type { TwoPhaseStrings } from './types.ts';
 
 const { retryAfter, giveUpAfter } = clientEnglish.settings;
 
 /** What each says, and what goes wrong without it. */
-export const englishRules: TwoPhaseWords['rules'] = titledTexts({
+export const englishRules: TwoPhaseStrings['rules'] = titledTexts({
   unanimous: `Commit only if all vote yes
     The coordinator commits only if no participant votes no. Without this a majority is enough, and it commits what a participant has aborted.`,
   'count-each-vote-once': `Count each vote once
@@ -61,7 +61,7 @@ export const englishRules: TwoPhaseWords['rules'] = titledTexts({
 });
 
 const value = (text: string | null) => (text === null ? 'no value' : text);
-const LACKS: { readonly [what in LawTerms['WAL']['lacks']]: string } = {
+const LACKS: { readonly [what in PropertyParams['WAL']['lacks']]: string } = {
   prepared: 'a prepared record',
   decision: 'the decision',
   commit: 'a commit record',
@@ -72,7 +72,7 @@ const LACKS: { readonly [what in LawTerms['WAL']['lacks']]: string } = {
 };
 
 /** What each promises, and how its violation reads. */
-export const englishLaws = lawTexts<LawTerms>(
+export const englishProperties = propertyTexts<PropertyParams>(
   {
     AC1: `Agreement
       No two servers decide differently about a transaction. Heuristic decisions of operators are not counted here.`,
@@ -146,7 +146,7 @@ export const englishLaws = lawTexts<LawTerms>(
   },
 );
 
-export const englishSettings: TwoPhaseWords['settings'] = {
+export const englishSettings: TwoPhaseStrings['settings'] = {
   retryAfter,
   giveUpAfter,
   ...titledTexts({
@@ -179,7 +179,7 @@ export const englishSettings: TwoPhaseWords['settings'] = {
   }),
 };
 
-export const englishLessons: TwoPhaseWords['lessons'] = lessonTexts({
+export const englishScenarios: TwoPhaseStrings['scenarios'] = scenarioTexts({
   'one-transaction': `One transaction, all vote yes
     Watch for the two phases: n1 asks n2 and n3 for their votes, and commits when both have voted yes.`,
   transactions: `Transactions over three servers

@@ -3,11 +3,11 @@ import { asTyped } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
 import { nameOf } from '#protocols/transactions/node/placement.ts';
 import { englishNotes } from './en-notes.ts';
-import { englishLaws, englishLessons, englishRules, englishSettings } from './en-texts.ts';
+import { englishProperties, englishScenarios, englishRules, englishSettings } from './en-texts.ts';
 import { englishView } from './en-view.ts';
-import type { TwoPhaseWords } from './types.ts';
+import type { TwoPhaseStrings } from './types.ts';
 
-export const english: TwoPhaseWords = {
+export const english: TwoPhaseStrings = {
   name: 'Two-phase commit',
   epoch: 'transaction',
   epochText: nameOf,
@@ -24,9 +24,9 @@ export const english: TwoPhaseWords = {
     'an operator who decides for a blocked participant may be wrong, and the data has to be repaired by hand',
   ],
   rules: englishRules,
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
-  lessons: englishLessons,
+  scenarios: englishScenarios,
   settings: englishSettings,
   values: asTyped('nothing', 'abort', 'commit'),
   timers: {

@@ -1,5 +1,5 @@
 /** Errors about an operator's word, a setting or a starting disk: what is wrong, and what would be right. */
-import { complaintMaker } from '#protocols/kit/strings/errors.ts';
-import { complaintsEnglish } from './en-errors.ts';
+import { errorMaker } from '#protocols/kit/strings/errors.ts';
+import { errorsEnglish } from './en-errors.ts';
 
-export const complaint = complaintMaker({ en: complaintsEnglish });
+export const inputError = errorMaker({ en: errorsEnglish });

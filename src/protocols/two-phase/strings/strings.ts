@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { TwoPhaseWords } from './types.ts';
+import type { TwoPhaseStrings } from './types.ts';
 
-export const twoPhaseWords: { readonly [language in Language]: TwoPhaseWords } = { en: english };
+export const twoPhaseStrings: { readonly [language in Language]: TwoPhaseStrings } = { en: english };

@@ -5,11 +5,11 @@ import { errorSentence } from '#model/sentence.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { TRANSACTION_OPS, transactionCommands } from '#protocols/transactions/text/commands.ts';
 import { heuristicIn, isHeuristic, type HeuristicCommand } from '#protocols/two-phase/node/operator.ts';
-import { complaint } from '#protocols/two-phase/strings/errors.ts';
+import { inputError } from '#protocols/two-phase/strings/errors.ts';
 
 function parseHeuristic(text: string): HeuristicCommand | null {
   const command = heuristicIn(text);
-  if (command === null && /^\s*heuristic\b/.test(text)) throw complaint((words) => words.heuristicUsage);
+  if (command === null && /^\s*heuristic\b/.test(text)) throw inputError((strings) => strings.heuristicUsage);
   return command;
 }
 
@@ -20,7 +20,7 @@ function parseOther(text: string): Plain {
     const word = text.trim().split(/[\s;]+/)[0]!;
     if (word === '' || TRANSACTION_OPS.includes(word)) throw error;
     const said = errorSentence(error);
-    throw complaint((words, language) => words.orHeuristic(said[language]));
+    throw inputError((strings, language) => strings.orHeuristic(said[language]));
   }
 }
 

@@ -2,9 +2,9 @@
 import type { Env, Plain } from '#model/protocol.ts';
 import { NEW_DISK, type ServerDurable } from '#protocols/two-phase/node/state.ts';
 import { storeOn } from '#protocols/kit/text/disk.ts';
-import { complaint } from '#protocols/two-phase/strings/errors.ts';
+import { inputError } from '#protocols/two-phase/strings/errors.ts';
 
 /** Throws a TextError that says what is wrong with the disk. */
 export function format(disk: Plain, _env: Env): ServerDurable {
-  return { ...NEW_DISK, store: Object.fromEntries(storeOn(disk, complaint)) };
+  return { ...NEW_DISK, store: Object.fromEntries(storeOn(disk, inputError)) };
 }

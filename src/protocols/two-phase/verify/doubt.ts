@@ -6,7 +6,7 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
 import { lookup } from '#protocols/two-phase/node/recent.ts';
 import { memoryOf, type TwoPhaseWorld } from './records.ts';
-import { acceptorQuorum, acceptorsIn, switchedOn } from '#protocols/two-phase/node/settings.ts';
+import { acceptorQuorum, acceptorsIn, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import {
   decisionIn,
   isDecided,
@@ -51,14 +51,15 @@ export function isBlocked(world: TwoPhaseWorld, node: NodeId, known: Participati
 export function obstacles(world: TwoPhaseWorld, node: NodeId, known: Participation): readonly Obstacle[] {
   const env = memoryOf(world.nodes[node])?.env;
   if (env === undefined) return [];
-  if (switchedOn(env, 'paxosCommit')) return [ofAcceptors(world, node, acceptorsIn(env), acceptorQuorum(env), known)];
-  const peers = switchedOn(env, 'cooperative')
+  if (booleanSetting(env, 'paxosCommit'))
+    return [ofAcceptors(world, node, acceptorsIn(env), acceptorQuorum(env), known)];
+  const peers = booleanSetting(env, 'cooperative')
     ? known.participants.filter((peer) => peer !== node && peer !== known.coordinator)
     : [];
   return [
     outOfReach(world, node, known.coordinator) ?? ofCoordinator(world, known),
     ...peers.map(
-      (peer) => outOfReach(world, node, peer) ?? ofPeer(world, peer, known.tid, switchedOn(env, 'readOnlyVotes')),
+      (peer) => outOfReach(world, node, peer) ?? ofPeer(world, peer, known.tid, booleanSetting(env, 'readOnlyVotes')),
     ),
   ];
 }

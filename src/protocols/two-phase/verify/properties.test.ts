@@ -1,39 +1,39 @@
 /** Laws that good code never breaks are shown broken moments, made by hand from a good one. */
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, Fact } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { describe, expect, test } from 'vitest';
 import type { KnownTransaction, TwoPhaseObserved } from './observer.ts';
-import { TWO_PHASE_LAWS, type TwoPhaseLaw } from './properties.ts';
+import { TWO_PHASE_PROPERTIES, type TwoPhaseProperty } from './properties.ts';
 import type { TwoPhaseMoment, TwoPhaseWorld } from './records.ts';
 import type { Durable, Message, ServerDurable, ServerState } from '#protocols/two-phase/node/state.ts';
 import twoPhase from '#protocols/two-phase/index.ts';
 
 /** All three are in doubt about c1.1, which n1 has committed; nobody else knows. */
-const { moment: GOOD, judgement: JUDGED } = lastOf(200);
+const { moment: GOOD, checkState: CHECK_STATE } = lastOf(200);
 
-function lastOf(until: number): { readonly moment: TwoPhaseMoment; readonly judgement: Judged } {
-  const { scenario } = twoPhase.lessons.find(({ id }) => id === 'cooperative-fails')!;
-  let judgement = initialJudgement(twoPhase, scenario);
+function lastOf(until: number): { readonly moment: TwoPhaseMoment; readonly checkState: CheckState } {
+  const { scenario } = twoPhase.scenarios.find(({ id }) => id === 'cooperative-fails')!;
+  let checkState = initialCheckState(twoPhase, scenario);
   let was: World | null = null;
   let last: TwoPhaseMoment | null = null;
   for (const moment of play(twoPhase.protocol, scenario, clockScheduler(scenario), 10_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(twoPhase, judgement, moment, was);
+    if (was !== null) checkState = checkMoment(twoPhase, checkState, moment, was);
     was = moment.world;
     last = moment as TwoPhaseMoment;
   }
-  return { moment: last!, judgement };
+  return { moment: last!, checkState };
 }
 
-const OBSERVED = JUDGED.observed as TwoPhaseObserved;
+const OBSERVED = CHECK_STATE.observed as TwoPhaseObserved;
 const server = (node: string, world: TwoPhaseWorld = GOOD.world) => world.nodes[node]!.state as ServerState;
 
-const claim = (name: string, terms: object): Effect<Message, Durable> => ({
+const claim = (name: string, params: object): Effect<Message, Durable> => ({
   type: 'fact',
-  fact: { type: 'claims', claim: name, with: { tid: 'c1.1', ...terms } } as Fact,
+  fact: { type: 'claims', claim: name, with: { tid: 'c1.1', ...params } } as Fact,
 });
 
 interface Change {
@@ -63,15 +63,16 @@ function after(node: string, { state, disk, effects = [] }: Change = {}): TwoPha
 }
 
 function verdict(
-  law: TwoPhaseLaw,
+  property: TwoPhaseProperty,
   moment: TwoPhaseMoment,
   observed: TwoPhaseObserved = OBSERVED,
   was: TwoPhaseWorld = GOOD.world,
 ): unknown {
   const seen = twoPhase.observer.observe(observed, moment, was) as TwoPhaseObserved;
-  const terms = TWO_PHASE_LAWS.find(({ name }) => name === law)!.check(moment, was, seen);
-  if (terms !== null) expect(twoPhase.words.en.laws[law]!.violation(terms)).not.toMatch(/undefined|null|NaN|object/);
-  return terms;
+  const params = TWO_PHASE_PROPERTIES.find(({ name }) => name === property)!.check(moment, was, seen);
+  if (params !== null)
+    expect(twoPhase.strings.en.properties[property]!.violation(params)).not.toMatch(/undefined|null|NaN|object/);
+  return params;
 }
 
 function believing(change: Partial<KnownTransaction>): TwoPhaseObserved {
@@ -79,10 +80,10 @@ function believing(change: Partial<KnownTransaction>): TwoPhaseObserved {
 }
 
 test('a good moment breaks nothing', () => {
-  expect(JUDGED.broken).toEqual([]);
+  expect(CHECK_STATE.violated).toEqual([]);
   expect(OBSERVED.transactions[0]).toMatchObject({ tid: 'c1.1', outcome: 'commit', settled: { n2: 'commit' } });
-  for (const { name, kind } of TWO_PHASE_LAWS)
-    if (kind === 'always') expect(verdict(name as TwoPhaseLaw, after('n3'))).toBeNull();
+  for (const { name, kind } of TWO_PHASE_PROPERTIES)
+    if (kind === 'always') expect(verdict(name as TwoPhaseProperty, after('n3'))).toBeNull();
 });
 
 describe('the decision', () => {

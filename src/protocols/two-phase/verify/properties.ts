@@ -1,10 +1,22 @@
 /** What must hold at every moment, and what a run should show at some time; those that concern most runs come first. */
-import type { Env, Millis, NodeId, Terms } from '#model/protocol.ts';
-import { claims, firstViolation, lawMakers, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import type { Env, Millis, NodeId, Params } from '#model/protocol.ts';
+import {
+  claims,
+  firstViolation,
+  propertyMakers,
+  propertiesFromTable,
+  type PropertyParamsOf,
+} from '#protocols/kit/verify/properties.ts';
 import { overdue } from '#protocols/kit/verify/liveness.ts';
 import { unlockedKey } from '#protocols/transactions/node/locks.ts';
 import { isComplete, lookup } from '#protocols/two-phase/node/recent.ts';
-import { acceptorQuorum, acceptorsIn, amount, coordinates, switchedOn } from '#protocols/two-phase/node/settings.ts';
+import {
+  acceptorQuorum,
+  acceptorsIn,
+  numberSetting,
+  coordinates,
+  booleanSetting,
+} from '#protocols/two-phase/node/settings.ts';
 import { NEW_DISK, opposite } from '#protocols/two-phase/node/state.ts';
 import type {
   CommitMessage,
@@ -28,7 +40,7 @@ import {
 } from './observer.ts';
 import { diskOf, inDoubt, isInDoubtOn, memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from './records.ts';
 
-const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, TwoPhaseObserved>();
+const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, TwoPhaseObserved>();
 
 interface Around {
   readonly claim: string;
@@ -42,22 +54,22 @@ interface Around {
  * Laws about each claim of these names, with what is known of its transaction. Loops, because they run at most moments.
  */
 const ofClaims =
-  (law: typeof always) =>
-  <const T extends Terms>(
+  (property: typeof always) =>
+  <const T extends Params>(
     source: string,
     names: readonly string[],
     violation: (said: ClaimedFacts, known: KnownTransaction, around: Around) => T | null,
   ) =>
     where(
       (moment) => names.some((claim) => claims(moment, claim).length > 0),
-      law(source, 'facts', (moment, was, observed) => {
+      property(source, 'facts', (moment, was, observed) => {
         const { node, world } = moment;
         for (const claim of names)
-          for (const terms of claims(moment, claim)) {
-            const said = terms as unknown as ClaimedFacts;
+          for (const params of claims(moment, claim)) {
+            const said = params as unknown as ClaimedFacts;
             const known = transactionOf(observed, said.tid);
-            const broken = known && violation(said, known, { claim, node: node!, world, was, observed });
-            if (broken != null) return broken;
+            const violated = known && violation(said, known, { claim, node: node!, world, was, observed });
+            if (violated != null) return violated;
           }
         return null;
       }),
@@ -67,7 +79,8 @@ const [alwaysOf, sometimesOf] = [ofClaims(always), ofClaims(sometimes)];
 /** How many decision timeouts may pass without faults: the longest pause between two inquiries is 8 of them. */
 const MOST_WAITS = 24;
 
-const longestDoubt = (env: Env) => MOST_WAITS * amount(env, 'decisionTimeout') + 2 * amount(env, 'voteTimeout');
+const longestDoubt = (env: Env) =>
+  MOST_WAITS * numberSetting(env, 'decisionTimeout') + 2 * numberSetting(env, 'voteTimeout');
 
 /**
  * Participants that have waited too long without faults; `since` becomes the duration. `server`: whose settings count.
@@ -88,7 +101,7 @@ function late<W extends { readonly since: Millis }>(
   });
 }
 
-const LAWS = {
+const PROPERTIES = {
   /** No two nodes decide differently. The decisions of operators have a law of their own. */
   AC1: alwaysOf('BHG §7.3, AC1', ['settles', 'decides'], ({ tid, decision }, known, { claim, node }) => {
     if (claim === 'settles' && isReadOnlyVoter(known, node)) return null;
@@ -107,7 +120,7 @@ const LAWS = {
   AC3: alwaysOf('BHG §7.3, AC4', ['decides'], ({ tid, decision }, _known, { node, was }) => {
     const before = decision === 'abort' ? memoryOf(was.nodes[node]) : null;
     const asked = before?.coordinating[tid];
-    if (before === null || asked?.phase !== 'voting' || switchedOn(before.env, 'paxosCommit')) return null;
+    if (before === null || asked?.phase !== 'voting' || booleanSetting(before.env, 'paxosCommit')) return null;
     const yes = asked.participants.filter((id) => asked.votes.some(([voter, vote]) => voter === id && vote !== 'no'));
     return yes.length === asked.participants.length ? { tid, node, yes } : null;
   }),
@@ -200,7 +213,7 @@ const LAWS = {
   ),
   /** Liveness: without faults a coordinator gets all its confirmations, and forgets the transaction. */
   EndInTime: timed('R* §2.1', ({ node, world }, _was, observed) =>
-    late(world, observed, observed.unended, node, (env) => MOST_WAITS * amount(env, 'resendAfter')),
+    late(world, observed, observed.unended, node, (env) => MOST_WAITS * numberSetting(env, 'resendAfter')),
   ),
   /** Only an operator can cause this: the price of not waiting. */
   HeuristicDamage: alwaysOf(
@@ -229,10 +242,10 @@ const LAWS = {
   ),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
-export type TwoPhaseLaw = keyof LawTerms;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
+export type TwoPhaseProperty = keyof PropertyParams;
 
-export const TWO_PHASE_LAWS = lawsFromTable(LAWS);
+export const TWO_PHASE_PROPERTIES = propertiesFromTable(PROPERTIES);
 
 /** What should have been on disk: a record; with Paxos Commit a vote, or an acceptor's promise or acceptance. */
 type Lacking = 'prepared' | 'decision' | 'commit' | 'acceptors' | 'vote' | 'promise' | 'acceptance';
@@ -243,7 +256,7 @@ function unwritten({ env }: ServerState, disk: ServerDurable, message: CommitMes
   if (type === 'VOTE') {
     const yes = message.vote === 'yes';
     // Paxos Commit §4.1: a vote is phase 2a of ballot 0, and there is only one: a no must survive a power failure, too.
-    if ((!yes && !switchedOn(env, 'paxosCommit')) || lookup(disk.finished, tid) !== undefined) return null;
+    if ((!yes && !booleanSetting(env, 'paxosCommit')) || lookup(disk.finished, tid) !== undefined) return null;
     return yes ? (isInDoubtOn(disk, tid) ? null : 'prepared') : 'vote';
   }
   if (type === 'ACK')
@@ -264,7 +277,7 @@ function uncommitted(
   disk: ServerDurable,
   tid: string,
 ): Lacking | null {
-  if (switchedOn(env, 'paxosCommit')) {
+  if (booleanSetting(env, 'paxosCommit')) {
     const holders = acceptorsIn(env).filter((node) => holdsAll(node === env.self ? disk : diskOf(nodes[node]), tid));
     return holders.length >= acceptorQuorum(env) ? null : 'acceptors';
   }
@@ -294,7 +307,8 @@ const presumesWrongly = alwaysOf(
 /** The coordinator has lost something, and would answer wrongly about transactions that it does not know. */
 function forgot({ node, world }: TwoPhaseMoment, was: TwoPhaseWorld, observed: TwoPhaseObserved) {
   const state = node === null ? null : memoryOf(world.nodes[node]);
-  if (node === null || state === null || !coordinates(state.env) || switchedOn(state.env, 'paxosCommit')) return null;
+  if (node === null || state === null || !coordinates(state.env) || booleanSetting(state.env, 'paxosCommit'))
+    return null;
   if (memoryOf(was.nodes[node])?.coordinating === state.coordinating) return null;
   const presumption = presumedDecision(state.env);
   return firstViolation(inDoubt(world), ([doubter, { tid, coordinator }]) => {

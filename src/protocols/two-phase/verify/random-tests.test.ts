@@ -3,7 +3,7 @@ import { canonical } from '#base/fingerprint.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { World } from '#model/world.ts';
@@ -44,16 +44,16 @@ test(
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
         const randomTest = randomTwoPhase(seed);
-        const { broken, sighted, world, observed } = judge(
+        const { violated, sighted, world, observed } = runAndCheck(
           twoPhase,
           randomTest.scenario,
           randomTest.until,
           withTornSteps(randomTest),
         );
-        expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+        expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
         expect(restless(world), `seed ${seed}`).toEqual([]);
         expect(storesIn(world), `seed ${seed}`).toEqual((observed as TwoPhaseObserved).model);
-        for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+        for (const { property } of sighted) seen.set(property, (seen.get(property) ?? 0) + 1);
       }),
       { numRuns: RUNS, seed: 1 },
     );
@@ -74,29 +74,29 @@ test.each([
   ['may give up a copy of its work, which binds nobody', 930_877],
 ])('a read-only voter that has forgotten so %s', (_what, seed) => {
   const randomTest = randomTwoPhase(seed);
-  expect(judge(twoPhase, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).broken).toEqual([]);
+  expect(runAndCheck(twoPhase, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).violated).toEqual([]);
 });
 
 test('a participant that confirms a commit late may have no trace of it any more', () => {
   const randomTest = randomTwoPhase(456);
-  expect(judge(twoPhase, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).broken).toEqual([]);
+  expect(runAndCheck(twoPhase, randomTest.scenario, randomTest.until, withTornSteps(randomTest)).violated).toEqual([]);
 });
 
 test('operators may do damage, and nothing else is broken by it', { tags: 'slow' }, () => {
-  const broken = new Set<string>();
+  const violated = new Set<string>();
   for (let seed = 1; seed <= 12; seed++) {
     const randomTest = randomTwoPhase(seed, [], {}, true);
-    const { broken: found, world } = judge(
+    const { violated: found, world } = runAndCheck(
       twoPhase,
       randomTest.scenario,
       randomTest.until,
       withTornSteps(randomTest),
       () => false,
     );
-    for (const { law } of found) broken.add(law);
+    for (const { property } of found) violated.add(property);
     expect([...errorsIn(world), ...restless(world)], `seed ${seed}`).toEqual([]);
   }
-  expect([...broken]).toEqual(['HeuristicDamage']);
+  expect([...violated]).toEqual(['HeuristicDamage']);
 });
 
 test('the same scenario leads to the same world', () => {
@@ -114,7 +114,7 @@ test('the same scenario leads to the same world', () => {
 
 test('every note of a random test has words that say something', { tags: 'slow' }, () => {
   const said = new Set<string>();
-  const notes = twoPhase.words.en.notes;
+  const notes = twoPhase.strings.en.notes;
   for (let seed = 1; seed <= 12; seed++) {
     const randomTest = randomTwoPhase(seed);
     for (const { effects, node } of play(twoPhase.protocol, randomTest.scenario, withTornSteps(randomTest), 900)) {

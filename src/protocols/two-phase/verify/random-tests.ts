@@ -1,7 +1,7 @@
 /**
  * Two-phase commit under random faults: clusters of all sizes and variants, and clients with conflicting transactions.
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -25,39 +25,39 @@ export function randomTwoPhase(
   demand: ClusterNeeds = {},
   operators = false,
 ): RandomTest {
-  const dice = new Dice(seed * 7919 + 3);
-  const count = dice.pick([1, 2, 3, 4, 4, 5, 5]);
+  const rng = new Rng(seed * 7919 + 3);
+  const count = rng.pick([1, 2, 3, 4, 4, 5, 5]);
   const servers = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  const clients = Array.from({ length: 1 + dice.below(3) }, (_, i) => `c${i + 1}`);
-  const calmNetwork = dice.once(2);
+  const clients = Array.from({ length: 1 + rng.below(3) }, (_, i) => `c${i + 1}`);
+  const calmNetwork = rng.once(2);
   const rough = {
-    latency: [1, 10 + dice.below(100)] as const,
-    loss: dice.once(2) ? 0.05 : 0,
-    duplicate: dice.once(2) ? 0.1 : 0,
-    reorder: !dice.once(4),
+    latency: [1, 10 + rng.below(100)] as const,
+    loss: rng.once(2) ? 0.05 : 0,
+    duplicate: rng.once(2) ? 0.1 : 0,
+    reorder: !rng.once(4),
   };
   const config = {
-    presumption: dice.pick(['nothing', 'abort', 'commit']),
-    paxosCommit: dice.once(3),
-    cooperative: !dice.once(3),
-    readOnlyVotes: !dice.once(3),
+    presumption: rng.pick(['nothing', 'abort', 'commit']),
+    paxosCommit: rng.once(3),
+    cooperative: !rng.once(3),
+    readOnlyVotes: !rng.once(3),
     // In every third cluster the coordinator owns keys, too.
-    participants: dice.once(3) ? servers.join() : '',
-    acceptors: count === 5 && dice.once(2) ? servers.join() : dice.once(3) ? 'n1' : '',
-    voteTimeout: dice.pick([100, 200, 400]),
-    decisionTimeout: dice.pick([40, 100]),
-    lockTimeout: dice.pick([80, 400]),
-    prepareTimeout: dice.pick([150, 900]),
-    resendAfter: dice.pick([40, 100]),
-    retryAfter: dice.pick([150, 1_000]),
-    giveUpAfter: dice.pick([1_000, 5_000]),
+    participants: rng.once(3) ? servers.join() : '',
+    acceptors: count === 5 && rng.once(2) ? servers.join() : rng.once(3) ? 'n1' : '',
+    voteTimeout: rng.pick([100, 200, 400]),
+    decisionTimeout: rng.pick([40, 100]),
+    lockTimeout: rng.pick([80, 400]),
+    prepareTimeout: rng.pick([150, 900]),
+    resendAfter: rng.pick([40, 100]),
+    retryAfter: rng.pick([150, 1_000]),
+    giveUpAfter: rng.pick([1_000, 5_000]),
   };
   const plan = clients.map((node, i): Planned => [
     10 + i,
-    { type: 'request', node, command: `workload ${40 + dice.below(160)}ms` },
+    { type: 'request', node, command: `workload ${40 + rng.below(160)}ms` },
   ]);
   // Added later: drawn after all others, which keep their values.
-  const hands = new Dice(seed);
+  const hands = new Rng(seed);
   const otherCoordinators = count > 1 && hands.once(3) ? 'n2' : '';
   for (let i = 0; operators && i < 12; i++) {
     const command = hands.pick(['heuristic commit', 'heuristic abort']);
@@ -83,5 +83,5 @@ export function randomTwoPhase(
     'put x 1; put y 2; put z 3; put w 4',
   ];
   if (operators) commands.push(...servers.flatMap((id) => [`heuristic ${id} commit`, `heuristic ${id} abort`]));
-  return randomTestWithRepair(scenario, { faults: FAULT_NAMES, every: dice.pick([30, 100, 300]), commands }, COURSE);
+  return randomTestWithRepair(scenario, { faults: FAULT_NAMES, every: rng.pick([30, 100, 300]), commands }, COURSE);
 }

@@ -6,89 +6,98 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { FIXED_LATENCY } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { judge } from '#testing/run-and-check.ts';
+import { runAndCheck } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
-import type { TwoPhaseLaw } from './properties.ts';
-import type { LessonId } from '#protocols/two-phase/scenarios/scenarios.ts';
+import type { TwoPhaseProperty } from './properties.ts';
+import type { ScenarioId } from '#protocols/two-phase/scenarios/scenarios.ts';
 import { sweep } from '#testing/sweep.ts';
 import { TWO_PHASE_RULES, type TwoPhaseRule } from './rules.ts';
 import { randomTwoPhase, type ClusterNeeds } from './random-tests.ts';
 
 /** `remains`: what is broken with the rule on all the same. */
 type Proof =
-  | { readonly law: TwoPhaseLaw; readonly seeds: number; readonly demand?: ClusterNeeds }
-  | { readonly law: TwoPhaseLaw; readonly lesson: LessonId; readonly remains?: TwoPhaseLaw };
+  | { readonly property: TwoPhaseProperty; readonly seeds: number; readonly demand?: ClusterNeeds }
+  | { readonly property: TwoPhaseProperty; readonly scenarioId: ScenarioId; readonly remains?: TwoPhaseProperty };
 
 const RULES = TWO_PHASE_RULES.map(({ id }) => id);
 
 const PROOFS: { readonly [R in TwoPhaseRule]: Proof } = {
-  unanimous: { law: 'AC2', lesson: 'majority-commits' },
-  'count-each-vote-once': { law: 'AC2', lesson: 'votes-doubled' },
-  'decision-irreversible': { law: 'DecidedOnce', lesson: 'mind-changed' },
-  'no-unilateral-abort-after-yes': { law: 'AC1', lesson: 'impatient' },
-  'force-prepared-record': { law: 'EndSafe', lesson: 'prepared-in-memory' },
-  'force-commit-record': { law: 'AC1', lesson: 'commit-not-forced' },
-  'force-collecting-record': { law: 'AC1', lesson: 'collecting-not-forced' },
-  'ack-after-durable': { law: 'WAL', seeds: 10 },
-  'remember-until-all-acks': { law: 'AC1', lesson: 'early-forget' },
-  'presume-rightly': { law: 'ForgetSafe', seeds: 20 },
-  'recovery-retakes-locks': { law: 'Serializable', lesson: 'locks-lost' },
-  'locks-until-decision': { law: 'InDoubtLocks', seeds: 10 },
-  'recovery-skips-live': { law: 'AC1', lesson: 'recovery-aborts-live' },
-  'late-prepare-refused': { law: 'AC1', lesson: 'late-prepare' },
-  'abort-answer-binds': { law: 'AC1', lesson: 'not-voted-peer-broken' },
-  'fresh-tid': { law: 'BegunOnce', lesson: 'tid-reuse' },
-  'resend-decision': { law: 'EndInTime', seeds: 20 },
-  inquire: { law: 'AC5', seeds: 20 },
-  'backup-checks-committed': { law: 'DecidedOnce', lesson: 'slow-coordinator-broken' },
-  'acceptor-majority': { law: 'WAL', seeds: 20, demand: { paxosCommit: true } },
-  'acceptor-promise': { law: 'DecidedOnce', lesson: 'late-vote-broken' },
-  'ask-one-coordinator': { law: 'DecidedOnce', lesson: 'asked-elsewhere' },
-  'answer-after-durable': { law: 'AnsweredOnce', lesson: 'request-forgotten' },
+  unanimous: { property: 'AC2', scenarioId: 'majority-commits' },
+  'count-each-vote-once': { property: 'AC2', scenarioId: 'votes-doubled' },
+  'decision-irreversible': { property: 'DecidedOnce', scenarioId: 'mind-changed' },
+  'no-unilateral-abort-after-yes': { property: 'AC1', scenarioId: 'impatient' },
+  'force-prepared-record': { property: 'EndSafe', scenarioId: 'prepared-in-memory' },
+  'force-commit-record': { property: 'AC1', scenarioId: 'commit-not-forced' },
+  'force-collecting-record': { property: 'AC1', scenarioId: 'collecting-not-forced' },
+  'ack-after-durable': { property: 'WAL', seeds: 10 },
+  'remember-until-all-acks': { property: 'AC1', scenarioId: 'early-forget' },
+  'presume-rightly': { property: 'ForgetSafe', seeds: 20 },
+  'recovery-retakes-locks': { property: 'Serializable', scenarioId: 'locks-lost' },
+  'locks-until-decision': { property: 'InDoubtLocks', seeds: 10 },
+  'recovery-skips-live': { property: 'AC1', scenarioId: 'recovery-aborts-live' },
+  'late-prepare-refused': { property: 'AC1', scenarioId: 'late-prepare' },
+  'abort-answer-binds': { property: 'AC1', scenarioId: 'not-voted-peer-broken' },
+  'fresh-tid': { property: 'BegunOnce', scenarioId: 'tid-reuse' },
+  'resend-decision': { property: 'EndInTime', seeds: 20 },
+  inquire: { property: 'AC5', seeds: 20 },
+  'backup-checks-committed': { property: 'DecidedOnce', scenarioId: 'slow-coordinator-broken' },
+  'acceptor-majority': { property: 'WAL', seeds: 20, demand: { paxosCommit: true } },
+  'acceptor-promise': { property: 'DecidedOnce', scenarioId: 'late-vote-broken' },
+  'ask-one-coordinator': { property: 'DecidedOnce', scenarioId: 'asked-elsewhere' },
+  'answer-after-durable': { property: 'AnsweredOnce', scenarioId: 'request-forgotten' },
   // What the operator has damaged at its own server stays damaged.
-  'guesses-stay-local': { law: 'AC1', lesson: 'guess-told', remains: 'HeuristicDamage' },
+  'guesses-stay-local': { property: 'AC1', scenarioId: 'guess-told', remains: 'HeuristicDamage' },
 };
 
-function breaksInRandomTest(seed: number, rule: TwoPhaseRule, law: TwoPhaseLaw, demand: ClusterNeeds): boolean {
+function violatesInRandomTest(
+  seed: number,
+  rule: TwoPhaseRule,
+  property: TwoPhaseProperty,
+  demand: ClusterNeeds,
+): boolean {
   const randomTest = randomTwoPhase(seed, [rule], demand);
-  const { broken } = judge(twoPhase, randomTest.scenario, randomTest.until, withTornSteps(randomTest), (now) =>
-    now.broken.some((verdict) => verdict.law === law),
+  const { violated } = runAndCheck(twoPhase, randomTest.scenario, randomTest.until, withTornSteps(randomTest), (now) =>
+    now.violated.some((verdict) => verdict.property === property),
   );
-  for (const verdict of broken)
-    expect(twoPhase.words.en.laws[verdict.law]!.violation(verdict.terms)).not.toMatch(/undefined|null|NaN|object/);
-  return broken.some((verdict) => verdict.law === law);
+  for (const verdict of violated)
+    expect(twoPhase.strings.en.properties[verdict.property]!.violation(verdict.params)).not.toMatch(
+      /undefined|null|NaN|object/,
+    );
+  return violated.some((verdict) => verdict.property === property);
 }
 
-function brokenIn(id: LessonId): readonly string[] {
-  const { scenario, until } = twoPhase.lessons.find((lesson) => lesson.id === id)!;
-  const { broken } = judge(twoPhase, scenario, until, undefined, () => false);
-  for (const verdict of broken)
-    expect(twoPhase.words.en.laws[verdict.law]!.violation(verdict.terms)).not.toMatch(/undefined|null|NaN|object/);
-  return broken.map(({ law }) => law);
+function violatedIn(id: ScenarioId): readonly string[] {
+  const { scenario, until } = twoPhase.scenarios.find((preset) => preset.id === id)!;
+  const { violated } = runAndCheck(twoPhase, scenario, until, undefined, () => false);
+  for (const verdict of violated)
+    expect(twoPhase.strings.en.properties[verdict.property]!.violation(verdict.params)).not.toMatch(
+      /undefined|null|NaN|object/,
+    );
+  return violated.map(({ property }) => property);
 }
 
 describe('without the rule a law is broken', () => {
   sweep(RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
-    expect(twoPhase.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
-    if ('lesson' in proof) {
-      expect(twoPhase.lessons.find(({ id }) => id === proof.lesson)!.scenario.off).toEqual([rule]);
-      return expect(brokenIn(proof.lesson)).toContain(proof.law);
+    expect(twoPhase.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);
+    if ('scenarioId' in proof) {
+      expect(twoPhase.scenarios.find(({ id }) => id === proof.scenarioId)!.scenario.off).toEqual([rule]);
+      return expect(violatedIn(proof.scenarioId)).toContain(proof.property);
     }
     const found = Array.from({ length: proof.seeds }, (_, i) => i + 1).find((seed) =>
-      breaksInRandomTest(seed, rule, proof.law, proof.demand ?? {}),
+      violatesInRandomTest(seed, rule, proof.property, proof.demand ?? {}),
     );
     expect(found).toBeDefined();
   });
 });
 
 describe('with the rule the same story breaks none', () => {
-  const inLessons = RULES.flatMap((rule) => ('lesson' in PROOFS[rule] ? [[rule, PROOFS[rule]] as const] : []));
-  test.each(inLessons)('%s', (_rule, { lesson, remains }) => {
-    const { scenario, until } = twoPhase.lessons.find(({ id }) => id === lesson)!;
-    const { broken } = judge(twoPhase, { ...scenario, off: [] }, until, undefined, () => false);
-    expect(broken.map(({ law }) => law)).toEqual(remains === undefined ? [] : [remains]);
+  const inScenarios = RULES.flatMap((rule) => ('scenarioId' in PROOFS[rule] ? [[rule, PROOFS[rule]] as const] : []));
+  test.each(inScenarios)('%s', (_rule, { scenarioId, remains }) => {
+    const { scenario, until } = twoPhase.scenarios.find(({ id }) => id === scenarioId)!;
+    const { violated } = runAndCheck(twoPhase, { ...scenario, off: [] }, until, undefined, () => false);
+    expect(violated.map(({ property }) => property)).toEqual(remains === undefined ? [] : [remains]);
   });
 });
 
@@ -146,7 +155,7 @@ describe('a participant that has not voted yes keeps to what it has said, also a
     ],
   ])('%s', (_what, config, plan) => {
     const scenario: Scenario = {
-      ...twoPhase.lessons.find(({ id }) => id === 'transactions')!.scenario,
+      ...twoPhase.scenarios.find(({ id }) => id === 'transactions')!.scenario,
       clients: ['c1'],
       disks: {},
       network: FIXED_LATENCY,
@@ -154,7 +163,9 @@ describe('a participant that has not voted yes keeps to what it has said, also a
       plan: parsePlan(`${COPIES}\n${plan}\n${COPIES_COME}`).toSorted(([a], [b]) => a - b),
     };
     const broken = (off: readonly TwoPhaseRule[]) =>
-      judge(twoPhase, { ...scenario, off }, 8_000, undefined, () => false).broken.map(({ law }) => law);
+      runAndCheck(twoPhase, { ...scenario, off }, 8_000, undefined, () => false).violated.map(
+        ({ property }) => property,
+      );
     expect(broken(['answer-after-durable'])).toContain('AC1');
     expect(broken([])).toEqual([]);
   });

@@ -2,13 +2,13 @@
  * The safety rules that a scenario can switch off, the laws that guard them, and the smallest clusters in which a
  * search finds a violation.
  */
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { roundOf } from '#protocols/ballots/node/ballot.ts';
 import { rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import { setupsOf, withoutOwnServer, type SetupsByRule } from '#protocols/kit/verify/search.ts';
 import type { Durable, Message, State } from '#protocols/two-phase/node/state.ts';
 import { observeFacts, type TwoPhaseObserved } from './observer.ts';
-import type { TwoPhaseLaw } from './properties.ts';
+import type { TwoPhaseProperty } from './properties.ts';
 
 const RULES = {
   unanimous: { source: 'BHG §7.4', guards: ['AC2', 'AC1'] },
@@ -35,7 +35,7 @@ const RULES = {
   'ask-one-coordinator': { source: 'R* §2.1', guards: ['BegunOnce', 'DecidedOnce', 'AC1'] },
   'answer-after-durable': { source: 'R* §2.1', guards: ['AnsweredOnce', 'AC1', 'AC4', 'ForgetSafe'], since: 2 },
   'guesses-stay-local': { source: 'R* §6, heuristic decisions', guards: ['AC1'], since: 2 },
-} as const satisfies RuleTable<string, TwoPhaseLaw>;
+} as const satisfies RuleTable<string, TwoPhaseProperty>;
 
 export type TwoPhaseRule = keyof typeof RULES;
 
@@ -73,7 +73,7 @@ const SPECIALS: SetupsByRule<TwoPhaseRule> = {
   'ask-one-coordinator': { config: { otherCoordinators: 'n2' }, clientTimers: ['retry'], bounds: { timeouts: 1 } },
 };
 
-export const twoPhaseSearch: SearchTerms<State, Message, Durable, TwoPhaseObserved> = {
+export const twoPhaseSearch: SearchConfig<State, Message, Durable, TwoPhaseObserved> = {
   ...setupsOf('two-phase', USUAL, SPECIALS, undefined, [TWO_COORDINATORS]),
   // Participants differ in the keys that they own.
   symmetric: () => [],

@@ -9,9 +9,9 @@ import { memoryOf, writtenOf } from '#protocols/kit/verify/records.ts';
 import { nextPeriod, type Period } from '#protocols/transactions/verify/periods.ts';
 import { heldBy, waitsFor } from '#protocols/transactions/node/locks.ts';
 import type { TransactionId } from '#protocols/transactions/node/operations.ts';
-import type { NoteTerms } from '#protocols/two-phase/node/notes.ts';
+import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
 import { lookup } from '#protocols/two-phase/node/recent.ts';
-import { switchedOn } from '#protocols/two-phase/node/settings.ts';
+import { booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import type { CommitMessage, Decision, RecordKind, ServerState, Vote } from '#protocols/two-phase/node/state.ts';
 import type { TwoPhaseMoment, TwoPhaseWorld } from './records.ts';
 
@@ -102,7 +102,7 @@ interface Said {
   readonly outcome: Decision;
   readonly count: number;
   readonly of: number;
-  readonly answer: NoteTerms['answer-forced']['answer'];
+  readonly answer: NoteParams['answer-forced']['answer'];
   readonly logged: boolean;
 }
 type Observer = (book: Book, said: Said, state: ServerState | null) => void;
@@ -119,7 +119,8 @@ const CLAIMED: { readonly [claim: string]: Observer } = {
   votes(book, { tid, vote }, state) {
     mark(book, tid, vote, vote);
     // With Paxos Commit a vote is forced even where it leaves no record (Paxos Commit §4.1: there is one in ballot 0).
-    if (vote !== 'yes' && state !== null && switchedOn(state.env, 'paxosCommit')) tally(book, tid, 'participantForced');
+    if (vote !== 'yes' && state !== null && booleanSetting(state.env, 'paxosCommit'))
+      tally(book, tid, 'participantForced');
   },
   heuristic: (book, { tid, decision }) => mark(book, tid, 'heuristic', decision),
 };

@@ -1,5 +1,5 @@
 /** What a transaction costs, counted here from the effects alone, beside the table of the literature and what the panel says. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
@@ -28,14 +28,14 @@ function run(participants: number, config: Scenario['config'], command: string, 
     plan: parsePlan(`100ms request c1>n1 ${command}\n${faults}`),
     disks: {},
   };
-  let judgement = initialJudgement(twoPhase, scenario);
+  let checkState = initialCheckState(twoPhase, scenario);
   const moments: Moment[] = [];
   for (const moment of play(twoPhase.protocol, scenario, clockScheduler(scenario), 10_000)) {
-    if (moments.length > 0) judgement = judgeMoment(twoPhase, judgement, moment, moments.at(-1)!.world);
+    if (moments.length > 0) checkState = checkMoment(twoPhase, checkState, moment, moments.at(-1)!.world);
     moments.push(moment);
   }
-  expect(judgement.broken).toEqual([]);
-  const observed = judgement.observed as TwoPhaseObserved;
+  expect(checkState.violated).toEqual([]);
+  const observed = checkState.observed as TwoPhaseObserved;
   const [timeline] = observed.timelines;
   const env = (moments.at(-1)!.world.nodes['n1']!.state as ServerState).env;
   // The start of the coordinator is one forced write, and none of the transaction's.
@@ -107,15 +107,15 @@ describe('an abort by silence, of participants that are all prepared', () => {
       plan,
       disks: {},
     };
-    let judgement = initialJudgement(twoPhase, scenario);
+    let checkState = initialCheckState(twoPhase, scenario);
     let was: Moment | null = null;
     for (const moment of play(twoPhase.protocol, scenario, clockScheduler(scenario), 10_000)) {
-      if (was !== null) judgement = judgeMoment(twoPhase, judgement, moment, was.world);
+      if (was !== null) checkState = checkMoment(twoPhase, checkState, moment, was.world);
       was = moment;
     }
-    expect(judgement.broken).toEqual([]);
+    expect(checkState.violated).toEqual([]);
     const env = (was!.world.nodes['n1']!.state as ServerState).env;
-    const { coordinator, participants } = measuredCost((judgement.observed as TwoPhaseObserved).timelines[0]!);
+    const { coordinator, participants } = measuredCost((checkState.observed as TwoPhaseObserved).timelines[0]!);
     const book = expectedCost(env, 'abort', count);
     expect([coordinator, participants]).toEqual([book.coordinator, book.participants]);
   });

@@ -1,6 +1,6 @@
 /** The expected cost of a transaction, the measured one, and why the two differ. */
 import type { Env, NodeId } from '#model/protocol.ts';
-import { acceptorsIn, presumption, switchedOn } from '#protocols/two-phase/node/settings.ts';
+import { acceptorsIn, presumption, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import type { Presumption } from '#protocols/two-phase/node/settings.ts';
 import type { Decision, Vote } from '#protocols/two-phase/node/state.ts';
 import type { KnownTransaction } from '#protocols/two-phase/verify/observer.ts';
@@ -33,7 +33,7 @@ export interface Cost {
 
 /** With N participants: a PREPARE, a vote and a decision for each, and an ACK where the variant has one. */
 export function expectedCost(env: Env, decision: Decision, participants: number): Cost {
-  if (switchedOn(env, 'paxosCommit')) return paxosTheory(env, participants);
+  if (booleanSetting(env, 'paxosCommit')) return paxosTheory(env, participants);
   const variant = presumption(env);
   const each = PARTICIPANT[variant][decision];
   return {
@@ -86,7 +86,7 @@ function reasonsOf(
   { counts, over, lanes }: Timeline,
 ) {
   const voted = (vote?: Vote) => participants.filter((node) => votes[node]?.vote === vote);
-  const paxos = switchedOn(env, 'paxosCommit');
+  const paxos = booleanSetting(env, 'paxosCommit');
   const acceptors = paxos ? acceptorsIn(env) : [];
   const others = paxos ? acceptors : [coordinator];
   const forcesNo = (node: NodeId) =>

@@ -11,16 +11,16 @@ import { isBlocked, obstacles, type Doubt, type Obstacle } from '#protocols/two-
 import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import { memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from '#protocols/two-phase/verify/records.ts';
 import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
-import { coordinates, participantsIn, presumedDecision, switchedOn } from '#protocols/two-phase/node/settings.ts';
+import { coordinates, participantsIn, presumedDecision, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import type { ServerState } from '#protocols/two-phase/node/state.ts';
-import type { TwoPhaseWords, ViewWords } from '#protocols/two-phase/strings/types.ts';
+import type { TwoPhaseStrings, ViewStrings } from '#protocols/two-phase/strings/types.ts';
 
 /** Some time after the end, so that the last marks are not on the edge. */
 const MARGIN: Millis = 20;
 
-export function lanesPanels({ world }: TwoPhaseMoment, observed: TwoPhaseObserved, words: TwoPhaseWords) {
+export function lanesPanels({ world }: TwoPhaseMoment, observed: TwoPhaseObserved, strings: TwoPhaseStrings) {
   const { now } = world;
-  const { lanes: says } = words.view;
+  const { lanes: says } = strings.view;
   return observed.timelines.toReversed().flatMap((timeline): readonly LanesPanel[] => {
     const known = transactionOf(observed, timeline.tid);
     if (known === undefined) return [];
@@ -32,14 +32,14 @@ export function lanesPanels({ world }: TwoPhaseMoment, observed: TwoPhaseObserve
         type: 'lanes',
         id: `lanes-${tid}`,
         tab: says.tab,
-        title: says.title(words.epochText(known.number), tid, known.client, operationsText(known.ops)),
+        title: says.title(strings.epochText(known.number), tid, known.client, operationsText(known.ops)),
         from: timeline.from,
         to: timeline.over === null ? now : Math.min(now, timeline.over + MARGIN),
         lanes: lanes.map((node) =>
-          laneOf(world, node, node === coordinator, participants.includes(node), timeline, words.view),
+          laneOf(world, node, node === coordinator, participants.includes(node), timeline, strings.view),
         ),
         decision: decided && { ...decided, text: says.decision(decided.outcome, known.decidedBy, known.presumed) },
-        lines: linesOf(world, observed, known, words.view),
+        lines: linesOf(world, observed, known, strings.view),
       },
     ];
   });
@@ -51,7 +51,7 @@ function laneOf(
   coordinates: boolean,
   participates: boolean,
   timeline: Timeline,
-  { lanes: says, roles }: ViewWords,
+  { lanes: says, roles }: ViewStrings,
 ): Lane {
   const state = memoryOf(nodes[node]);
   const { spans, locks, marks } = timeline.lanes[node] ?? { spans: [], locks: [], marks: [] };
@@ -77,7 +77,7 @@ export function toneOf({ env, participating }: ServerState): Tone {
 type Doubter = Pick<Doubt, 'time' | 'keys' | 'blocked'> & { readonly node: NodeId; readonly why: readonly Obstacle[] };
 
 /** One sentence for all that are in doubt for the same reasons: each of them is a reason for the others. */
-function together(doubters: readonly Doubter[], tid: string, { lanes: says }: ViewWords): readonly Statement[] {
+function together(doubters: readonly Doubter[], tid: string, { lanes: says }: ViewStrings): readonly Statement[] {
   const groups = new Map<string, readonly Doubter[]>();
   for (const doubter of doubters) {
     const others = doubter.why.filter(({ why }) => why !== 'in-doubt');
@@ -111,7 +111,7 @@ function linesOf(
   world: TwoPhaseWorld,
   { doubts }: TwoPhaseObserved,
   { tid, participants, heuristics, outcome }: KnownTransaction,
-  view: ViewWords,
+  view: ViewStrings,
 ): readonly Statement[] {
   const { lanes: says } = view;
   const up = participants.flatMap((node) => {
@@ -142,7 +142,7 @@ function linesOf(
   if (lines.length > 0 && env !== undefined)
     return [
       ...lines,
-      statement('muted', says.presumption(presumedDecision(env), switchedOn(env, 'paxosCommit')), 'R* §3, §4'),
+      statement('muted', says.presumption(presumedDecision(env), booleanSetting(env, 'paxosCommit')), 'R* §3, §4'),
     ];
   return outcome === null ? [...lines, statement('muted', says.nobodyDecided)] : lines;
 }

@@ -19,8 +19,8 @@ test.each([
   ],
   ['votes-yes', { tid: 'c1.1', keys: ['x'], forced: true }, 'locks-until-decision', 'keeps the key x locked'],
   ['votes-yes', { tid: 'c1.1', keys: ['x'], forced: true }, 'no-unilateral-abort-after-yes', 'may neither'],
-] as const)('%s without its rule leaves out: %#', (note, terms, rule, claim) => {
-  const says = (off: readonly string[]) => Object.values(twoPhase.words.en.notes[note]!(terms, 'n1', off)).join(' ');
+] as const)('%s without its rule leaves out: %#', (note, params, rule, claim) => {
+  const says = (off: readonly string[]) => Object.values(twoPhase.strings.en.notes[note]!(params, 'n1', off)).join(' ');
   expect(says([])).toContain(claim);
   expect(says([rule])).not.toContain(claim);
 });

@@ -13,9 +13,9 @@ import { numberIn } from '#protocols/transactions/node/placement.ts';
 import { transactionOf, type KnownTransaction, type TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import { logOf, memoryOf, writtenOf, type TwoPhaseMoment } from '#protocols/two-phase/verify/records.ts';
 import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
-import { acceptorsIn, participantsIn, presumption, switchedOn } from '#protocols/two-phase/node/settings.ts';
+import { acceptorsIn, participantsIn, presumption, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import type { LogRecord } from '#protocols/two-phase/node/state.ts';
-import type { ViewWords } from '#protocols/two-phase/strings/types.ts';
+import type { ViewStrings } from '#protocols/two-phase/strings/types.ts';
 import { measuredCost, costReasons, expectedCost, type Cost } from './costs.ts';
 
 type Rows = TablePanel['rows'];
@@ -23,16 +23,20 @@ type Rows = TablePanel['rows'];
 /** The latest transactions of each acceptor. */
 const ACCEPTED = 3;
 
-export function tables({ world }: TwoPhaseMoment, observed: TwoPhaseObserved, words: ViewWords): readonly TablePanel[] {
-  const { none } = words;
+export function tables(
+  { world }: TwoPhaseMoment,
+  observed: TwoPhaseObserved,
+  strings: ViewStrings,
+): readonly TablePanel[] {
+  const { none } = strings;
   const up = runningServers(world);
   const env = up[0]?.[1].env;
   const costs: Rows = observed.timelines.toReversed().flatMap((timeline) => {
     const known = transactionOf(observed, timeline.tid);
-    return env === undefined || known === undefined ? [] : [costsRow(env, known, timeline, words)];
+    return env === undefined || known === undefined ? [] : [costsRow(env, known, timeline, strings)];
   });
   const claims = (of: readonly LockClaim[]) =>
-    of.map(({ tid, mode }) => `${tid} (${words.modes[mode]})`).join(', ') || none;
+    of.map(({ tid, mode }) => `${tid} (${strings.modes[mode]})`).join(', ') || none;
   const locks: Rows = up.flatMap(([node, state]) =>
     Object.entries(state.locks).map(([key, { held, waiting }]) => {
       const epoch = held[0] === undefined ? null : numberIn(held[0].tid);
@@ -41,8 +45,8 @@ export function tables({ world }: TwoPhaseMoment, observed: TwoPhaseObserved, wo
   );
   const logs: Rows = Object.entries(world.nodes).flatMap(([node, record]) => {
     const { forced, unforced } = logOf(record);
-    const soft = { text: recordsText(unforced, words), mood: unforced.length === 0 ? 'muted' : 'warn' } as const;
-    return writtenOf(record) === null ? [] : [{ node, cells: [node, recordsText(forced, words), soft] }];
+    const soft = { text: recordsText(unforced, strings), mood: unforced.length === 0 ? 'muted' : 'warn' } as const;
+    return writtenOf(record) === null ? [] : [{ node, cells: [node, recordsText(forced, strings), soft] }];
   });
   const stores: Rows = Object.entries(world.nodes).flatMap(([node, record]) => {
     const state = memoryOf(record);
@@ -56,7 +60,7 @@ export function tables({ world }: TwoPhaseMoment, observed: TwoPhaseObserved, wo
       .toReversed()
       .map(([tid, { promised, accepted }]) => {
         const votes = Object.entries(accepted).map(([voter, { vote, ballot }]) =>
-          words.ballots.accepted(voter, words.votes[vote], ballot === 0 ? '0' : ballotLabel(ballot)),
+          strings.ballots.accepted(voter, strings.votes[vote], ballot === 0 ? '0' : ballotLabel(ballot)),
         );
         return {
           node,
@@ -65,12 +69,12 @@ export function tables({ world }: TwoPhaseMoment, observed: TwoPhaseObserved, wo
       }),
   );
   return [
-    tablePanel(words, 'costs', ['transaction', 'messages', 'coordinator', 'participants', 'why'], costs),
-    tablePanel(words, 'locks', ['key', 'server', 'holder', 'waiting'], locks),
-    tablePanel(words, 'logs', ['server', 'onDisk', 'notForced'], logs),
-    tablePanel(words, 'stores', ['server', 'contents'], stores),
-    ...(env !== undefined && switchedOn(env, 'paxosCommit')
-      ? [tablePanel(words, 'acceptors', ['server', 'transaction', 'promised', 'accepted'], acceptors)]
+    tablePanel(strings, 'costs', ['transaction', 'messages', 'coordinator', 'participants', 'why'], costs),
+    tablePanel(strings, 'locks', ['key', 'server', 'holder', 'waiting'], locks),
+    tablePanel(strings, 'logs', ['server', 'onDisk', 'notForced'], logs),
+    tablePanel(strings, 'stores', ['server', 'contents'], stores),
+    ...(env !== undefined && booleanSetting(env, 'paxosCommit')
+      ? [tablePanel(strings, 'acceptors', ['server', 'transaction', 'promised', 'accepted'], acceptors)]
       : []),
   ];
 }
@@ -80,7 +84,7 @@ function costsRow(
   env: Env,
   known: KnownTransaction,
   timeline: Timeline,
-  { costs: says, none }: ViewWords,
+  { costs: says, none }: ViewStrings,
 ): Rows[number] {
   const { tid, number, outcome, participants: all } = known;
   const figures = ({ messages, coordinator, participants }: Cost) => [
@@ -91,7 +95,7 @@ function costsRow(
   const book = outcome === null ? null : figures(expectedCost(env, outcome, all.length));
   const cells = figures(measuredCost(timeline)).map((is, place) => ({ is, right: book?.[place] ?? none }));
   const found = costReasons(env, known, timeline);
-  const variant = says.variant(presumption(env), switchedOn(env, 'paxosCommit'));
+  const variant = says.variant(presumption(env), booleanSetting(env, 'paxosCommit'));
   const because = found.map((reason) => says.reasons[reason.why](reason)).join(' ') || says.other(variant);
   const why = cells.every(({ is, right }) => is === right) ? says.expected(variant) : because;
   return {
@@ -111,7 +115,7 @@ function costsRow(
 /** How many records of a log are shown: the latest. */
 const SHOWN = 8;
 
-export function recordsText(log: readonly LogRecord[], { none, record }: ViewWords): string {
+export function recordsText(log: readonly LogRecord[], { none, record }: ViewStrings): string {
   const latest = log.slice(-SHOWN).map((entry) => record(entry));
   return log.length === 0 ? none : `${log.length > SHOWN ? '… ' : ''}${latest.join(' · ')}`;
 }

@@ -1,10 +1,10 @@
 /** What is shown: lanes and why a node cannot decide, measured and expected costs, labels, and a report for exports. */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LanesPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { lessonOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import twoPhase from '#protocols/two-phase/index.ts';
 import type { Message } from '#protocols/two-phase/node/state.ts';
@@ -13,15 +13,15 @@ import { sweep } from '#testing/sweep.ts';
 const view = twoPhase.views.en;
 
 function shown(id: string, until: number) {
-  const { scenario } = lessonOf(twoPhase, id);
-  let judgement = initialJudgement(twoPhase, scenario);
+  const { scenario } = presetOf(twoPhase, id);
+  let checkState = initialCheckState(twoPhase, scenario);
   let was: Moment | null = null;
   for (const moment of play(twoPhase.protocol, scenario, clockScheduler(scenario), 100_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(twoPhase, judgement, moment, was.world);
+    if (was !== null) checkState = checkMoment(twoPhase, checkState, moment, was.world);
     was = moment;
   }
-  const panels = view.panels(was!, judgement.observed);
+  const panels = view.panels(was!, checkState.observed);
   return {
     moment: was!,
     lanes: panels.filter((panel): panel is LanesPanel => panel.type === 'lanes'),
@@ -136,8 +136,8 @@ test('acceptors have a table while there are any', () => {
   expect(shown('presumed-abort', 400).tables.map(({ id }) => id)).toEqual(['costs', 'locks', 'logs', 'stores']);
 });
 
-sweep(twoPhase.lessons.map((lesson) => lesson.id))('every word of the panels of %s says something', (id) => {
-  const { until } = lessonOf(twoPhase, id);
+sweep(twoPhase.scenarios.map((preset) => preset.id))('every word of the panels of %s says something', (id) => {
+  const { until } = presetOf(twoPhase, id);
   for (const part of [0.2, 0.6, 1])
     expect(JSON.stringify(shown(id, until * part)).replaceAll(/"(?:moment)":.*?"lanes":/g, '')).not.toMatch(
       /undefined|NaN|\[object/,

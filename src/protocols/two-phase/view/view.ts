@@ -13,7 +13,7 @@ import { numberIn } from '#protocols/transactions/node/placement.ts';
 import type { TwoPhaseObserved } from '#protocols/two-phase/verify/observer.ts';
 import { logOf, memoryOf, writtenOf, type TwoPhaseRecord } from '#protocols/two-phase/verify/records.ts';
 import { participationsOn } from '#protocols/two-phase/node/server.ts';
-import { acceptorsIn, coordinates, participantsIn, switchedOn } from '#protocols/two-phase/node/settings.ts';
+import { acceptorsIn, coordinates, participantsIn, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import { isDecided } from '#protocols/two-phase/node/state.ts';
 import type {
   Durable,
@@ -24,17 +24,20 @@ import type {
   State,
 } from '#protocols/two-phase/node/state.ts';
 import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
-import type { TwoPhaseWords, ViewWords } from '#protocols/two-phase/strings/types.ts';
+import type { TwoPhaseStrings, ViewStrings } from '#protocols/two-phase/strings/types.ts';
 import { lanesPanels, toneOf } from './lanes.ts';
 import { recordsText, tables } from './tables.ts';
 
-export function twoPhaseView(words: TwoPhaseWords): View<State, Message, Durable, TwoPhaseObserved> {
+export function twoPhaseView(strings: TwoPhaseStrings): View<State, Message, Durable, TwoPhaseObserved> {
   return viewOf({
-    words,
+    strings,
     commands: twoPhaseCommands,
-    server: (record) => serverView(record, words.view),
-    message: (message) => messageView(message, words),
-    panels: (moment, observed) => [...lanesPanels(moment, observed, words), ...tables(moment, observed, words.view)],
+    server: (record) => serverView(record, strings.view),
+    message: (message) => messageView(message, strings),
+    panels: (moment, observed) => [
+      ...lanesPanels(moment, observed, strings),
+      ...tables(moment, observed, strings.view),
+    ],
     epochsRise: false,
   });
 }
@@ -42,7 +45,7 @@ export function twoPhaseView(words: TwoPhaseWords): View<State, Message, Durable
 const ofTransaction = { label: ({ tid }: { readonly tid: string }, name: string) => `${name} ${tid}` };
 const ofBallot = { label: ({ ballot }: { readonly ballot: number }, name: string) => `${name} ${ballotLabel(ballot)}` };
 
-const messageView = messageViews<Message, ViewWords>({
+const messageView = messageViews<Message, ViewStrings>({
   commands: twoPhaseCommands,
   looks: {
     WORK: { letter: 'W', label: ({ ops }) => operationsText(ops) },
@@ -74,17 +77,17 @@ const messageView = messageViews<Message, ViewWords>({
   epoch: ({ tid }) => numberIn(tid),
 });
 
-function serverView(record: TwoPhaseRecord, words: ViewWords): NodeView {
+function serverView(record: TwoPhaseRecord, strings: ViewStrings): NodeView {
   const state = memoryOf(record);
   const disk = writtenOf(record);
   const { unforced } = logOf(record);
-  if (state === null) return downNode(words.roles.down, disk === null ? [] : diskFields(disk, unforced, words));
+  if (state === null) return downNode(strings.roles.down, disk === null ? [] : diskFields(disk, unforced, strings));
   const voting = Object.values(state.coordinating).findLast(({ phase }) => phase === 'voting');
   const voters = (of: (vote: string) => boolean) =>
     (voting?.votes ?? []).filter(([, vote]) => of(vote)).map(([node]) => node);
   const latest = latestOf(state);
   return {
-    role: words.roles[roleOf(state)],
+    role: strings.roles[roleOf(state)],
     tone: toneOf(state),
     epoch: latest === null ? null : numberIn(latest),
     timer: timerOf(state),
@@ -93,8 +96,8 @@ function serverView(record: TwoPhaseRecord, words: ViewWords): NodeView {
       voters((vote) => vote !== 'no'),
       voters((vote) => vote === 'no'),
     ),
-    badges: badgesOf(state, words),
-    fields: [...diskFields(state.disk, unforced, words), ...memoryFields(state, words)],
+    badges: badgesOf(state, strings),
+    fields: [...diskFields(state.disk, unforced, strings), ...memoryFields(state, strings)],
     acts: Object.values(state.participating).flatMap(({ tid, phase }) =>
       phase === 'prepared' ? [`heuristic commit ${tid}`, `heuristic abort ${tid}`] : [],
     ),
@@ -102,11 +105,11 @@ function serverView(record: TwoPhaseRecord, words: ViewWords): NodeView {
 }
 
 /** Being in doubt comes before all other states. */
-function roleOf({ env, participating }: ServerState): keyof ViewWords['roles'] {
+function roleOf({ env, participating }: ServerState): keyof ViewStrings['roles'] {
   const participates = participantsIn(env).includes(env.self);
   if (coordinates(env)) return participates ? 'both' : 'coordinator';
   if (Object.values(participating).some(({ phase }) => phase === 'prepared')) return 'inDoubt';
-  const accepts = switchedOn(env, 'paxosCommit') && acceptorsIn(env).includes(env.self);
+  const accepts = booleanSetting(env, 'paxosCommit') && acceptorsIn(env).includes(env.self);
   return accepts && !participates ? 'acceptor' : 'participant';
 }
 
@@ -128,7 +131,7 @@ function timerOf({ participating, coordinating }: ServerState): string | null {
   return shares[0] === undefined ? null : `prepare:${shares[0].tid}`;
 }
 
-function badgesOf(state: ServerState, { badges }: ViewWords): readonly string[] {
+function badgesOf(state: ServerState, { badges }: ViewStrings): readonly string[] {
   const { env, coordinating, participating, locks, takeovers } = state;
   const shares = Object.values(participating);
   const doubts = shares.filter(({ phase }) => phase === 'prepared').map(({ tid }) => tid);
@@ -151,19 +154,19 @@ const SHOWN = 5;
 function diskFields(
   { log, store, finished, incarnation }: ServerDurable,
   unforced: readonly LogRecord[],
-  words: ViewWords,
+  strings: ViewStrings,
 ): readonly Field[] {
   const done = finished.slice(-SHOWN).map(([tid, finish]) => `${tid} ${finish}`);
-  return titled(words.fields, 'disk', {
-    log: recordsText(log, words),
-    unforced: recordsText(unforced, words),
-    store: Object.keys(store).length === 0 ? words.none : JSON.stringify(store),
-    finished: done.join(', ') || words.none,
+  return titled(strings.fields, 'disk', {
+    log: recordsText(log, strings),
+    unforced: recordsText(unforced, strings),
+    store: Object.keys(store).length === 0 ? strings.none : JSON.stringify(store),
+    finished: done.join(', ') || strings.none,
     incarnation: incarnation === 0 ? undefined : String(incarnation),
   });
 }
 
-function memoryFields(state: ServerState, { fields, none }: ViewWords): readonly Field[] {
+function memoryFields(state: ServerState, { fields, none }: ViewStrings): readonly Field[] {
   const phases = (all: { readonly [tid: string]: { readonly phase: string } }) =>
     Object.entries(all).map(([tid, { phase }]) => `${tid} ${phase}`);
   const locks = Object.entries(state.locks).map(([key, { held }]) => `${key}: ${held.map(({ tid }) => tid).join(' ')}`);

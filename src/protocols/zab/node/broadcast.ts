@@ -7,7 +7,7 @@ import { readMode } from '#protocols/client/node/key-value.ts';
 import type { ClientCall } from '#protocols/client/node/wire.ts';
 import { deliver, deliverUpTo, flushSyncs, readAfterSync, readLocally, reply, waitFor } from './deliver.ts';
 import { logTxns, snapshotIfDue } from './disk.ts';
-import { isQuorum, switchedOn } from './settings.ts';
+import { isQuorum, booleanSetting } from './settings.ts';
 import type { ServerTurn } from './server-turn.ts';
 import type { Leading } from './state.ts';
 import { applyTxn, prepareTxn, sessionTxn, txnText, type Request, type Txn } from './txn.ts';
@@ -33,7 +33,7 @@ export function onClientCall(turn: ServerTurn, call: ClientCall): void {
 }
 
 function connect({ state }: ServerTurn, client: NodeId): void {
-  if (switchedOn(state.env, 'clientConnections') && !state.clients.includes(client))
+  if (booleanSetting(state.env, 'clientConnections') && !state.clients.includes(client))
     state.clients = [...state.clients, client];
 }
 
@@ -81,7 +81,7 @@ function prepare(turn: ServerTurn, wanted: Request): void {
 }
 
 function open(turn: ServerTurn, zxid: Zxid, client: NodeId): void {
-  const limit = turn.amount('sessionLimit');
+  const limit = turn.numberSetting('sessionLimit');
   const { prepared: machine } = turn.state.leading!;
   const txn = sessionTxn(machine, zxid, client, limit);
   for (const session of txn.expired)
@@ -93,7 +93,7 @@ function open(turn: ServerTurn, zxid: Zxid, client: NodeId): void {
 export function nextZxid(turn: ServerTurn): Zxid | null {
   const { currentEpoch, leading } = turn.state;
   const { lastProposed } = leading!;
-  const limit = turn.amount('counterLimit');
+  const limit = turn.numberSetting('counterLimit');
   if (counterOf(lastProposed) < limit) return lastProposed + 1;
   if (turn.ruleOn('counter-rollover')) {
     turn.giveUp('gives-up-counter-full', { zxid: lastProposed, limit });

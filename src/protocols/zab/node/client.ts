@@ -11,17 +11,17 @@ import {
   retryLater,
   LEADER_ROUTING,
   tryAnotherServer,
-  type ClientNoteTerms,
+  type ClientNoteParams,
   type ClientState,
   type ClientTurn,
 } from '#protocols/client/node/client.ts';
 import { keyValueSemantics, type CommandReader, type Service } from '#protocols/client/node/service.ts';
 import type { ClientCall } from '#protocols/client/node/wire.ts';
-import type { NoteTerms } from './notes.ts';
-import { switchedOn } from './settings.ts';
+import type { NoteParams } from './notes.ts';
+import { booleanSetting } from './settings.ts';
 import type { Message } from './state.ts';
 
-type Turn = ClientTurn<ClientState, ClientCall, ClientNoteTerms & Pick<NoteTerms, 'client-disconnected'>>;
+type Turn = ClientTurn<ClientState, ClientCall, ClientNoteParams & Pick<NoteParams, 'client-disconnected'>>;
 
 export function zabClients(reader: CommandReader) {
   return clientCode<Message>({
@@ -30,7 +30,7 @@ export function zabClients(reader: CommandReader) {
     route: { ...LEADER_ROUTING, disconnected },
     // An operation that names a server moves the connection there.
     knows: ({ env, current }) => ({
-      first: switchedOn(env, 'clientConnections') && current?.attempts === 0 ? current.to : null,
+      first: booleanSetting(env, 'clientConnections') && current?.attempts === 0 ? current.to : null,
       more: {},
     }),
   });
@@ -38,7 +38,7 @@ export function zabClients(reader: CommandReader) {
 
 /** The server that a client is connected to: the one it asks, unless that has refused. */
 export function serverOf({ env, server, waits }: ClientState): NodeId | null {
-  return switchedOn(env, 'clientConnections') && waits === 'answer' ? server : null;
+  return booleanSetting(env, 'clientConnections') && waits === 'answer' ? server : null;
 }
 
 function disconnected(turn: Turn, peer: NodeId, service: Service): void {
@@ -49,7 +49,7 @@ function disconnected(turn: Turn, peer: NodeId, service: Service): void {
   tryAnotherServer(turn);
   turn.note('client-disconnected', { peer, next: state.server!, seq: current?.seq ?? 0, outcome });
   if (outcome !== null) return finishOperation(turn, outcome, null, service);
-  if (current === null && (session !== null || !switchedOn(env, 'sessions'))) return;
+  if (current === null && (session !== null || !booleanSetting(env, 'sessions'))) return;
   state.hops += 1;
   // After a round of all servers it takes its time.
   if (state.hops > env.servers.length) retryLater(turn);

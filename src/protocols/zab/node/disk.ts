@@ -6,7 +6,7 @@
 import type { Machine } from '#protocols/client/node/machine.ts';
 import { appended, countAfter, purgeLog, txnsAfter, type Snapshot } from './history.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { switchedOn } from './settings.ts';
+import { booleanSetting } from './settings.ts';
 import type { ServerDurable } from './state.ts';
 import { applyTxn, type Txn } from './txn.ts';
 import type { Zxid } from './zxid.ts';
@@ -22,7 +22,7 @@ export function logTxns(turn: ServerTurn, txns: readonly Txn[]): void {
 
 /** What is not forced yet will be. */
 export function startSync(turn: ServerTurn): void {
-  const latency = turn.amount('diskLatency');
+  const latency = turn.numberSetting('diskLatency');
   if (latency === 0) return flush(turn);
   if (turn.state.syncing) return;
   turn.state.syncing = true;
@@ -58,11 +58,12 @@ export function ackProposals(turn: ServerTurn, txns: readonly Txn[]): void {
  */
 export function snapshotIfDue(turn: ServerTurn): void {
   const { env, log, snapshot, lastCommitted: zxid, machine, copying } = turn.state;
-  if (copying !== null || countAfter(log, snapshot.zxid) - countAfter(log, zxid) < turn.amount('snapshotEvery')) return;
-  if (!switchedOn(env, 'fuzzySnapshots')) return keepSnapshot(turn, { zxid, machine, through: zxid });
+  if (copying !== null || countAfter(log, snapshot.zxid) - countAfter(log, zxid) < turn.numberSetting('snapshotEvery'))
+    return;
+  if (!booleanSetting(env, 'fuzzySnapshots')) return keepSnapshot(turn, { zxid, machine, through: zxid });
   turn.note('snapshot-begun', { zxid, keys: Object.keys(machine.store).length });
   turn.state.copying = { zxid, machine: { store: {}, sessions: machine.sessions }, key: null };
-  turn.setTimer('snapshot', turn.amount('snapshotPause'));
+  turn.setTimer('snapshot', turn.numberSetting('snapshotPause'));
 }
 
 /** SerializeUtils.serializeSnapshot: sessions first, then node after node, each as it is just then. */
@@ -79,7 +80,7 @@ export function onSnapshotTimer(turn: ServerTurn): void {
   }
   const store = { ...copy.store, [key]: machine.store[key]! };
   turn.state.copying = { zxid, key, machine: { store, sessions: copy.sessions } };
-  turn.setTimer('snapshot', turn.amount('snapshotPause'));
+  turn.setTimer('snapshot', turn.numberSetting('snapshotPause'));
 }
 
 /** The log before the last but one is of no use any more. */

@@ -56,7 +56,7 @@ export function lookForLeader(turn: ServerTurn): void {
   state.role = 'LOOKING';
   state.phase = 'ELECTION';
   state.round += 1;
-  const notTimeout = turn.amount('finalizeWait') || LEAST_WAIT;
+  const notTimeout = turn.numberSetting('finalizeWait') || LEAST_WAIT;
   state.electing = { recvset: {}, outofelection: {}, notTimeout, finalizing: false };
   begin(turn, ownVote(state));
   turn.note('looks-for-leader', { round: state.round, zxid: state.vote.zxid, peerEpoch: state.vote.peerEpoch });
@@ -102,7 +102,7 @@ export function onNotifyTimer(turn: ServerTurn): void {
   const { electing, round, vote } = turn.state;
   if (electing === null) return;
   const known = electing.notTimeout;
-  const notTimeout = Math.min(2 * known, Math.max(known, turn.amount('notificationMax')));
+  const notTimeout = Math.min(2 * known, Math.max(known, turn.numberSetting('notificationMax')));
   turn.state.electing = { ...electing, notTimeout };
   turn.note('notifies-again', { round, leader: vote.leader, next: notTimeout });
   sendVote(turn);
@@ -174,7 +174,7 @@ function conclude(turn: ServerTurn): void {
   }
   if (!turn.ruleOn('finalize-wait')) return elect(turn);
   if (finalizing) return;
-  const wait = turn.amount('finalizeWait');
+  const wait = turn.numberSetting('finalizeWait');
   turn.note('waits-for-better-vote', { ...about, wait });
   turn.state.electing = { ...electing!, finalizing: true };
   turn.cancelTimer('notify');

@@ -26,7 +26,7 @@ export function startLeading(turn: ServerTurn): void {
 
 /** A tick has two halves: after each one pings, after a whole one it counts who is left. */
 function setTick(turn: ServerTurn): void {
-  turn.setTimer('tick', Math.ceil(turn.amount('tickTime') / 2));
+  turn.setTimer('tick', Math.ceil(turn.numberSetting('tickTime') / 2));
 }
 
 const NEW_LEARNER = { stage: 'connected', currentEpoch: 0, lastZxid: 0, sync: null, forwarding: false } as const;
@@ -137,7 +137,7 @@ function establish(turn: ServerTurn): void {
 function synchronise(turn: ServerTurn, id: NodeId): void {
   const { lastProcessed, log, currentEpoch, leading } = turn.state;
   const { lastZxid: peer, observer } = leading!.learners[id]!;
-  const window = turn.amount('committedLogLimit');
+  const window = turn.numberSetting('committedLogLimit');
   const byMembership = turn.ruleOn('diff-by-membership');
   const { kind, why, zxid, txns, min, max } = chooseSync({ peer, lastProcessed, log, window, byMembership });
   const about = { learner: id, kind, why, peerZxid: peer, zxid, txns: txns.length, lastProcessed, min, max };
@@ -210,7 +210,7 @@ export function onTick(turn: ServerTurn): void {
   const tick = leading.tick + 1;
   turn.setLeading({ tick });
   for (const [id, learner] of Object.entries(leading.learners)) {
-    const limit = turn.amount(isSynced(learner) ? 'syncLimit' : 'initLimit');
+    const limit = turn.numberSetting(isSynced(learner) ? 'syncLimit' : 'initLimit');
     if (tick - learner.heard > 2 * limit) {
       turn.note('learner-silent', { learner: id, ticks: limit });
       dropLearner(turn, id);

@@ -43,7 +43,7 @@ export function onRefused(turn: ServerTurn): void {
   if (connected) return;
   if (attempts >= ATTEMPTS) return turn.giveUp('gives-up-connecting', { leader, attempts });
   turn.note('connects-again', { leader, attempt: attempts });
-  turn.setTimer('connect', Math.ceil(turn.amount('tickTime') / 2));
+  turn.setTimer('connect', Math.ceil(turn.numberSetting('tickTime') / 2));
 }
 
 /** The connection to the leader is lost. */
@@ -131,7 +131,7 @@ export function onNewLeader(turn: ServerTurn, leader: NodeId, { zxid }: Packet<'
 function joinEpoch(turn: ServerTurn, epoch: number): void {
   turn.state.currentEpoch = epoch;
   turn.state.updatingEpoch = false;
-  turn.secure();
+  turn.syncToDisk();
 }
 
 /** S7 (a). False: it is in memory only, which is what ZOOKEEPER-3911 was about. */

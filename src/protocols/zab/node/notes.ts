@@ -3,7 +3,7 @@
  * the switch that turns its rule off, if there is one. zxids are numbers: the words say them by `zxidText`.
  */
 import type { NodeId, OpId } from '#model/protocol.ts';
-import { notable, noteTable, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { SyncReason } from './choose-sync.ts';
 import type { Phase, Role, SyncKind } from './state.ts';
 import type { Zxid } from './zxid.ts';
@@ -173,12 +173,12 @@ export const SERVER_NOTES = {
   'sync-skipped': zookeeper<'client' | 'key' | 'lastCommitted'>('§4.4', 'sync-through-leader'),
 };
 
-export type NoteTerms = TermsOf<typeof SERVER_NOTES>;
+export type NoteParams = ParamsOf<typeof SERVER_NOTES>;
 
 /** What a server claims, for those who judge it. */
-export interface ClaimTerms {
+export interface ClaimParams {
   looks: { round: number; peerEpoch: number; zxid: Zxid };
-  elects: NoteTerms['elected'];
+  elects: NoteParams['elected'];
   proposes: { zxid: Zxid; value: string; epoch: number };
   commits: { zxid: Zxid; epoch: number };
   delivers: { zxid: Zxid; value: string; client: NodeId | null; session: number | null; seq: number };

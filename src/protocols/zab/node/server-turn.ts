@@ -9,17 +9,17 @@ import type { Executor } from '#protocols/client/node/machine.ts';
 import type { Embedding } from '#protocols/kit/node/group.ts';
 import { WriteAheadTurn } from '#protocols/kit/node/turn.ts';
 import { lastLogged, type Log } from './history.ts';
-import type { ClaimTerms, NoteTerms } from './notes.ts';
-import { amount, ticksToMillis } from './settings.ts';
+import type { ClaimParams, NoteParams } from './notes.ts';
+import { numberSetting, ticksToMillis } from './settings.ts';
 import type { Following, Leading, Learner, Message, ServerDurable, ServerState, ZabTimer } from './state.ts';
 import type { Txn } from './txn.ts';
 import type { Zxid } from './zxid.ts';
 
-type Reason = Extract<keyof NoteTerms, `gives-up-${string}`> | 'abdicates' | 'epoch-refused' | 'commit-unknown';
+type Reason = Extract<keyof NoteParams, `gives-up-${string}`> | 'abdicates' | 'epoch-refused' | 'commit-unknown';
 
 const ROLE_TIMERS = ['connect', 'init', 'read', 'tick', 'sync', 'snapshot'] as const;
 
-export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurable, NoteTerms, ZabTimer, ClaimTerms> {
+export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurable, NoteParams, ZabTimer, ClaimParams> {
   /** What follows from this step, once the handler is done: an election begins. */
   looks = false;
   /** Whom an election chose. */
@@ -40,8 +40,8 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
     return ruleOn(this.state.env, rule);
   }
 
-  amount(setting: Parameters<typeof amount>[1]): number {
-    return amount(this.state.env, setting);
+  numberSetting(setting: Parameters<typeof numberSetting>[1]): number {
+    return numberSetting(this.state.env, setting);
   }
 
   /** A limit that is set in ticks, in ms. */
@@ -68,8 +68,8 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
   }
 
   /** Leader and learners alike: a server that cannot continue looks for a leader again (QuorumPeer.java, shutdown). */
-  giveUp<R extends Reason>(reason: R, terms: NoteTerms[R]): void {
-    this.note(reason, terms);
+  giveUp<R extends Reason>(reason: R, params: NoteParams[R]): void {
+    this.note(reason, params);
     const { state } = this;
     state.role = 'LOOKING';
     state.phase = 'ELECTION';
@@ -94,7 +94,7 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
   }
 
   /** The epoch files, forced; the log as far as it has been written. */
-  secure(): void {
+  syncToDisk(): void {
     const { state } = this;
     if (storedAccepted(state) === state.disk.acceptedEpoch && state.currentEpoch === state.disk.currentEpoch) return;
     this.keep(state.disk.log, state.disk.snapshot);
@@ -104,7 +104,7 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
   force(): void {
     const { log, snapshot, disk, synced } = this.state;
     const end = this.history();
-    if (log === disk.log && snapshot === disk.snapshot && synced === end) return this.secure();
+    if (log === disk.log && snapshot === disk.snapshot && synced === end) return this.syncToDisk();
     this.keep(log, snapshot);
     this.state.synced = end;
   }
@@ -119,7 +119,7 @@ export class ServerTurn extends WriteAheadTurn<ServerState, Message, ServerDurab
   /** Writes the log without waiting for the disk. */
   writeLog(): void {
     const { state } = this;
-    this.secure();
+    this.syncToDisk();
     if (state.log === state.disk.log) return;
     state.disk = { ...state.disk, log: state.log };
     this.write(state.disk);

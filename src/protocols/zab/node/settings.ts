@@ -37,11 +37,11 @@ export const ZAB_SETTINGS = [
 
 export type ZabSetting = (typeof ZAB_SETTINGS)[number]['key'];
 
-export const { amount, switchedOn } = settingsOf(ZAB_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(ZAB_SETTINGS);
 
 /** A limit that is set in ticks, in ms. */
 export function ticksToMillis(env: Env, key: 'initLimit' | 'syncLimit'): number {
-  return amount(env, key) * amount(env, 'tickTime');
+  return numberSetting(env, key) * numberSetting(env, 'tickTime');
 }
 
 /** Servers that receive everything and count for nothing. */

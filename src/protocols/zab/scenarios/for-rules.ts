@@ -1,9 +1,9 @@
 /** Runs in which a rule matters. */
-import { FIXED_LATENCY, type LessonSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
-import type { ZabLaw } from '#protocols/zab/verify/properties.ts';
+import { FIXED_LATENCY, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';
+import type { ZabProperty } from '#protocols/zab/verify/properties.ts';
 import type { ZabRule } from '#protocols/zab/verify/rules.ts';
 
-export type ZabSpec = LessonSpec<ZabRule, ZabLaw>;
+export type ZabSpec = PresetSpec<ZabRule, ZabProperty>;
 
 /** Without sessions, so that the zxids are those of the bug reports. */
 export const NO_SESSIONS = { network: FIXED_LATENCY, config: { sessions: false } };

@@ -1,14 +1,14 @@
 /** Every lesson is replayed to its end, and what its words claim is looked for there. */
-import { expectVerdict, namesOf, replayLesson, type LessonExpectations } from '#testing/scenario-run.ts';
+import { expectVerdict, namesOf, replayScenario, type ScenarioExpectations } from '#testing/scenario-run.ts';
 import { answers, committed, leaders, notes, server, serving, synchronisations, type Run } from '#testing/zab-run.ts';
 import { describe, expect, test } from 'vitest';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
 import zab from '#protocols/zab/index.ts';
-import type { LessonId } from './scenarios.ts';
+import type { ScenarioId } from './scenarios.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
 import { sweep } from '#testing/sweep.ts';
 
-const CLAIMS: LessonExpectations<LessonId, Run> = {
+const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   'one-write': (run) => {
     expect(leaders(run)).toEqual(['1 n3']);
     expect(answers(run, 'c1')).toEqual(['put x 1 → null']);
@@ -352,12 +352,12 @@ const CLAIMS: LessonExpectations<LessonId, Run> = {
 
 describe('a lesson ends as its words say', () => {
   sweep(namesOf(zab))('%s', (id) => {
-    const run = replayLesson<ZabObserved>(zab, id);
+    const run = replayScenario<ZabObserved>(zab, id);
     expectVerdict(zab, id, run);
     CLAIMS[id]!(run);
   });
 });
 
 test('every lesson has a title and says what to watch for', () => {
-  for (const { id } of zab.lessons) expect(zab.words.en.lessons[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
+  for (const { id } of zab.scenarios) expect(zab.strings.en.scenarios[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
 });

@@ -1,6 +1,6 @@
 /** The scenarios, in the order of the picker. A test replays each to its end and checks what its texts claim. */
 import { DEFAULT_NETWORK } from '#model/trace.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import * as forRules from './for-rules.ts';
 
@@ -138,7 +138,7 @@ const SPECS = {
     network: FIXED_LATENCY,
     config: { observers: 'n4', cuts: 'reset' },
     off: ['observers-not-counted'],
-    breaks: 'Leadership2',
+    violates: 'Leadership2',
     plan: `
       100ms hold n1>n3,n2>n3
       700ms partition n3,n4 | n1,n2`,
@@ -170,9 +170,9 @@ const SPECS = {
   'zk-1277': without('counter-rollover', 'Epochs', { ...forRules.counterRollover, also: ['counter-rollover'] }),
 } as const satisfies { readonly [id: string]: forRules.ZabSpec };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const ZAB_LESSONS = lessonsOf(
+export const ZAB_SCENARIOS = defineScenarios(
   { protocol: 'zab', servers: servers(3), clients: ['c1'], network: DEFAULT_NETWORK },
   SPECS,
 );

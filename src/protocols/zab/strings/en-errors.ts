@@ -3,7 +3,7 @@ import type { SettingProblems } from '#protocols/zab/node/settings.ts';
 
 const ZXID = "a zxid is written '2.5': epoch 2, counter 5";
 
-export const zabComplaintsEnglish = {
+export const zabErrorsEnglish = {
   notADisk: (shown: string) => `a disk is { acceptedEpoch, currentEpoch, log, snapshot, base }, not ${shown}`,
   noDiskField: (field: string) => `a disk has no '${field}', only acceptedEpoch, currentEpoch, log, snapshot and base`,
   badEpoch: (file: string, value: string) => `${file} is a whole number from 0, not ${value}`,

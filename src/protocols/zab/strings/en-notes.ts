@@ -2,7 +2,7 @@
 import { quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { ZabRule } from '#protocols/zab/verify/rules.ts';
-import type { NoteTerms } from '#protocols/zab/node/notes.ts';
+import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { isEpochStart, NO_ZXID, type Zxid } from '#protocols/zab/node/zxid.ts';
 import { DOING, historyEnd, following, list, transactions, vote, zxid, zxids } from './en-phrases.ts';
 
@@ -18,7 +18,7 @@ type Off = readonly ZabRule[];
 const historyFirst = (off: Off) =>
   allOn(off, 'ack-newleader-after-txns', 'current-epoch-after-txns', 'persist-snapshot');
 
-export const englishNotes = noteTexts<NoteTerms, ZabRule>({
+export const englishNotes = noteTexts<NoteParams, ZabRule>({
   // Elections and connections
   restarted: ({ acceptedEpoch, currentEpoch, lastZxid, snapshotZxid }, node) => `${node} starts and looks for a leader
     Its disk has acceptedEpoch ${acceptedEpoch}, currentEpoch ${currentEpoch} and ${lastZxid === NO_ZXID ? 'no transactions' : `transactions up to ${zxid(lastZxid)}`}${snapshotZxid > 0 ? `, with a snapshot at ${zxid(snapshotZxid)}` : ''}. What was only in memory is lost.
@@ -130,9 +130,9 @@ export const englishNotes = noteTexts<NoteTerms, ZabRule>({
   'epoch-established': ({ epoch, acks, quorum, lastZxid }, node) => `${node} establishes epoch ${epoch}
     ${quorum ? `${list(acks)}, a quorum, have acknowledged it.` : `Only ${list(acks)} ${acks.length === 1 ? 'has' : 'have'} acknowledged it, which is no quorum of voters; the rule that requires one is off.`} ${node} forces currentEpoch ${epoch} to disk. Its history ${historyEnd(lastZxid)}.
     Now its learners are synchronised with this history.`,
-  'sync-chosen': (terms, node) => `${node} sends ${terms.learner} ${terms.kind}
-    The history of ${terms.learner} ${historyEnd(terms.peerZxid)}; ${node} ${terms.lastProcessed === NO_ZXID ? 'has no transactions' : `is at ${zxid(terms.lastProcessed)}${isEpochStart(terms.lastProcessed) ? ', the beginning of its epoch' : ''}`}${terms.min === terms.max ? '' : `, and has ${zxid(terms.min)} to ${zxid(terms.max)} in memory`}. ${syncReason(terms)}
-    ${terms.txns === 0 ? '' : `${following(terms.txns)}.`}`,
+  'sync-chosen': (params, node) => `${node} sends ${params.learner} ${params.kind}
+    The history of ${params.learner} ${historyEnd(params.peerZxid)}; ${node} ${params.lastProcessed === NO_ZXID ? 'has no transactions' : `is at ${zxid(params.lastProcessed)}${isEpochStart(params.lastProcessed) ? ', the beginning of its epoch' : ''}`}${params.min === params.max ? '' : `, and has ${zxid(params.min)} to ${zxid(params.max)} in memory`}. ${syncReason(params)}
+    ${params.txns === 0 ? '' : `${following(params.txns)}.`}`,
   'forwards-outstanding': ({ learner, zxids: which }, node) => `${node} also sends ${learner} the outstanding proposals
     ${zxids(which)} ${which.length === 1 ? 'is' : 'are'} proposed but not committed yet. From now on ${learner} receives every proposal, so that none is missing after its synchronisation.`,
   'diff-received': ({ leader, zxid: to, txns }, node) => {
@@ -273,7 +273,7 @@ function because(peerEpoch: number, last: Zxid, ownPeerEpoch: number, ownZxid: Z
 }
 
 /** Why this way of synchronisation; `bound`: the end of the committed log, or where TRUNC cuts. */
-function syncReason({ learner, kind, why, peerZxid, zxid: to, max }: NoteTerms['sync-chosen']): string {
+function syncReason({ learner, kind, why, peerZxid, zxid: to, max }: NoteParams['sync-chosen']): string {
   const [peer, bound] = [zxid(peerZxid), kind === 'TRUNC' ? to : max];
   const otherEpoch = `${peer} is not in the log, and the next transaction there is of another epoch, so the whole state is sent.`;
   const epochStart = `${peer} is the beginning of an epoch and not a transaction, so ${learner} is assumed to have everything before it.`;

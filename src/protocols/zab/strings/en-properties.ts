@@ -1,6 +1,6 @@
 /** English for the laws: what each promises, and how its violation reads with the nodes, epochs and zxids of the moment. */
-import { lawTexts } from '#protocols/kit/strings/texts.ts';
-import type { LawTerms } from '#protocols/zab/verify/properties.ts';
+import { propertyTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/zab/verify/properties.ts';
 import { nodesHave, list, vote, zxid } from './en-phrases.ts';
 
 /** What a log has in a place. */
@@ -8,7 +8,7 @@ const holds = (found: number | null) => (found === null ? 'no transaction there'
 
 const quoted = (value: string | null) => (value === null ? 'nothing' : `“${value}”`);
 
-export const englishLaws = lawTexts<LawTerms>(
+export const englishProperties = propertyTexts<PropertyParams>(
   {
     Leadership1: `One leader per epoch at any time
     At no time do two servers lead the same epoch.`,

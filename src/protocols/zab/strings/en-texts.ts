@@ -1,8 +1,8 @@
 /** English for what people choose: rules to switch off, settings, and scenarios with what to watch for. */
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import { lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { ZabRule } from '#protocols/zab/verify/rules.ts';
-import type { LessonId } from '#protocols/zab/scenarios/scenarios.ts';
+import type { ScenarioId } from '#protocols/zab/scenarios/scenarios.ts';
 
 export const englishRules = titledTexts<ZabRule>({
   'vote-from-log': `Vote by the log
@@ -101,7 +101,7 @@ export const englishSettings = {
   }),
 };
 
-export const englishLessons = lessonTexts<LessonId>({
+export const englishScenarios = scenarioTexts<ScenarioId>({
   'one-write': `One election, one write
     Watch for the election of n3, which has the highest server id, for the synchronisation of all three, and for c1’s write on each of them.`,
   'first-epoch': `From election to broadcast

@@ -5,7 +5,7 @@ import { epochOf, counterOf, isEpochStart, NO_ZXID, zxidText, type Zxid } from '
 import { quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { asTyped, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { following, list, transactions, zxid } from './en-phrases.ts';
-import type { NoteTerms } from '#protocols/zab/node/notes.ts';
+import type { NoteParams } from '#protocols/zab/node/notes.ts';
 
 type Nodes = readonly NodeId[];
 
@@ -216,7 +216,7 @@ export const englishView = {
 };
 
 /** Why a leader synchronised a learner so, in half a sentence. */
-function syncReason({ kind, why, peerZxid, zxid: to, txns, lastProcessed, max }: NoteTerms['sync-chosen']): string {
+function syncReason({ kind, why, peerZxid, zxid: to, txns, lastProcessed, max }: NoteParams['sync-chosen']): string {
   const rest = txns === 0 ? '' : `; ${following(txns)}`;
   const bound = zxid(kind === 'TRUNC' ? to : max);
   const peer = `its last zxid ${zxid(peerZxid)} is`;

@@ -2,13 +2,13 @@
 import { asTyped } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
-import { englishLaws } from './en-properties.ts';
+import { englishProperties } from './en-properties.ts';
 import { englishNotes } from './en-notes.ts';
-import { englishLessons, englishRules, englishSettings } from './en-texts.ts';
+import { englishScenarios, englishRules, englishSettings } from './en-texts.ts';
 import { englishView } from './en-view.ts';
-import type { ZabWords } from './types.ts';
+import type { ZabStrings } from './types.ts';
 
-export const english: ZabWords = {
+export const english: ZabStrings = {
   name: 'ZAB',
   epoch: 'epoch',
   epochText: String,
@@ -26,9 +26,9 @@ export const english: ZabWords = {
     'disks that lose forced writes, and servers that send false messages',
   ],
   rules: englishRules,
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
-  lessons: englishLessons,
+  scenarios: englishScenarios,
   settings: englishSettings,
   values: { ...asTyped('ticks', 'local', 'sync', 'sessions', 'silence', 'reset'), txns: 'transactions' },
   timers: {

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { ZabWords } from './types.ts';
+import type { ZabStrings } from './types.ts';
 
-export const zabWords: { readonly [language in Language]: ZabWords } = { en: english };
+export const zabStrings: { readonly [language in Language]: ZabStrings } = { en: english };

@@ -56,8 +56,8 @@ describe('what is wrong is said', () => {
     [{ log: [{ zxid: '1.1', command: 'get x' }] }, "'get x' does not"],
     [{ log: ['1.1', '1.2'], snapshot: '1.1', base: '1.2' }, 'purged up to the snapshot at 1.1, not up to 1.2'],
   ];
-  test.each(wrong)('%j', (disk, complaint) => {
-    expect(() => format(disk, ENV)).toThrow(complaint);
+  test.each(wrong)('%j', (disk, inputError) => {
+    expect(() => format(disk, ENV)).toThrow(inputError);
   });
 });
 

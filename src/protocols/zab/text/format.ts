@@ -11,13 +11,13 @@ import { zabCommands } from './commands.ts';
 import { purgeLog } from '#protocols/zab/node/history.ts';
 import { emptyDisk, type ServerDurable } from '#protocols/zab/node/state.ts';
 import { applyTxn, prepareTxn, type Txn } from '#protocols/zab/node/txn.ts';
-import { zabComplaint } from '#protocols/zab/strings/errors.ts';
+import { zabError } from '#protocols/zab/strings/errors.ts';
 import { epochOf, NO_ZXID, zxidOf, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
 
 /** Throws a TextError that says what is wrong with the disk and where. */
 export function format(disk: Plain, env: Env): ServerDurable {
   const known = ['acceptedEpoch', 'currentEpoch', 'log', 'snapshot', 'base'];
-  const fields = fieldsOf(disk, known, zabComplaint);
+  const fields = fieldsOf(disk, known, zabError);
   const { acceptedEpoch: accepted, currentEpoch: current, log = [], snapshot = null, base: cut = null } = fields;
   const empty = emptyDisk(env);
   const txns = readLog(log, env);
@@ -25,10 +25,10 @@ export function format(disk: Plain, env: Env): ServerDurable {
   const currentEpoch = readEpoch('currentEpoch', current ?? lastEpoch);
   const acceptedEpoch = readEpoch('acceptedEpoch', accepted ?? currentEpoch);
   if (currentEpoch < lastEpoch || acceptedEpoch < currentEpoch)
-    throw zabComplaint((words) => words.epochsOutOfOrder(lastEpoch, currentEpoch, acceptedEpoch));
+    throw zabError((strings) => strings.epochsOutOfOrder(lastEpoch, currentEpoch, acceptedEpoch));
   const zxid = readZxid(snapshot);
   const base = readZxid(cut);
-  if (base > zxid) throw zabComplaint((words) => words.baseBeyondSnapshot(zxidText(base), zxidText(zxid)));
+  if (base > zxid) throw zabError((strings) => strings.baseBeyondSnapshot(zxidText(base), zxidText(zxid)));
   const machine = txns.filter((txn) => txn.zxid <= zxid).reduce(applyTxn, empty.snapshot.machine);
   return {
     ...empty,
@@ -41,24 +41,24 @@ export function format(disk: Plain, env: Env): ServerDurable {
 
 function readEpoch(file: string, value: Plain): number {
   if (typeof value !== 'number' || !Number.isInteger(value) || value < 0)
-    throw zabComplaint((words) => words.badEpoch(file, JSON.stringify(value)));
+    throw zabError((strings) => strings.badEpoch(file, JSON.stringify(value)));
   return value;
 }
 
 function readZxid(value: Plain): Zxid {
   if (value === null) return NO_ZXID;
   const match = /^(\d+)\.(\d+)$/.exec(typeof value === 'string' ? value : '');
-  if (match === null || Number(match[2]) > 99_999) throw zabComplaint((words) => words.badZxid(JSON.stringify(value)));
+  if (match === null || Number(match[2]) > 99_999) throw zabError((strings) => strings.badZxid(JSON.stringify(value)));
   return zxidOf(Number(match[1]), Number(match[2]));
 }
 
 function readLog(value: Plain, env: Env): readonly Txn[] {
-  if (!Array.isArray(value)) throw zabComplaint((words) => words.notALog(JSON.stringify(value)));
+  if (!Array.isArray(value)) throw zabError((strings) => strings.notALog(JSON.stringify(value)));
   let { machine } = emptyDisk(env).snapshot;
   let last = NO_ZXID;
   return (value as readonly Plain[]).map((item, at): Txn => {
     const txn = readTxn(item, at + 1, machine, env);
-    if (txn.zxid <= last) throw zabComplaint((words) => words.zxidsGoBack(zxidText(txn.zxid), zxidText(last)));
+    if (txn.zxid <= last) throw zabError((strings) => strings.zxidsGoBack(zxidText(txn.zxid), zxidText(last)));
     machine = applyTxn(machine, txn);
     last = txn.zxid;
     return txn;
@@ -69,11 +69,11 @@ function readLog(value: Plain, env: Env): readonly Txn[] {
 function readTxn(item: Plain, place: number, machine: Machine, env: Env): Txn {
   const { zxid: said, command = `put x ${String(said)}`, ...rest } = isRecord(item) ? item : { zxid: item };
   const odd = Object.keys(rest)[0];
-  if (odd !== undefined) throw zabComplaint((words) => words.noTxnField(place, odd));
-  if (typeof said !== 'string') throw zabComplaint((words) => words.notATxn(place, JSON.stringify(item)));
-  if (typeof command !== 'string') throw zabComplaint((words) => words.commandNotText(place));
+  if (odd !== undefined) throw zabError((strings) => strings.noTxnField(place, odd));
+  if (typeof said !== 'string') throw zabError((strings) => strings.notATxn(place, JSON.stringify(item)));
+  if (typeof command !== 'string') throw zabError((strings) => strings.commandNotText(place));
   const parsed = zabCommands.parse(command);
-  if (!isKeyValue(parsed) || parsed.op === 'get') throw zabComplaint((words) => words.notAChange(place, command));
+  if (!isKeyValue(parsed) || parsed.op === 'get') throw zabError((strings) => strings.notAChange(place, command));
   const wanted = { client: null, session: null, seq: 0, command: parsed };
   const outcome = prepareTxn(
     { application: keyValueStore, state: { env } },
@@ -83,6 +83,6 @@ function readTxn(item: Plain, place: number, machine: Machine, env: Env): Txn {
     true,
     true,
   );
-  if (outcome.how !== 'executed') throw zabComplaint((words) => words.notAChange(place, command));
+  if (outcome.how !== 'executed') throw zabError((strings) => strings.notAChange(place, command));
   return outcome.txn;
 }

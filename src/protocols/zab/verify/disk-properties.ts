@@ -18,7 +18,7 @@ import { txnText } from '#protocols/zab/node/txn.ts';
 import { counterOf, epochOf, isEpochStart, type Zxid } from '#protocols/zab/node/zxid.ts';
 import { always, claims } from './property.ts';
 
-export const DISK_LAWS = {
+export const DISK_PROPERTIES = {
   /** Counted anew, on disks: the leader's own reckoning is not believed. */
   CommittedLogDurability: always('NJU specification, CommittedLogDurability', 'disks', (moment, was, observed) => {
     const { node, world } = moment;

@@ -1,14 +1,14 @@
 /** ZAB as the log of another protocol: all that its observer and laws import of it. */
-import { lawsNamed, notesOfGroup, type GroupJudge } from '#protocols/kit/verify/group.ts';
+import { propertiesNamed, notesOfGroup, type GroupChecker } from '#protocols/kit/verify/group.ts';
 import type { ZabDisk, ZabMessage, ZabState } from '#protocols/zab/node/group.ts';
 import { SERVER_NOTES } from '#protocols/zab/node/notes.ts';
 import { ZAB_TIMERS } from '#protocols/zab/node/state.ts';
-import { ZAB_LAWS } from './properties.ts';
+import { ZAB_PROPERTIES } from './properties.ts';
 import { NOTHING, observeClaims, type ZabObserved } from './observer.ts';
 
 export type { ZabObserved };
 
-export const zabGroupJudge: GroupJudge<ZabState, ZabMessage, ZabDisk, ZabObserved> = {
+export const zabGroupChecker: GroupChecker<ZabState, ZabMessage, ZabDisk, ZabObserved> = {
   notes: notesOfGroup(SERVER_NOTES, [
     'stays-behind-learner',
     'truncate-skipped',
@@ -44,5 +44,5 @@ export const zabGroupJudge: GroupJudge<ZabState, ZabMessage, ZabDisk, ZabObserve
   epochOf: ({ acceptedEpoch, round }) => Math.max(acceptedEpoch, round),
   initial: () => NOTHING,
   observe: observeClaims,
-  laws: lawsNamed(ZAB_LAWS, ['Leadership2', 'LeaderLogCompleteness', 'TotalOrder', 'Agreement']),
+  properties: propertiesNamed(ZAB_PROPERTIES, ['Leadership2', 'LeaderLogCompleteness', 'TotalOrder', 'Agreement']),
 };

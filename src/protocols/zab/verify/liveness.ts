@@ -6,7 +6,7 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
 import { firesEarly, isInterference } from '#protocols/kit/interference.ts';
 import { updateSince, type Since } from '#protocols/kit/verify/liveness.ts';
-import { amount, ticksToMillis } from '#protocols/zab/node/settings.ts';
+import { numberSetting, ticksToMillis } from '#protocols/zab/node/settings.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import type { Zxid } from '#protocols/zab/node/zxid.ts';
 import { isTrueQuorum, memoryOf, serversUp, type ZabMoment, type ZabWorld } from './records.ts';
@@ -79,13 +79,14 @@ function isHealthy(world: ZabWorld): boolean {
   if (state === undefined) return true;
   // The limits must be such that a healthy ensemble can keep them. A tick may be lost on a connection that was refused first.
   const { env } = state;
-  const [latency, tick] = [network.latency[1], amount(env, 'tickTime')];
+  const [latency, tick] = [network.latency[1], numberSetting(env, 'tickTime')];
   const [initLimit, syncLimit] = [ticksToMillis(env, 'initLimit'), ticksToMillis(env, 'syncLimit')];
   return 4 * latency <= tick && 10 * latency + tick <= initLimit && 2 * latency + tick <= syncLimit;
 }
 
 /** How long a cluster without faults may take: the timeouts of an election, then discovery and synchronisation. */
 export function timeToEstablish({ env }: ServerState): Millis {
-  const election = amount(env, 'notificationMax') + amount(env, 'finalizeWait') + amount(env, 'diskLatency');
+  const election =
+    numberSetting(env, 'notificationMax') + numberSetting(env, 'finalizeWait') + numberSetting(env, 'diskLatency');
   return 4 * election + 2 * ticksToMillis(env, 'initLimit') + 2 * ticksToMillis(env, 'syncLimit');
 }

@@ -8,7 +8,7 @@ import type { Observer } from '#model/plugin.ts';
 import { shallowEqual, type Draft, type Millis, type NodeId, type OpId } from '#model/protocol.ts';
 import { readMode } from '#protocols/client/node/key-value.ts';
 import { deliveredBy, lastLogged, type Log } from '#protocols/zab/node/history.ts';
-import type { ClaimTerms, NoteTerms } from '#protocols/zab/node/notes.ts';
+import type { ClaimParams, NoteParams } from '#protocols/zab/node/notes.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 import { counterOf, epochOf, type Zxid } from '#protocols/zab/node/zxid.ts';
 import { observeLiveness, INITIAL_LIVENESS } from './liveness.ts';
@@ -60,7 +60,7 @@ export const NOTHING = {
   /** In the place seq - 1 of each client: the zxid under which the command was first executed; 0 if it was not. */
   executed: {} as ByNode<Sequence<Zxid>>,
   /** How each learner was synchronised the last time, and by whom: for the panels. */
-  syncs: {} as ByNode<NoteTerms['sync-chosen'] & { readonly leader: NodeId }>,
+  syncs: {} as ByNode<NoteParams['sync-chosen'] & { readonly leader: NodeId }>,
   liveness: INITIAL_LIVENESS,
 };
 
@@ -87,9 +87,9 @@ export function observeClaims(observed: ZabObserved, moment: ZabMoment, was: Zab
     if (effect.type === 'fact') {
       const { fact } = effect;
       if (fact.type === 'leads') observeLeader(next, node, fact.epoch, world);
-      else if (fact.type === 'claims') CLAIMS[fact.claim as keyof ClaimTerms]?.(next, node, fact.with as never, world);
+      else if (fact.type === 'claims') CLAIMS[fact.claim as keyof ClaimParams]?.(next, node, fact.with as never, world);
     } else if (effect.type === 'note' && effect.note === 'sync-chosen') {
-      const chosen = effect.with as NoteTerms['sync-chosen'];
+      const chosen = effect.with as NoteParams['sync-chosen'];
       next.syncs = { ...next.syncs, [chosen.learner]: { ...chosen, leader: node } };
     } else if (effect.type === 'invoke') {
       const config = world.nodes[node]?.state?.env.config ?? {};
@@ -117,9 +117,9 @@ function observeLeader(observed: Draft<ZabObserved>, leader: NodeId, epoch: numb
     observed.initial = { ...observed.initial, [epoch]: { leader, lastZxid: lastLogged(state), log: state.log } };
 }
 
-type Observe<T> = (observed: Draft<ZabObserved>, node: NodeId, terms: T, world: ZabWorld) => void;
+type Observe<T> = (observed: Draft<ZabObserved>, node: NodeId, params: T, world: ZabWorld) => void;
 
-const CLAIMS: { readonly [C in keyof ClaimTerms]?: Observe<ClaimTerms[C]> } = {
+const CLAIMS: { readonly [C in keyof ClaimParams]?: Observe<ClaimParams[C]> } = {
   /** After a restart a server may come to a round a second time: the less it had, the less is asked of the vote. */
   looks(observed, node, { round, peerEpoch, zxid }, { now }) {
     const own = observed.looks[node] ?? {};

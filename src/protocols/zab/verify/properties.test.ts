@@ -1,15 +1,15 @@
 /** Laws that good code never breaks are shown broken moments, made by hand from a good one; the others stand in rules.test.ts. */
-import { judgeMoment, initialJudgement, type Judged } from '#checks/properties.ts';
+import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { Effect, Fact, Terms } from '#model/protocol.ts';
+import type { Effect, Fact, Params } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { World } from '#model/world.ts';
 import { expect, test } from 'vitest';
 import type { ZabObserved } from './observer.ts';
 import zab from '#protocols/zab/index.ts';
-import { ZAB_LAWS, type ZabLaw } from './properties.ts';
+import { ZAB_PROPERTIES, type ZabProperty } from './properties.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { ZabMoment, ZabWorld } from './records.ts';
 import type { Durable, Message, ServerState } from '#protocols/zab/node/state.ts';
@@ -35,19 +35,19 @@ const SCENARIO: Scenario = {
     2100ms request c1>n3 put y 4`),
 };
 
-const { moment: GOOD, judgement: JUDGED } = lastOf();
+const { moment: GOOD, checkState: CHECK_STATE } = lastOf();
 
-function lastOf(): { readonly moment: ZabMoment; readonly judgement: Judged } {
-  let judgement = initialJudgement(zab, SCENARIO);
+function lastOf(): { readonly moment: ZabMoment; readonly checkState: CheckState } {
+  let checkState = initialCheckState(zab, SCENARIO);
   let was: World | null = null;
   let last: ZabMoment | null = null;
   for (const moment of play(zab.protocol, SCENARIO, clockScheduler(SCENARIO), 10_000)) {
     if (moment.world.now > 2_300) break;
-    if (was !== null) judgement = judgeMoment(zab, judgement, moment, was);
+    if (was !== null) checkState = checkMoment(zab, checkState, moment, was);
     was = moment.world;
     last = moment as ZabMoment;
   }
-  return { moment: last!, judgement };
+  return { moment: last!, checkState };
 }
 
 function server(node: string, { nodes }: ZabWorld = GOOD.world): ServerState {
@@ -72,18 +72,18 @@ function after(node: string, change: Partial<ServerState>, facts: readonly Fact[
   };
 }
 
-const claims = (claim: string, terms: Terms): Fact => ({ type: 'claims', claim, with: terms });
+const claims = (claim: string, params: Params): Fact => ({ type: 'claims', claim, with: params });
 const delivers = (zxid: number, value: string): Fact =>
   claims('delivers', { zxid, value, client: null, session: null, seq: 0 });
 
 /** `observed`: what to believe of the past instead of what was seen. */
-function verdict(law: ZabLaw, moment: ZabMoment, observed: Partial<ZabObserved> = {}): unknown {
+function verdict(property: ZabProperty, moment: ZabMoment, observed: Partial<ZabObserved> = {}): unknown {
   const seen = zab.observer.observe(
-    { ...(JUDGED.observed as ZabObserved), ...observed },
+    { ...(CHECK_STATE.observed as ZabObserved), ...observed },
     moment,
     GOOD.world,
   ) as ZabObserved;
-  return ZAB_LAWS.find(({ name }) => name === law)!.check(moment, GOOD.world, seen);
+  return ZAB_PROPERTIES.find(({ name }) => name === property)!.check(moment, GOOD.world, seen);
 }
 
 const last = (node: string): Txn => server(node).log.txns.at(-1)!;
@@ -93,7 +93,7 @@ const grown = (...zxids: readonly number[]) => ({
 });
 
 test('the good run breaks nothing, and is what the tests take it for', () => {
-  expect(JUDGED.broken).toEqual([]);
+  expect(CHECK_STATE.violated).toEqual([]);
   expect(server('n3')).toMatchObject({
     role: 'LEADING',
     phase: 'BROADCAST',
@@ -106,7 +106,8 @@ test('the good run breaks nothing, and is what the tests take it for', () => {
     zxidOf(2, 1),
     zxidOf(2, 2),
   ]);
-  for (const { name, kind } of ZAB_LAWS) if (kind === 'always') expect(verdict(name, after('n2', {})), name).toBeNull();
+  for (const { name, kind } of ZAB_PROPERTIES)
+    if (kind === 'always') expect(verdict(name, after('n2', {})), name).toBeNull();
 });
 
 test('Leadership1 and 2: a second leader of an epoch, now or later', () => {
@@ -179,7 +180,7 @@ test('LocalPrimaryOrder and GlobalPrimaryOrder: holes within an epoch, and epoch
 });
 
 test('PrimaryIntegrity: a primary that has not delivered the past', () => {
-  const places = { ...(JUDGED.observed as ZabObserved).places, n3: { last: zxidOf(1, 1), most: zxidOf(1, 1) } };
+  const places = { ...(CHECK_STATE.observed as ZabObserved).places, n3: { last: zxidOf(1, 1), most: zxidOf(1, 1) } };
   const moment = after('n3', { lastCommitted: zxidOf(1, 1) }, [
     claims('proposes', { zxid: zxidOf(2, 3), value: 'z', epoch: 2 }),
   ]);
@@ -200,8 +201,8 @@ test('PrefixConsistency: a history in service that is not what was delivered', (
       n2: { ...GOOD.world.nodes['n2']!, state: { ...server('n2'), phase: 'SYNCHRONIZATION' } as ServerState },
     },
   };
-  const law = ZAB_LAWS.find(({ name }) => name === 'PrefixConsistency')!;
-  expect(law.check(serving, was, JUDGED.observed as ZabObserved)).toMatchObject({
+  const property = ZAB_PROPERTIES.find(({ name }) => name === 'PrefixConsistency')!;
+  expect(property.check(serving, was, CHECK_STATE.observed as ZabObserved)).toMatchObject({
     node: 'n2',
     zxid: zxidOf(2, 1),
     expected: zxidOf(1, 2),
@@ -218,8 +219,8 @@ test('CommittedLogDurability: a disk that loses what a quorum needs', () => {
     effects: [],
     world: { ...was, nodes: { ...was.nodes, n2: without('n2') } },
   } as ZabMoment;
-  const law = ZAB_LAWS.find(({ name }) => name === 'CommittedLogDurability')!;
-  expect(law.check(moment, was, JUDGED.observed as ZabObserved)).toMatchObject({
+  const property = ZAB_PROPERTIES.find(({ name }) => name === 'CommittedLogDurability')!;
+  expect(property.check(moment, was, CHECK_STATE.observed as ZabObserved)).toMatchObject({
     zxid: zxidOf(2, 2),
     holders: ['n3'],
     voters: ['n1', 'n2', 'n3'],
@@ -250,8 +251,8 @@ test('ProposalConsistency: a hole in a log, or an epoch that does not follow its
       n2: { ...GOOD.world.nodes['n2']!, state: { ...server('n2'), log: { base: 0, txns: early.txns.slice(0, 1) } } },
     },
   };
-  const law = ZAB_LAWS.find(({ name }) => name === 'ProposalConsistency')!;
-  expect(law.check(after('n2', { log: early }), was, JUDGED.observed as ZabObserved)).toEqual({
+  const property = ZAB_PROPERTIES.find(({ name }) => name === 'ProposalConsistency')!;
+  expect(property.check(after('n2', { log: early }), was, CHECK_STATE.observed as ZabObserved)).toEqual({
     node: 'n2',
     zxid: zxidOf(2, 1),
     previous: zxidOf(1, 1),
@@ -296,9 +297,9 @@ test('LeaderInTime: a quorum that can talk, and nobody who leads it', () => {
     now: 60_000,
     nodes: { ...GOOD.world.nodes, n1: looking('n1'), n2: looking('n2'), n3: looking('n3') },
   };
-  const law = ZAB_LAWS.find(({ name }) => name === 'LeaderInTime')!;
+  const property = ZAB_PROPERTIES.find(({ name }) => name === 'LeaderInTime')!;
   const moment = { ...GOOD, node: 'n1', effects: [], world } as ZabMoment;
-  expect(law.check(moment, world, { ...(JUDGED.observed as ZabObserved), liveness })).toEqual({
+  expect(property.check(moment, world, { ...(CHECK_STATE.observed as ZabObserved), liveness })).toEqual({
     voters: ['n1', 'n2', 'n3'],
     since: 60_000,
   });
@@ -314,9 +315,9 @@ test('CommitInTime: a proposal that nobody hinders, and that is not committed', 
     oldest: { n3: { zxid: zxidOf(2, 3), since: 1_000 } },
   };
   const world = { ...GOOD.world, now: 61_000 };
-  const law = ZAB_LAWS.find(({ name }) => name === 'CommitInTime')!;
+  const property = ZAB_PROPERTIES.find(({ name }) => name === 'CommitInTime')!;
   const moment = { ...GOOD, node: 'n3', effects: [], world } as ZabMoment;
-  expect(law.check(moment, world, { ...(JUDGED.observed as ZabObserved), liveness })).toEqual({
+  expect(property.check(moment, world, { ...(CHECK_STATE.observed as ZabObserved), liveness })).toEqual({
     leader: 'n3',
     epoch: 2,
     zxid: zxidOf(2, 3),

@@ -1,7 +1,7 @@
 /** All laws of ZAB, those first that most runs are about. Judged at every moment. */
 import { getOwn } from '#base/own.ts';
 import { at } from '#base/sequence.ts';
-import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { committedAfter, committedAt, lastCommitted, placeAfter, type Delivery, type ZabObserved } from './observer.ts';
 import { isBetterVote, recordChange, leadersOf, memoryOf, isTrueQuorum, serversUp } from './records.ts';
 import { lastLogged, txnAt } from '#protocols/zab/node/history.ts';
@@ -12,10 +12,10 @@ import { clientAnswered } from '#protocols/kit/verify/each.ts';
 import type { Store } from '#protocols/client/node/key-value.ts';
 import { overdue } from '#protocols/kit/verify/liveness.ts';
 import { timeToEstablish } from './liveness.ts';
-import { amount, ticksToMillis, isVoter, votersOf } from '#protocols/zab/node/settings.ts';
-import { DISK_LAWS } from './disk-properties.ts';
+import { numberSetting, ticksToMillis, isVoter, votersOf } from '#protocols/zab/node/settings.ts';
+import { DISK_PROPERTIES } from './disk-properties.ts';
 
-const LAWS = {
+const PROPERTIES = {
   // Who leads ("Zab" §V, phases 1 and 2)
   Leadership1: where(
     (moment) => newLeader(moment) !== null,
@@ -140,7 +140,7 @@ const LAWS = {
       : null;
   }),
 
-  ...DISK_LAWS,
+  ...DISK_PROPERTIES,
 
   // What clients notice
   /** Servers in service that have delivered the same hold the same. */
@@ -193,7 +193,7 @@ const LAWS = {
         own === undefined ||
         state === null ||
         liveness.since > own.at ||
-        2 * most > amount(state.env, 'finalizeWait')
+        2 * most > numberSetting(state.env, 'finalizeWait')
       )
         return null;
       return firstViolation(Object.keys(looks), (better) => {
@@ -263,10 +263,10 @@ const LAWS = {
 };
 
 /** The terms of each law's violation, for the words to name. */
-export type LawTerms = LawTermsOf<typeof LAWS>;
-export type ZabLaw = keyof LawTerms;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
+export type ZabProperty = keyof PropertyParams;
 
-export const ZAB_LAWS = lawsFromTable(LAWS);
+export const ZAB_PROPERTIES = propertiesFromTable(PROPERTIES);
 
 /** The first transaction after that one which was committed in an earlier epoch and is not in the leader's history. */
 function missed(observed: ZabObserved, { env, currentEpoch: epoch, log, snapshot }: ServerState, from: Zxid) {

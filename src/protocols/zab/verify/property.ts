@@ -1,16 +1,16 @@
 /** How laws of ZAB are written down, and what several of them ask. */
-import { claimsOf, lawsOnClaims } from '#protocols/kit/verify/claims.ts';
-import type { NodeId, Terms } from '#model/protocol.ts';
-import { begunEpoch, firstViolation, lawMakers } from '#protocols/kit/verify/properties.ts';
+import { claimsOf, propertiesOnClaims } from '#protocols/kit/verify/claims.ts';
+import type { NodeId, Params } from '#model/protocol.ts';
+import { begunEpoch, firstViolation, propertyMakers } from '#protocols/kit/verify/properties.ts';
 import type { Delivery, ZabObserved } from './observer.ts';
 import { memoryOf, type ZabMoment, type ZabWorld } from './records.ts';
-import type { ClaimTerms } from '#protocols/zab/node/notes.ts';
+import type { ClaimParams } from '#protocols/zab/node/notes.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 
-export const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, ZabObserved>();
+export const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, ZabObserved>();
 
-export const claims = claimsOf<ClaimTerms>();
-export const eachClaim = lawsOnClaims<State, Message, Durable, ZabObserved, ClaimTerms>();
+export const claims = claimsOf<ClaimParams>();
+export const eachClaim = propertiesOnClaims<State, Message, Durable, ZabObserved, ClaimParams>();
 
 /** Who begins to lead an epoch in this moment, which a quorum has promised; null: nobody does. */
 export function newLeader(moment: ZabMoment) {
@@ -19,7 +19,7 @@ export function newLeader(moment: ZabMoment) {
 }
 
 /** A law about each delivery of a moment. */
-export const eachDelivery = <const T extends Terms>(
+export const eachDelivery = <const T extends Params>(
   source: string,
   ask: (delivery: Delivery, node: NodeId, observed: ZabObserved, world: ZabWorld) => T | null,
 ) =>

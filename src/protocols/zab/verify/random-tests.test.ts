@@ -5,11 +5,11 @@ import { play } from '#kernel/replay.ts';
 import { parse } from '#model/text.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { Planned } from '#model/trace.ts';
-import { errorsIn, judge } from '#testing/run-and-check.ts';
+import { errorsIn, runAndCheck } from '#testing/run-and-check.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import zab from '#protocols/zab/index.ts';
-import { ZAB_LAWS } from './properties.ts';
+import { ZAB_PROPERTIES } from './properties.ts';
 import { sweep } from '#testing/sweep.ts';
 import { memoryOf, type ZabRecord } from './records.ts';
 import { randomZab, frequentElections, zabTests } from './random-tests.ts';
@@ -21,9 +21,14 @@ test('no law breaks, nothing throws, and most runs get something done', { tags: 
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
       const randomTest = randomZab(seed);
-      const { broken, sighted, world } = judge(zab, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
-      for (const { law } of sighted) seen.set(law, (seen.get(law) ?? 0) + 1);
+      const { violated, sighted, world } = runAndCheck(
+        zab,
+        randomTest.scenario,
+        randomTest.until,
+        withTornSteps(randomTest),
+      );
+      expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+      for (const { property } of sighted) seen.set(property, (seen.get(property) ?? 0) + 1);
     }),
     { numRuns: RUNS, seed: 1 },
   );
@@ -36,8 +41,8 @@ test('no law breaks where elections never rest', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
       const randomTest = frequentElections(seed);
-      const { broken, world } = judge(zab, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
-      expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+      const { violated, world } = runAndCheck(zab, randomTest.scenario, randomTest.until, withTornSteps(randomTest));
+      expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
     }),
     { numRuns: RUNS, seed: 2 },
   );
@@ -64,8 +69,8 @@ test(
           ...calm.map((line): Planned => [CALM, parse(line)]),
         ];
         const scenario = { ...randomTest, plan, config: { ...randomTest.config, ...PROMPT } };
-        const { broken, world } = judge(zab, scenario, CALM + 4_000);
-        expect([...broken, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+        const { violated, world } = runAndCheck(zab, scenario, CALM + 4_000);
+        expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
         const states = servers.map((id) => memoryOf(world.nodes[id] as ZabRecord)!);
         const leader = states.find(({ role, phase }) => role === 'LEADING' && phase === 'BROADCAST')!;
         expect(leader, `seed ${seed}`).toBeDefined();
@@ -123,7 +128,7 @@ test('every note of a random test has words that say something', { tags: 'slow' 
         if (effect.type !== 'note') continue;
         if (effect.note === 'sync-chosen') kinds.add(effect.with['kind'] as string);
         if (said.has(effect.note)) continue;
-        const { title, text, then } = zab.words.en.notes[effect.note]!(effect.with, node!);
+        const { title, text, then } = zab.strings.en.notes[effect.note]!(effect.with, node!);
         expect(`${title} ${text} ${then ?? ''}`, effect.note).not.toMatch(/undefined|NaN|\[object|null/);
         expect(zab.notes[effect.note]?.source).toBeTruthy();
         said.add(effect.note);
@@ -144,7 +149,7 @@ test('every fifth random test resets connections, between servers and with clien
 });
 
 test('each law stands in the list once', () => {
-  expect(new Set(ZAB_LAWS.map(({ name }) => name)).size).toBe(ZAB_LAWS.length);
+  expect(new Set(ZAB_PROPERTIES.map(({ name }) => name)).size).toBe(ZAB_PROPERTIES.length);
 });
 
 /** The first seed whose random test shows that the rule is gone. */
@@ -155,20 +160,20 @@ const OWN_TESTS = [
   ['acks-end-with-connection', 'CommittedLogDurability', 7],
 ] as const;
 
-sweep(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, law, seed) => {
+sweep(OWN_TESTS)('without %s its own test breaks %s, and with it none', (rule, property, seed) => {
   const randomTest = zabTests(seed, [rule]);
-  const broken = judge(
+  const violated = runAndCheck(
     zab,
     randomTest.scenario,
     randomTest.until,
     withTornSteps(randomTest),
-    (now) => now.broken.length > 0,
-  ).broken;
-  expect(broken.map((verdict) => verdict.law)).toContain(law);
+    (now) => now.violated.length > 0,
+  ).violated;
+  expect(violated.map((verdict) => verdict.property)).toContain(property);
   for (let other = seed; other < seed + 8; other += 1) {
     const { scenario, ...rest } = zabTests(other, [rule]);
     const calm = { ...rest, scenario: { ...scenario, off: [] } };
-    const judged = judge(zab, calm.scenario, calm.until, withTornSteps(calm));
-    expect([...judged.broken, ...errorsIn(judged.world)], `seed ${other}`).toEqual([]);
+    const checked = runAndCheck(zab, calm.scenario, calm.until, withTornSteps(calm));
+    expect([...checked.violated, ...errorsIn(checked.world)], `seed ${other}`).toEqual([]);
   }
 });

@@ -1,5 +1,5 @@
 /** ZAB under random faults: ensembles of all sizes and settings, observers, small windows and counters, busy clients. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTest } from '#model/plugin.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
@@ -68,40 +68,40 @@ export function randomZab(
   off: readonly RuleId[] = [],
   faults: readonly FaultName[] = USUAL_FAULTS,
 ): RandomTest {
-  const dice = new Dice(seed * 7919 + 5);
-  const all = servers(dice.pick([1, 2, 3, 3, 3, 4, 5, 5]));
-  const observers = all.length > 2 && dice.once(3) ? all.slice(all.length - 1 - dice.below(all.length - 2)) : [];
-  const clients = Array.from({ length: 1 + dice.below(3) }, (_, i) => `c${i + 1}`);
-  const calmNetwork = dice.once(2);
+  const rng = new Rng(seed * 7919 + 5);
+  const all = servers(rng.pick([1, 2, 3, 3, 3, 4, 5, 5]));
+  const observers = all.length > 2 && rng.once(3) ? all.slice(all.length - 1 - rng.below(all.length - 2)) : [];
+  const clients = Array.from({ length: 1 + rng.below(3) }, (_, i) => `c${i + 1}`);
+  const calmNetwork = rng.once(2);
   const rough = {
-    latency: [1, 10 + dice.below(60)] as const,
-    loss: dice.once(2) ? 0.03 : 0,
-    duplicate: dice.once(2) ? 0.1 : 0,
-    reorder: !dice.once(4),
+    latency: [1, 10 + rng.below(60)] as const,
+    loss: rng.once(2) ? 0.03 : 0,
+    duplicate: rng.once(2) ? 0.1 : 0,
+    reorder: !rng.once(4),
   };
   const config = {
     observers: observers.join(),
-    tickTime: dice.pick([40, 100, 200]),
-    initLimit: dice.pick([5, 10]),
-    syncLimit: dice.pick([2, 5]),
-    finalizeWait: dice.pick([0, 20, 100, 200]),
-    notificationMax: dice.pick([200, 800]),
-    reads: dice.pick(['local', 'sync']),
-    committedLogLimit: dice.pick([0, 2, 5, 32]),
-    snapshotEvery: dice.pick([150, 3, 8, 32]),
-    fuzzySnapshots: !dice.once(3),
-    snapshotPause: dice.pick([1, 20, 100]),
-    diskLatency: dice.pick([0, 5, 30]),
-    counterLimit: dice.pick([6, 30, 10_000]),
-    sessionLimit: dice.pick([1, 2, 16]),
-    sessions: !dice.once(6),
+    tickTime: rng.pick([40, 100, 200]),
+    initLimit: rng.pick([5, 10]),
+    syncLimit: rng.pick([2, 5]),
+    finalizeWait: rng.pick([0, 20, 100, 200]),
+    notificationMax: rng.pick([200, 800]),
+    reads: rng.pick(['local', 'sync']),
+    committedLogLimit: rng.pick([0, 2, 5, 32]),
+    snapshotEvery: rng.pick([150, 3, 8, 32]),
+    fuzzySnapshots: !rng.once(3),
+    snapshotPause: rng.pick([1, 20, 100]),
+    diskLatency: rng.pick([0, 5, 30]),
+    counterLimit: rng.pick([6, 30, 10_000]),
+    sessionLimit: rng.pick([1, 2, 16]),
+    sessions: !rng.once(6),
   };
-  const plan = clients.map((node, i) => load(10 + i, node, 20 + dice.below(100)));
+  const plan = clients.map((node, i) => load(10 + i, node, 20 + rng.below(100)));
   const mix = {
     faults,
-    every: dice.pick([60, 200, 500]),
+    every: rng.pick([60, 200, 500]),
     // In half of the random tests the second half has no faults, so that liveness can be judged.
-    until: dice.once(2) ? 4_000 : 8_000,
+    until: rng.once(2) ? 4_000 : 8_000,
     commands: ['append x 1', 'put y 2', 'get x', 'get x sync', 'cas x 1 2', 'delete y'],
   };
   const network = calmNetwork ? DEFAULT_NETWORK : rough;
@@ -113,52 +113,52 @@ export function randomZab(
  * ensemble has observers.
  */
 export function frequentElections(seed: number, off: readonly RuleId[] = []): RandomTest {
-  const dice = new Dice(seed * 31 + 7);
-  const count = dice.pick([3, 3, 5]);
-  const observers = dice.once(2) ? [`n${count + 1}`, `n${count + 2}`] : [];
+  const rng = new Rng(seed * 31 + 7);
+  const count = rng.pick([3, 3, 5]);
+  const observers = rng.once(2) ? [`n${count + 1}`, `n${count + 2}`] : [];
   const ensemble = {
     servers: [...servers(count), ...observers],
     config: {
       observers: observers.join(),
-      tickTime: dice.pick([100, 200]),
-      finalizeWait: dice.pick([0, 0, 5, 30]),
+      tickTime: rng.pick([100, 200]),
+      finalizeWait: rng.pick([0, 0, 5, 30]),
       notificationMax: 200,
-      diskLatency: dice.pick([0, 5, 40]),
-      snapshotEvery: dice.pick([150, 3]),
-      committedLogLimit: dice.pick([2, 32]),
+      diskLatency: rng.pick([0, 5, 40]),
+      snapshotEvery: rng.pick([150, 3]),
+      committedLogLimit: rng.pick([2, 32]),
     },
-    network: { ...DEFAULT_NETWORK, latency: [2, dice.pick([10, 40, 100])] as const },
+    network: { ...DEFAULT_NETWORK, latency: [2, rng.pick([10, 40, 100])] as const },
     plan: [load(10, 'c1', 40)],
   };
   const faults = ['crash', 'partition', 'oneWay', 'holdLink', 'pause', 'isolateLeader', 'crashLeader'] as const;
-  const mix = { faults, every: dice.pick([10, 25, 60]), until: 2_500, commands: [] };
+  const mix = { faults, every: rng.pick([10, 25, 60]), until: 2_500, commands: [] };
   return randomTest(seed, off, 3_000, ensemble, mix, seed % 3 === 0 ? 100 : 0);
 }
 
 /** Servers that begin with what an earlier life left them: each with a piece of the same history, and a promise to some later epoch perhaps. Some crash and come back. */
 function coldStart(seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 17);
-  const all = servers(dice.pick([3, 4, 5, 5]));
+  const rng = new Rng(seed * 7919 + 17);
+  const all = servers(rng.pick([3, 4, 5, 5]));
   const history = ['1.1', '1.2', '1.3', '1.4'];
   const disks = Object.fromEntries(
-    all.map((id) => [id, { acceptedEpoch: 1 + dice.below(4), currentEpoch: 1, log: history.slice(0, dice.below(5)) }]),
+    all.map((id) => [id, { acceptedEpoch: 1 + rng.below(4), currentEpoch: 1, log: history.slice(0, rng.below(5)) }]),
   );
-  const slowest = dice.pick([20, 40, 80, 100]);
+  const slowest = rng.pick([20, 40, 80, 100]);
   const ensemble = {
     servers: all,
     disks,
-    network: { ...DEFAULT_NETWORK, latency: [dice.pick([1, 8]), slowest] as const },
+    network: { ...DEFAULT_NETWORK, latency: [rng.pick([1, 8]), slowest] as const },
     config: {
       tickTime: 4 * slowest,
-      finalizeWait: 2 * slowest + dice.below(100),
+      finalizeWait: 2 * slowest + rng.below(100),
       notificationMax: 200,
-      diskLatency: dice.pick([0, 5, 30]),
+      diskLatency: rng.pick([0, 5, 30]),
       sessions: true,
     },
   };
   const faults = ['crash', 'partition', 'crashLeader', 'holdLink'] as const;
-  const mix = { faults, every: dice.pick([50, 200, 800]), until: 1_500, commands: ['put x 1'] };
-  return randomTest(seed, off, 1_500, ensemble, dice.once(2) ? null : mix);
+  const mix = { faults, every: rng.pick([50, 200, 800]), until: 1_500, commands: ['put x 1'] };
+  return randomTest(seed, off, 1_500, ensemble, rng.once(2) ? null : mix);
 }
 
 /**
@@ -166,31 +166,31 @@ function coldStart(seed: number, off: readonly RuleId[]): RandomTest {
  * connection to it: acknowledgements are old when they count.
  */
 function lateMessages(seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 19);
+  const rng = new Rng(seed * 7919 + 19);
   const [elected, until] = [700, 4_000];
-  const all = servers(dice.pick([4, 5]));
+  const all = servers(rng.pick([4, 5]));
   const clients = ['c1', 'c2', 'c3'];
   const config = {
     tickTime: 200,
-    finalizeWait: dice.pick([20, 200]),
+    finalizeWait: rng.pick([20, 200]),
     notificationMax: 200,
-    diskLatency: dice.pick([0, 5, 40]),
-    sessions: dice.once(2),
-    committedLogLimit: dice.pick([2, 32]),
+    diskLatency: rng.pick([0, 5, 40]),
+    sessions: rng.once(2),
+    committedLogLimit: rng.pick([2, 32]),
     cuts: 'reset',
   };
   const speaker = all.at(-1)!;
   const others = all.filter((id) => id !== speaker);
   const plan: Planned[] = [];
-  for (const to of others.filter(() => !dice.once(3))) {
-    const least = 50 + dice.below(500);
+  for (const to of others.filter(() => !rng.once(3))) {
+    const least = 50 + rng.below(500);
     plan.push([elected, { type: 'slow', links: [linkId(speaker, to)], latency: [least, least + 20] }]);
   }
-  for (const node of clients) plan.push(load(10, node, 5 + dice.below(50)));
-  const links = [linkId(dice.pick(others), speaker)];
-  for (let at = elected + dice.below(400); at < until; at += 100 + dice.below(400))
+  for (const node of clients) plan.push(load(10, node, 5 + rng.below(50)));
+  const links = [linkId(rng.pick(others), speaker)];
+  for (let at = elected + rng.below(400); at < until; at += 100 + rng.below(400))
     plan.push([at, { type: 'cut', links }], [at + 1, { type: 'mend', links }]);
-  const network = { ...DEFAULT_NETWORK, latency: [1, dice.pick([20, 40, 60])] as const };
+  const network = { ...DEFAULT_NETWORK, latency: [1, rng.pick([20, 40, 60])] as const };
   const mix = { faults: ['crash', 'pause', 'slowLink'], every: 1_500, until, commands: [] } as const;
   return randomTest(seed, off, until, { servers: all, clients, network, config, plan }, mix);
 }
@@ -200,27 +200,27 @@ function lateMessages(seed: number, off: readonly RuleId[]): RandomTest {
  * the favourite are held up on their way to the one that crashes. Would-be leaders wait long for those who were with them.
  */
 function lateWords(seed: number, off: readonly RuleId[]): RandomTest {
-  const dice = new Dice(seed * 7919 + 23);
-  const all = servers(dice.pick([3, 3, 3, 4]));
-  const [favourite, restless] = [all.at(-1)!, dice.pick(all.slice(0, -1))];
+  const rng = new Rng(seed * 7919 + 23);
+  const all = servers(rng.pick([3, 3, 3, 4]));
+  const [favourite, restless] = [all.at(-1)!, rng.pick(all.slice(0, -1))];
   const plan: Planned[] = [];
   const down = (node: NodeId, at: Millis, back: Millis) =>
     plan.push([at, { type: 'crash', node }], [back, { type: 'restart', node }]);
-  for (const node of all) if (node !== favourite && node !== restless) down(node, 1, 50 + dice.below(400));
-  for (let again = 1 + dice.below(8); again > 0; again -= 1)
-    plan.push([dice.below(80), { type: 'fire', node: favourite, timer: 'notify' }]);
-  for (let falls = 2 + dice.below(3); falls > 0; falls -= 1) {
-    const at = 50 + dice.below(600);
-    down(restless, at, at + 1 + dice.below(20));
+  for (const node of all) if (node !== favourite && node !== restless) down(node, 1, 50 + rng.below(400));
+  for (let again = 1 + rng.below(8); again > 0; again -= 1)
+    plan.push([rng.below(80), { type: 'fire', node: favourite, timer: 'notify' }]);
+  for (let falls = 2 + rng.below(3); falls > 0; falls -= 1) {
+    const at = 50 + rng.below(600);
+    down(restless, at, at + 1 + rng.below(20));
   }
   const links = [linkId(favourite, restless)];
-  plan.push([1 + dice.below(60), { type: 'holdLink', links }], [200 + dice.below(600), { type: 'releaseLink', links }]);
+  plan.push([1 + rng.below(60), { type: 'holdLink', links }], [200 + rng.below(600), { type: 'releaseLink', links }]);
   const config = {
     tickTime: 200,
     initLimit: 20,
-    finalizeWait: dice.pick([0, 20, 50]),
-    notificationMax: dice.pick([200, 800]),
-    diskLatency: dice.pick([0, 5]),
+    finalizeWait: rng.pick([0, 20, 50]),
+    notificationMax: rng.pick([200, 800]),
+    diskLatency: rng.pick([0, 5]),
     sessions: false,
   };
   const latencies: readonly Scenario['network']['latency'][] = [
@@ -228,7 +228,7 @@ function lateWords(seed: number, off: readonly RuleId[]): RandomTest {
     [1, 40],
     [10, 40],
   ];
-  const network = { ...DEFAULT_NETWORK, latency: dice.pick(latencies) };
+  const network = { ...DEFAULT_NETWORK, latency: rng.pick(latencies) };
   return randomTest(
     seed,
     off,

@@ -3,10 +3,10 @@ import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { judge, type Judgement } from '#testing/run-and-check.ts';
+import { runAndCheck, type CheckResult } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import zab from '#protocols/zab/index.ts';
-import type { ZabLaw } from './properties.ts';
+import type { ZabProperty } from './properties.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { sweep } from '#testing/sweep.ts';
 import { ZAB_RULES, type ZabRule } from './rules.ts';
@@ -14,9 +14,9 @@ import { randomZab, frequentElections } from './random-tests.ts';
 
 /** `from`: the first seed, where earlier ones only cost time; `unrest`: random tests about elections, with observers. */
 type Proof =
-  | { readonly law: ZabLaw; readonly seeds: number; readonly from?: number; readonly unrest?: true }
+  | { readonly property: ZabProperty; readonly seeds: number; readonly from?: number; readonly unrest?: true }
   | {
-      readonly law: ZabLaw;
+      readonly property: ZabProperty;
       readonly plan: string;
       readonly scenario: Partial<Scenario>;
       readonly until: number;
@@ -27,11 +27,11 @@ type Proof =
 const QUICK = { finalizeWait: 50, notificationMax: 200, tickTime: 100, sessions: false };
 
 const PROOFS: { readonly [R in ZabRule]: Proof } = {
-  'vote-from-log': { law: 'ProposalConsistency', seeds: 40 },
+  'vote-from-log': { property: 'ProposalConsistency', seeds: 40 },
   // Figure 8 of Raft, for ZAB: n1 alone has 1.2, n3 alone 2.1. Without epochs n1 leads n2 and commits 1.2; then n3
   // leads.
   'vote-compares-epoch': {
-    law: 'LeaderLogCompleteness',
+    property: 'LeaderLogCompleteness',
     until: 3_000,
     scenario: {
       servers: servers(3),
@@ -50,7 +50,7 @@ const PROOFS: { readonly [R in ZabRule]: Proof } = {
   },
   // n1 alone has 1.1; the others agree on n5 before they learn of it.
   'finalize-wait': {
-    law: 'BestElected',
+    property: 'BestElected',
     until: 400,
     seeds: 20,
     scenario: {
@@ -62,7 +62,7 @@ const PROOFS: { readonly [R in ZabRule]: Proof } = {
   },
   // n1 follows n3, which it elected in round 2; n3 loses its memory and is elected by n2 in round 1. Then n2 comes late.
   'compare-leader-and-epoch-only': {
-    law: 'JoinInTime',
+    property: 'JoinInTime',
     until: 5_500,
     scenario: { servers: servers(3), network: FIXED_LATENCY, config: { ...QUICK, initLimit: 5 } },
     plan: `
@@ -77,11 +77,11 @@ const PROOFS: { readonly [R in ZabRule]: Proof } = {
       2000ms crash n2
       2100ms restart n2`,
   },
-  'majority-quorum': { law: 'CommittedLogDurability', seeds: 20 },
-  'persist-accepted-epoch': { law: 'MessageOnDisk', seeds: 20 },
+  'majority-quorum': { property: 'CommittedLogDurability', seeds: 20 },
+  'persist-accepted-epoch': { property: 'MessageOnDisk', seeds: 20 },
   // n3 has promised epoch 5 to somebody; the others know nothing of that.
   'refuse-old-epoch': {
-    law: 'Epochs',
+    property: 'Epochs',
     until: 2_000,
     scenario: { servers: servers(3), network: FIXED_LATENCY, disks: { n3: { acceptedEpoch: 5 } } },
     plan: `
@@ -92,7 +92,7 @@ const PROOFS: { readonly [R in ZabRule]: Proof } = {
   },
   // n1 promises epoch 1 to n2, and after a crash to n3, which has proposed it all along. What n3 said of its vote comes late.
   'ack-epoch-once': {
-    law: 'Leadership2',
+    property: 'Leadership2',
     until: 2_000,
     scenario: { servers: servers(3), network: FIXED_LATENCY, config: { ...QUICK, initLimit: 20 } },
     plan: `
@@ -110,10 +110,10 @@ const PROOFS: { readonly [R in ZabRule]: Proof } = {
       327ms restart n1
       328ms release n3>n1#3`,
   },
-  'quorum-of-ack-epoch': { law: 'Leadership2', seeds: 30, from: 28 },
+  'quorum-of-ack-epoch': { property: 'Leadership2', seeds: 30, from: 28 },
   // n3 knows more, but comes when n1 and n2 have elected n2 already; n1 is slow to acknowledge the epoch.
   'leader-abdicates': {
-    law: 'LeaderNewest',
+    property: 'LeaderNewest',
     until: 1_500,
     scenario: { servers: servers(3), network: FIXED_LATENCY, disks: { n3: { log: ['1.1'] } } },
     plan: `
@@ -123,18 +123,18 @@ const PROOFS: { readonly [R in ZabRule]: Proof } = {
       211ms slow n1>n2 150ms
       212ms restart n3`,
   },
-  'observers-not-counted': { law: 'Leadership2', seeds: 40, from: 370, unrest: true },
-  'diff-by-membership': { law: 'ProcessConsistency', seeds: 30, from: 11 },
-  truncate: { law: 'ProcessConsistency', seeds: 30, from: 39 },
-  'ack-newleader-after-txns': { law: 'SyncOrder', seeds: 20 },
-  'current-epoch-after-txns': { law: 'SyncOrder', seeds: 20 },
-  'persist-snapshot': { law: 'ProcessConsistency', seeds: 20 },
-  'snapshot-only-committed': { law: 'SnapshotCommitted', seeds: 20 },
-  'fsync-before-ack': { law: 'MessageOnDisk', seeds: 20 },
-  'propose-to-forwarding-set': { law: 'ProposalConsistency', seeds: 20, from: 13 },
+  'observers-not-counted': { property: 'Leadership2', seeds: 40, from: 370, unrest: true },
+  'diff-by-membership': { property: 'ProcessConsistency', seeds: 30, from: 11 },
+  truncate: { property: 'ProcessConsistency', seeds: 30, from: 39 },
+  'ack-newleader-after-txns': { property: 'SyncOrder', seeds: 20 },
+  'current-epoch-after-txns': { property: 'SyncOrder', seeds: 20 },
+  'persist-snapshot': { property: 'ProcessConsistency', seeds: 20 },
+  'snapshot-only-committed': { property: 'SnapshotCommitted', seeds: 20 },
+  'fsync-before-ack': { property: 'MessageOnDisk', seeds: 20 },
+  'propose-to-forwarding-set': { property: 'ProposalConsistency', seeds: 20, from: 13 },
   // n4 acknowledges, loses its connection, and has to truncate what it acknowledged; then n1's acknowledgement arrives.
   'acks-end-with-connection': {
-    law: 'CommittedLogDurability',
+    property: 'CommittedLogDurability',
     until: 1_800,
     scenario: { network: FIXED_LATENCY, config: { sessions: false } },
     plan: `
@@ -145,12 +145,12 @@ const PROOFS: { readonly [R in ZabRule]: Proof } = {
       715ms deliver n5>n4#44
       716ms hold n5>n4`,
   },
-  'commit-in-order': { law: 'TotalOrder', seeds: 20, from: 36 },
-  'counter-rollover': { law: 'Epochs', seeds: 20, from: 9 },
-  'leader-gives-up-without-quorum': { law: 'LeaderInReach', seeds: 20 },
+  'commit-in-order': { property: 'TotalOrder', seeds: 20, from: 36 },
+  'counter-rollover': { property: 'Epochs', seeds: 20, from: 9 },
+  'leader-gives-up-without-quorum': { property: 'LeaderInReach', seeds: 20 },
   // A snapshot of n1 is in progress while c grows; then n1 recovers from it, and appends again what the snapshot has.
   'idempotent-txns': {
-    law: 'SameState',
+    property: 'SameState',
     until: 3_000,
     scenario: {
       servers: servers(3),
@@ -166,8 +166,8 @@ const PROOFS: { readonly [R in ZabRule]: Proof } = {
       1100ms crash n1
       1200ms restart n1`,
   },
-  'session-table': { law: 'ExactlyOnce', seeds: 20 },
-  'sync-through-leader': { law: 'SyncBarrier', seeds: 20, from: 7 },
+  'session-table': { property: 'ExactlyOnce', seeds: 20 },
+  'sync-through-leader': { property: 'SyncBarrier', seeds: 20, from: 7 },
 };
 
 const BASE: Scenario = {
@@ -198,8 +198,10 @@ function* runs(proof: Proof, off: readonly ZabRule[]): Generator<Run> {
   }
 }
 
-function judgedUntil([scenario, until, scheduler]: Run, law: ZabLaw): Judgement {
-  return judge(zab, scenario, until, scheduler, (now) => now.broken.some((verdict) => verdict.law === law));
+function checkUntil([scenario, until, scheduler]: Run, property: ZabProperty): CheckResult {
+  return runAndCheck(zab, scenario, until, scheduler, (now) =>
+    now.violated.some((verdict) => verdict.property === property),
+  );
 }
 
 const RULES = ZAB_RULES.map(({ id }) => id);
@@ -207,20 +209,20 @@ const RULES = ZAB_RULES.map(({ id }) => id);
 describe('without the rule a law is broken', () => {
   sweep(RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
-    expect(zab.rules.find(({ id }) => id === rule)!.guards).toContain(proof.law);
+    expect(zab.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);
     for (const run of runs(proof, [rule])) {
-      const { broken } = judgedUntil(run, proof.law);
-      for (const { law, terms } of broken)
-        expect(zab.words.en.laws[law]!.violation(terms)).not.toMatch(/undefined|null|NaN|object/);
-      if (broken.some(({ law }) => law === proof.law)) return;
+      const { violated } = checkUntil(run, proof.property);
+      for (const { property, params } of violated)
+        expect(zab.strings.en.properties[property]!.violation(params)).not.toMatch(/undefined|null|NaN|object/);
+      if (violated.some(({ property }) => property === proof.property)) return;
     }
-    expect.unreachable(`${rule}: ${proof.law} holds`);
+    expect.unreachable(`${rule}: ${proof.property} holds`);
   });
 });
 
 describe('with the rule the same plan breaks none', () => {
   test.each(RULES.filter((rule) => 'plan' in PROOFS[rule]))('%s', (rule) => {
     for (const [scenario, until, scheduler] of runs(PROOFS[rule], []))
-      expect(judge(zab, scenario, until, scheduler).broken).toEqual([]);
+      expect(runAndCheck(zab, scenario, until, scheduler).violated).toEqual([]);
   });
 });

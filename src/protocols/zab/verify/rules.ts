@@ -1,6 +1,6 @@
 /** The safety rules that a scenario can switch off: the source of each, and the laws that guard it. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { ZabLaw } from './properties.ts';
+import type { ZabProperty } from './properties.ts';
 
 /** In the order of the screen; the most significant law comes first. */
 const RULES = {
@@ -53,7 +53,7 @@ const RULES = {
   'idempotent-txns': guarded('ZooKeeper (USENIX ATC 2010) §4.1', 'SameState'),
   'session-table': guarded('Viewstamped Replication Revisited §4.1, not in ZooKeeper', 'ExactlyOnce'),
   'sync-through-leader': guarded('ZooKeeper (USENIX ATC 2010) §4.4', 'SyncBarrier'),
-} satisfies RuleTable<string, ZabLaw>;
+} satisfies RuleTable<string, ZabProperty>;
 
 export type ZabRule = keyof typeof RULES;
 

@@ -1,5 +1,5 @@
 /** ZAB to be searched: no ticks, for they come for ever, and disks that are at once. Epochs are those, and rounds of the election. */
-import type { SearchTerms } from '#model/search-config.ts';
+import type { SearchConfig } from '#model/search-config.ts';
 import { setupsOf, withoutOwnServer } from '#protocols/kit/verify/search.ts';
 import { observeClaims, type ZabObserved } from './observer.ts';
 import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
@@ -14,7 +14,7 @@ const USUAL = {
   bounds: { epochs: 2, timeouts: 1, crashes: 0, requests: 1 },
 };
 
-export const zabSearch: SearchTerms<State, Message, Durable, ZabObserved> = {
+export const zabSearch: SearchConfig<State, Message, Durable, ZabObserved> = {
   ...setupsOf('zab', USUAL, { whole: { bounds: { epochs: 1, timeouts: 0, requests: 0 } } }),
   // The greater name wins where two servers have the same to offer.
   symmetric: () => [],

@@ -7,35 +7,40 @@ import { memoryOf, serversIn, topLeader } from '#protocols/zab/verify/records.ts
 import type { ZabMoment, ZabServer, ZabWorld } from '#protocols/zab/verify/records.ts';
 import { countAfter, txnAt, type Log } from '#protocols/zab/node/history.ts';
 import { isSynced } from '#protocols/zab/node/leader.ts';
-import type { NoteTerms } from '#protocols/zab/node/notes.ts';
+import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import { quorumSize } from '#protocols/zab/node/settings.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { txnLabel, txnText } from '#protocols/zab/node/txn.ts';
 import { counterOf, epochOf, NO_ZXID, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
-import type { ViewWords } from '#protocols/zab/strings/types.ts';
+import type { ViewStrings } from '#protocols/zab/strings/types.ts';
 import { toneOf } from './tone.ts';
 
-export function historyPanel(moment: ZabMoment, observed: ZabObserved, words: ViewWords, labelOf = txnLabel): LogPanel {
+export function historyPanel(
+  moment: ZabMoment,
+  observed: ZabObserved,
+  strings: ViewStrings,
+  labelOf = txnLabel,
+): LogPanel {
   const { world } = moment;
   const leader = topLeader(world);
   const positions = positionsOf(world, observed);
   return {
     type: 'logs',
     id: 'history',
-    title: words.panels.history.title,
-    rows: serversIn(world).map((server) => rowOf(server, positions, words.log, labelOf)),
-    quorum: leader === null ? null : quorumLine(leader, positions, words),
-    comparison: comparisonOf(moment, positions, words.log),
+    title: strings.panels.history.title,
+    rows: serversIn(world).map((server) => rowOf(server, positions, strings.log, labelOf)),
+    quorum: leader === null ? null : quorumLine(leader, positions, strings),
+    comparison: comparisonOf(moment, positions, strings.log),
     lines: Object.entries(observed.initial)
       .slice(-1)
-      .map(([epoch, { leader: who, lastZxid }]) => words.log.began(Number(epoch), who, lastZxid)),
+      .map(([epoch, { leader: who, lastZxid }]) => strings.log.began(Number(epoch), who, lastZxid)),
   };
 }
 
 function rowOf(
   { node, state, disk, latest }: ZabServer,
   positions: Positions,
-  words: ViewWords['log'],
+  strings: ViewStrings['log'],
   labelOf: typeof txnLabel,
 ): LogRow {
   const { log, snapshot, currentEpoch } = latest;
@@ -43,7 +48,7 @@ function rowOf(
   // What a learner that is being synchronised holds in memory only stands there, too.
   const last = log.txns.at(-1)?.zxid ?? log.base;
   const more = state?.following?.sync?.packetsNotCommitted.filter(({ zxid }) => zxid > last) ?? [];
-  const text = `${words.purged(log.base)}; ${words.snapshot(snapshot.zxid, snapshot.through)}`;
+  const text = `${strings.purged(log.base)}; ${strings.snapshot(snapshot.zxid, snapshot.through)}`;
   return {
     node,
     tone: state === null ? 'down' : toneOf(state),
@@ -58,7 +63,7 @@ function rowOf(
         epoch: epochOf(zxid),
         label: labelOf(txn),
         corner: zxidText(zxid),
-        text: words.cell(index, zxid, txnText(txn)),
+        text: strings.cell(index, zxid, txnText(txn)),
         state: cellState(zxid, decided, state, disk !== null && txnAt(disk.log, zxid) !== null),
         decision: decided?.zxid === zxid ? String(zxid) : undefined,
       };
@@ -98,22 +103,22 @@ function marksOf({ log, leading }: ServerState, positions: Positions): LogRow['m
 }
 
 /** What the leader may commit, or what it waits for. */
-function quorumLine(leader: ServerState, positions: Positions, words: ViewWords): LogPanel['quorum'] {
+function quorumLine(leader: ServerState, positions: Positions, strings: ViewStrings): LogPanel['quorum'] {
   const { env, phase, leading, lastCommitted, log } = leader;
   if (leading === null || phase === 'ELECTION' || phase === 'DISCOVERY') return null;
   const needed = quorumSize(env);
   const index = positions.of(log, lastCommitted);
   if (phase === 'SYNCHRONIZATION')
-    return { index, allowed: false, text: words.standing.synchronises(leading.newLeaderAcks, needed) };
+    return { index, allowed: false, text: strings.standing.synchronises(leading.newLeaderAcks, needed) };
   const [first] = leading.outstanding;
-  if (first === undefined) return { index, allowed: true, text: words.log.nothingOutstanding(lastCommitted) };
-  return { index, allowed: false, text: words.log.waitsForAcks(first.txn.zxid, first.acks, needed) };
+  if (first === undefined) return { index, allowed: true, text: strings.log.nothingOutstanding(lastCommitted) };
+  return { index, allowed: false, text: strings.log.waitsForAcks(first.txn.zxid, first.acks, needed) };
 }
 
-type Compared = NoteTerms['proposal-gap'] & NoteTerms['committed-out-of-order'];
+type Compared = NoteParams['proposal-gap'] & NoteParams['committed-out-of-order'];
 
 /** Where a history was cut in this moment, or parts from what it should be. */
-function comparisonOf(moment: ZabMoment, positions: Positions, words: ViewWords['log']): LogPanel['comparison'] {
+function comparisonOf(moment: ZabMoment, positions: Positions, strings: ViewStrings['log']): LogPanel['comparison'] {
   const { node, effects, world } = moment;
   const state = node === null ? null : memoryOf(world.nodes[node]);
   if (node === null || state === null) return null;
@@ -121,10 +126,10 @@ function comparisonOf(moment: ZabMoment, positions: Positions, words: ViewWords[
     if (effect.type !== 'note') return null;
     const { zxid, lastZxid, earlier } = effect.with as unknown as Compared;
     const cell = (place: Zxid, text: string) => ({ node, index: positions.of(state.log, place), text });
-    if (effect.note === 'truncated' || effect.note === 'truncate-skipped') return cell(zxid, words.truncates(zxid));
+    if (effect.note === 'truncated' || effect.note === 'truncate-skipped') return cell(zxid, strings.truncates(zxid));
     if (effect.note === 'proposal-gap' || effect.note === 'commit-unknown')
-      return cell(lastZxid, words.gap(zxid, lastZxid));
-    return effect.note === 'committed-out-of-order' ? cell(zxid, words.outsideOrder(zxid, earlier)) : null;
+      return cell(lastZxid, strings.gap(zxid, lastZxid));
+    return effect.note === 'committed-out-of-order' ? cell(zxid, strings.outsideOrder(zxid, earlier)) : null;
   });
 }
 

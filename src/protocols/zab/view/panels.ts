@@ -10,39 +10,39 @@ import { isSynced } from '#protocols/zab/node/leader.ts';
 import type { ServerState, Following, Leading, Phase } from '#protocols/zab/node/state.ts';
 import { txnText, spanText } from '#protocols/zab/node/txn.ts';
 import { epochOf, NO_ZXID, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
-import type { ViewWords } from '#protocols/zab/strings/types.ts';
+import type { ViewStrings } from '#protocols/zab/strings/types.ts';
 import { historyPanel } from './history-panel.ts';
 import { observersOf, isQuorum, quorumSize, votersOf, isVoter } from '#protocols/zab/node/settings.ts';
 import { toneOf } from './tone.ts';
 
-export function zabPanels(moment: ZabMoment, observed: ZabObserved, words: ViewWords): readonly Panel[] {
+export function zabPanels(moment: ZabMoment, observed: ZabObserved, strings: ViewStrings): readonly Panel[] {
   const { world } = moment;
-  const inTab = (tab: keyof ViewWords['tabs'], ...panels: readonly Panel[]) =>
-    panels.map((panel) => ({ ...panel, tab: words.tabs[tab] }));
+  const inTab = (tab: keyof ViewStrings['tabs'], ...panels: readonly Panel[]) =>
+    panels.map((panel) => ({ ...panel, tab: strings.tabs[tab] }));
   return [
-    ...inTab('phases', phasesPanel(world, observed, words), votesPanel(world, words)),
-    ...inTab('history', historyPanel(moment, observed, words), synchronisationPanel(observed, words)),
-    ...inTab('leader', learnersPanel(world, words), proposalsPanel(world, words)),
-    ...inTab('reads', readsPanel(world, observed, words), machinesPanel(world, words)),
+    ...inTab('phases', phasesPanel(world, observed, strings), votesPanel(world, strings)),
+    ...inTab('history', historyPanel(moment, observed, strings), synchronisationPanel(observed, strings)),
+    ...inTab('leader', learnersPanel(world, strings), proposalsPanel(world, strings)),
+    ...inTab('reads', readsPanel(world, observed, strings), machinesPanel(world, strings)),
   ];
 }
 
 const zxidCell = (zxid: Zxid): TableCell => ({ text: zxidText(zxid), epoch: epochOf(zxid) });
 
 /** The vote of each server, and the votes that it has received. */
-function votesPanel(world: ZabWorld, words: ViewWords) {
+function votesPanel(world: ZabWorld, strings: ViewStrings) {
   const servers = serversUp(world);
   const voters = servers[0] === undefined ? [] : votersOf(servers[0].env);
   const rows = servers.map((state) => {
     const { self: node } = state.env;
-    const heard = voters.map((id) => heardCell(state, id, words));
-    return { node, cells: [node, String(state.round), ownCell(state, words), ...heard] };
+    const heard = voters.map((id) => heardCell(state, id, strings));
+    return { node, cells: [node, String(state.round), ownCell(state, strings), ...heard] };
   });
-  const table = tablePanel(words, 'votes', ['server', 'round', 'ownVote'], rows);
+  const table = tablePanel(strings, 'votes', ['server', 'round', 'ownVote'], rows);
   return { ...table, columns: [...table.columns, ...voters] };
 }
 
-function ownCell({ vote, role }: ServerState, { votes }: ViewWords): TableCell {
+function ownCell({ vote, role }: ServerState, { votes }: ViewStrings): TableCell {
   const text = votes.vote(vote.leader, vote.peerEpoch, vote.zxid);
   return role === 'LOOKING'
     ? { text, epoch: vote.peerEpoch }
@@ -50,7 +50,7 @@ function ownCell({ vote, role }: ServerState, { votes }: ViewWords): TableCell {
 }
 
 /** Only who looks for a leader keeps count; good: it agrees with the own vote. */
-function heardCell({ env, vote, electing, round }: ServerState, from: NodeId, { none, votes }: ViewWords): TableCell {
+function heardCell({ env, vote, electing, round }: ServerState, from: NodeId, { none, votes }: ViewStrings): TableCell {
   const decided = electing?.outofelection[from];
   const ballot = electing?.recvset[from] ?? decided;
   if (ballot === undefined || from === env.self) return { text: none, mood: 'muted' };
@@ -63,25 +63,29 @@ function heardCell({ env, vote, electing, round }: ServerState, from: NodeId, { 
   };
 }
 
-function statements(id: 'synchronisation' | 'reads', list: readonly Statement[], words: ViewWords): StatementsPanel {
-  return { type: 'statements', id, ...words.panels[id], statements: list };
+function statements(
+  id: 'synchronisation' | 'reads',
+  list: readonly Statement[],
+  strings: ViewStrings,
+): StatementsPanel {
+  return { type: 'statements', id, ...strings.panels[id], statements: list };
 }
 
 /** How each learner was brought in line the last time, the latest decision of its leader. */
-function synchronisationPanel(observed: ZabObserved, words: ViewWords) {
-  const { source, decision, reason } = words.synchronisation;
+function synchronisationPanel(observed: ZabObserved, strings: ViewStrings) {
+  const { source, decision, reason } = strings.synchronisation;
   const list = Object.values(observed.syncs).map((chosen) => {
     const { leader, learner, kind, why } = chosen;
     const rule = why.slice(0, 2);
     const text = decision(leader, learner, kind, rule, reason(chosen));
     return statement(kind === 'DIFF' ? 'plain' : 'warn', text, `${source}, ${rule}`, learner);
   });
-  return statements('synchronisation', list, words);
+  return statements('synchronisation', list, strings);
 }
 
-function learnersPanel(world: ZabWorld, words: ViewWords) {
+function learnersPanel(world: ZabWorld, strings: ViewStrings) {
   const { env, leading = null, lastCommitted: delivered = NO_ZXID } = topLeader(world) ?? {};
-  const { leader, none, roles } = words;
+  const { leader, none, roles } = strings;
   const rows = (env?.servers ?? []).flatMap((node) => {
     const learner = leading?.learners[node];
     if (leading === null || learner === undefined) return [];
@@ -99,32 +103,32 @@ function learnersPanel(world: ZabWorld, words: ViewWords) {
     ];
     return [{ node, cells }];
   });
-  return tablePanel(words, 'learners', ['learner', 'stage', 'sync', 'lastZxid', 'acked', 'heard'], rows);
+  return tablePanel(strings, 'learners', ['learner', 'stage', 'sync', 'lastZxid', 'acked', 'heard'], rows);
 }
 
-function proposalsPanel(world: ZabWorld, words: ViewWords) {
+function proposalsPanel(world: ZabWorld, strings: ViewStrings) {
   const { env, leading = null } = topLeader(world) ?? {};
   const rows = (leading?.outstanding ?? []).map(({ txn, acks }) => {
     const mood = isQuorum(env!, acks) ? ('good' as const) : ('warn' as const);
-    const heard = { text: words.leader.acks(acks, quorumSize(env!)), mood };
+    const heard = { text: strings.leader.acks(acks, quorumSize(env!)), mood };
     return { node: null, cells: [zxidCell(txn.zxid), txnText(txn), heard] };
   });
-  return tablePanel(words, 'proposals', ['zxid', 'transaction', 'acks'], rows);
+  return tablePanel(strings, 'proposals', ['zxid', 'transaction', 'acks'], rows);
 }
 
 /** Which servers would answer a plain read with an old value right now: what the observer knows, and no server does. */
-function readsPanel(world: ZabWorld, observed: ZabObserved, words: ViewWords) {
+function readsPanel(world: ZabWorld, observed: ZabObserved, strings: ViewStrings) {
   const newest = topLeader(world);
   const epoch = newest?.phase === 'BROADCAST' ? newest.currentEpoch : 0;
-  const list = serversIn(world).map((server) => readStatement(server, epoch, observed, words));
-  return statements('reads', list, words);
+  const list = serversIn(world).map((server) => readStatement(server, epoch, observed, strings));
+  return statements('reads', list, strings);
 }
 
 function readStatement(
   { node, state }: ZabServer,
   newest: number,
   observed: ZabObserved,
-  { reads }: ViewWords,
+  { reads }: ViewStrings,
 ): Statement {
   const say = (mood: Statement['mood'], text: string, source?: string) => statement(mood, text, source, node);
   if (state === null) return say('muted', reads.down(node));
@@ -143,44 +147,49 @@ function readStatement(
     : say('bad', reads.outOfOrder(node, delivered, committed));
 }
 
-function machinesPanel(world: ZabWorld, words: ViewWords) {
+function machinesPanel(world: ZabWorld, strings: ViewStrings) {
   const rows = serversIn(world).map(({ node, state, latest }) => {
     const { store, sessions } = state?.machine ?? latest.snapshot.machine;
     const clients = Object.values(sessions).map(({ client }) => client);
     const delivered = zxidCell(state?.lastCommitted ?? latest.snapshot.zxid);
-    return { node, cells: [node, delivered, contentsText(store, words.none), clients.join(', ') || words.none] };
+    return { node, cells: [node, delivered, contentsText(store, strings.none), clients.join(', ') || strings.none] };
   });
-  return tablePanel(words, 'machines', ['server', 'delivered', 'contents', 'sessions'], rows);
+  return tablePanel(strings, 'machines', ['server', 'delivered', 'contents', 'sessions'], rows);
 }
 
 const PHASES: readonly Phase[] = ['ELECTION', 'DISCOVERY', 'SYNCHRONIZATION', 'BROADCAST'];
 
-export function phasesPanel(world: ZabWorld, observed: ZabObserved, words: ViewWords): PhasePanel {
+export function phasesPanel(world: ZabWorld, observed: ZabObserved, strings: ViewStrings): PhasePanel {
   return {
     type: 'phases',
     id: 'phases',
-    title: words.panels.phases.title,
+    title: strings.panels.phases.title,
     phases: PHASES.map((id) => {
-      const { title: label, text } = words.phases[id];
+      const { title: label, text } = strings.phases[id];
       return { id, label, text };
     }),
-    rows: serversIn(world).map((server) => rowOf(server, observed, words)),
-    lines: linesOf(world, words),
+    rows: serversIn(world).map((server) => rowOf(server, observed, strings)),
+    lines: linesOf(world, strings),
   };
 }
 
-function rowOf({ node, state, latest }: ZabServer, observed: ZabObserved, words: ViewWords): PhaseRow {
+function rowOf({ node, state, latest }: ZabServer, observed: ZabObserved, strings: ViewStrings): PhaseRow {
   const { acceptedEpoch, currentEpoch } = latest;
   const epochFigure = (name: 'acceptedEpoch' | 'currentEpoch') =>
-    ({ label: words.fields[name], text: String(latest[name]), epoch: latest[name], on: 'disk' }) as const;
+    ({ label: strings.fields[name], text: String(latest[name]), epoch: latest[name], on: 'disk' }) as const;
   const zxidFigure = (name: 'lastLogged' | 'lastCommitted', zxid: Zxid, on: Field['on']) =>
-    ({ label: words.fields[name], text: zxidText(zxid), epoch: zxid === NO_ZXID ? null : epochOf(zxid), on }) as const;
+    ({
+      label: strings.fields[name],
+      text: zxidText(zxid),
+      epoch: zxid === NO_ZXID ? null : epochOf(zxid),
+      on,
+    }) as const;
   return {
     node,
     tone: state === null ? 'down' : toneOf(state),
     epoch: currentEpoch,
     phase: state === null || state.role === 'STOPPED' ? null : state.phase,
-    text: state === null ? words.standing.down(acceptedEpoch, currentEpoch) : statusText(state, observed, words),
+    text: state === null ? strings.standing.down(acceptedEpoch, currentEpoch) : statusText(state, observed, strings),
     figures: [
       epochFigure('acceptedEpoch'),
       epochFigure('currentEpoch'),
@@ -191,55 +200,55 @@ function rowOf({ node, state, latest }: ZabServer, observed: ZabObserved, words:
 }
 
 /** What it waits for, or does. */
-function statusText(state: ServerState, observed: ZabObserved, words: ViewWords): string {
+function statusText(state: ServerState, observed: ZabObserved, strings: ViewStrings): string {
   const { role, acceptedEpoch, currentEpoch, following, leading } = state;
-  if (role === 'STOPPED') return words.standing.stopped(lastLogged(state), currentEpoch, acceptedEpoch);
-  if (leading !== null) return leads(state, leading, words);
-  if (following !== null) return follows(state, following, observed, words);
-  return electionText(state, words);
+  if (role === 'STOPPED') return strings.standing.stopped(lastLogged(state), currentEpoch, acceptedEpoch);
+  if (leading !== null) return leads(state, leading, strings);
+  if (following !== null) return follows(state, following, observed, strings);
+  return electionText(state, strings);
 }
 
-function electionText({ env, vote, electing }: ServerState, { standing: words }: ViewWords): string {
+function electionText({ env, vote, electing }: ServerState, { standing: strings }: ViewStrings): string {
   const { recvset = {}, finalizing = false } = electing ?? {};
   const agree = Object.keys(recvset).filter((id) => recvset[id]!.leader === vote.leader && isVoter(env, id));
   return finalizing
-    ? words.finalizing(vote.leader, agree.toSorted())
-    : words.voting(vote.leader, vote.peerEpoch, vote.zxid, agree.toSorted(), quorumSize(env));
+    ? strings.finalizing(vote.leader, agree.toSorted())
+    : strings.voting(vote.leader, vote.peerEpoch, vote.zxid, agree.toSorted(), quorumSize(env));
 }
 
 function follows(
   { env, phase, log, lastCommitted }: ServerState,
   { leader, attempts, connected, newEpoch, sync }: Following,
   observed: ZabObserved,
-  { standing: words, synchronisation }: ViewWords,
+  { standing: strings, synchronisation }: ViewStrings,
 ): string {
-  if (phase === 'BROADCAST') return words.serving(leader, countAfter(log, lastCommitted));
-  if (sync === null && newEpoch !== null) return words.waitsForSync(leader, newEpoch);
-  if (sync === null) return connected ? words.waitsForEpoch(leader) : words.connecting(leader, attempts);
+  if (phase === 'BROADCAST') return strings.serving(leader, countAfter(log, lastCommitted));
+  if (sync === null && newEpoch !== null) return strings.waitsForSync(leader, newEpoch);
+  if (sync === null) return connected ? strings.waitsForEpoch(leader) : strings.connecting(leader, attempts);
   const decision = observed.syncs[env.self];
   const reason = decision?.leader === leader ? synchronisation.reason(decision) : null;
-  if (sync.acked) return words.waitsForUpToDate(sync.kind, leader, reason);
-  return words.synchronising(sync.kind, leader, spanText(sync.packetsNotCommitted), reason);
+  if (sync.acked) return strings.waitsForUpToDate(sync.kind, leader, reason);
+  return strings.synchronising(sync.kind, leader, spanText(sync.packetsNotCommitted), reason);
 }
 
-function leads({ env, phase }: ServerState, leading: Leading, { standing: words }: ViewWords): string {
+function leads({ env, phase }: ServerState, leading: Leading, { standing: strings }: ViewStrings): string {
   const { connecting, newEpoch, electing, newLeaderAcks, learners, outstanding } = leading;
   const needed = quorumSize(env);
   const connected = env.servers.filter((id) => id in connecting);
   const serving = env.servers.filter((id) => learners[id]?.stage === 'serving');
-  if (newEpoch === null) return words.gathers(connected, needed);
-  if (phase === 'DISCOVERY') return words.proposedEpoch(newEpoch, electing, needed);
-  if (phase === 'SYNCHRONIZATION') return words.synchronises(newLeaderAcks, needed);
-  return words.leads(serving, outstanding.length);
+  if (newEpoch === null) return strings.gathers(connected, needed);
+  if (phase === 'DISCOVERY') return strings.proposedEpoch(newEpoch, electing, needed);
+  if (phase === 'SYNCHRONIZATION') return strings.synchronises(newLeaderAcks, needed);
+  return strings.leads(serving, outstanding.length);
 }
 
 /** What counts as a quorum, and whether there can be one. */
-function linesOf(world: ZabWorld, { standing: words }: ViewWords): PhasePanel['lines'] {
+function linesOf(world: ZabWorld, { standing: strings }: ViewStrings): PhasePanel['lines'] {
   const env = (topLeader(world) ?? serversUp(world)[0])?.env;
   if (env === undefined) return [];
   const voters = votersOf(env);
   const up = voters.filter((id) => world.nodes[id]?.status === 'up').length;
   const needed = quorumSize(env);
-  const quorum = statement('muted', words.quorum(needed, voters.length, observersOf(env)));
-  return up < needed ? [quorum, statement('bad', words.noQuorumUp(up, needed))] : [quorum];
+  const quorum = statement('muted', strings.quorum(needed, voters.length, observersOf(env)));
+  return up < needed ? [quorum, statement('bad', strings.noQuorumUp(up, needed))] : [quorum];
 }

@@ -1,5 +1,5 @@
 /** A server or client under the names of ZooKeeper's code, for the command line and exports. */
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { clientReport } from '#protocols/kit/view/report.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';
 import type { ZabObserved } from '#protocols/zab/verify/observer.ts';
@@ -9,7 +9,7 @@ import type { Durable, Message, State } from '#protocols/zab/node/state.ts';
 import { txnText } from '#protocols/zab/node/txn.ts';
 import { NO_ZXID, zxidText } from '#protocols/zab/node/zxid.ts';
 
-type Report = Exhibit<State, Message, Durable, ZabObserved>['report'];
+type Report = ProtocolPlugin<State, Message, Durable, ZabObserved>['report'];
 
 /** Of a server that is down, what its disk knows: what is committed beyond its snapshot it has to learn again. */
 export const zabReport: Report = (record) => {

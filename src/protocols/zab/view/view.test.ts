@@ -2,16 +2,16 @@
  * What is shown: phases and their reasons, the table of votes, histories in one grid, what a read may miss, labels,
  * reports.
  */
-import { judgeMoment, initialJudgement } from '#checks/properties.ts';
+import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { LogPanel, Panel, PhasePanel, StatementsPanel, TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
-import { lessonOf } from '#testing/scenario-run.ts';
+import { presetOf } from '#testing/scenario-run.ts';
 import { expect, test } from 'vitest';
 import type { SyncReason } from '#protocols/zab/node/choose-sync.ts';
 import zab from '#protocols/zab/index.ts';
-import type { NoteTerms } from '#protocols/zab/node/notes.ts';
+import type { NoteParams } from '#protocols/zab/node/notes.ts';
 import type { Message } from '#protocols/zab/node/state.ts';
 import { english } from '#protocols/zab/strings/en.ts';
 import { zxidOf } from '#protocols/zab/node/zxid.ts';
@@ -20,16 +20,16 @@ const view = zab.views.en;
 
 /** The last moment of a lesson up to a time that satisfies the condition, with its panels. */
 function shown(id: string, until: number, when: (moment: Moment) => boolean = () => true) {
-  const { scenario: usual } = lessonOf(zab, id);
+  const { scenario: usual } = presetOf(zab, id);
   const scenario = { ...usual, config: { sessions: true, ...usual.config } };
-  let judgement = initialJudgement(zab, scenario);
+  let checkState = initialCheckState(zab, scenario);
   let was: Moment | null = null;
   let found: { readonly moment: Moment; readonly observed: unknown } | null = null;
   for (const moment of play(zab.protocol, scenario, clockScheduler(scenario), 100_000)) {
     if (moment.world.now > until) break;
-    if (was !== null) judgement = judgeMoment(zab, judgement, moment, was.world);
+    if (was !== null) checkState = checkMoment(zab, checkState, moment, was.world);
     was = moment;
-    if (when(moment)) found = { moment, observed: judgement.observed };
+    if (when(moment)) found = { moment, observed: checkState.observed };
   }
   const { moment, observed } = found!;
   const panels = view.panels(moment, observed);
@@ -274,12 +274,12 @@ test.each<[Message, string, string, number | null]>([
 test('every note of every lesson is said in full, and so is what is sent', () => {
   const texts = new Set<string>();
   const seen = new Map<string, number>();
-  for (const { scenario, until } of zab.lessons) {
+  for (const { scenario, until } of zab.scenarios) {
     for (const { node, effects, world } of play(zab.protocol, scenario, clockScheduler(scenario), 100_000)) {
       if (world.now > until) break;
       for (const effect of effects) {
         if (effect.type === 'note')
-          for (const text of Object.values(zab.words.en.notes[effect.note]!(effect.with, node!))) texts.add(text);
+          for (const text of Object.values(zab.strings.en.notes[effect.note]!(effect.with, node!))) texts.add(text);
         if (effect.type !== 'send') continue;
         const { type } = effect.message as Message;
         const count = (seen.get(type) ?? 0) + 1;
@@ -309,7 +309,7 @@ test.each<SyncReason>([
   'S4-start',
   'S5',
 ])('the reason for %s is said with the zxids', (why) => {
-  const terms: NoteTerms['sync-chosen'] = {
+  const params: NoteParams['sync-chosen'] = {
     learner: 'n1',
     kind: 'DIFF',
     why,
@@ -320,8 +320,8 @@ test.each<SyncReason>([
     min: zxidOf(1, 1),
     max: zxidOf(2, 3),
   };
-  expect(english.view.synchronisation.reason(terms)).toMatch(/1\.2|2\.3/);
-  expect(english.notes['sync-chosen'](terms, 'n3').text).toMatch(/1\.2/);
+  expect(english.view.synchronisation.reason(params)).toMatch(/1\.2|2\.3/);
+  expect(english.notes['sync-chosen'](params, 'n3').text).toMatch(/1\.2/);
 });
 
 test('a server that is down is reported from its disk', () => {

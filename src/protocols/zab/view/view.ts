@@ -18,41 +18,41 @@ import type {
 import { spanText, txnText, type Txn } from '#protocols/zab/node/txn.ts';
 import { NO_ZXID, zxidText, epochOf } from '#protocols/zab/node/zxid.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';
-import type { ViewWords, ZabWords } from '#protocols/zab/strings/types.ts';
+import type { ViewStrings, ZabStrings } from '#protocols/zab/strings/types.ts';
 import { zabPanels } from './panels.ts';
 import { toneOf } from './tone.ts';
 import type { Plain } from '#model/protocol.ts';
 import { messageViews } from '#protocols/kit/view/message-view.ts';
 import { contentsText } from '#protocols/kit/view/panels.ts';
 
-export function zabView(words: ZabWords): View<State, Message, Durable, ZabObserved> {
+export function zabView(strings: ZabStrings): View<State, Message, Durable, ZabObserved> {
   return viewOf({
-    words,
+    strings,
     commands: zabCommands,
-    server: (record) => serverView(record, words.view),
-    message: (message) => messageView(message, words),
-    panels: (moment, observed) => zabPanels(moment, observed, words.view),
+    server: (record) => serverView(record, strings.view),
+    message: (message) => messageView(message, strings),
+    panels: (moment, observed) => zabPanels(moment, observed, strings.view),
   });
 }
 
 /** Of the timers that end what it does now, the first that runs. */
 const TIMERS: readonly ZabTimer[] = ['finalize', 'notify', 'connect', 'init', 'read', 'tick'];
 
-export function serverView(record: ZabRecord, words: ViewWords): NodeView {
+export function serverView(record: ZabRecord, strings: ViewStrings): NodeView {
   const state = memoryOf(record);
   const disk = state?.disk ?? writtenOf(record);
-  const onDisk = disk === null ? [] : diskFields(disk, words);
-  if (state === null) return downNode(words.roles.down, onDisk, disk?.currentEpoch ?? null);
+  const onDisk = disk === null ? [] : diskFields(disk, strings);
+  if (state === null) return downNode(strings.roles.down, onDisk, disk?.currentEpoch ?? null);
   const { role, currentEpoch } = state;
   const timer = role === 'STOPPED' ? undefined : TIMERS.find((running) => running in record.timers);
   return {
-    role: words.roles[role],
+    role: strings.roles[role],
     tone: toneOf(state),
     epoch: currentEpoch,
     timer: timer ?? null,
     votes: pipsOf(state),
-    badges: badgesOf(state, words),
-    fields: [...onDisk, ...memoryFields(state, words)],
+    badges: badgesOf(state, strings),
+    fields: [...onDisk, ...memoryFields(state, strings)],
   };
 }
 
@@ -69,7 +69,7 @@ function pipsOf({ env, phase, vote, electing, leading }: ServerState): readonly 
   return votesOf(voters, phase === 'DISCOVERY' ? leading.electing : leading.newLeaderAcks);
 }
 
-function badgesOf(state: ServerState, { badges, phases }: ViewWords): readonly string[] {
+function badgesOf(state: ServerState, { badges, phases }: ViewStrings): readonly string[] {
   const { env, role, phase, round, electing, leading, log, synced, copying } = state;
   const looks = role === 'LOOKING';
   const [outstanding, syncs] = [leading?.outstanding.length ?? 0, leading?.syncs.length ?? 0];
@@ -85,17 +85,20 @@ function badgesOf(state: ServerState, { badges, phases }: ViewWords): readonly s
   ].filter((badge) => badge !== false);
 }
 
-function diskFields({ acceptedEpoch, currentEpoch, log, snapshot }: ServerDurable, words: ViewWords): readonly Field[] {
-  return titled(words.fields, 'disk', {
+function diskFields(
+  { acceptedEpoch, currentEpoch, log, snapshot }: ServerDurable,
+  strings: ViewStrings,
+): readonly Field[] {
+  return titled(strings.fields, 'disk', {
     acceptedEpoch: String(acceptedEpoch),
     currentEpoch: String(currentEpoch),
-    history: historyText(log, words),
-    snapshot: snapshot.zxid === NO_ZXID ? words.none : snapshotText(snapshot, words),
+    history: historyText(log, strings),
+    snapshot: snapshot.zxid === NO_ZXID ? strings.none : snapshotText(snapshot, strings),
   });
 }
 
 /** Under the names of ZooKeeper's code. */
-function memoryFields(state: ServerState, { fields, roles, votes, none }: ViewWords): readonly Field[] {
+function memoryFields(state: ServerState, { fields, roles, votes, none }: ViewStrings): readonly Field[] {
   const { vote, electing, following, waiting } = state;
   const sync = following?.sync ?? undefined;
   const leading = state.leading ?? undefined;
@@ -142,14 +145,14 @@ function memoryFields(state: ServerState, { fields, roles, votes, none }: ViewWo
 /** The inspector shows the end of a history; the grid shows all of it. */
 const SHOWN = 8;
 
-function historyText({ base, txns }: Log, { none }: ViewWords): string {
+function historyText({ base, txns }: Log, { none }: ViewStrings): string {
   const shown = txns.slice(-SHOWN).map((txn) => `${zxidText(txn.zxid)} ${txnText(txn)}`);
   if (shown.length === 0) return base === NO_ZXID ? none : `> ${zxidText(base)}`;
   return `${txns.length > SHOWN || base !== NO_ZXID ? '… ' : ''}${shown.join(' · ')}`;
 }
 
 /** What the asking side of an exchange says is a request, what comes back a reply. */
-export const messageView = messageViews<Message, ViewWords>({
+export const messageView = messageViews<Message, ViewStrings>({
   commands: zabCommands,
   looks: {
     Notification: { letter: 'N', kind: ({ state }) => (state === 'LOOKING' ? 'request' : 'reply') },
@@ -198,7 +201,7 @@ function withZxid(txn: Txn): string {
 }
 
 /** Where it stands, and what is in it. */
-export function snapshotText({ zxid, machine }: Snapshot, { none }: ViewWords): string {
+export function snapshotText({ zxid, machine }: Snapshot, { none }: ViewStrings): string {
   // The state of a group's application may be more than texts by key.
   const isStore = Object.values(machine.store).every((value) => typeof value === 'string');
   return `≤${zxidText(zxid)} · ${isStore ? contentsText(machine.store, none) : JSON.stringify(machine.store)}`;

@@ -60,7 +60,7 @@ export function onDecision(turn: ServerTurn, client: NodeId, xid: string, outcom
   close(turn, client);
 }
 
-const termsOf = (client: NodeId, { lock, name }: Watch) => ({
+const paramsOf = (client: NodeId, { lock, name }: Watch) => ({
   client,
   lock,
   sequence: name === null ? null : sequenceIn(name),
@@ -70,13 +70,13 @@ export function keepWatch(turn: ServerTurn, client: NodeId, watch: Watch): void 
   const { watches } = turn.local.connections[client]!;
   if (!watches.some((one) => isSameWatch(one, watch))) setConnection(turn, client, { watches: [...watches, watch] });
   if (watch.name === LEADER_NODE) turn.note('watches-for-leader', { client, lock: watch.lock });
-  else turn.note('keeps-watch', termsOf(client, watch));
+  else turn.note('keeps-watch', paramsOf(client, watch));
 }
 
 /** `missed`: the change came while the client had no connection. */
 export function fire(turn: ServerTurn, client: NodeId, watch: Watch, deleted: string | null, missed = false): void {
   if (watch.name === LEADER_NODE) turn.note('announces-leader', { client, lock: watch.lock });
-  else turn.note('fires-watch', { ...termsOf(client, watch), deleted: deleted !== null, missed });
+  else turn.note('fires-watch', { ...paramsOf(client, watch), deleted: deleted !== null, missed });
   turn.send(client, { type: 'WatchEvent', ...watch, deleted });
 }
 

@@ -2,7 +2,7 @@
 import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import { changed } from '#protocols/locks/node/claims.ts';
 import { closeAllOf, fireWatches, onDecision } from './connections.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import { tickOf, ticksOfTerm, timeoutOf } from './settings.ts';
 import { treeOf, type Forwarded, type Outcome, type ServerTurn, type Tracker } from './state.ts';
 import { allNodes, nameOf, timeoutIn, type Origin, type Session, type Transaction } from './tree.ts';
@@ -50,7 +50,7 @@ export function onExpiryTimer(turn: ServerTurn): void {
   for (const [id, { ticks }] of entries) if (ticks === 1) endSession(turn, Number(id), 'silence');
 }
 
-export function endSession(turn: ServerTurn, session: Session, why: NoteTerms['ends-session']['why']): void {
+export function endSession(turn: ServerTurn, session: Session, why: NoteParams['ends-session']['why']): void {
   const { [session]: _, ...sessions } = turn.local.tracker!.sessions;
   const client = turn.machine.sessions[session]!;
   const logged = why !== 'silence' || ruleOn(turn.env, 'expire-by-log');

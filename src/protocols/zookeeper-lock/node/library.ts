@@ -3,11 +3,11 @@ import { ruleOn, type Millis, type NodeId } from '#model/protocol.ts';
 import type { ClientLibrary } from '#protocols/locks/node/client-turn.ts';
 import { lockServers, nextServer } from '#protocols/locks/node/cluster.ts';
 import * as election from './election.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import * as recipe from './recipe.ts';
 import { callOf, nextXid, send } from './requests.ts';
 import * as revocation from './revocation.ts';
-import { amount, pingIntervalOf, switchedOn, tickOf, timeoutOf } from './settings.ts';
+import { numberSetting, pingIntervalOf, booleanSetting, tickOf, timeoutOf } from './settings.ts';
 import { LEADER_NODE } from './state.ts';
 import type { Answer, Connected, Library, LibraryTurn, Message, ZookeeperTypes } from './state.ts';
 import type { Session } from './tree.ts';
@@ -139,7 +139,7 @@ function connect(turn: LibraryTurn, server: NodeId): void {
   turn.setTimer('silence', Math.max(Math.floor(known.timeout / lockServers(env).length), 2 * tickOf(env)));
 }
 
-function disconnect(turn: LibraryTurn, why: NoteTerms['loses-server']['why']): void {
+function disconnect(turn: LibraryTurn, why: NoteParams['loses-server']['why']): void {
   const { server, connected } = turn.library;
   if (connected) {
     turn.note('loses-server', { server: server!, why, holds: Object.keys(turn.state.beliefs).length > 0 });
@@ -152,7 +152,7 @@ function hangUp(turn: LibraryTurn): void {
   turn.update(NO_CONNECTION);
   turn.cancelTimer('ping');
   turn.cancelTimer('silence');
-  turn.setTimer('reconnect', amount(turn.env, 'reconnectAfter'));
+  turn.setTimer('reconnect', numberSetting(turn.env, 'reconnectAfter'));
 }
 
 function giveUpSession(turn: LibraryTurn, told: boolean): void {
@@ -173,7 +173,7 @@ function leaveSession(turn: LibraryTurn): void {
 function heard(turn: LibraryTurn): void {
   const { timeout } = turn.library;
   turn.setTimer('silence', Math.floor((2 * timeout) / 3));
-  if (switchedOn(turn.env, 'clientExpires')) turn.setTimer('session', Math.floor((4 * timeout) / 3));
+  if (booleanSetting(turn.env, 'clientExpires')) turn.setTimer('session', Math.floor((4 * timeout) / 3));
 }
 
 /** A server that was paused may still answer an attempt to connect that the client has given up. */

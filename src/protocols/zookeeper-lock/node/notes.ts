@@ -1,6 +1,6 @@
 /** What the servers and clients of a ZooKeeper lock say of their steps. */
 import type { NodeId } from '#model/protocol.ts';
-import { notable, noteSources, type TermsOf } from '#protocols/kit/node/notes.ts';
+import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';
 import type { Mode } from '#protocols/locks/node/commands.ts';
 
 export const RECIPES = 'ZooKeeper recipes';
@@ -98,4 +98,4 @@ export const ZOOKEEPER_NOTES = {
   ),
 };
 
-export type NoteTerms = TermsOf<typeof ZOOKEEPER_NOTES>;
+export type NoteParams = ParamsOf<typeof ZOOKEEPER_NOTES>;

@@ -7,7 +7,7 @@ import type { Attempt } from '#protocols/locks/node/client-turn.ts';
 import { onFirst } from './election.ts';
 import { call, forgetNode } from './requests.ts';
 import { consent } from './revocation.ts';
-import { switchedOn } from './settings.ts';
+import { booleanSetting } from './settings.ts';
 import { isSameWatch, type Answer, type LibraryTurn, type WatchEvent } from './state.ts';
 import { nameOf, predecessorOf, sequenceIn, type Znode } from './tree.ts';
 
@@ -101,7 +101,7 @@ function onChildren(turn: LibraryTurn, node: Znode, children: readonly Znode[]):
 
 function timerOfBelief({ env }: LibraryTurn): string | null {
   if (ruleOn(env, 'stop-when-disconnected')) return 'silence';
-  return switchedOn(env, 'clientExpires') ? 'session' : null;
+  return booleanSetting(env, 'clientExpires') ? 'session' : null;
 }
 
 function onExists(turn: LibraryTurn, lock: string, node: Znode | undefined): void {

@@ -3,7 +3,7 @@
  * there. That is a request: the lock stays its holder's until the holder deletes the node, or another client does.
  */
 import { call, callOf, forgetNode, mark, NOBODY } from './requests.ts';
-import { switchedOn } from './settings.ts';
+import { booleanSetting } from './settings.ts';
 import type { Answer, LibraryTurn, WatchEvent } from './state.ts';
 import { holdersAmong, nameOf, type Znode } from './tree.ts';
 
@@ -11,7 +11,7 @@ import { holdersAmong, nameOf, type Znode } from './tree.ts';
 export function watchOwnNode(turn: LibraryTurn): void {
   const { nodes, marks } = turn.library;
   const node = Object.values(nodes).find(({ lock }) => !marks[lock]?.watched);
-  if (node === undefined || !switchedOn(turn.env, 'revocable')) return;
+  if (node === undefined || !booleanSetting(turn.env, 'revocable')) return;
   const { lock, sequence } = node;
   turn.note('reads-own-node', { lock, sequence });
   call(turn, { type: 'GetData', lock, name: nameOf(node) }, { lock });

@@ -23,18 +23,18 @@ export const ZOOKEEPER_SETTINGS = [
 
 export const PROTECTIONS: readonly Protection[] = ['token', 'owner', 'version'];
 
-export const { amount, switchedOn } = settingsOf(ZOOKEEPER_SETTINGS);
+export const { numberSetting, booleanSetting } = settingsOf(ZOOKEEPER_SETTINGS);
 
 export const tickOf = ({ config }: Config): Millis => config['tickTime'] as number;
 
 /** What a server allows of the timeout that a client asks for. */
-export function timeoutOf(env: Config, asked: Millis = amount(env, 'sessionTimeout')): Millis {
+export function timeoutOf(env: Config, asked: Millis = numberSetting(env, 'sessionTimeout')): Millis {
   return Math.min(Math.max(asked, 2 * tickOf(env)), 20 * tickOf(env));
 }
 
 /** ClientCnxn.java: for so long a client may send nothing. */
 export function pingIntervalOf(env: Config, timeout: Millis): Millis {
-  return Math.min(Math.floor(timeout / 3), amount(env, 'longestPingInterval'));
+  return Math.min(Math.floor(timeout / 3), numberSetting(env, 'longestPingInterval'));
 }
 
 /** ExpiryQueue.java: a deadline is rounded up, so the tick that has begun does not count. */

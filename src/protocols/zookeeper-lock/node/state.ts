@@ -5,7 +5,7 @@ import type { Mode } from '#protocols/locks/node/commands.ts';
 import type { OperatorNotes } from '#protocols/locks/node/notes.ts';
 import type { LogMessage, ReplicaDisk, ReplicaState, ReplicaTurn } from '#protocols/locks/node/replicated.ts';
 import type { ZabState } from '#protocols/zab/node/group.ts';
-import type { NoteTerms } from './notes.ts';
+import type { NoteParams } from './notes.ts';
 import { closed, zookeeperLog, type Origin, type Session, type Tree, type Znode } from './tree.ts';
 
 /** Of the node with that name; null: of the children of the lock's directory. */
@@ -165,8 +165,8 @@ export const SERVER_TIMERS = ['expiry'] as const;
 export const CLIENT_TIMERS = ['ping', 'silence', 'session', 'reconnect'] as const;
 
 export type ServerState = ReplicaState<Local>;
-export type ServerTurn = ReplicaTurn<Tree, Local, Message, NoteTerms & OperatorNotes, (typeof SERVER_TIMERS)[number]>;
-export type LibraryTurn = ClientTurn<Library, Message, NoteTerms, (typeof CLIENT_TIMERS)[number]>;
+export type ServerTurn = ReplicaTurn<Tree, Local, Message, NoteParams & OperatorNotes, (typeof SERVER_TIMERS)[number]>;
+export type LibraryTurn = ClientTurn<Library, Message, NoteParams, (typeof CLIENT_TIMERS)[number]>;
 
 export interface ZookeeperTypes {
   readonly server: ServerState;

@@ -1,12 +1,12 @@
 /** Runs of a ZooKeeper lock that are worth showing. At first n3 leads, and c1, c2 and c3 are connected to n1, n2 and n3. */
-import { FIXED_LATENCY, lesson, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
-import { lessonsOf, without } from '#protocols/kit/scenarios/scenarios.ts';
-import { commonLessons } from '#protocols/locks/scenarios/scenarios.ts';
+import { FIXED_LATENCY, preset, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { defineScenarios, without } from '#protocols/kit/scenarios/scenarios.ts';
+import { commonScenarios } from '#protocols/locks/scenarios/scenarios.ts';
 
 const THREE = { clients: ['c1', 'c2', 'c3'] };
 const FIVE = { clients: ['c1', 'c2', 'c3', 'c4', 'c5'] };
 
-const queue = lesson(1_700, FIVE)`
+const queue = preset(1_700, FIVE)`
   500ms request c1 lock x
   600ms request c2 lock x
   700ms request c3 lock x
@@ -15,17 +15,17 @@ const queue = lesson(1_700, FIVE)`
   1200ms request c1 unlock x
   1500ms request c2 unlock x`;
 
-const cutOff = lesson(2_200, { config: { work: 1_200 } })`
+const cutOff = preset(2_200, { config: { work: 1_200 } })`
   500ms request c1 cycle x
   650ms cut c1-n1,c1-n2,c1-n3
   700ms request c2 cycle x`;
 
-const leaderCrashes = lesson(2_800)`
+const leaderCrashes = preset(2_800)`
   500ms request c1 lock x
   600ms request c2 lock x
   1100ms crash n3`;
 
-const election = lesson(2_000, THREE)`
+const election = preset(2_000, THREE)`
   500ms request c1 elect x
   600ms request c2 elect x
   800ms request c3 leader x
@@ -37,17 +37,17 @@ const election = lesson(2_000, THREE)`
 
 const REVOCABLE = { config: { revocable: true } };
 
-const otherSession = lesson(3_900, THREE)`
+const otherSession = preset(3_900, THREE)`
   500ms request c1 lock x
   600ms request c3 lock x
   800ms crash c1
   900ms request c2 use-session 2`;
 
 const SPECS = {
-  ...commonLessons(1_400, true),
+  ...commonScenarios(1_400, true),
   'waiting-in-line': queue,
   herd: without('watch-predecessor', 'OneWake', queue),
-  'readers-together': lesson(2_000, FIVE)`
+  'readers-together': preset(2_000, FIVE)`
     500ms request c1 rlock x
     600ms request c2 rlock x
     700ms request c3 lock x
@@ -63,7 +63,7 @@ const SPECS = {
   'lost-create-reply': without(
     'guid',
     'OneEntry',
-    lesson(4_400)`
+    preset(4_400)`
       500ms request c1 lock x
       550ms crash n1
       900ms request c2 lock x
@@ -72,7 +72,7 @@ const SPECS = {
   'dying-node': without(
     'own-session-only',
     'BeliefInside',
-    lesson(4_000)`
+    preset(4_000)`
       500ms request c1 lock x
       550ms crash n1
       550ms crash n3
@@ -82,7 +82,7 @@ const SPECS = {
   'watch-lost-with-server': without(
     'watches-again',
     'Watched',
-    lesson(1_600)`
+    preset(1_600)`
       500ms request c1 lock x
       600ms request c2 lock x
       1000ms request c1 unlock x
@@ -91,7 +91,7 @@ const SPECS = {
   'predecessor-gone': without(
     'null-means-again',
     'Watched',
-    lesson(1_400)`
+    preset(1_400)`
       500ms request c1 lock x
       800ms request c2 lock x
       830ms request c1 unlock x`,
@@ -99,7 +99,7 @@ const SPECS = {
   'late-unlock': without(
     'delete-own-node',
     'EndsRightly',
-    lesson(2_900)`
+    preset(2_900)`
       500ms request c1 cycle x
       650ms pause c1
       700ms request c2 lock x
@@ -108,7 +108,7 @@ const SPECS = {
   'number-given-twice': without(
     'sequence-from-parent',
     'OneHolder',
-    lesson(1_400, THREE)`
+    preset(1_400, THREE)`
       500ms request c1 lock x
       600ms request c2 lock x
       900ms request c1 unlock x
@@ -117,14 +117,14 @@ const SPECS = {
   'leader-hears-nothing': without(
     'touches-travel',
     'BeliefInside',
-    lesson(2_200, THREE)`
+    preset(2_200, THREE)`
       500ms request c1 lock x
       600ms request c3 lock x`,
   ),
   'expired-on-one-server': without(
     'expire-by-log',
     'SameTree',
-    lesson(2_400, THREE)`
+    preset(2_400, THREE)`
       500ms request c1 lock x
       600ms request c3 lock x
       700ms crash c1`,
@@ -132,46 +132,46 @@ const SPECS = {
   'replaced-leader-answers': without(
     'newer-server-only',
     'NoOlderView',
-    lesson(1_500)`
+    preset(1_500)`
       500ms hold n1>n3
       500ms hold n2>n3
       500ms reset n1-n3,n2-n3
       1000ms request c1>n2 lock x
       1070ms reset c1-n2`,
   ),
-  'fast-leader-clock': lesson(2_000)`
+  'fast-leader-clock': preset(2_000)`
     450ms clock n3 rate 2
     500ms request c1>n3 lock x
     600ms request c2 lock x
     1000ms cut c1-n1,c1-n2,c1-n3`,
   election,
   'leader-unaware': without('acknowledge-election', 'LeaderKnows', election),
-  'leader-awaited': lesson(1_100, THREE)`
+  'leader-awaited': preset(1_100, THREE)`
     500ms request c3 await-leader x
     700ms request c1 elect x`,
-  'leader-missed': lesson(1_600, { ...THREE, config: { reconnectAfter: 600 } })`
+  'leader-missed': preset(1_600, { ...THREE, config: { reconnectAfter: 600 } })`
     800ms request c3 await-leader x
     850ms reset c3-n1
     900ms request c1 elect x
     1200ms request c1 unlock x`,
-  'lock-revoked': lesson(1_600, { ...THREE, ...REVOCABLE })`
+  'lock-revoked': preset(1_600, { ...THREE, ...REVOCABLE })`
     500ms request c1 lock x
     600ms request c2 lock x
     800ms request c1 cycle x
     900ms request c3 revoke x`,
-  'revocation-needs-consent': lesson(1_700, { ...THREE, ...REVOCABLE })`
+  'revocation-needs-consent': preset(1_700, { ...THREE, ...REVOCABLE })`
     500ms request c1 lock x
     600ms request c2 lock x
     850ms pause c1
     900ms request c3 revoke x
     1400ms resume c1`,
-  'conditional-delete': lesson(1_700, THREE)`
+  'conditional-delete': preset(1_700, THREE)`
     500ms request c1 lock x
     600ms request c2 lock x
     800ms request c3 revoke x
     1100ms request c3 evict x 1
     1400ms request c3 evict x 1`,
-  'own-timeouts': lesson(2_000, THREE)`
+  'own-timeouts': preset(2_000, THREE)`
     500ms request c1 new-session 100ms
     500ms request c2 new-session 9000ms
     700ms request c1 lock x
@@ -184,7 +184,7 @@ const SPECS = {
   'answer-overtakes-event': without(
     'event-before-news',
     'EventBeforeData',
-    lesson(1_200, REVOCABLE)`
+    preset(1_200, REVOCABLE)`
       500ms request c1 lock x
       700ms request c1 unlock x
       760ms delay n1>c1#34 200ms`,
@@ -192,7 +192,7 @@ const SPECS = {
   'event-overtakes-answer': without(
     'event-before-news',
     'Watched',
-    lesson(1_500)`
+    preset(1_500)`
       500ms request c1 lock x
       800ms request c2 lock x
       885ms slow n2>c2 200ms
@@ -201,9 +201,9 @@ const SPECS = {
   ),
 };
 
-export type LessonId = keyof typeof SPECS;
+export type ScenarioId = keyof typeof SPECS;
 
-export const ZOOKEEPER_LESSONS = lessonsOf(
+export const ZOOKEEPER_SCENARIOS = defineScenarios(
   { protocol: 'zookeeper-lock', servers: servers(4), clients: ['c1', 'c2'], network: FIXED_LATENCY },
   SPECS,
 );

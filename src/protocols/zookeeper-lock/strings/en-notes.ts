@@ -1,7 +1,7 @@
 /** English for what ZooKeeper's servers and clients did, and why. */
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
-import type { NoteTerms, ZookeeperRule } from '#protocols/zookeeper-lock/node/notes.ts';
+import type { NoteParams, ZookeeperRule } from '#protocols/zookeeper-lock/node/notes.ts';
 import { nodeText } from './en-view.ts';
 
 const FOR_THE_LEADER = {
@@ -25,7 +25,7 @@ const LOST = {
   moves: 'A command has told it to connect anew.',
 };
 
-export const englishNotes = noteTexts<NoteTerms, ZookeeperRule>({
+export const englishNotes = noteTexts<NoteParams, ZookeeperRule>({
   'refuses-client': ({ client }, node) => `${node} refuses the connection of ${client}
     A server serves clients only while it leads or follows an established leader.`,
   'client-knows-more': ({ client, refused }, node) => `${node} knows less than ${client}

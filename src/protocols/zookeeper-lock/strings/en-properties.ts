@@ -1,6 +1,6 @@
 /** English for the laws of ZooKeeper, and for the rules of its servers and of the recipe. */
-import { lawTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import type { LawTerms } from '#protocols/zookeeper-lock/verify/properties.ts';
+import { propertyTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import type { PropertyParams } from '#protocols/zookeeper-lock/verify/properties.ts';
 import type { ZookeeperRule } from '#protocols/zookeeper-lock/node/notes.ts';
 import { nodeText } from './en-view.ts';
 
@@ -10,7 +10,7 @@ const WATCH_FAULTS = {
   overdue: 'has kept, beyond a change, a watch',
 };
 
-export const englishLaws = lawTexts<LawTerms>(
+export const englishProperties = propertyTexts<PropertyParams>(
   {
     SameTree: `Same zxid, same tree
       Two servers that have applied the same transactions show the same sessions and nodes.`,

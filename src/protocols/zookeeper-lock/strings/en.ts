@@ -1,12 +1,12 @@
 /** English for a ZooKeeper lock. */
-import { lessonTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import { commonLessonsEnglish } from '#protocols/locks/strings/en-scenarios.ts';
-import { englishLaws, englishRules } from './en-properties.ts';
+import { scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import { englishProperties, englishRules } from './en-properties.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishView } from './en-view.ts';
-import type { ZookeeperWords } from './types.ts';
+import type { ZookeeperStrings } from './types.ts';
 
-export const english: ZookeeperWords = {
+export const english: ZookeeperStrings = {
   name: 'ZooKeeper lock',
   promise:
     'Clients queue for a lock with numbered nodes that end with their sessions. The lowest number holds the lock, and a release wakes only those that are next.',
@@ -23,11 +23,11 @@ export const english: ZookeeperWords = {
     'the loss of a majority of the servers: nobody can take or release a lock',
   ],
   rules: englishRules,
-  laws: englishLaws,
+  properties: englishProperties,
   notes: englishNotes,
-  lessons: {
-    ...commonLessonsEnglish,
-    ...lessonTexts({
+  scenarios: {
+    ...commonScenariosEnglish,
+    ...scenarioTexts({
       'waiting-in-line': `Five clients in line
         Each waiting client watches the node before its own. A release wakes one of them, and the lock goes on in order.`,
       herd: `The herd effect

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { english } from './en.ts';
-import type { ZookeeperWords } from './types.ts';
+import type { ZookeeperStrings } from './types.ts';
 
-export const zookeeperWords: { readonly [language in Language]: ZookeeperWords } = { en: english };
+export const zookeeperStrings: { readonly [language in Language]: ZookeeperStrings } = { en: english };

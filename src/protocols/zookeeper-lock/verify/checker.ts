@@ -1,7 +1,7 @@
 /** What the observer must know of a ZooKeeper lock: when a session ends, who will be woken, and what is promised. */
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { MOST_DRIFT, MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
-import type { ServiceJudge } from '#protocols/locks/verify/observed.ts';
+import type { ServiceChecker } from '#protocols/locks/verify/observed.ts';
 import { clientOf, dueOf, serverOf, type LockWorld } from '#protocols/locks/verify/records.ts';
 import { tickOf, ticksOfTerm, timeoutOf } from '#protocols/zookeeper-lock/node/settings.ts';
 import { isSameWatch, statusOf, treeOf } from '#protocols/zookeeper-lock/node/state.ts';
@@ -47,7 +47,7 @@ function willWake(world: World, client: NodeId): boolean {
 /** A server that is out of touch with the leader, or has been replaced as leader, goes on answering its clients. */
 const OUT_OF_TOUCH = ['server-cut', 'server-pause', 'delay'] as const;
 
-export const zookeeperJudge: ServiceJudge<ZookeeperTypes, Observed> = {
+export const zookeeperChecker: ServiceChecker<ZookeeperTypes, Observed> = {
   // A follower answers a ping before the leader has heard of it, so the client may count from later than the leader.
   without: ['LeaseInside'],
   assumes: { BeliefInside: OUT_OF_TOUCH, EndsRightly: [...OUT_OF_TOUCH, 'clock-rate'] },

@@ -10,8 +10,8 @@ import {
   type LockMoment,
   type LockWorld,
 } from '#protocols/locks/verify/records.ts';
-import type { NoteTerms } from '#protocols/zookeeper-lock/node/notes.ts';
-import { switchedOn } from '#protocols/zookeeper-lock/node/settings.ts';
+import type { NoteParams } from '#protocols/zookeeper-lock/node/notes.ts';
+import { booleanSetting } from '#protocols/zookeeper-lock/node/settings.ts';
 import { treeOf, type Connection, type ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
 import { directoryOf, nameOf, sequenceIn, type Znode } from '#protocols/zookeeper-lock/node/tree.ts';
 
@@ -75,7 +75,7 @@ function unheardLock(world: World, client: NodeId): string | undefined {
 }
 
 function withUnheard(own: Observed, world: World, cluster: Cluster): Observed {
-  if (!switchedOn(cluster, 'revocable')) return own;
+  if (!booleanSetting(cluster, 'revocable')) return own;
   const entries = cluster.clients.flatMap((client) => {
     const [lock, known] = [unheardLock(world, client), own.unheard[client]];
     return lock === undefined ? [] : [[client, known?.lock === lock ? known : { lock, since: world.now }] as const];
@@ -114,7 +114,7 @@ function withStretch(own: Observed, { node: client, world }: Moment, was: World)
 function withTimeout(own: Observed, { effects }: Moment): Observed {
   for (const effect of effects) {
     if (effect.type !== 'note' || effect.note !== 'allows-timeout') continue;
-    const { client, timeout } = effect.with as NoteTerms['allows-timeout'];
+    const { client, timeout } = effect.with as NoteParams['allows-timeout'];
     return { ...own, timeouts: { ...own.timeouts, [client]: [...new Set(own.timeouts[client]).add(timeout)] } };
   }
   return own;

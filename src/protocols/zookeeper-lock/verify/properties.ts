@@ -1,15 +1,15 @@
 /** The laws of ZooKeeper itself, on which the recipes rely, and those of its elections and revocable locks. */
-import { firstViolation, lawsFromTable, type LawTermsOf } from '#protocols/kit/verify/properties.ts';
+import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
-import { serviceLawMakers } from '#protocols/locks/verify/properties.ts';
+import { servicePropertyMakers } from '#protocols/locks/verify/properties.ts';
 import { clientOf, serverOf, type LockMoment, type LockWorld } from '#protocols/locks/verify/records.ts';
-import { GUIDE, RECIPES, type NoteTerms } from '#protocols/zookeeper-lock/node/notes.ts';
+import { GUIDE, RECIPES, type NoteParams } from '#protocols/zookeeper-lock/node/notes.ts';
 import { statusOf, treeOf, type ServerState, type ZookeeperTypes } from '#protocols/zookeeper-lock/node/state.ts';
 import { allNodes, directoryOf } from '#protocols/zookeeper-lock/node/tree.ts';
 import { awaitedBy, type Observed } from './observer.ts';
 import { faultyWatch } from './watches.ts';
 
-const { always, timed } = serviceLawMakers<ZookeeperTypes, Observed>();
+const { always, timed } = servicePropertyMakers<ZookeeperTypes, Observed>();
 
 /** The server that has acted, if it serves clients and its tree or its connections have changed. */
 function changedServer({ node, world }: LockMoment<ZookeeperTypes>, was: LockWorld<ZookeeperTypes>) {
@@ -29,7 +29,7 @@ function differ(a: ServerState, b: ServerState): boolean {
   return ready && applied === statusOf(a).applied && JSON.stringify(treeOf(a)) !== JSON.stringify(treeOf(b));
 }
 
-const LAWS = {
+const PROPERTIES = {
   SameTree: always(GUIDE, (moment, was) => {
     const state = changedServer(moment, was);
     if (state === null) return null;
@@ -109,13 +109,13 @@ const LAWS = {
   LeaderKnows: always(RECIPES, ({ node, effects, world }, _was, { own }) =>
     firstViolation(effects, (effect) => {
       if (effect.type !== 'note' || effect.note !== 'learns-leader') return null;
-      const { lock, leader, guid } = effect.with as NoteTerms['learns-leader'];
+      const { lock, leader, guid } = effect.with as NoteParams['learns-leader'];
       const unaware = leader !== null && (awaitedBy(world, leader) === guid || own.abandoned.includes(guid!));
       return unaware ? { client: node!, lock, leader } : null;
     }),
   ),
 };
 
-export type LawTerms = LawTermsOf<typeof LAWS>;
+export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 
-export const ZOOKEEPER_LAWS = lawsFromTable(LAWS);
+export const ZOOKEEPER_PROPERTIES = propertiesFromTable(PROPERTIES);

@@ -1,5 +1,5 @@
 /** Random tests of a ZooKeeper lock. */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import type { RandomTests } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
@@ -9,8 +9,8 @@ import { PROTECTIONS } from '#protocols/zookeeper-lock/node/settings.ts';
 
 const FAULTS = {
   /** All servers are down, and afterwards a client keeps whatever lock it gets. */
-  outage({ dice, clients, lockServers }) {
-    const client = dice.pick(clients);
+  outage({ rng, clients, lockServers }) {
+    const client = rng.pick(clients);
     return [
       [`request ${client} unlock y`, `request ${client} lock y`, ...lockServers.map((server) => `crash ${server}`)],
       lockServers.map((server) => `restart ${server}`),
@@ -22,31 +22,31 @@ const FAULTS = {
     [],
   ],
   /** The others lose their connections to one server, which does not hear of that. */
-  leaveBehind({ dice, lockServers }) {
-    const left = dice.once(2) ? lockServers.at(-1)! : dice.pick(lockServers);
+  leaveBehind({ rng, lockServers }) {
+    const left = rng.once(2) ? lockServers.at(-1)! : rng.pick(lockServers);
     const links = lockServers.filter((id) => id !== left).map((id) => `${id}>${left}`);
     return [links.flatMap((link) => [`hold ${link}`, `reset ${link}`]), links.map((link) => `release ${link}`)];
   },
   /** A client takes a lock through a server of its choice, and keeps it for a while. */
-  moveClient({ dice, clients, lockServers }) {
-    const client = dice.pick(clients);
-    return [[`request ${client}>${dice.pick(lockServers)} lock x`], [`request ${client} unlock x`]];
+  moveClient({ rng, clients, lockServers }) {
+    const client = rng.pick(clients);
+    return [[`request ${client}>${rng.pick(lockServers)} lock x`], [`request ${client} unlock x`]];
   },
 } satisfies { readonly [name: string]: Fault };
 
 const tests = lockTests({
   protocol: 'zookeeper-lock',
   protections: PROTECTIONS,
-  cluster(dice, off) {
-    const sessionTimeout = dice.pick([800, 1_000, 1_000, 1_400]);
+  cluster(rng, off) {
+    const sessionTimeout = rng.pick([800, 1_000, 1_000, 1_400]);
     const config = {
       sessionTimeout,
-      clientExpires: off.length > 0 || !dice.once(4),
-      cuts: dice.once(4) ? 'reset' : 'silence',
-      snapshotEvery: dice.pick([8, 64]),
-      committedLogLimit: dice.pick([4, 32]),
+      clientExpires: off.length > 0 || !rng.once(4),
+      cuts: rng.once(4) ? 'reset' : 'silence',
+      snapshotEvery: rng.pick([8, 64]),
+      committedLogLimit: rng.pick([4, 32]),
     };
-    return { servers: off.length > 0 ? 3 : dice.pick([1, 2, 3, 3, 3, 3, 5]), config, term: sessionTimeout };
+    return { servers: off.length > 0 ? 3 : rng.pick([1, 2, 3, 3, 3, 3, 5]), config, term: sessionTimeout };
   },
   faults: FAULTS,
   byRule: {
@@ -68,37 +68,37 @@ const OF_OTHER_RECIPES: readonly RuleId[] = ['event-before-news', 'session-passw
 
 /** Elections, revocations and requests for a session by its number, among the cycles of the run. */
 function withOtherRecipes(scenario: Scenario, until: number): Scenario {
-  const dice = new Dice(scenario.seed + 0x5eed);
+  const rng = new Rng(scenario.seed + 0x5eed);
   const lines = Array.from({ length: 16 }, () => {
     const [at, client, lock] = [
-      dice.below(Math.floor((2 * until) / 3)),
-      dice.pick(scenario.clients),
-      dice.pick(['x', 'y']),
+      rng.below(Math.floor((2 * until) / 3)),
+      rng.pick(scenario.clients),
+      rng.pick(['x', 'y']),
     ];
     const ask = (command: string, after = 0) => `${at + after} request ${client} ${command}`;
-    const election = [ask(`elect ${lock}`), ask(`unlock ${lock}`, 1 + dice.below(Math.floor(until / 8)))];
+    const election = [ask(`elect ${lock}`), ask(`unlock ${lock}`, 1 + rng.below(Math.floor(until / 8)))];
     const calls = [
       `leader ${lock}`,
       `leader ${lock}`,
       `revoke ${lock}`,
       `revoke ${lock}`,
-      `use-session ${1 + dice.below(6)}`,
+      `use-session ${1 + rng.below(6)}`,
     ];
-    return dice.once(4) ? election : [ask(dice.pick(calls))];
+    return rng.once(4) ? election : [ask(rng.pick(calls))];
   });
   const plan = [...scenario.plan, ...parsePlan(lines.flat().join('\n'))].toSorted(([a], [b]) => a - b);
-  return { ...scenario, config: { ...scenario.config, revocable: !dice.once(4) }, plan };
+  return { ...scenario, config: { ...scenario.config, revocable: !rng.once(4) }, plan };
 }
 
 /** Timeouts of their own, clients that wait for a leader, and late in some runs evictions, which end promises. */
 function withOtherCalls(scenario: Scenario, until: number): Scenario {
-  const dice = new Dice(scenario.seed + 0xca11);
+  const rng = new Rng(scenario.seed + 0xca11);
   const ask = (from: number, command: string) =>
-    `${Math.floor(from * until) + dice.below(Math.floor(until / 3))} request ${dice.pick(scenario.clients)} ${command}`;
+    `${Math.floor(from * until) + rng.below(Math.floor(until / 3))} request ${rng.pick(scenario.clients)} ${command}`;
   const lines = [
-    ask(0, `new-session ${dice.pick([800, 1_500, 9_000])}`),
-    ask(0.2, `await-leader ${dice.pick(['x', 'y'])}`),
-    ...['x', 'x', 'y'].flatMap((lock) => (dice.once(2) ? [ask(0.3, `evict ${lock} ${dice.pick([0, 0, 1])}`)] : [])),
+    ask(0, `new-session ${rng.pick([800, 1_500, 9_000])}`),
+    ask(0.2, `await-leader ${rng.pick(['x', 'y'])}`),
+    ...['x', 'x', 'y'].flatMap((lock) => (rng.once(2) ? [ask(0.3, `evict ${lock} ${rng.pick([0, 0, 1])}`)] : [])),
   ];
   return { ...scenario, plan: [...scenario.plan, ...parsePlan(lines.join('\n'))].toSorted(([a], [b]) => a - b) };
 }

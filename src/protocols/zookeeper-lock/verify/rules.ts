@@ -1,10 +1,10 @@
 /** The rules of ZooKeeper and of its lock recipe that a scenario can switch off, with the laws that guard them. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
-import type { LockLaw } from '#protocols/locks/verify/observed.ts';
+import type { LockProperty } from '#protocols/locks/verify/observed.ts';
 import { DYING_NODE, GUIDE, RECIPES, type ZookeeperRule } from '#protocols/zookeeper-lock/node/notes.ts';
-import type { LawTerms } from './properties.ts';
+import type { PropertyParams } from './properties.ts';
 
-const RULES: RuleTable<ZookeeperRule, LockLaw | keyof LawTerms> = {
+const RULES: RuleTable<ZookeeperRule, LockProperty | keyof PropertyParams> = {
   'watch-predecessor': guarded(RECIPES, 'OneWake'),
   'null-means-again': guarded(RECIPES, 'Watched', 'HandedOn'),
   guid: guarded(RECIPES, 'OneEntry', 'HandedOn'),

@@ -2,11 +2,11 @@
 import type { MessageLooks } from '#protocols/locks/view/service-view.ts';
 import { LEADER_NODE, type Message } from '#protocols/zookeeper-lock/node/state.ts';
 import { sequenceIn } from '#protocols/zookeeper-lock/node/tree.ts';
-import type { ZookeeperWords } from '#protocols/zookeeper-lock/strings/types.ts';
+import type { ZookeeperStrings } from '#protocols/zookeeper-lock/strings/types.ts';
 
 const numberIn = (name: string | null) => (name === null ? null : sequenceIn(name));
 
-export function messageLooks({ labels }: ZookeeperWords['view']): MessageLooks<Message> {
+export function messageLooks({ labels }: ZookeeperStrings['view']): MessageLooks<Message> {
   return {
     Connect: { letter: 'C', label: ({ session }) => labels.connect(session) },
     Connected: { letter: 'c', label: ({ session }) => labels.connected(session), answer: () => 'yes' },

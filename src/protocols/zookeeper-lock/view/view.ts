@@ -21,29 +21,29 @@ import {
   type Transaction,
   type Znode,
 } from '#protocols/zookeeper-lock/node/tree.ts';
-import type { ZookeeperWords } from '#protocols/zookeeper-lock/strings/types.ts';
+import type { ZookeeperStrings } from '#protocols/zookeeper-lock/strings/types.ts';
 import { messageLooks } from './messages.ts';
 
 type World = LockWorld<ZookeeperTypes>;
-type Words = ZookeeperWords['view'];
+type Strings = ZookeeperStrings['view'];
 
 const pathOf = (node: Znode) => `/${node.lock}/${nameOf(node)}`;
 
-export function zookeeperView({ view: words }: ZookeeperWords): ServiceView<ZookeeperTypes, Observed> {
+export function zookeeperView({ view: strings }: ZookeeperStrings): ServiceView<ZookeeperTypes, Observed> {
   const watchText = ({ lock, name }: Watch) =>
-    name === LEADER_NODE ? words.leaderNode(lock) : words.node(lock, name === null ? null : sequenceIn(name));
-  const nodeText = ({ lock, sequence }: Znode) => words.node(lock, sequence);
+    name === LEADER_NODE ? strings.leaderNode(lock) : strings.node(lock, name === null ? null : sequenceIn(name));
+  const nodeText = ({ lock, sequence }: Znode) => strings.node(lock, sequence);
   const withData = (node: Znode) =>
-    node.revoked === undefined ? pathOf(node) : words.revokedNode(pathOf(node), versionOf(node));
-  const joined = (texts: readonly string[]) => texts.join(', ') || words.none;
+    node.revoked === undefined ? pathOf(node) : strings.revokedNode(pathOf(node), versionOf(node));
+  const joined = (texts: readonly string[]) => texts.join(', ') || strings.none;
   return {
     server(record) {
       const state = serverOf(record);
       if (state === null) return {};
       const tree = treeOf(state);
       const connections = Object.entries(state.local.connections);
-      const fields = titled(words.fields, 'memory', {
-        sessions: joined(Object.entries(tree.sessions).map(([id, client]) => words.sessionOf(Number(id), client))),
+      const fields = titled(strings.fields, 'memory', {
+        sessions: joined(Object.entries(tree.sessions).map(([id, client]) => strings.sessionOf(Number(id), client))),
         nodes: joined(allNodes(tree).map(withData)),
         leaders:
           tree.leaders && joined(Object.values(tree.leaders).map((node) => `/${node.lock}.leader → ${nameOf(node)}`)),
@@ -59,23 +59,23 @@ export function zookeeperView({ view: words }: ZookeeperWords): ServiceView<Zook
       const lock = held[0] ?? (current?.attempt.lock || 'x');
       return {
         badges: [
-          ...(connected ? [] : [words.states[session === null ? 'expired' : 'disconnected']]),
-          ...held.filter((one) => marks[one]?.leader !== undefined).map(words.leads),
-          ...held.filter((one) => marks[one]?.revoked).map(words.revoked),
+          ...(connected ? [] : [strings.states[session === null ? 'expired' : 'disconnected']]),
+          ...held.filter((one) => marks[one]?.leader !== undefined).map(strings.leads),
+          ...held.filter((one) => marks[one]?.revoked).map(strings.revoked),
         ],
-        fields: titled(words.fields, 'memory', {
-          session: session === null ? words.none : String(session),
+        fields: titled(strings.fields, 'memory', {
+          session: session === null ? strings.none : String(session),
           password: password ?? undefined,
-          server: connected ? server! : words.none,
+          server: connected ? server! : strings.none,
           nodes: joined(Object.values(nodes).map(nodeText)),
           watches: joined([...(watch === null ? [] : [watchText(watch)]), ...watched.map(nodeText)]),
         }),
-        ...(current?.phase === 'calling' && { doing: words.doing(current.command) }),
+        ...(current?.phase === 'calling' && { doing: strings.doing(current.command) }),
         acts: [...(held.length === 0 ? [`elect ${lock}`, `revoke ${lock}`] : []), `leader ${lock}`],
       };
     },
-    messages: messageLooks(words),
-    placeLabel: (id) => words.number(sequenceIn(id)),
+    messages: messageLooks(strings),
+    placeLabel: (id) => strings.number(sequenceIn(id)),
     watches: (world, { cluster }) =>
       cluster.servers.flatMap((id) => {
         const state = serverOf(world.nodes[id]);
@@ -86,12 +86,12 @@ export function zookeeperView({ view: words }: ZookeeperWords): ServiceView<Zook
         const bars = own.stretches
           .filter(({ client }) => client === node)
           .map(({ state, from, to }) => {
-            const texts = { label: words.states[state], text: words.stretches[state](node) };
+            const texts = { label: strings.states[state], text: strings.stretches[state](node) };
             return { from, to, kind: 'unknown' as const, client: node, ...texts };
           });
-        return bars.length === 0 ? [] : [{ node, label: words.fields.session, bars }];
+        return bars.length === 0 ? [] : [{ node, label: strings.fields.session, bars }];
       }),
-    panels: ({ world }) => [sessionsPanel(world, words), electionsPanel(world, words)],
+    panels: ({ world }) => [sessionsPanel(world, strings), electionsPanel(world, strings)],
   };
 }
 
@@ -106,7 +106,7 @@ function watchesAt(world: World, state: ServerState) {
   });
 }
 
-function sessionsPanel(world: World, words: Words): Panel {
+function sessionsPanel(world: World, strings: Strings): Panel {
   const leader = leaderIn(world);
   const tree = leader === null ? null : treeOf(leader);
   const rows = Object.entries(tree?.sessions ?? {}).map(([id, client]) => {
@@ -116,18 +116,18 @@ function sessionsPanel(world: World, words: Words): Panel {
     const cells = [
       id,
       client,
-      leader!.local.tracker!.sessions[session]?.server ?? words.none,
+      leader!.local.tracker!.sessions[session]?.server ?? strings.none,
       `${timeoutIn(tree!, session, leader!.env)} ms`,
-      end === null ? words.closing : `${end} ms`,
-      nodes.map(({ lock, sequence }) => words.node(lock, sequence)).join(', ') || words.none,
+      end === null ? strings.closing : `${end} ms`,
+      nodes.map(({ lock, sequence }) => strings.node(lock, sequence)).join(', ') || strings.none,
     ];
     return { node: client, cells };
   });
-  return tablePanel(words, 'sessions', ['session', 'client', 'server', 'timeout', 'expires', 'nodes'], rows);
+  return tablePanel(strings, 'sessions', ['session', 'client', 'server', 'timeout', 'expires', 'nodes'], rows);
 }
 
 /** A queue is an election while a client stands in it by `elect`, or a leader node is left of one. */
-function electionsPanel(world: World, words: Words): Panel {
+function electionsPanel(world: World, strings: Strings): Panel {
   const leader = leaderIn(world);
   const tree = leader === null ? null : treeOf(leader);
   const isCandidate = ({ client, lock, guid }: Znode) => {
@@ -140,10 +140,13 @@ function electionsPanel(world: World, words: Words): Panel {
     if (first === undefined || (named === undefined && !children.some(isCandidate))) return [];
     const knows = clientOf(world.nodes[first.client])?.beliefs[lock]?.grant.id === nameOf(first);
     return [
-      { node: first.client, cells: [lock, first.client, knows ? words.yes : words.no, named?.client ?? words.none] },
+      {
+        node: first.client,
+        cells: [lock, first.client, knows ? strings.yes : strings.no, named?.client ?? strings.none],
+      },
     ];
   });
-  return tablePanel(words, 'elections', ['election', 'first', 'knows', 'named'], rows);
+  return tablePanel(strings, 'elections', ['election', 'first', 'knows', 'named'], rows);
 }
 
 export function zookeeperReport(record: LockRecord<ZookeeperTypes>): Report {

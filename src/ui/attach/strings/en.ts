@@ -1,5 +1,5 @@
 import { LIMITS } from '#model/world.ts';
-import type { AttachedWords } from './types.ts';
+import type { AttachedStrings } from './types.ts';
 
 const LIMIT = {
   events: `${LIMITS.moments.toLocaleString('en')} events`,
@@ -7,7 +7,7 @@ const LIMIT = {
   text: 'what programs may write',
 };
 
-export const en: AttachedWords = {
+export const en: AttachedStrings = {
   connecting: 'Connecting to your programs …',
   noRun:
     'There is no live run at this address. Start one with “npx consensus-lab attach ./your-program”, and open the address that it prints.',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { AttachedWords } from './types.ts';
+import type { AttachedStrings } from './types.ts';
 
-export const attachedWords: { readonly [language in Language]: AttachedWords } = { en };
+export const attachedStrings: { readonly [language in Language]: AttachedStrings } = { en };

@@ -4,7 +4,7 @@ import type { NodeId } from '#model/protocol.ts';
 
 type Texts<K extends string> = { readonly [key in K]: string };
 
-export interface AttachedWords {
+export interface AttachedStrings {
   readonly connecting: string;
   readonly noRun: string;
   readonly subject: (processes: number, workload: string) => string;

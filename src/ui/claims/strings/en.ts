@@ -1,7 +1,7 @@
 /** English. */
-import type { ClaimCardWords } from './types.ts';
+import type { ClaimCardStrings } from './types.ts';
 
-export const en: ClaimCardWords = {
+export const en: ClaimCardStrings = {
   title: 'Common claims',
   text: 'Things that are often said and do not hold as stated. Open one to see the run that tests it.',
   topics: {

@@ -1,7 +1,7 @@
 /** The words of the cards of common claims. A language is one more file here; a missing key is a compile error. */
 import type { Topic } from '#app/claims/claim.ts';
 
-export interface ClaimCardWords {
+export interface ClaimCardStrings {
   readonly title: string;
   readonly text: string;
   readonly topics: { readonly [topic in Topic]: string };

@@ -1,6 +1,6 @@
-import type { CompareWords } from './types.ts';
+import type { CompareStrings } from './types.ts';
 
-export const en: CompareWords = {
+export const en: CompareStrings = {
   comparison: 'Comparison',
   run: (letter) => `Run ${letter}`,
   violated: 'Violation',

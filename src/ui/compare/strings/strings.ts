@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { CompareWords } from './types.ts';
+import type { CompareStrings } from './types.ts';
 
-export const compareWords: { readonly [language in Language]: CompareWords } = { en };
+export const compareStrings: { readonly [language in Language]: CompareStrings } = { en };

@@ -1,5 +1,5 @@
 /** The dialog *Compare with*, and the screen of two runs. */
-export interface CompareWords {
+export interface CompareStrings {
   readonly comparison: string;
   readonly run: (letter: string) => string;
   readonly violated: string;

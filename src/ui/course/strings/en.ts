@@ -1,8 +1,8 @@
-import type { LearnWords } from './types.ts';
+import type { LearnStrings } from './types.ts';
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-export const en: LearnWords = {
+export const en: LearnStrings = {
   title: 'Learn',
   text: 'Predict what a run will do, watch it, and read why.',
   close: 'Back to the run',

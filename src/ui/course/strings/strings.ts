@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { LearnWords } from './types.ts';
+import type { LearnStrings } from './types.ts';
 
-export const learnWords: { readonly [language in Language]: LearnWords } = { en };
+export const learnStrings: { readonly [language in Language]: LearnStrings } = { en };

@@ -1,4 +1,4 @@
-export interface LearnWords {
+export interface LearnStrings {
   readonly title: string;
   readonly text: string;
   readonly close: string;

@@ -1,6 +1,6 @@
-import type { DialogWords } from './types.ts';
+import type { DialogStrings } from './types.ts';
 
-export const en: DialogWords = {
+export const en: DialogStrings = {
   close: 'Close',
   cancel: 'Cancel',
   apply: 'Apply',

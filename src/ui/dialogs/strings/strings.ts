@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { DialogWords } from './types.ts';
+import type { DialogStrings } from './types.ts';
 
-export const dialogWords: { readonly [language in Language]: DialogWords } = { en };
+export const dialogStrings: { readonly [language in Language]: DialogStrings } = { en };

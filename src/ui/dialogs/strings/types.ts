@@ -1,6 +1,6 @@
 /** The words of the dialogs. A language is one more file here; a missing key is a compile error. */
 
-export interface DialogWords {
+export interface DialogStrings {
   readonly close: string;
   readonly cancel: string;
   readonly apply: string;

@@ -1,8 +1,8 @@
-import type { ExercisePageWords } from './types.ts';
+import type { ExercisePageStrings } from './types.ts';
 
 const actions = (count: number) => `${count} ${count === 1 ? 'action' : 'actions'}`;
 
-export const en: ExercisePageWords = {
+export const en: ExercisePageStrings = {
   list: {
     title: 'Challenges',
     text: 'A prepared run and a goal. Reach it with as few actions as you can.',
@@ -75,7 +75,7 @@ export const en: ExercisePageWords = {
       leads: 'This server leads; at least two believe that they lead',
       operation: 'How the first operation of c1 ended',
       down: 'This server is down; at least two are',
-      law: 'A law was broken; a situation was seen; no law is broken',
+      property: 'A law was broken; a situation was seen; no law is broken',
       note: 'A node writes this note',
       hand: 'How many actions the student used, and which',
       logic: 'Both; either; the opposite',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { ExercisePageWords } from './types.ts';
+import type { ExercisePageStrings } from './types.ts';
 
-export const exercisePageWords: { readonly [language in Language]: ExercisePageWords } = { en };
+export const exercisePageStrings: { readonly [language in Language]: ExercisePageStrings } = { en };

@@ -1,4 +1,4 @@
-export interface ExercisePageWords {
+export interface ExercisePageStrings {
   readonly list: {
     readonly title: string;
     readonly text: string;
@@ -72,7 +72,7 @@ export interface ExercisePageWords {
       readonly leads: string;
       readonly operation: string;
       readonly down: string;
-      readonly law: string;
+      readonly property: string;
       readonly note: string;
       readonly hand: string;
       readonly logic: string;

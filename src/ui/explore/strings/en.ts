@@ -1,4 +1,4 @@
-import type { SearchWords } from './types.ts';
+import type { ExplorePageStrings } from './types.ts';
 
 const count = (value: number): string => value.toLocaleString('en');
 const many = (value: number, one: string, more: string): string => `${count(value)} ${value === 1 ? one : more}`;
@@ -19,7 +19,7 @@ const FAULTS = {
   partitions: 'partitions',
 };
 
-export const en: SearchWords = {
+export const en: ExplorePageStrings = {
   title: 'Explore',
   text: 'Try every schedule within bounds, or random tests, on the code that runs in the lab. A schedule that breaks a law opens as a run.',
   close: 'Back to the run',
@@ -145,10 +145,10 @@ export const en: SearchWords = {
       ...(partitions > 0 ? [many(partitions, 'partition', 'partitions')] : []),
     ].join(', '),
   randomTests: (runs, events) => `${many(runs, 'random test', 'random tests')}, ${many(events, 'event', 'events')}.`,
-  allHold: (laws, untried) =>
+  allHold: (properties, untried) =>
     untried === 0
-      ? `All ${laws} laws hold.`
-      : `${many(laws, 'law holds', 'laws hold')}, ${untried} had nothing to judge.`,
+      ? `All ${properties} laws hold.`
+      : `${many(properties, 'law holds', 'laws hold')}, ${untried} had nothing to judge.`,
   uncovered: {
     title: 'What this does not cover',
     time: 'Time stands still: a timer may fire at any moment, and no clock runs. What a law says of leases, clocks or how long things take is not tried here; random tests do.',
@@ -162,7 +162,7 @@ export const en: SearchWords = {
         : `Schedules with more than the bounds allow were not tried. There were no ${absent.map((fault) => FAULTS[fault]).join(', no ')}.`,
     symmetry: 'States that differ only in the names of identical servers were counted as one.',
   },
-  found: (law) => `${law} breaks`,
+  found: (property) => `${property} breaks`,
   length: (events, choices) => `${many(events, 'event', 'events')}, ${many(choices, 'choice', 'choices')}`,
   shrinking: 'being shortened',
   shortest: 'No shorter schedule breaks a law within these bounds.',
@@ -170,7 +170,7 @@ export const en: SearchWords = {
   openAt: 'Open at the violation',
   copyLink: 'Copy link',
   copied: 'Copied',
-  laws: 'Laws',
+  properties: 'Laws',
   holds: (cases) => `holds so far${inCases(cases)}`,
   proven: (cases) => `holds${inCases(cases)}`,
   nothingToJudge: 'nothing to judge',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { SearchWords } from './types.ts';
+import type { ExplorePageStrings } from './types.ts';
 
-export const searchWords: { readonly [language in Language]: SearchWords } = { en };
+export const exploreStrings: { readonly [language in Language]: ExplorePageStrings } = { en };

@@ -3,7 +3,7 @@ import type { Job, Order, SearchRequest } from '#app/explore/job.ts';
 import type { FaultKind } from '#app/explore/explore.ts';
 import type { Bounds } from '#model/search-config.ts';
 
-export interface SearchWords {
+export interface ExplorePageStrings {
   readonly title: string;
   readonly text: string;
   readonly close: string;
@@ -80,7 +80,7 @@ export interface SearchWords {
   readonly within: (servers: number, bounds: Bounds, epoch: string) => string;
   readonly randomTests: (runs: number, events: number) => string;
   /** `untried`: laws that had nothing to judge. */
-  readonly allHold: (laws: number, untried: number) => string;
+  readonly allHold: (properties: number, untried: number) => string;
   /** What “every schedule” leaves out. */
   readonly uncovered: {
     readonly title: string;
@@ -90,7 +90,7 @@ export interface SearchWords {
     readonly bounds: (absent: readonly ('crashes' | 'tears' | 'drops' | 'duplicates' | 'partitions')[]) => string;
     readonly symmetry: string;
   };
-  readonly found: (law: string) => string;
+  readonly found: (property: string) => string;
   readonly length: (events: number, choices: number) => string;
   readonly shrinking: string;
   readonly shortest: string;
@@ -98,7 +98,7 @@ export interface SearchWords {
   readonly openAt: string;
   readonly copyLink: string;
   readonly copied: string;
-  readonly laws: string;
+  readonly properties: string;
   /** `cases`: in how many situations it had something to judge; true: in some. */
   readonly holds: (cases: number | true) => string;
   /** Within the bounds, of a search that is complete. */

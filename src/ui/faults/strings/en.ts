@@ -1,6 +1,6 @@
-import type { FaultWords } from './types.ts';
+import type { FaultStrings } from './types.ts';
 
-export const en: FaultWords = {
+export const en: FaultStrings = {
   labels: {
     crash: () => 'Crash (loses memory)',
     powerFailure: () => 'Power failure (loses unsynced writes)',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { FaultWords } from './types.ts';
+import type { FaultStrings } from './types.ts';
 
-export const faultWords: { readonly [language in Language]: FaultWords } = { en };
+export const faultStrings: { readonly [language in Language]: FaultStrings } = { en };

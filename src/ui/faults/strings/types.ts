@@ -4,7 +4,7 @@ import type { FaultId } from '#app/faults/faults.ts';
 /** `names`: the nodes that are meant; for a link sender and receiver; for a server that an operator commands, also the command. */
 export type FaultLabel = (names: readonly string[]) => string;
 
-export interface FaultWords {
+export interface FaultStrings {
   readonly labels: { readonly [id in FaultId]: FaultLabel };
   /** The names of keys that are not letters. */
   readonly keys: { readonly [key: string]: string };

@@ -1,10 +1,10 @@
 /** English. */
-import type { GlossaryWords } from './types.ts';
+import type { GlossaryStrings } from './types.ts';
 
 /** Too common to be marked in every sentence. */
 const label = (...forms: readonly string[]) => ({ forms, labelsOnly: forms });
 
-export const en: GlossaryWords = {
+export const en: GlossaryStrings = {
   title: 'Terms',
   text: 'What the words on the screen mean. A dotted line under a word says the same: point at it, tap it, or go to it by keyboard. Within a paragraph the arrow keys lead from word to word. On the stage, on the time line, in the heads of tables and in the line of laws, rest the pointer on a word, tap it, or rest the focus on what it belongs to.',
   otherWords: '← → other words of this paragraph',

@@ -1,6 +1,6 @@
 /** The words of the glossary in every language. */
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { GlossaryWords } from './types.ts';
+import type { GlossaryStrings } from './types.ts';
 
-export const glossaryWords: { readonly [language in Language]: GlossaryWords } = { en };
+export const glossaryStrings: { readonly [language in Language]: GlossaryStrings } = { en };

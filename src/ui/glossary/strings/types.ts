@@ -1,7 +1,7 @@
 /** The words of the glossary. A language is one more file here; a missing key is a compile error. */
 import type { GlossaryEntry } from '#model/plugin.ts';
 
-export interface GlossaryWords {
+export interface GlossaryStrings {
   readonly title: string;
   readonly text: string;
   /** The heading of what a protocol's labels say, by its name. */

@@ -1,6 +1,6 @@
-import type { GuideWords } from './types.ts';
+import type { GuideStrings } from './types.ts';
 
-export const en: GuideWords = {
+export const en: GuideStrings = {
   guide: 'Guide',
   step: (step, of) => `Step ${step} of ${of}`,
   next: 'Next',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { GuideWords } from './types.ts';
+import type { GuideStrings } from './types.ts';
 
-export const guideWords: { readonly [language in Language]: GuideWords } = { en };
+export const guideStrings: { readonly [language in Language]: GuideStrings } = { en };

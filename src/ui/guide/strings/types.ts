@@ -1,4 +1,4 @@
-export interface GuideWords {
+export interface GuideStrings {
   readonly guide: string;
   /** `step`: of how many. */
   readonly step: (step: number, of: number) => string;

@@ -1,11 +1,11 @@
-import type { HistoryWords, TransactionWords } from './types.ts';
+import type { HistoryStrings, TransactionStrings } from './types.ts';
 
 const number = (count: number): string => count.toLocaleString('en');
 const counted = (count: number, one: string, many: string): string => `${number(count)} ${count === 1 ? one : many}`;
 const either = (texts: readonly string[]): string =>
   texts.length < 2 ? texts.join('') : `${texts.slice(0, -1).join(', ')} or ${texts.at(-1)!}`;
 
-const transactions: TransactionWords = {
+const transactions: TransactionStrings = {
   verdict: (promise) => {
     const said = promise.endsWith('serializable') ? promise : `consistent with ${promise}`;
     return {
@@ -29,7 +29,7 @@ const transactions: TransactionWords = {
   place: (event, line) => `event ${event}${line === null ? '' : `, line ${line}`}`,
 };
 
-export const en: HistoryWords = {
+export const en: HistoryStrings = {
   transactions,
   title: 'A history',
   text: 'What clients of a system requested and received, checked for consistency. Drop a file or choose one.',
@@ -103,11 +103,11 @@ export const en: HistoryWords = {
   violated: 'violated',
   holdsText: (operations, steps, ms) =>
     `${operations === 1 ? 'The one operation' : `All ${number(operations)} operations`} can be explained. ${counted(steps, 'configuration', 'configurations')}, ${ms < 1 ? 'less than 1' : number(Math.round(ms))} ms.`,
-  brokenText: (process, operation, event, states) =>
+  violatedText: (process, operation, event, states) =>
     `${operation} of process ${process} (event ${event}) is the first operation that no order explains.${states.length === 0 ? '' : ` Just before it the state can only have been ${either(states)}.`}`,
   unknownText: (steps) =>
     `Neither an order nor a contradiction within ${counted(steps, 'configuration', 'configurations')}. Nothing is claimed.`,
-  weakBroken: 'No order that this promise allows explains every result.',
+  weakViolated: 'No order that this promise allows explains every result.',
   weakUnknown:
     'There are too many orders to try: weaker promises are decided for small histories only. Nothing is claimed.',
   continue: (times) => `Look at ${times} times as many`,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { HistoryWords } from './types.ts';
+import type { HistoryStrings } from './types.ts';
 
-export const historyWords: { readonly [language in Language]: HistoryWords } = { en };
+export const historyStrings: { readonly [language in Language]: HistoryStrings } = { en };

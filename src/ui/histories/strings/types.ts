@@ -2,7 +2,7 @@
 import type { Consistency, ConsistencyModel, HistoryProgress, OpenedHistory } from '#app/histories/open-history.ts';
 
 /** Of a promise. */
-export interface VerdictWords {
+export interface VerdictStrings {
   readonly name: string;
   readonly holds: string;
   readonly broken: string;
@@ -10,7 +10,7 @@ export interface VerdictWords {
   readonly means: string;
 }
 
-export interface HistoryWords {
+export interface HistoryStrings {
   readonly title: string;
   /** What stands under the title while there is nothing to show. */
   readonly text: string;
@@ -23,17 +23,17 @@ export interface HistoryWords {
   readonly progress: (progress: HistoryProgress) => string;
   readonly stop: string;
   readonly failed: (name: string) => string;
-  readonly verdicts: { readonly [promise in Consistency]: VerdictWords };
-  readonly transactions: TransactionWords;
+  readonly verdicts: { readonly [promise in Consistency]: VerdictStrings };
+  readonly transactions: TransactionStrings;
   readonly weaker: string;
   readonly holds: string;
   readonly violated: string;
   readonly holdsText: (operations: number, steps: number, ms: number) => string;
   /** `states`: what the object can have been just before; empty: nothing is known of it. */
-  readonly brokenText: (process: string, operation: string, event: number, states: readonly string[]) => string;
+  readonly violatedText: (process: string, operation: string, event: number, states: readonly string[]) => string;
   readonly unknownText: (steps: number) => string;
   readonly weakUnknown: string;
-  readonly weakBroken: string;
+  readonly weakViolated: string;
   readonly continue: (times: number) => string;
   readonly model: string;
   /** A model's name for people; one that has none goes by its own. */
@@ -78,8 +78,8 @@ export interface HistoryWords {
 }
 
 /** Of a history of transactions. */
-export interface TransactionWords {
-  readonly verdict: (promise: ConsistencyModel) => VerdictWords;
+export interface TransactionStrings {
+  readonly verdict: (promise: ConsistencyModel) => VerdictStrings;
   readonly clean: (transactions: number, ms: number) => string;
   /** `not`: the weakest promises that do not hold. */
   readonly ruledOut: (not: readonly string[]) => string;

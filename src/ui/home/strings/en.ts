@@ -1,6 +1,6 @@
-import type { HomeWords } from './types.ts';
+import type { HomeStrings } from './types.ts';
 
-export const en: HomeWords = {
+export const en: HomeStrings = {
   title: 'Protocols',
   text: (times) =>
     `In each picture a cluster runs right now, ${times} times slower than its own clock. Choose one to take it apart.`,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { HomeWords } from './types.ts';
+import type { HomeStrings } from './types.ts';
 
-export const homeWords: { readonly [language in Language]: HomeWords } = { en };
+export const homeStrings: { readonly [language in Language]: HomeStrings } = { en };

@@ -1,6 +1,6 @@
 /** The words of the list of protocols. A language is one more file here; a missing key is a compile error. */
 
-export interface HomeWords {
+export interface HomeStrings {
   readonly title: string;
   /** `times`: how much slower than their own clocks. */
   readonly text: (times: number) => string;

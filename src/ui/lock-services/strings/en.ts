@@ -1,13 +1,13 @@
 /** English for the page that compares lock services. */
 
 /** Every language has what English has. */
-export type LockServicesViewWords = typeof en;
+export type LockServicesViewStrings = typeof en;
 
 export const en = {
   title: 'Lock services under the same faults',
   text: 'Each cell is a run that has just been played. Open it, or play two services side by side.',
   close: 'Close',
-  lessons: [
+  scenarios: [
     'A holder that is cut off can stop in time by its own clock. One that is paused cannot.',
     'No lock service can refuse the late write. Only the protected resource can.',
   ],

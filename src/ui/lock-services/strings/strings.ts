@@ -1,4 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en, type LockServicesViewWords } from './en.ts';
+import { en, type LockServicesViewStrings } from './en.ts';
 
-export const lockServicesViewWords: { readonly [language in Language]: LockServicesViewWords } = { en };
+export const lockServicesViewStrings: { readonly [language in Language]: LockServicesViewStrings } = { en };

@@ -1,6 +1,6 @@
-import type { OpeningWords } from './types.ts';
+import type { OpeningStrings } from './types.ts';
 
-export const en: OpeningWords = {
+export const en: OpeningStrings = {
   brand: 'Consensus Lab',
   real: 'Real Raft servers, running in this page',
   skip: 'Skip to the lab',
@@ -26,7 +26,7 @@ export const en: OpeningWords = {
       ask: `These are the logs, one row a server. Each box is an entry: one command. Click “${entry}”.`,
       now: 'Here it was committed: a majority had it on disk. Under the logs stands why, as for every event.',
     }),
-    laws: (node) => ({
+    properties: (node) => ({
       ask: 'The laws are what Raft promises. All of them hold.',
       hint: `A rule has just made ${node} drop an entry. What breaks without that rule?`,
       now: `${node} keeps an entry that no other server has. A law is broken, and the lab says which.`,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { OpeningWords } from './types.ts';
+import type { OpeningStrings } from './types.ts';
 
-export const openingWords: { readonly [language in Language]: OpeningWords } = { en };
+export const openingStrings: { readonly [language in Language]: OpeningStrings } = { en };

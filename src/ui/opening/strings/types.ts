@@ -1,6 +1,6 @@
 import type { Guide } from '#model/guide.ts';
 
-export interface OpeningWords {
+export interface OpeningStrings {
   readonly brand: string;
   readonly real: string;
   readonly skip: string;
@@ -11,16 +11,16 @@ export interface OpeningWords {
   readonly votes: (have: number, of: number) => string;
   readonly howToAnswer: { readonly click: string; readonly tap: string };
   readonly openRun: string;
-  readonly tour: TourWords;
+  readonly tour: TourStrings;
 }
 
 /** What is said while the lab's parts appear one after another, and when what was asked for is done. */
-export interface TourWords {
+export interface TourStrings {
   readonly skip: string;
   readonly timeline: (crashed: string) => TaskText;
   readonly server: (crashed: string) => TaskText;
   readonly logs: (entry: string) => TaskText;
-  readonly laws: (node: string) => TaskText;
+  readonly properties: (node: string) => TaskText;
   readonly switchOff: string;
   readonly end: Guide['end'];
 }

@@ -1,7 +1,7 @@
 import { synonyms } from './en-synonyms.ts';
-import type { PaletteWords } from './types.ts';
+import type { PaletteStrings } from './types.ts';
 
-export const en: PaletteWords = {
+export const en: PaletteStrings = {
   title: 'Find anything',
   placeholder: 'stale read, crash n2, 500ms cut n1>n2 …',
   empty: 'Nothing found. Try another word for it.',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { PaletteWords } from './types.ts';
+import type { PaletteStrings } from './types.ts';
 
-export const paletteWords: { readonly [language in Language]: PaletteWords } = { en };
+export const paletteStrings: { readonly [language in Language]: PaletteStrings } = { en };

@@ -10,7 +10,7 @@ export interface Synonym {
   readonly means: readonly string[];
 }
 
-export interface PaletteWords {
+export interface PaletteStrings {
   readonly title: string;
   readonly placeholder: string;
   readonly empty: string;

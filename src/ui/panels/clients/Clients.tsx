@@ -7,11 +7,11 @@ import { lostAt } from '#app/verdicts/verdict.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import type { NodeRecord } from '#model/world.ts';
-import { useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import controls from '#ui/theme/controls.module.css';
-import { measureWords } from '#ui/strings/strings.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { useNow, type History, type Operation } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import styles from './Clients.module.css';
 import { operationsOf } from './operations.ts';
 import { Verdict } from './Verdict.tsx';
@@ -21,19 +21,19 @@ type Item = { readonly client: NodeId; readonly count: number } | Operation;
 
 /** `scroller`: the element that scrolls. */
 export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLElement | null> }) {
-  const { clients: words } = useWords(panelWords);
+  const { clients: strings } = useStrings(panelStrings);
   const { branch, world, history, cursor } = useNow();
   const selected = useLabState(({ selection }) => (selection?.type === 'operation' ? selection.op : null));
   const { clients } = branch.scenario;
   const wrong = branch.monitors[cursor]?.wrong?.op ?? null;
   const lost = lostAt(branch, cursor);
   const list = useMemo(() => itemsOf(clients, history), [clients, history]);
-  if (clients.length === 0) return <p className={styles.none}>{words.none}</p>;
+  if (clients.length === 0) return <p className={styles.none}>{strings.none}</p>;
   // Most workloads of attached programs have laws in the place of a specification.
-  const isJudgedByLaws = isAttached(branch) && guaranteeOf(branch) === null;
+  const isCheckedByProperties = isAttached(branch) && guaranteeOf(branch) === null;
   return (
     <div className={styles.list}>
-      {!isJudgedByLaws && <Verdict />}
+      {!isCheckedByProperties && <Verdict />}
       <Virtualizer scrollRef={scroller}>
         {list.map((item) =>
           'count' in item ? (
@@ -70,10 +70,10 @@ function ClientHeader({
   readonly record: NodeRecord | undefined;
 }) {
   const lab = useLab();
-  const words = useWords(panelWords);
+  const strings = useStrings(panelStrings);
   const view = useView();
-  const workloads = useLabState(({ exhibit }) =>
-    exhibit.commands.examples.filter((example) => example.startsWith('workload ')),
+  const workloads = useLabState(({ plugin }) =>
+    plugin.commands.examples.filter((example) => example.startsWith('workload ')),
   );
   const fields = useMemo(() => (record === undefined ? [] : view.node(record, client).fields), [view, record, client]);
   return (
@@ -84,8 +84,8 @@ function ClientHeader({
         </button>
         <span className={styles.soft}>
           {[
-            ...(record?.status === 'up' ? [] : [words.status[record?.status ?? 'down']]),
-            words.clients.operations(count),
+            ...(record?.status === 'up' ? [] : [strings.status[record?.status ?? 'down']]),
+            strings.clients.operations(count),
           ].join(' · ')}
         </span>
       </div>
@@ -93,10 +93,10 @@ function ClientHeader({
         <button
           type="button"
           className={controls.button}
-          aria-label={words.clients.requestOf(client)}
+          aria-label={strings.clients.requestOf(client)}
           onClick={() => lab.openDialog({ type: 'request', client, to: null })}
         >
-          {words.clients.request}
+          {strings.clients.request}
         </button>
         {workloads.map((command) => (
           <button
@@ -117,7 +117,7 @@ function ClientHeader({
           </span>
         ))}
       </p>
-      {count === 0 && <p className={styles.soft}>{words.clients.noOperations}</p>}
+      {count === 0 && <p className={styles.soft}>{strings.clients.noOperations}</p>}
     </div>
   );
 }
@@ -136,9 +136,9 @@ const OperationRow = memo(function OperationRow({
   readonly alarm: 'firstWrong' | 'lostWrite' | null;
 }) {
   const lab = useLab();
-  const { clients: words } = useWords(panelWords);
-  const commands = useLabState(({ exhibit }) => exhibit.commands);
-  const { duration } = useWords(measureWords);
+  const { clients: strings } = useStrings(panelStrings);
+  const commands = useLabState(({ plugin }) => plugin.commands);
+  const { duration } = useStrings(measureStrings);
   const { returned, invoked } = operation;
   const state = returned?.outcome ?? 'waiting';
   const result =
@@ -161,11 +161,11 @@ const OperationRow = memo(function OperationRow({
         {commands.print(operation.command)}
         {result !== '' && ` → ${result}`}
       </code>
-      {alarm !== null && <span className={styles.wrong}>{words.verdict[alarm]}</span>}
+      {alarm !== null && <span className={styles.wrong}>{strings.verdict[alarm]}</span>}
       <span className={styles.outcome}>
         {returned === null
-          ? words.waiting(duration(now - invoked.at))
-          : `${words.outcomes[returned.outcome]} · ${duration(returned.at - invoked.at)}`}
+          ? strings.waiting(duration(now - invoked.at))
+          : `${strings.outcomes[returned.outcome]} · ${duration(returned.at - invoked.at)}`}
       </span>
     </button>
   );

@@ -1,11 +1,11 @@
 /** What an operation brought about between its call and its return, an event a line, each a way to it. */
 import { useMemo } from 'react';
 import { eventsInside } from '#app/verdicts/verdict.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { nowOf, type Operation } from '#ui/panels/now.ts';
 import { describeMoment, headline } from '#ui/panels/why/describe-moment.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import styles from './Verdict.module.css';
 
 /** As many as one reads; of a long wait the first and the very last. */
@@ -14,8 +14,8 @@ const MOST = 40;
 export function OperationEvents({ operation: { client, invoked, returned } }: { readonly operation: Operation }) {
   const lab = useLab();
   const language = useLabState((state) => state.language);
-  const words = useWords(panelWords);
-  const { duration } = useWords(measureWords);
+  const strings = useStrings(panelStrings);
+  const { duration } = useStrings(measureStrings);
   const { branch, cursor } = useLabState((state) => ({ branch: state.branch, cursor: state.cursor }));
   const to = Math.min(returned?.seq ?? Infinity, Math.max(cursor, invoked.seq));
   const [lines, hidden] = useMemo(() => {
@@ -29,14 +29,14 @@ export function OperationEvents({ operation: { client, invoked, returned } }: { 
     return [items, all.length - seqs.length];
   }, [branch, client, invoked.seq, to, language]);
   return (
-    <ol className={styles.inside} aria-label={words.clients.verdict.inside}>
+    <ol className={styles.inside} aria-label={strings.clients.verdict.inside}>
       {lines.map(({ seq, at, node, text }) => (
         <li key={seq}>
           <button
             type="button"
             className={styles.event}
             aria-current={seq === cursor}
-            title={words.toEvent(seq)}
+            title={strings.toEvent(seq)}
             onClick={() => lab.seek(seq)}
           >
             <span className={styles.when}>{duration(at)}</span>
@@ -45,7 +45,7 @@ export function OperationEvents({ operation: { client, invoked, returned } }: { 
           </button>
         </li>
       ))}
-      {hidden > 0 && <li className={styles.soft}>{words.more(hidden)}</li>}
+      {hidden > 0 && <li className={styles.soft}>{strings.more(hidden)}</li>}
     </ol>
   );
 }

@@ -8,10 +8,10 @@ import type { Branch } from '#app/run/branch.ts';
 import { convergenceAt, lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/verdicts/verdict.ts';
 import type { OpId } from '#model/protocol.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useTimeline, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useTimeline, useStrings } from '#ui/use-lab.ts';
 import { useNow } from '#ui/panels/now.ts';
-import type { VerdictWords } from '#ui/panels/strings/types.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import type { VerdictStrings } from '#ui/panels/strings/types.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { goToFirstWrong } from './first-wrong.ts';
 import { OperationEvents } from './OperationEvents.tsx';
 import { operationOf } from './operations.ts';
@@ -22,39 +22,39 @@ import { wrongText } from './wrong-text.ts';
 export function Verdict() {
   const lab = useLab();
   const {
-    clients: { verdict: words },
-  } = useWords(panelWords);
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
   const { branch, cursor } = useNow();
   const verdict = verdictAt(branch, cursor);
   const later = useLabState(({ length }) =>
     verdict.wrong === null ? (branch.monitors[length - 1]?.wrong?.seq ?? null) : null,
   );
   const shows = useTimeline(({ order }) => order);
-  const bad = verdict.broken !== null;
+  const bad = verdict.violated !== null;
   // There the laws of the workload judge what clients saw.
-  if (verdict.state === 'unjudged' && branch.exhibit.protocol.attached !== undefined) return null;
+  if (verdict.state === 'unjudged' && branch.plugin.protocol.attached !== undefined) return null;
   return (
-    <section className={styles.verdict} data-state={bad ? 'broken' : verdict.state} aria-label={words.name}>
+    <section className={styles.verdict} data-state={bad ? 'broken' : verdict.state} aria-label={strings.name}>
       <h3 className={styles.title}>
         <Icon verdict={verdict} bad={bad} />
-        {titleOf(verdict, words)}
+        {titleOf(verdict, strings)}
       </h3>
-      {verdict.wrong !== null && <p>{wrongText(verdict.wrong, words)}</p>}
-      {verdict.state === 'asking' && <p>{words.askingText(MOST_WAYS)}</p>}
-      {verdict.state === 'lost' && <p>{words.lostText}</p>}
-      {verdict.unjudged !== null && <p>{words.unjudgedText[verdict.unjudged]}</p>}
+      {verdict.wrong !== null && <p>{wrongText(verdict.wrong, strings)}</p>}
+      {verdict.state === 'asking' && <p>{strings.askingText(MOST_WAYS)}</p>}
+      {verdict.state === 'lost' && <p>{strings.lostText}</p>}
+      {verdict.unchecked !== null && <p>{strings.uncheckedText[verdict.unchecked]}</p>}
       <Promised branch={branch} cursor={cursor} verdict={verdict} />
       {verdict.wrong !== null && <InsideWrong op={verdict.wrong.op} />}
       <Lost />
       <div className={styles.tools}>
         {verdict.wrong !== null && verdict.wrong.seq !== cursor && (
           <button type="button" className={controls.button} onClick={() => goToFirstWrong(lab)}>
-            {words.toWrong(verdict.wrong.seq)}
+            {strings.toWrong(verdict.wrong.seq)}
           </button>
         )}
         {later !== null && (
           <button type="button" className={styles.link} onClick={() => goToFirstWrong(lab)}>
-            {words.wrongLater(later)}
+            {strings.wrongLater(later)}
           </button>
         )}
         {verdict.state !== 'unjudged' && (
@@ -62,11 +62,11 @@ export function Verdict() {
             type="button"
             className={styles.toggle}
             aria-pressed={shows}
-            title={words.orderHint}
+            title={strings.orderHint}
             onClick={() => lab.timeline.setState({ order: !shows })}
           >
             <Route size={14} aria-hidden />
-            {words.showOrder}
+            {strings.showOrder}
           </button>
         )}
       </div>
@@ -77,15 +77,15 @@ export function Verdict() {
 /** Acknowledged writes that are lost, each a way to it. */
 function Lost() {
   const {
-    clients: { verdict: words },
-  } = useWords(panelWords);
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
   const { branch, cursor, history } = useNow();
   const lost = lostAt(branch, cursor);
   if (lost.length === 0) return null;
   return (
     <>
       <p className={styles.weaker} data-state="false">
-        {words.lostWrites(lost.length)}
+        {strings.lostWrites(lost.length)}
       </p>
       <ToOperations history={history} ops={lost} />
     </>
@@ -95,14 +95,14 @@ function Lost() {
 /** Folded: the way to the events inside the first wrong operation. */
 function InsideWrong({ op }: { readonly op: OpId }) {
   const {
-    clients: { verdict: words },
-  } = useWords(panelWords);
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
   const { history } = useNow();
   const operation = operationOf(history, op);
   if (operation === null) return null;
   return (
     <details className={styles.fold}>
-      <summary>{words.inside}</summary>
+      <summary>{strings.inside}</summary>
       <OperationEvents operation={operation} />
     </details>
   );
@@ -113,18 +113,18 @@ function Icon({ verdict: { state }, bad }: { readonly verdict: Known; readonly b
   return <Glyph size={16} aria-hidden />;
 }
 
-function titleOf({ state, returned }: Known, words: VerdictWords): string {
+function titleOf({ state, returned }: Known, strings: VerdictStrings): string {
   switch (state) {
     case 'holds':
-      return words.holds(returned);
+      return strings.holds(returned);
     case 'wrong':
-      return words.wrong;
+      return strings.wrong;
     case 'asking':
-      return words.asking;
+      return strings.asking;
     case 'lost':
-      return words.lost;
+      return strings.lost;
     case 'unjudged':
-      return words.unjudged;
+      return strings.unchecked;
   }
 }
 
@@ -139,36 +139,36 @@ function Promised({
   readonly verdict: Known;
 }) {
   const {
-    clients: { verdict: words },
-  } = useWords(panelWords);
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
   if (promise === 'sequential')
     return (
       <>
-        <p className={styles.soft}>{words.promisedLess}</p>
+        <p className={styles.soft}>{strings.promisedLess}</p>
         {state !== 'holds' && <Sequential key={`${branch.id}.${cursor}`} branch={branch} cursor={cursor} />}
       </>
     );
   if (promise === 'convergent') return <Converges branch={branch} cursor={cursor} />;
-  if (promise === null) return state === 'wrong' ? <p className={styles.soft}>{words.unpromised}</p> : null;
-  return <p className={styles.soft}>{words.promised}</p>;
+  if (promise === null) return state === 'wrong' ? <p className={styles.soft}>{strings.unpromised}</p> : null;
+  return <p className={styles.soft}>{strings.promised}</p>;
 }
 
 /** A law judges whether copies become equal. */
 function Converges({ branch, cursor }: { readonly branch: Branch; readonly cursor: number }) {
   const lab = useLab();
   const {
-    clients: { verdict: words },
-  } = useWords(panelWords);
-  const { broken } = convergenceAt(branch, cursor);
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
+  const { violated } = convergenceAt(branch, cursor);
   return (
     <>
-      <p className={styles.soft}>{words.convergent}</p>
-      <p className={styles.weaker} data-state={broken === null}>
-        {words.convergence[broken === null ? 'true' : 'false']}
+      <p className={styles.soft}>{strings.convergent}</p>
+      <p className={styles.weaker} data-state={violated === null}>
+        {strings.convergence[violated === null ? 'true' : 'false']}
       </p>
-      {broken !== null && broken !== cursor && (
-        <button type="button" className={styles.link} onClick={() => lab.seek(broken)}>
-          {words.toDifference(broken)}
+      {violated !== null && violated !== cursor && (
+        <button type="button" className={styles.link} onClick={() => lab.seek(violated)}>
+          {strings.toDifference(violated)}
         </button>
       )}
     </>
@@ -178,8 +178,8 @@ function Converges({ branch, cursor }: { readonly branch: Branch; readonly curso
 /** Looked for once the moment stays on screen; its search is fetched with the first question. */
 function Sequential({ branch, cursor }: { readonly branch: Branch; readonly cursor: number }) {
   const {
-    clients: { verdict: words },
-  } = useWords(panelWords);
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
   const [known, setKnown] = useState<boolean | 'unknown' | null>(null);
   useEffect(() => {
     let over = false;
@@ -197,7 +197,7 @@ function Sequential({ branch, cursor }: { readonly branch: Branch; readonly curs
   }, [branch, cursor]);
   return (
     <p className={styles.weaker} data-state={String(known)}>
-      {words.sequential[known === null ? 'asking' : known === 'unknown' ? 'unknown' : known ? 'true' : 'false']}
+      {strings.sequential[known === null ? 'asking' : known === 'unknown' ? 'unknown' : known ? 'true' : 'false']}
     </p>
   );
 }

@@ -1,9 +1,9 @@
 /** What stands in a row of the log grid: entries, empty places, the snapshot's box, the marks of a leader's beliefs. */
 import { memo } from 'react';
 import type { LogCell, LogRow } from '#model/panels.ts';
-import { useCatalogue, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useStrings } from '#ui/use-lab.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import type { Mark } from './columns.ts';
 import styles from './LogGrid.module.css';
 
@@ -43,8 +43,8 @@ export const Entry = memo(function Entry({
   decision,
   down,
 }: EntryProps) {
-  const words = useWords(panelWords);
-  const { entry, states, compared: comparedWord } = words.logs;
+  const strings = useStrings(panelStrings);
+  const { entry, states, compared: comparedWord } = strings.logs;
   const name = entry(node, text, states[state]);
   return (
     <div
@@ -67,13 +67,13 @@ export const Entry = memo(function Entry({
 });
 
 export const Empty = memo(function Empty({ row, node, index, left, active, compared }: Place) {
-  const words = useWords(panelWords);
-  const name = words.logs.nothing(node, index);
+  const strings = useStrings(panelStrings);
+  const name = strings.logs.nothing(node, index);
   return (
     <div
       role="gridcell"
       aria-colindex={index + 1}
-      aria-label={compared ? `${name}, ${words.logs.compared}` : name}
+      aria-label={compared ? `${name}, ${strings.logs.compared}` : name}
       className={styles.empty}
       data-cell={`${row}:${index}`}
       data-compared={compared || undefined}
@@ -100,8 +100,8 @@ export function SnapshotBox({
   readonly width: number;
   readonly down: boolean;
 }) {
-  const { logs } = useWords(panelWords);
-  const catalogue = useCatalogue();
+  const { logs } = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
   return (
     <div
       role="gridcell"
@@ -114,7 +114,7 @@ export function SnapshotBox({
       tabIndex={-1}
       style={{ width: width - 2, '--epoch': epochColour(snapshot.epoch) } as React.CSSProperties}
     >
-      <span className={styles.epoch}>{catalogue.epochText(snapshot.epoch)}</span>
+      <span className={styles.epoch}>{protocolStrings.epochText(snapshot.epoch)}</span>
       <span className={styles.snapshotText}>
         {width > ROOMY ? logs.snapshotTo(snapshot.index) : logs.snapshotLabel(snapshot.index)}
       </span>

@@ -5,11 +5,11 @@
 import { Crown } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { LogPanel, LogRow } from '#model/panels.ts';
-import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useStrings } from '#ui/use-lab.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { cellAt, columnsOf, visibleRange, marksOn, placeOf, type Columns, type IndexRange } from './columns.ts';
 import { Empty, Entry, Marks, SnapshotBox } from './LogCells.tsx';
 import { LogLegend } from './LogLegend.tsx';
@@ -23,7 +23,7 @@ const CELL = 56;
 const HEADER = 68;
 
 export function LogGrid({ panel }: { readonly panel: LogPanel }) {
-  const words = useWords(panelWords);
+  const strings = useStrings(panelStrings);
   const { rows, quorum, comparison } = panel;
   const [total, setTotal] = useState(CELL);
   const scroller = useRef<HTMLDivElement>(null);
@@ -55,8 +55,8 @@ export function LogGrid({ panel }: { readonly panel: LogPanel }) {
         }}
         role="grid"
         data-facts
-        aria-label={words.logs.grid(panel.title)}
-        aria-description={words.logs.help}
+        aria-label={strings.logs.grid(panel.title)}
+        aria-description={strings.logs.help}
         aria-colcount={columns.last + 1}
         aria-rowcount={rows.length + 1}
         onKeyDown={onKeyDown}
@@ -101,7 +101,7 @@ function Under({
   readonly panel: LogPanel;
   readonly empty: boolean;
 }) {
-  const { logs } = useWords(panelWords);
+  const { logs } = useStrings(panelStrings);
   return (
     <div className={styles.under}>
       {empty && <p className={styles.line}>{logs.empty}</p>}
@@ -131,7 +131,7 @@ function Header({
   readonly stretch: IndexRange;
   readonly leftOf: (index: number) => number;
 }) {
-  const { logs } = useWords(panelWords);
+  const { logs } = useStrings(panelStrings);
   return (
     <div className={styles.header} role="row" aria-rowindex={1}>
       <div className={styles.corner} role="columnheader" aria-colindex={1}>
@@ -171,8 +171,8 @@ interface RowProps {
 }
 
 function Row({ row, rows, number, columns, stretch, leftOf, active, compared }: RowProps) {
-  const catalogue = useCatalogue();
-  const epochText = (epoch: number) => catalogue.epochText(epoch);
+  const protocolStrings = useProtocolStrings();
+  const epochText = (epoch: number) => protocolStrings.epochText(epoch);
   const marks = marksOn(row.node, rows);
   const covered = row.snapshot?.index ?? 0;
   const down = row.tone === 'down';
@@ -225,10 +225,10 @@ function Row({ row, rows, number, columns, stretch, leftOf, active, compared }: 
 
 function RowHeader({ row, marks }: { readonly row: LogRow; readonly marks: ReturnType<typeof marksOn> }) {
   const lab = useLab();
-  const words = useWords(panelWords);
-  const catalogue = useCatalogue();
-  const { epoch } = catalogue;
-  const beliefs = marks.map(({ kind, leader, index }) => words.logs[kind](leader, row.node, index));
+  const strings = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
+  const { epoch } = protocolStrings;
+  const beliefs = marks.map(({ kind, leader, index }) => strings.logs[kind](leader, row.node, index));
   return (
     <div role="rowheader" aria-colindex={1} className={styles.rowHeader}>
       <button
@@ -241,12 +241,12 @@ function RowHeader({ row, marks }: { readonly row: LogRow; readonly marks: Retur
       >
         <b>{row.node}</b>
         {row.tone === 'leading' && <Crown size={12} aria-hidden style={{ color: epochColour(row.epoch) }} />}
-        {row.tone === 'down' && <span className={styles.state}>{words.down}</span>}
+        {row.tone === 'down' && <span className={styles.state}>{strings.down}</span>}
         {row.tone !== 'down' && row.epoch !== null && (
           <span className={styles.state} style={{ color: epochColour(row.epoch) }} data-words={epoch}>
             <span className={styles.hidden}>{epoch} </span>
             <span aria-hidden>{epoch.charAt(0)}</span>
-            {catalogue.epochText(row.epoch)}
+            {protocolStrings.epochText(row.epoch)}
           </span>
         )}
         <span className={styles.hidden}>{beliefs.join('; ')}</span>

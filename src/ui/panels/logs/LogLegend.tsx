@@ -3,18 +3,18 @@ import type { LogRow } from '#model/panels.ts';
 import type { LegendEntry } from '#model/view.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { sampleColour } from '#ui/sample-colour.ts';
-import { useCatalogue, useView, useWords } from '#ui/use-lab.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { useProtocolStrings, useView, useStrings } from '#ui/use-lab.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import styles from './LogGrid.module.css';
 
 const STATES: readonly string[] = ['local', 'unsynced', 'committed', 'applied', 'doomed'];
 
 export function LogLegend({ rows }: { readonly rows: readonly LogRow[] }) {
-  const { logs } = useWords(panelWords);
+  const { logs } = useStrings(panelStrings);
   const entries = useView().legend.filter(({ mark }) => STATES.includes(mark) || mark === 'match' || mark === 'next');
   const entered = rows.flatMap(({ cells, snapshot }) => [snapshot, ...cells]);
   const epochs = entered.flatMap((entry) => (entry === null ? [] : [entry.epoch]));
-  const catalogue = useCatalogue();
+  const protocolStrings = useProtocolStrings();
   return (
     <ul
       className={styles.legend}
@@ -24,9 +24,9 @@ export function LogLegend({ rows }: { readonly rows: readonly LogRow[] }) {
       {epochs.length > 0 && (
         <li>
           <b className={styles.sampleMark} aria-hidden>
-            {catalogue.epochText(Math.max(...epochs))}
+            {protocolStrings.epochText(Math.max(...epochs))}
           </b>{' '}
-          <GlossaryText text={logs.colour(catalogue.epoch)} />
+          <GlossaryText text={logs.colour(protocolStrings.epoch)} />
         </li>
       )}
       {entries.map((entry) => (

@@ -1,9 +1,9 @@
 /** Logs as a table that takes the size of the text around it: for a projector and for paper. */
 import type { CSSProperties } from 'react';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
 import { epochInk } from '#ui/theme/epochs.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import type { LogEntry, LogRows } from './log-table.ts';
 import styles from './LogTable.module.css';
 
@@ -36,7 +36,7 @@ export function LogTable({ logs, labelled }: { readonly logs: LogRows; readonly 
 }
 
 function Cell({ entry, labelled }: { readonly entry: LogEntry | 'snapshot' | null; readonly labelled: boolean }) {
-  const { states } = useWords(panelWords).logs;
+  const { states } = useStrings(panelStrings).logs;
   if (entry === null || entry === 'snapshot') return <td>{entry && '…'}</td>;
   return (
     <td data-state={entry.state} style={{ '--epoch': epochInk(entry.epoch) } as CSSProperties}>

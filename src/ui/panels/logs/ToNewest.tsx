@@ -1,6 +1,6 @@
 /** The way back to the newest column after scrolling away from it. */
-import { panelWords } from '#ui/panels/strings/strings.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './ToNewest.module.css';
 import type { Window } from './use-window.ts';
 
@@ -13,7 +13,7 @@ interface Props {
 }
 
 export function ToNewest({ window: { following, follow, width }, total, top }: Props) {
-  const { logs } = useWords(panelWords);
+  const { logs } = useStrings(panelStrings);
   if (following || total <= width) return null;
   return (
     <button type="button" className={styles.newest} style={{ top }} onClick={follow}>

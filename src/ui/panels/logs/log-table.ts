@@ -1,5 +1,5 @@
 /** The newest entries of all logs as plain rows, for where the grid's scrolling and tooltips are of no use. */
-import type { Catalogue } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/plugin.ts';
 import type { LogCell, LogPanel, Panel } from '#model/panels.ts';
 import { cellAt, columnsOf } from './columns.ts';
 
@@ -27,18 +27,18 @@ const STATES = {
 } as const;
 
 /** null: the protocol has no log, or one for each group of servers, which no single table shows. */
-export function logsAmong(panels: readonly Panel[], catalogue: Catalogue): LogRows | null {
+export function logsAmong(panels: readonly Panel[], protocolStrings: ProtocolStrings): LogRows | null {
   const logs = panels.filter((panel) => panel.type === 'logs');
-  return logs.length === 1 ? logRows(logs[0]!, catalogue) : null;
+  return logs.length === 1 ? logRows(logs[0]!, protocolStrings) : null;
 }
 
-function logRows({ title, rows }: LogPanel, catalogue: Catalogue): LogRows {
+function logRows({ title, rows }: LogPanel, protocolStrings: ProtocolStrings): LogRows {
   const last = Math.max(1, columnsOf(rows, 0).last);
   const length = Math.min(last, MOST_COLUMNS);
   const indices = Array.from({ length }, (_, i) => last - length + 1 + i);
   return {
     title,
-    epochWord: rows.some(({ cells }) => cells[0]?.corner !== undefined) ? null : catalogue.epoch,
+    epochWord: rows.some(({ cells }) => cells[0]?.corner !== undefined) ? null : protocolStrings.epoch,
     indices,
     rows: rows.map((row) => ({
       node: row.node,
@@ -46,7 +46,7 @@ function logRows({ title, rows }: LogPanel, catalogue: Catalogue): LogRows {
         const cell = cellAt(row, index);
         if (cell === null) return index <= (row.snapshot?.index ?? 0) ? 'snapshot' : null;
         const { epoch, label, corner, state } = cell;
-        return { epoch, label, epochText: corner ?? catalogue.epochText(epoch), state: STATES[state] };
+        return { epoch, label, epochText: corner ?? protocolStrings.epochText(epoch), state: STATES[state] };
       }),
     })),
   };

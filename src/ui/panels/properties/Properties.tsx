@@ -1,68 +1,72 @@
 /** Every law of the paper, judged at the moment on screen: tick or cross, what exactly went wrong, and the way there. */
-import { useCatalogue, useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/references/Citation.tsx';
-import { SearchLinks } from '#ui/panels/rules/ExploreLinks.tsx';
+import { ExploreLinks } from '#ui/panels/rules/ExploreLinks.tsx';
 import { operationsIn, ToOperations } from '#ui/panels/clients/ToOperations.tsx';
 import { useNow, type Now } from '#ui/panels/now.ts';
 import { useFound } from '#ui/panels/use-found.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
-import { lawStatuses, type LawStatus } from './property-status.ts';
-import { LawIcon } from './PropertyIcon.tsx';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
+import { propertyStatuses, type PropertyStatus } from './property-status.ts';
+import { PropertyIcon } from './PropertyIcon.tsx';
 import styles from './Properties.module.css';
 
-export function Laws() {
-  const { laws: words } = useWords(panelWords);
+export function Properties() {
+  const { properties: strings } = useStrings(panelStrings);
   const now = useNow();
-  const all = lawStatuses(now);
-  const always = all.filter(({ law }) => law.kind === 'always');
+  const all = propertyStatuses(now);
+  const always = all.filter(({ property }) => property.kind === 'always');
   const holding = always.filter(({ state }) => state === 'holds').length;
   return (
-    <div className={styles.laws}>
-      <p className={styles.summary}>{words.summary(holding, always.length)}</p>
-      <SearchLinks />
+    <div className={styles.properties}>
+      <p className={styles.summary}>{strings.summary(holding, always.length)}</p>
+      <ExploreLinks />
       <ul className={styles.list}>
         {all.map((standing) => (
-          <LawItem key={standing.law.name} standing={standing} now={now} />
+          <PropertyItem key={standing.property.name} standing={standing} now={now} />
         ))}
       </ul>
     </div>
   );
 }
 
-function LawItem({
-  standing: { law, state, verdict },
+function PropertyItem({
+  standing: { property, state, verdict },
   now: { cursor, history },
 }: {
-  readonly standing: LawStatus;
+  readonly standing: PropertyStatus;
   readonly now: Now;
 }) {
-  const { laws: words } = useWords(panelWords);
-  const catalogue = useCatalogue();
-  const said = catalogue.laws[law.name];
+  const { properties: strings } = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
+  const said = protocolStrings.properties[property.name];
   const later = useLabState(({ branch, length }) =>
     verdict === null
-      ? (branch.judgements[length - 1]!.broken.find((known) => known.law === law.name)?.seq ?? null)
+      ? (branch.checkStates[length - 1]!.violated.find((known) => known.property === property.name)?.seq ?? null)
       : null,
   );
   return (
-    <li {...useFound('law', law.name)} className={styles.law} data-state={state}>
-      <LawIcon state={state} />
+    <li {...useFound('law', property.name)} className={styles.property} data-state={state}>
+      <PropertyIcon state={state} />
       <div>
         <h3 className={styles.title}>
-          {said?.title ?? law.name} <span className={styles.state}>{words[state]}</span>
+          {said?.title ?? property.name} <span className={styles.state}>{strings[state]}</span>
         </h3>
         <p>
           <GlossaryText text={said?.text ?? ''} />
         </p>
-        {state === 'broken' && verdict !== null && <p className={styles.violation}>{said?.violation(verdict.terms)}</p>}
-        {verdict !== null && <ToOperations history={history} ops={operationsIn(verdict.terms, history)} />}
+        {state === 'broken' && verdict !== null && (
+          <p className={styles.violation}>{said?.violation(verdict.params)}</p>
+        )}
+        {verdict !== null && <ToOperations history={history} ops={operationsIn(verdict.params, history)} />}
         <p className={styles.source}>
-          <Citation text={law.source} />
+          <Citation text={property.source} />
           {verdict !== null && verdict.seq !== cursor && (
-            <Go seq={verdict.seq}>{state === 'broken' ? words.brokenAt(verdict.seq) : words.sightedAt(verdict.seq)}</Go>
+            <Go seq={verdict.seq}>
+              {state === 'broken' ? strings.violatedAt(verdict.seq) : strings.sightedAt(verdict.seq)}
+            </Go>
           )}
-          {later !== null && <Go seq={later}>{words.brokenLater(later)}</Go>}
+          {later !== null && <Go seq={later}>{strings.violatedLater(later)}</Go>}
         </p>
       </div>
     </li>

@@ -1,30 +1,30 @@
 /** The ways from the run on screen to what judges more than one run. */
 import { Radar, TableProperties } from 'lucide-react';
-import { searching } from '#app/explore/explore.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { exploration } from '#app/explore/explore.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import controls from '#ui/theme/controls.module.css';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './Rules.module.css';
 
-export function SearchLinks() {
+export function ExploreLinks() {
   const lab = useLab();
-  const { rules: words } = useWords(panelWords);
+  const { rules: strings } = useStrings(panelStrings);
   const embedded = useLabState((state) => state.embedded);
   if (embedded) return null;
   const search = (): void => {
-    const { exhibit, branch } = lab.store.getState();
-    searching.turnTo(exhibit.protocol.name, branch.scenario.off);
+    const { plugin, branch } = lab.store.getState();
+    exploration.turnTo(plugin.protocol.name, branch.scenario.off);
     lab.openDialog({ type: 'search' });
   };
   return (
     <p className={styles.links}>
       <button type="button" className={controls.button} onClick={search}>
         <Radar size={14} aria-hidden />
-        {words.search}
+        {strings.search}
       </button>
       <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'rules' })}>
         <TableProperties size={14} aria-hidden />
-        {words.lab}
+        {strings.lab}
       </button>
     </p>
   );

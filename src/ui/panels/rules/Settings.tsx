@@ -1,19 +1,19 @@
 /** The settings of the scenario on screen; changing one runs the scenario again with it. */
 import { useId } from 'react';
 import type { Plain, Setting } from '#model/protocol.ts';
-import { useCatalogue, useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { TextInput } from '#ui/dialogs/TextInput.tsx';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { valueText } from '#ui/value-text.ts';
 import controls from '#ui/theme/controls.module.css';
 import { useFound } from '#ui/panels/use-found.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { rerun, withSetting } from './rerun.ts';
 import styles from './Rules.module.css';
 import { Toggle } from './Toggle.tsx';
 
 export function Settings() {
-  const settings = useLabState(({ exhibit }) => exhibit.protocol.settings);
+  const settings = useLabState(({ plugin }) => plugin.protocol.settings);
   return (
     <ul className={styles.list}>
       {settings.map((setting) => (
@@ -25,12 +25,12 @@ export function Settings() {
 
 function SettingItem({ setting }: { readonly setting: Setting }) {
   const lab = useLab();
-  const { rules: words } = useWords(panelWords);
-  const catalogue = useCatalogue();
+  const { rules: strings } = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
   const config = useLabState(({ branch }) => branch.scenario.config);
   const [label, text] = [useId(), useId()];
   const value = config[setting.key] ?? setting.value;
-  const said = catalogue.settings[setting.key];
+  const said = protocolStrings.settings[setting.key];
   const change = (next: Plain) => {
     if (next !== value) void rerun(lab, { config: withSetting(config, setting, next) });
   };
@@ -46,7 +46,7 @@ function SettingItem({ setting }: { readonly setting: Setting }) {
         </h3>
         <p id={text}>
           <GlossaryText text={said?.text ?? ''} />
-          {value !== setting.value && <> ({words.ofDefault(valueText(catalogue, String(setting.value)))})</>}
+          {value !== setting.value && <> ({strings.ofDefault(valueText(protocolStrings, String(setting.value)))})</>}
         </p>
       </div>
       <Control setting={setting} value={value} label={label} text={text} change={change} />
@@ -63,7 +63,7 @@ interface ControlProps<S = Setting> {
 }
 
 function Control({ setting, ...rest }: ControlProps) {
-  const catalogue = useCatalogue();
+  const protocolStrings = useProtocolStrings();
   const { value, label, text, change } = rest;
   const names = { 'aria-labelledby': label, 'aria-describedby': text };
   switch (setting.kind) {
@@ -79,7 +79,7 @@ function Control({ setting, ...rest }: ControlProps) {
         >
           {setting.options.map((option) => (
             <option key={option} value={option}>
-              {valueText(catalogue, option)}
+              {valueText(protocolStrings, option)}
             </option>
           ))}
         </select>
@@ -98,8 +98,8 @@ function NumberControl({
   text,
   change,
 }: ControlProps<Extract<Setting, { kind: 'number' }>>) {
-  const { rules: words } = useWords(panelWords);
-  const unit = valueText(useCatalogue(), symbol);
+  const { rules: strings } = useStrings(panelStrings);
+  const unit = valueText(useProtocolStrings(), symbol);
   const fits = (typed: string) => typed.trim() !== '' && Number(typed) >= min && Number(typed) <= max;
   return (
     <span className={styles.number}>
@@ -111,7 +111,7 @@ function NumberControl({
         valid={fits}
         inputMode="decimal"
         size={6}
-        title={words.outOfRange(min, max, unit)}
+        title={strings.outOfRange(min, max, unit)}
         aria-labelledby={label}
         aria-describedby={text}
       />

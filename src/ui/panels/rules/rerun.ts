@@ -7,9 +7,9 @@ import { comparisonOf } from '#app/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
-import { appWords } from '#app/strings/strings.ts';
+import { appStrings } from '#app/strings/strings.ts';
 import { explain } from '#app/share/strings/strings.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 
 export function withRuleToggled(scenario: Scenario, rule: RuleId): Partial<Scenario> {
   const { off } = scenario;
@@ -30,7 +30,7 @@ export async function rerun(lab: Lab, change: Partial<Scenario>): Promise<void> 
   const comparison = comparisonOf(lab).getState();
   if (comparison !== null)
     return (await import('#app/compare/start.ts')).changeRun(comparison, comparison.labs[0] === lab ? 0 : 1, change);
-  const { exhibit, language, about } = lab.store.getState();
+  const { plugin, language, about } = lab.store.getState();
   const trace = lab.trace();
   const shared = {
     trace: { ...trace, scenario: { ...trace.scenario, ...change } },
@@ -38,14 +38,14 @@ export async function rerun(lab: Lab, change: Partial<Scenario>): Promise<void> 
     checksum: null,
     about,
   };
-  const flaw = await lab.openShared(exhibit, shared, null);
+  const loadError = await lab.openShared(plugin, shared, null);
   const { branch, length } = lab.store.getState();
   const violation = firstViolation(branch, 0, length - 1);
   if (violation !== null) lab.seek(violation);
-  if (flaw !== null)
+  if (loadError !== null)
     lab.showProblem({
       kind: 'choice',
-      title: panelWords[language].rules.refused,
-      detail: appWords[language].sentence(explain(flaw, language)),
+      title: panelStrings[language].rules.refused,
+      detail: appStrings[language].sentence(explain(loadError, language)),
     });
 }

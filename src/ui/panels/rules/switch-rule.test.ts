@@ -4,15 +4,15 @@ import { challengeNamed } from '#app/exercises/link.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { placeIn } from '#app/guide/place.ts';
 import { startGuide } from '#app/guide/start.ts';
-import { lessonNamed } from '#model/plugin.ts';
-import { exhibits } from '#protocols/index.ts';
+import { presetNamed } from '#model/plugin.ts';
+import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { goTo, idleLab } from '#testing/idle-lab.ts';
 import { switchRule } from './switch-rule.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-const { id, scenario, until } = lessonNamed(raft, 'figure-8-broken')!;
+const { id, scenario, until } = presetNamed(raft, 'figure-8-broken')!;
 const RULE = 'current-term-commit';
 
 test('a switch offers the comparison and leaves the run as it is', async () => {
@@ -26,7 +26,7 @@ test('a switch offers the comparison and leaves the run as it is', async () => {
 });
 
 test('in an exercise only the rule that its goal names is switched in place', async () => {
-  const exercise = { ...(await challengeNamed(exhibits, '1', 'en')), goal: `off ${RULE} and leaders 2` };
+  const exercise = { ...(await challengeNamed(plugins, '1', 'en')), goal: `off ${RULE} and leaders 2` };
   const lab = await idleLab(raft, scenario);
   await showStart(lab, exercise);
   new ExercisePlayer(lab, exercise, null).begin();

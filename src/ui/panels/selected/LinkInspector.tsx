@@ -4,14 +4,14 @@ import type { NodeId } from '#model/protocol.ts';
 import type { LinkId } from '#model/ids.ts';
 import { endsOf, linkId, type Link, type World } from '#model/world.ts';
 import { FaultButtons } from '#ui/faults/FaultButtons.tsx';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { useNow } from '#ui/panels/now.ts';
-import type { SelectedWords } from '#ui/panels/strings/types.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import type { SelectedStrings } from '#ui/panels/strings/types.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { Group, Pair, Pairs } from './Parts.tsx';
 
 export function LinkInspector({ link }: { readonly link: LinkId }) {
-  const { selected } = useWords(panelWords);
+  const { selected } = useStrings(panelStrings);
   const { world } = useNow();
   const [a, b] = endsOf(link);
   const target = useMemo(() => ({ type: 'link', link }) as const, [link]);
@@ -29,20 +29,21 @@ export function LinkInspector({ link }: { readonly link: LinkId }) {
 }
 
 /** One direction in words: 'cut', 'healthy, 2 messages in flight'. */
-export function condition(world: World, from: NodeId, to: NodeId, words: SelectedWords): string {
+export function condition(world: World, from: NodeId, to: NodeId, strings: SelectedStrings): string {
   const flying = world.packets.filter((packet) => packet.from === from && packet.to === to).length;
-  const states = troubles(world.links[linkId(from, to)], words);
-  return [...(states.length === 0 ? [words.healthy] : states), ...(flying > 0 ? [words.inFlight(flying)] : [])].join(
-    ', ',
-  );
+  const states = troubles(world.links[linkId(from, to)], strings);
+  return [
+    ...(states.length === 0 ? [strings.healthy] : states),
+    ...(flying > 0 ? [strings.inFlight(flying)] : []),
+  ].join(', ');
 }
 
-function troubles(link: Link | undefined, words: SelectedWords): readonly string[] {
+function troubles(link: Link | undefined, strings: SelectedStrings): readonly string[] {
   if (link === undefined) return [];
   return [
-    ...(link.cut ? [words.cut] : []),
-    ...(link.held ? [words.heldLink] : []),
-    ...(link.latency === null ? [] : [words.slow(`${link.latency[0]}–${link.latency[1]} ms`)]),
-    ...(link.loss === null ? [] : [words.lossy(`${Math.round(link.loss * 1000) / 10} %`)]),
+    ...(link.cut ? [strings.cut] : []),
+    ...(link.held ? [strings.heldLink] : []),
+    ...(link.latency === null ? [] : [strings.slow(`${link.latency[0]}–${link.latency[1]} ms`)]),
+    ...(link.loss === null ? [] : [strings.lossy(`${Math.round(link.loss * 1000) / 10} %`)]),
   ];
 }

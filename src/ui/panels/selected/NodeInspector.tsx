@@ -3,20 +3,20 @@ import { useMemo } from 'react';
 import { timerText } from '#model/plugin.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
-import { attachedWords } from '#ui/attach/strings/strings.ts';
+import { attachedStrings } from '#ui/attach/strings/strings.ts';
 import { FaultButtons } from '#ui/faults/FaultButtons.tsx';
-import { useCatalogue, useView, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { useProtocolStrings, useView, useStrings } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { markChanges } from './changed.ts';
 import { Fields, Group, Pair, Pairs } from './Parts.tsx';
 import styles from './Selected.module.css';
 
 export function NodeInspector({ node }: { readonly node: NodeId }) {
-  const { selected } = useWords(panelWords);
-  const { duration } = useWords(measureWords);
-  const { process } = useWords(attachedWords);
+  const { selected } = useStrings(panelStrings);
+  const { duration } = useStrings(measureStrings);
+  const { process } = useStrings(attachedStrings);
   const { world, was, branch } = useNow();
   const view = useView();
   const record = world.nodes[node];
@@ -33,7 +33,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       <FaultButtons target={target} />
     </Group>
   );
-  if (branch.exhibit.protocol.attached?.isProgram(node) === true)
+  if (branch.plugin.protocol.attached?.isProgram(node) === true)
     return (
       <>
         {acts}
@@ -78,9 +78,9 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
 }
 
 function Timers({ record, now }: { readonly record: NodeRecord; readonly now: number }) {
-  const { duration } = useWords(measureWords);
-  const { selected } = useWords(panelWords);
-  const catalogue = useCatalogue();
+  const { duration } = useStrings(measureStrings);
+  const { selected } = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
   const timers = Object.entries(record.timers);
   return (
     <Group title={selected.timers}>
@@ -89,7 +89,7 @@ function Timers({ record, now }: { readonly record: NodeRecord; readonly now: nu
         {timers.map(([timer, { set, due }]) => {
           const left = due - now;
           return (
-            <Pair key={timer} name={timerText(catalogue, timer)}>
+            <Pair key={timer} name={timerText(protocolStrings, timer)}>
               {left >= 0 ? selected.remaining(duration(left)) : selected.overdue(duration(-left))}
               <span className={styles.track} aria-hidden>
                 <span style={{ width: `${Math.max(0, Math.min(1, left / Math.max(1, due - set))) * 100}%` }} />

@@ -1,20 +1,20 @@
 /** A client's operation, opened: from call to return, with the events inside it if there is room for them. */
 import type { OpId } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { verdictAt } from '#app/verdicts/verdict.ts';
 import { OperationEvents } from '#ui/panels/clients/OperationEvents.tsx';
 import { operationOf } from '#ui/panels/clients/operations.ts';
 import { wrongText } from '#ui/panels/clients/wrong-text.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { Group, Pair, Pairs, ToEvent } from './Parts.tsx';
 import styles from './Selected.module.css';
 
 export function OperationInspector({ op, short = false }: { readonly op: OpId; readonly short?: boolean }) {
-  const { selected, clients } = useWords(panelWords);
-  const { duration } = useWords(measureWords);
+  const { selected, clients } = useStrings(panelStrings);
+  const { duration } = useStrings(measureStrings);
   const { branch, world, cursor } = useNow();
   const length = useLabState((state) => state.length);
   const operation = operationOf(branch.histories[length - 1]!, op);

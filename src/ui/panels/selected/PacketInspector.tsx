@@ -2,17 +2,17 @@
 import { useMemo } from 'react';
 import type { PacketId } from '#model/ids.ts';
 import { FaultButtons } from '#ui/faults/FaultButtons.tsx';
-import { useView, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { useView, useStrings } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { markChanges } from './changed.ts';
 import { fateOf, packetOf } from './fate.ts';
 import { Fields, Group, ToEvent } from './Parts.tsx';
 import styles from './Selected.module.css';
 
 export function PacketInspector({ id, seq }: { readonly id: PacketId; readonly seq: number }) {
-  const { selected } = useWords(panelWords);
+  const { selected } = useStrings(panelStrings);
   const now = useNow();
   const view = useView();
   const packet = packetOf(now, id, seq);
@@ -42,10 +42,10 @@ export function PacketInspector({ id, seq }: { readonly id: PacketId; readonly s
 
 /** Sent when; and then in flight, held, arrived or lost. */
 export function PacketFate({ id, seq }: { readonly id: PacketId; readonly seq: number }) {
-  const words = useWords(panelWords);
+  const strings = useStrings(panelStrings);
   const now = useNow();
-  const { duration } = useWords(measureWords);
-  const { selected } = words;
+  const { duration } = useStrings(measureStrings);
+  const { selected } = strings;
   const packet = packetOf(now, id, seq);
   if (packet === null) return selected.unknownFate;
   const fate = fateOf(now, packet);
@@ -60,7 +60,7 @@ export function PacketFate({ id, seq }: { readonly id: PacketId; readonly seq: n
           : selected.due(duration(packet.due), duration(Math.max(0, packet.due - now.world.now))))}
       {fate.type === 'arrived' && <ToEvent seq={fate.seq}>{selected.arrived(fate.seq)}</ToEvent>}
       {fate.type === 'lost' && (
-        <ToEvent seq={fate.seq}>{selected.lostAt(fate.seq, words.why.losses[fate.why])}</ToEvent>
+        <ToEvent seq={fate.seq}>{selected.lostAt(fate.seq, strings.why.losses[fate.why])}</ToEvent>
       )}
       {fate.type === 'unknown' && selected.unknownFate}
     </>

@@ -1,8 +1,8 @@
 /** What the inspectors are made of: a titled group, a list of names and values, a link to an event. */
 import { useId, type ReactNode } from 'react';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
-import { useLab, useWords } from '#ui/use-lab.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import type { FieldWithChange } from './changed.ts';
 import styles from './Selected.module.css';
 
@@ -44,7 +44,7 @@ export function Pair({ name, children }: { readonly name: string; readonly child
 
 /** Changed fields are marked by a bar, by weight and by what they were. */
 export function Fields({ fields }: { readonly fields: readonly FieldWithChange[] }) {
-  const { selected } = useWords(panelWords);
+  const { selected } = useStrings(panelStrings);
   return (
     <dl className={styles.pairs}>
       {fields.map(({ on, name, value, was }) => (
@@ -69,10 +69,10 @@ export function Fields({ fields }: { readonly fields: readonly FieldWithChange[]
 
 export function ToEvent({ seq, children }: { readonly seq: number; readonly children?: ReactNode }) {
   const lab = useLab();
-  const words = useWords(panelWords);
+  const strings = useStrings(panelStrings);
   return (
-    <button type="button" className={styles.link} title={words.toEvent(seq)} onClick={() => lab.seek(seq)}>
-      {children ?? words.event(seq)}
+    <button type="button" className={styles.link} title={strings.toEvent(seq)} onClick={() => lab.seek(seq)}>
+      {children ?? strings.event(seq)}
     </button>
   );
 }

@@ -4,12 +4,12 @@ import { useLayoutEffect, useRef } from 'react';
 import type { Selection } from '#app/state.ts';
 import { endsOf } from '#model/world.ts';
 import { FaultButtons } from '#ui/faults/FaultButtons.tsx';
-import { useCatalogue, useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
 import { epochColour } from '#ui/theme/epochs.ts';
 import { operationOf } from '#ui/panels/clients/operations.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { packetOf } from './fate.ts';
 import { LinkInspector } from './LinkInspector.tsx';
 import { NodeInspector } from './NodeInspector.tsx';
@@ -21,7 +21,7 @@ type Something = NonNullable<Selection>;
 
 /** The tab. */
 export function Selected() {
-  const { selected } = useWords(panelWords);
+  const { selected } = useStrings(panelStrings);
   const selection = useLabState((state) => state.selection);
   if (selection === null) return <p className={styles.nothing}>{selected.nothing}</p>;
   return (
@@ -34,7 +34,7 @@ export function Selected() {
 
 /** In short, for where another tab is open: what it is, what can be done to it, the way to the rest. */
 export function SelectedCard({ onDetails }: { readonly onDetails: () => void }) {
-  const { tabs } = useWords(panelWords);
+  const { tabs } = useStrings(panelStrings);
   const selection = useLabState((state) => state.selection);
   if (selection === null) return null;
   return (
@@ -56,7 +56,7 @@ export function SelectedCard({ onDetails }: { readonly onDetails: () => void }) 
 
 /** From below, on a phone. */
 export function Sheet() {
-  const { tabs } = useWords(panelWords);
+  const { tabs } = useStrings(panelStrings);
   const selection = useLabState((state) => state.selection);
   if (selection === null) return null;
   return (
@@ -82,7 +82,7 @@ function Inspector({ selection }: { readonly selection: Something }) {
 
 function Title({ selection, onDetails }: { readonly selection: Something; readonly onDetails?: () => void }) {
   const lab = useLab();
-  const { selected } = useWords(panelWords);
+  const { selected } = useStrings(panelStrings);
   const head = useRef<HTMLElement>(null);
   const what = JSON.stringify(selection);
   // Whatever scrolls around it: another thing is read from its beginning.
@@ -113,10 +113,10 @@ function Title({ selection, onDetails }: { readonly selection: Something; readon
 }
 
 function Name({ selection }: { readonly selection: Something }) {
-  const { selected } = useWords(panelWords);
+  const { selected } = useStrings(panelStrings);
   const view = useView();
   const now = useNow();
-  const commands = useLabState(({ exhibit }) => exhibit.commands);
+  const commands = useLabState(({ plugin }) => plugin.commands);
   switch (selection.type) {
     case 'node':
       return <NodeName node={selection.node} />;
@@ -142,24 +142,28 @@ function Name({ selection }: { readonly selection: Something }) {
 
 /** 'Node n3 · leader, term 4'. */
 function NodeName({ node }: { readonly node: string }) {
-  const words = useWords(panelWords);
+  const strings = useStrings(panelStrings);
   const view = useView();
-  const catalogue = useCatalogue();
+  const protocolStrings = useProtocolStrings();
   const record = useNow().world.nodes[node];
-  if (record === undefined) return words.node(node);
+  if (record === undefined) return strings.node(node);
   const { role, epoch: value } = view.node(record, node);
   return (
     <>
-      {words.node(node)}
+      {strings.node(node)}
       <span className={styles.soft}>
         {' '}
         · <GlossaryLabel label={role} />
-        {record.status === 'paused' && `, ${words.status.paused}`}
+        {record.status === 'paused' && `, ${strings.status.paused}`}
       </span>
       {value !== null && (
         <span style={{ color: epochColour(value) }}>
           {' '}
-          · <GlossaryLabel label={words.epochOf(catalogue.epoch, catalogue.epochText(value))} word={catalogue.epoch} />
+          ·{' '}
+          <GlossaryLabel
+            label={strings.epochOf(protocolStrings.epoch, protocolStrings.epochText(value))}
+            word={protocolStrings.epoch}
+          />
         </span>
       )}
     </>

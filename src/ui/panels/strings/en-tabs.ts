@@ -1,7 +1,7 @@
 /** The tabs in English. */
-import type { ClientWords, LawWords, LogWords, RuleWords, SelectedWords, TermWords } from './types.ts';
+import type { ClientStrings, PropertyStrings, LogStrings, RuleStrings, SelectedStrings, TermStrings } from './types.ts';
 
-export const logs: LogWords = {
+export const logs: LogStrings = {
   grid: (title) => `${title}: a row for each node, a column for each index`,
   help: 'Arrow keys move from entry to entry.',
   nodes: 'Node',
@@ -27,7 +27,7 @@ export const logs: LogWords = {
   empty: 'The logs are empty: nobody leads yet.',
 };
 
-export const terms: TermWords = {
+export const terms: TermStrings = {
   chart: (epoch) => `The ${epoch} and the role of every node over time; select a place to travel there`,
   lead: (epoch) => `Each line is a node: its height is its ${epoch}, a thick line leads.`,
   spans: (epochs) => `${epochs} and roles as a table`,
@@ -38,7 +38,7 @@ export const terms: TermWords = {
 
 const result = (text: string): string => (text === '' ? 'nothing' : text);
 
-export const clients: ClientWords = {
+export const clients: ClientStrings = {
   verdict: {
     name: 'Verdict on what clients saw',
     holds: (operations) =>
@@ -51,8 +51,8 @@ export const clients: ClientWords = {
       `More than ${ways.toLocaleString('en')} orders of the operations are possible here, too many to follow while the run plays. A search over the whole run decides.`,
     lost: 'Unknown from here on',
     lostText: 'The search over the whole run reached its limit: there are too many orders to try.',
-    unjudged: 'No verdict',
-    unjudgedText: {
+    unchecked: 'No verdict',
+    uncheckedText: {
       'starting-disks': 'This run began with disks that do not say what clients had been told before.',
       'no-specification': 'This protocol does not say what clients should see.',
     },
@@ -102,7 +102,7 @@ export const clients: ClientWords = {
   },
 };
 
-export const selected: SelectedWords = {
+export const selected: SelectedStrings = {
   nothing: 'Select a node, a message, a link or an operation: on the stage, in the time line, or with the keyboard.',
   details: 'Details',
   clear: 'Clear the selection',
@@ -154,7 +154,7 @@ export const selected: SelectedWords = {
   at: (time, seq) => `${time}, event ${seq}`,
 };
 
-export const rules: RuleWords = {
+export const rules: RuleStrings = {
   search: 'Search for a violation',
   lab: 'Rule lab',
   intro:
@@ -171,15 +171,15 @@ export const rules: RuleWords = {
   refused: 'The run did not go all the way again',
 };
 
-export const laws: LawWords = {
+export const properties: PropertyStrings = {
   holds: 'holds',
   broken: 'violated',
   excused: 'did not hold, and is not promised in this run',
   sighted: 'seen',
   unseen: 'not seen yet',
-  brokenAt: (seq) => `Go to the violation, event ${seq}`,
+  violatedAt: (seq) => `Go to the violation, event ${seq}`,
   sightedAt: (seq) => `Go to where it was seen, event ${seq}`,
-  brokenLater: (seq) => `It will be violated in event ${seq}`,
+  violatedLater: (seq) => `It will be violated in event ${seq}`,
   toOperation: (client, command) => `Go to ${command} of ${client}`,
   summary: (holding, of) =>
     holding === of ? `All ${of} laws hold at this moment.` : `${holding} of ${of} laws hold at this moment.`,

@@ -1,14 +1,14 @@
 /** The why card in English. */
 import { list } from '#app/choices/strings/en.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { WhyWords } from './why-types.ts';
+import type { WhyStrings } from './why-types.ts';
 
-export const why: WhyWords = {
+export const why: WhyStrings = {
   card: 'Why',
   resize: 'Resize the explanation',
   decided: 'Click or press Enter to see why.',
   beginning: { title: 'The beginning', text: 'No node has started yet. Press play, or step on.' },
-  byHand: 'by hand',
+  manual: 'by hand',
   planned: 'planned by the scenario',
   refusedPlan: (reason) => ({
     title: 'A line of the plan could not be carried out',
@@ -43,7 +43,7 @@ export const why: WhyWords = {
   cause: 'To cause',
   effect: 'To effect',
   noCause: 'There is none',
-  violated: (law) => `Violated: ${law}`,
+  violated: (property) => `Violated: ${property}`,
   stuck: {
     title: 'Nothing can happen any more',
     text: 'No message is in flight and no timer runs. Restart a node, heal the network, or travel back.',

@@ -1,11 +1,11 @@
 /** The panels in English. */
-import { clients, laws, logs, rules, selected, terms } from './en-tabs.ts';
+import { clients, properties, logs, rules, selected, terms } from './en-tabs.ts';
 import { why } from './en-why.ts';
-import type { PanelWords } from './types.ts';
+import type { PanelStrings } from './types.ts';
 
 const plural = (word: string) => `${word.charAt(0).toUpperCase()}${word.slice(1)}s`;
 
-export const en: PanelWords = {
+export const en: PanelStrings = {
   panels: 'What is inside',
   tabs: {
     tables: 'State',
@@ -40,6 +40,6 @@ export const en: PanelWords = {
   clients,
   selected,
   rules,
-  laws,
+  properties,
   why,
 };

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { PanelWords } from './types.ts';
+import type { PanelStrings } from './types.ts';
 
-export const panelWords: { readonly [language in Language]: PanelWords } = { en };
+export const panelStrings: { readonly [language in Language]: PanelStrings } = { en };

@@ -1,9 +1,9 @@
 /** The words of the panels at the right. A missing one is a compile error; a language is one more file here. */
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
-import type { WhyWords } from './why-types.ts';
+import type { WhyStrings } from './why-types.ts';
 
-export interface PanelWords {
+export interface PanelStrings {
   readonly panels: string;
   readonly tabs: {
     readonly tables: string;
@@ -36,16 +36,16 @@ export interface PanelWords {
   readonly status: { readonly [status in NodeRecord['status']]: string };
   /** 'term 3'; `value`: as the exhibit writes it. */
   readonly epochOf: (epoch: string, value: string) => string;
-  readonly logs: LogWords;
-  readonly terms: TermWords;
-  readonly clients: ClientWords;
-  readonly selected: SelectedWords;
-  readonly rules: RuleWords;
-  readonly laws: LawWords;
-  readonly why: WhyWords;
+  readonly logs: LogStrings;
+  readonly terms: TermStrings;
+  readonly clients: ClientStrings;
+  readonly selected: SelectedStrings;
+  readonly rules: RuleStrings;
+  readonly properties: PropertyStrings;
+  readonly why: WhyStrings;
 }
 
-export interface LogWords {
+export interface LogStrings {
   readonly grid: (title: string) => string;
   readonly help: string;
   readonly nodes: string;
@@ -66,7 +66,7 @@ export interface LogWords {
   readonly empty: string;
 }
 
-export interface TermWords {
+export interface TermStrings {
   readonly chart: (epoch: string) => string;
   readonly lead: (epoch: string) => string;
   readonly spans: (epochs: string) => string;
@@ -80,8 +80,8 @@ export interface TermWords {
   readonly limited: (shown: number) => string;
 }
 
-export interface ClientWords {
-  readonly verdict: VerdictWords;
+export interface ClientStrings {
+  readonly verdict: VerdictStrings;
   readonly none: string;
   readonly request: string;
   readonly requestOf: (client: NodeId) => string;
@@ -93,7 +93,7 @@ export interface ClientWords {
 }
 
 /** What is said of the clients' history. Results as text; '' is nothing. */
-export interface VerdictWords {
+export interface VerdictStrings {
   readonly name: string;
   readonly holds: (operations: number) => string;
   readonly wrong: string;
@@ -101,8 +101,8 @@ export interface VerdictWords {
   readonly askingText: (ways: number) => string;
   readonly lost: string;
   readonly lostText: string;
-  readonly unjudged: string;
-  readonly unjudgedText: { readonly [why in 'starting-disks' | 'no-specification']: string };
+  readonly unchecked: string;
+  readonly uncheckedText: { readonly [why in 'starting-disks' | 'no-specification']: string };
   /** `instead`: what it could have returned. */
   readonly returned: (client: NodeId, command: string, result: string, instead: readonly string[]) => string;
   readonly refused: (client: NodeId, command: string) => string;
@@ -124,7 +124,7 @@ export interface VerdictWords {
   readonly firstWrong: string;
 }
 
-export interface SelectedWords {
+export interface SelectedStrings {
   readonly nothing: string;
   readonly details: string;
   readonly clear: string;
@@ -175,7 +175,7 @@ export interface SelectedWords {
   readonly at: (time: string, seq: number) => string;
 }
 
-export interface RuleWords {
+export interface RuleStrings {
   readonly intro: string;
   readonly search: string;
   readonly lab: string;
@@ -191,15 +191,15 @@ export interface RuleWords {
   readonly refused: string;
 }
 
-export interface LawWords {
+export interface PropertyStrings {
   readonly holds: string;
   readonly broken: string;
   readonly excused: string;
   readonly sighted: string;
   readonly unseen: string;
-  readonly brokenAt: (seq: number) => string;
+  readonly violatedAt: (seq: number) => string;
   readonly sightedAt: (seq: number) => string;
-  readonly brokenLater: (seq: number) => string;
+  readonly violatedLater: (seq: number) => string;
   /** An operation that a violation speaks of. */
   readonly toOperation: (client: NodeId, command: string) => string;
   readonly summary: (holding: number, of: number) => string;

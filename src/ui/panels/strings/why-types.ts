@@ -5,14 +5,14 @@ import type { Refusal } from '#model/refusal.ts';
 import type { MessageView } from '#model/view.ts';
 import type { Loss } from '#model/world.ts';
 
-export interface WhyWords {
+export interface WhyStrings {
   readonly card: string;
   /** The border above it. */
   readonly resize: string;
   /** Under what a mark says that leads to the moment of its decision. */
   readonly decided: string;
   readonly beginning: ChoiceDescription;
-  readonly byHand: string;
+  readonly manual: string;
   readonly planned: string;
   readonly refusedPlan: (why: Refusal) => ChoiceDescription;
   readonly torn: (node: NodeId, effects: number) => string;
@@ -32,7 +32,7 @@ export interface WhyWords {
   readonly cause: string;
   readonly effect: string;
   readonly noCause: string;
-  readonly violated: (law: string) => string;
+  readonly violated: (property: string) => string;
   readonly stuck: ChoiceDescription;
 }
 

@@ -5,11 +5,11 @@ import type { Tone } from '#model/panels.ts';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
 import { extendTracks, tracksOf } from '#ui/timeline/tracks.ts';
 import { sampleColour, useEpochs } from '#ui/sample-colour.ts';
-import { useCatalogue, useLab, useLabState, useView, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useView, useStrings } from '#ui/use-lab.ts';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { useNow } from '#ui/panels/now.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { epochsOf, MAX_SPANS, stepsOf, type Steps, type EpochSpan } from './steps.ts';
 import styles from './Terms.module.css';
 
@@ -22,14 +22,14 @@ const TEXT = 17;
 const AXIS = 22;
 
 export function Terms() {
-  const words = useWords(panelWords);
-  const { epoch } = useCatalogue();
+  const strings = useStrings(panelStrings);
+  const { epoch } = useProtocolStrings();
   const { legend } = useView();
   const all = useSteps();
   const limited = all.some(({ stretches }) => stretches.length === MAX_SPANS);
   return (
     <div className={styles.terms}>
-      <p className={styles.soft}>{words.terms.lead(epoch)}</p>
+      <p className={styles.soft}>{strings.terms.lead(epoch)}</p>
       <Chart all={all} />
       <ul className={styles.legend} style={sampleColour(useEpochs())}>
         {(['leading', 'seeking', 'following'] as const).map((tone) => (
@@ -37,14 +37,14 @@ export function Terms() {
             <svg width={26} height={10} aria-hidden>
               <line x1={2} x2={24} y1={5} y2={5} className={styles.step} data-tone={tone} stroke="var(--sample)" />
             </svg>{' '}
-            {legend.find(({ mark }) => mark === tone)?.text ?? words.terms.legend[tone]}
+            {legend.find(({ mark }) => mark === tone)?.text ?? strings.terms.legend[tone]}
           </li>
         ))}
         <li>
-          <svg width={26} height={10} aria-hidden /> {words.terms.legend.down}
+          <svg width={26} height={10} aria-hidden /> {strings.terms.legend.down}
         </li>
       </ul>
-      {limited && <p className={styles.soft}>{words.terms.limited(MAX_SPANS)}</p>}
+      {limited && <p className={styles.soft}>{strings.terms.limited(MAX_SPANS)}</p>}
       <StepTable all={all} />
     </div>
   );
@@ -64,8 +64,8 @@ function useSteps(): readonly Steps[] {
 
 function Chart({ all }: { readonly all: readonly Steps[] }) {
   const lab = useLab();
-  const words = useWords(panelWords);
-  const { epoch } = useCatalogue();
+  const strings = useStrings(panelStrings);
+  const { epoch } = useProtocolStrings();
   const { branch, world } = useNow();
   const end = useLabState(({ length, branch: shown }) => shown.moments[length - 1]!.world.now);
   const frame = useRef<HTMLDivElement>(null);
@@ -91,7 +91,7 @@ function Chart({ all }: { readonly all: readonly Steps[] }) {
         width={width}
         height={height}
         role="img"
-        aria-label={words.terms.chart(epoch)}
+        aria-label={strings.terms.chart(epoch)}
         onClick={travel}
         className={styles.chart}
       >
@@ -109,7 +109,7 @@ type Scale = ScaleLinear<number, number>;
 type Levels = ScalePoint<number>;
 
 function Axis({ x, height }: { readonly x: Scale; readonly height: number }) {
-  const { duration } = useWords(measureWords);
+  const { duration } = useStrings(measureStrings);
   const ticks = x.ticks(Math.max(2, Math.floor((x.range()[1]! - LABEL) / 90)));
   return ticks.map((tick) => (
     <g key={tick} transform={`translate(${x(tick)},0)`} aria-hidden>
@@ -158,14 +158,14 @@ function Step({
   readonly x: Scale;
   readonly y: Levels;
 }) {
-  const catalogue = useCatalogue();
-  const { duration } = useWords(measureWords);
+  const protocolStrings = useProtocolStrings();
+  const { duration } = useStrings(measureStrings);
   const level = y(epoch)!;
   const joined = before !== undefined && before.to === from && before.epoch !== epoch;
   const wide = x(to) - x(from);
   return (
     <g stroke={epochColour(epoch)}>
-      <title>{`${role}, ${catalogue.epochText(epoch)}, ${duration(from)} – ${duration(to)}`}</title>
+      <title>{`${role}, ${protocolStrings.epochText(epoch)}, ${duration(from)} – ${duration(to)}`}</title>
       {joined && <line className={styles.rise} x1={x(from)} x2={x(from)} y1={y(before.epoch)} y2={level} />}
       <line
         className={styles.step}
@@ -175,9 +175,9 @@ function Step({
         y1={level}
         y2={level}
       />
-      {wide > Math.max(16, catalogue.epochText(epoch).length * 7) && before?.epoch !== epoch && (
+      {wide > Math.max(16, protocolStrings.epochText(epoch).length * 7) && before?.epoch !== epoch && (
         <text className={styles.epoch} x={x(from) + 3} y={level - 5} fill={epochInk(epoch)}>
-          {catalogue.epochText(epoch)}
+          {protocolStrings.epochText(epoch)}
         </text>
       )}
     </g>
@@ -185,15 +185,15 @@ function Step({
 }
 
 function StepTable({ all }: { readonly all: readonly Steps[] }) {
-  const words = useWords(panelWords);
-  const catalogue = useCatalogue();
-  const { epoch } = catalogue;
+  const strings = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
+  const { epoch } = protocolStrings;
   const [open, setOpen] = useState(false);
-  const { duration } = useWords(measureWords);
-  const { columns } = words.terms;
+  const { duration } = useStrings(measureStrings);
+  const { columns } = strings.terms;
   return (
     <details className={styles.details} onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{words.terms.spans(words.tabs.terms(epoch))}</summary>
+      <summary>{strings.terms.spans(strings.tabs.terms(epoch))}</summary>
       {open && (
         <table className={styles.table}>
           <thead>
@@ -210,7 +210,7 @@ function StepTable({ all }: { readonly all: readonly Steps[] }) {
               stretches.map((stretch) => (
                 <tr key={`${node}:${stretch.seq}`}>
                   <th scope="row">{node}</th>
-                  <td>{catalogue.epochText(stretch.epoch)}</td>
+                  <td>{protocolStrings.epochText(stretch.epoch)}</td>
                   <td>{stretch.role}</td>
                   <td>{duration(stretch.from)}</td>
                   <td>{duration(stretch.to)}</td>

@@ -1,13 +1,13 @@
 /** One tooltip for all marks of a panel: what a mark says to a screen reader, for those who point or tab. */
 import { Tooltip } from '@base-ui/react/tooltip';
 import { DECIDED } from '#ui/panels/decided.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './Tip.module.css';
 import type { TipTarget } from './use-tip.ts';
 
 export function Tip({ tip: { mark, anchor, text: given, hide } }: { readonly tip: TipTarget }) {
-  const { why } = useWords(panelWords);
+  const { why } = useStrings(panelStrings);
   const text =
     mark?.isConnected === true ? (given ?? mark.getAttribute('data-tip') ?? mark.getAttribute('aria-label')) : null;
   return (

@@ -2,18 +2,18 @@
 import { ArrowLeftToLine, ArrowRightToLine, CircleX } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { isAttached } from '#app/run/branch.ts';
-import { promiseWords, verdictAt } from '#app/verdicts/verdict.ts';
+import { promiseStrings, verdictAt } from '#app/verdicts/verdict.ts';
 import { operationsIn, ToOperations } from '#ui/panels/clients/ToOperations.tsx';
 import { wrongText } from '#ui/panels/clients/wrong-text.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { Citation } from '#ui/references/Citation.tsx';
-import { useCatalogue, useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { causeOf, effectOf } from '#ui/timeline/causes.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { nowOf, useNow, type Now } from '#ui/panels/now.ts';
 import { switchRule } from '#ui/panels/rules/switch-rule.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { describeMoment, type MomentText, type ExplainedNote } from './describe-moment.ts';
 import styles from './WhyCard.module.css';
 
@@ -33,8 +33,8 @@ export function useMomentText(): MomentText {
 }
 
 export function WhyCard() {
-  const words = useWords(panelWords);
-  const { duration } = useWords(measureWords);
+  const strings = useStrings(panelStrings);
+  const { duration } = useStrings(measureStrings);
   const now = useNow();
   const event = useMomentText();
   const [unfolded, setUnfolded] = useState(false);
@@ -45,16 +45,16 @@ export function WhyCard() {
     <div className={styles.card}>
       <header className={styles.when}>
         <span>
-          {words.event(now.cursor)} · {duration(now.world.now)}
+          {strings.event(now.cursor)} · {duration(now.world.now)}
         </span>
         {event.by !== null && (
-          <span className={styles.by}>{event.by === 'hand' ? words.why.byHand : words.why.planned}</span>
+          <span className={styles.by}>{event.by === 'hand' ? strings.why.manual : strings.why.planned}</span>
         )}
         <Arrows now={now} />
       </header>
       {first !== undefined && <p className={styles.said}>{event.said.title}</p>}
       <Violations now={now} />
-      <PromiseBroken now={now} />
+      <GuaranteeViolated now={now} />
       {event.refused !== null && (
         <>
           <h2 className={styles.title}>{event.refused.title}</h2>
@@ -65,7 +65,7 @@ export function WhyCard() {
       {event.torn !== null && <p className={styles.warning}>{event.torn}</p>}
       {event.error !== null && (
         <p className={styles.bad}>
-          {words.why.threw(event.node!)} <code>{event.error}</code>
+          {strings.why.threw(event.node!)} <code>{event.error}</code>
         </p>
       )}
       {shown.map((entry, index) => (
@@ -73,7 +73,7 @@ export function WhyCard() {
       ))}
       {rest.length > shown.length && (
         <button type="button" className={styles.link} onClick={() => setUnfolded(true)}>
-          {words.more(rest.length - shown.length)}
+          {strings.more(rest.length - shown.length)}
         </button>
       )}
       {event.changes !== null && <Paragraph text={event.changes.join(' ')} />}
@@ -88,8 +88,8 @@ export function WhyCard() {
       <Claims />
       {stuck && (
         <>
-          <h2 className={styles.title}>{words.why.stuck.title}</h2>
-          <p>{words.why.stuck.text}</p>
+          <h2 className={styles.title}>{strings.why.stuck.title}</h2>
+          <p>{strings.why.stuck.text}</p>
         </>
       )}
     </div>
@@ -151,59 +151,60 @@ function Note({ entry, first = false }: { readonly entry: ExplainedNote; readonl
 
 function RuleSwitch({ rule }: { readonly rule: string }) {
   const lab = useLab();
-  const words = useWords(panelWords);
-  const catalogue = useCatalogue();
+  const strings = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
   const scenario = useLabState(({ branch }) => branch.scenario);
-  const title = catalogue.rules[rule]?.title ?? rule;
+  const title = protocolStrings.rules[rule]?.title ?? rule;
   return (
     <button
       type="button"
       className={styles.link}
-      title={words.why.ruleTitle(title)}
+      title={strings.why.ruleTitle(title)}
       onClick={() => void switchRule(lab, rule)}
     >
-      {scenario.off.includes(rule) ? words.why.ruleOff : words.why.ruleOn}
+      {scenario.off.includes(rule) ? strings.why.ruleOff : strings.why.ruleOn}
     </button>
   );
 }
 
-function Violations({ now: { judged, cursor, history, branch } }: { readonly now: Now }) {
-  const words = useWords(panelWords);
-  const catalogue = useCatalogue();
-  return judged.broken
+function Violations({ now: { checkState, cursor, history, branch } }: { readonly now: Now }) {
+  const strings = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
+  return checkState.violated
     .filter(({ seq }) => seq === cursor)
-    .map(({ law, terms }, index, verdicts) => (
-      <div key={law} className={styles.violation}>
+    .map(({ property, params }, index, verdicts) => (
+      <div key={property} className={styles.violation}>
         <h2 className={styles.title}>
-          <CircleX size={15} aria-hidden /> {words.why.violated(catalogue.laws[law]?.title ?? law)}
+          <CircleX size={15} aria-hidden />{' '}
+          {strings.why.violated(protocolStrings.properties[property]?.title ?? property)}
         </h2>
-        <Paragraph text={catalogue.laws[law]?.violation(terms) ?? ''} />
+        <Paragraph text={protocolStrings.properties[property]?.violation(params) ?? ''} />
         {isAttached(branch) && (
           <LazyPart>
             <LostValue verdict={verdicts[index]!} />
           </LazyPart>
         )}
-        <ToOperations history={history} ops={operationsIn(terms, history)} />
+        <ToOperations history={history} ops={operationsIn(params, history)} />
       </div>
     ));
 }
 
 /** What a client was entry at this moment, and should not have been. */
-function PromiseBroken({ now: { branch, cursor } }: { readonly now: Now }) {
+function GuaranteeViolated({ now: { branch, cursor } }: { readonly now: Now }) {
   const {
-    clients: { verdict: words },
+    clients: { verdict: strings },
     why,
-  } = useWords(panelWords);
+  } = useStrings(panelStrings);
   const language = useLabState((state) => state.language);
-  const { wrong, broken, promise } = verdictAt(branch, cursor);
-  if (broken !== cursor) return null;
-  const { title, violation } = promiseWords(language, promise);
+  const { wrong, violated, promise } = verdictAt(branch, cursor);
+  if (violated !== cursor) return null;
+  const { title, violation } = promiseStrings(language, promise);
   return (
     <div className={styles.violation}>
       <h2 className={styles.title}>
         <CircleX size={15} aria-hidden /> {why.violated(title)}
       </h2>
-      <p>{promise === 'linearizable' && wrong !== null ? wrongText(wrong, words) : violation}</p>
+      <p>{promise === 'linearizable' && wrong !== null ? wrongText(wrong, strings) : violation}</p>
     </div>
   );
 }
@@ -211,7 +212,7 @@ function PromiseBroken({ now: { branch, cursor } }: { readonly now: Now }) {
 /** Lamport's arrow, back and forth. */
 function Arrows({ now: { branch, cursor } }: { readonly now: Now }) {
   const lab = useLab();
-  const { why } = useWords(panelWords);
+  const { why } = useStrings(panelStrings);
   const cause = useMemo(() => causeOf(branch.moments, cursor), [branch, cursor]);
   return (
     <span className={styles.arrows}>
@@ -232,7 +233,7 @@ function Arrows({ now: { branch, cursor } }: { readonly now: Now }) {
 /** By itself, for it alone must be entry when the run grows. */
 function Effect() {
   const lab = useLab();
-  const { why } = useWords(panelWords);
+  const { why } = useStrings(panelStrings);
   const effect = useLabState(({ branch, cursor, length, status }) =>
     status === 'playing' ? -1 : (effectOf(branch.moments, cursor, length)?.seq ?? -1),
   );

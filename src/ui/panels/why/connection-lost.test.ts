@@ -6,20 +6,20 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import { RESET, type Moment } from '#model/world.ts';
-import { exhibits } from '#protocols/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { nowOf } from '#ui/panels/now.ts';
 import { eventRow } from '#ui/timeline/events.ts';
 import { extendTracks, tracksOf } from '#ui/timeline/tracks.ts';
-import { timelineWords } from '#ui/timeline/strings/strings.ts';
+import { timelineStrings } from '#ui/timeline/strings/strings.ts';
 import { describeMoment, headline } from './describe-moment.ts';
 
-const plain = await exhibits[0]!.load();
-const { servers } = plain.lessons[0]!.scenario;
+const plain = await plugins[0]!.load();
+const { servers } = plain.scenarios[0]!.scenario;
 
 /** The first exhibit with connections between its servers, and a view that knows its own messages only. */
-const exhibit: Exhibit = {
+const plugin: ProtocolPlugin = {
   ...plain,
   protocol: { ...plain.protocol, connections: { channel: () => 'connection', peers: () => servers } },
   views: {
@@ -32,13 +32,13 @@ const exhibit: Exhibit = {
     },
   },
 };
-const view = viewOf(exhibit, 'en');
-const branch = firstBranch(exhibit, { ...plain.lessons[0]!.scenario, plan: [] });
+const view = viewOf(plugin, 'en');
+const branch = firstBranch(plugin, { ...plain.scenarios[0]!.scenario, plan: [] });
 
 function live(choice?: Choice): Moment {
   const { world } = branch.moments.at(-1)!;
   const next = choice === undefined ? clockScheduler(branch.scenario)(world)! : ([world.now, choice] as const);
-  extend(branch, apply(exhibit.protocol, branch.scenario, world, next[1], next[0]));
+  extend(branch, apply(plugin.protocol, branch.scenario, world, next[1], next[0]));
   return branch.moments.at(-1)!;
 }
 
@@ -62,7 +62,7 @@ test('the loss of a connection is told everywhere in words of the lab', () => {
   const event = describeMoment(nowOf(branch, seq), 'en');
   expect(event.said.title).toBe(`${to} lost its connection to ${from}`);
   expect(headline(event)).not.toBe('');
-  expect(eventRow(branch, seq, { view, catalogue: exhibit.words.en, words: timelineWords.en }).what).toBe(
+  expect(eventRow(branch, seq, { view, protocolStrings: plugin.strings.en, strings: timelineStrings.en }).what).toBe(
     `news to ${to} that its connection to ${from} is lost`,
   );
   const tracks = tracksOf(branch, view);
@@ -71,7 +71,7 @@ test('the loss of a connection is told everywhere in words of the lab', () => {
     'connection lost',
     'connection lost',
   ]);
-  const lines = [...text(runOf(exhibit, branch.scenario, branch.moments, 'en'))].filter((line) =>
+  const lines = [...text(runOf(plugin, branch.scenario, branch.moments, 'en'))].filter((line) =>
     line.includes('connection'),
   );
   expect(lines).toEqual([expect.stringMatching(new RegExp(`^#${seq} .* connection lost$`))]);

@@ -4,12 +4,12 @@ import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
 import { parse, parsePlan } from '#model/text.ts';
-import { exhibits } from '#protocols/index.ts';
-import exhibit from '#protocols/raft/index.ts';
+import { plugins } from '#protocols/index.ts';
+import plugin from '#protocols/raft/index.ts';
 import { nowOf } from '#ui/panels/now.ts';
 import { describeMoment, headline, type MomentText } from './describe-moment.ts';
 
-const lesson = exhibit.lessons.find(({ id }) => id === 'replication')!;
+const preset = plugin.scenarios.find(({ id }) => id === 'replication')!;
 let branch: Branch;
 
 /** Lives a choice by hand; the clock otherwise. */
@@ -17,14 +17,14 @@ function live(choice?: Choice): void {
   const { world } = branch.moments.at(-1)!;
   const next = choice === undefined ? clockScheduler(branch.scenario)(world)! : ([world.now, choice] as const);
   if (choice !== undefined) branch.script.push([world.seq, world.now, choice]);
-  extend(branch, apply(exhibit.protocol, branch.scenario, world, next[1], next[0]));
+  extend(branch, apply(plugin.protocol, branch.scenario, world, next[1], next[0]));
 }
 const last = (): MomentText => describeMoment(nowOf(branch, branch.moments.length - 1), 'en');
 const text = (event: MomentText): string => JSON.stringify(event);
 
 beforeAll(() => {
-  branch = firstBranch(exhibit, {
-    ...lesson.scenario,
+  branch = firstBranch(plugin, {
+    ...preset.scenario,
     plan: parsePlan('170ms request c1 put x 1\n300ms crash n9\n400ms crash n2'),
   });
   for (let i = 0; i < 300; i++) live();
@@ -43,9 +43,9 @@ describe('what a moment did, in words', () => {
     'a message or timer without effect: who got what, and that nothing came of it, in every protocol',
     { tags: 'slow' },
     async () => {
-      for (const source of exhibits) {
+      for (const source of plugins) {
         const other = await source.load();
-        const run = firstBranch(other, other.lessons[0]!.scenario);
+        const run = firstBranch(other, other.scenarios[0]!.scenario);
         for (let seq = 1; seq <= 250; seq++) {
           const { world } = run.moments.at(-1)!;
           const next = clockScheduler(run.scenario)(world);
@@ -100,7 +100,7 @@ describe('what a moment did, in words', () => {
   test('a message that is dropped is lost, and named', () => {
     while (branch.moments.at(-1)!.world.packets.length === 0) live();
     const packet = branch.moments.at(-1)!.world.packets[0]!;
-    const { type } = exhibit.views.en.message(packet.message);
+    const { type } = plugin.views.en.message(packet.message);
     live({ type: 'drop', packet: packet.id });
     expect(last().said.title).toBe(`${type} from ${packet.from} to ${packet.to} was dropped`);
     expect(last().lost).toEqual([`${type} ${packet.from} → ${packet.to} will never arrive: dropped by hand.`]);

@@ -3,14 +3,14 @@
  * the live region and the tests say the same.
  */
 import { isAttached } from '#app/run/branch.ts';
-import { timerText, type Catalogue, type Exhibit } from '#model/plugin.ts';
+import { timerText, type ProtocolStrings, type ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import type { View, Why } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';
 import { markChanges } from '#ui/panels/selected/changed.ts';
 import type { Now } from '#ui/panels/now.ts';
-import type { WhyWords } from '#ui/panels/strings/why-types.ts';
-import { panelWords } from '#ui/panels/strings/strings.ts';
+import type { WhyStrings } from '#ui/panels/strings/why-types.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
 import type { ChoiceDescription } from '#app/choices/strings/types.ts';
@@ -41,20 +41,20 @@ export interface MomentText {
 
 /** How the exhibit and the panels speak, in one language. */
 interface Speech {
-  readonly exhibit: Exhibit;
+  readonly plugin: ProtocolPlugin;
   readonly view: View;
-  readonly catalogue: Catalogue;
-  readonly words: WhyWords;
+  readonly protocolStrings: ProtocolStrings;
+  readonly strings: WhyStrings;
 }
 
 export function describeMoment(now: Now, language: Language): MomentText {
   const { moment, was, world, branch } = now;
-  const { exhibit } = branch;
+  const { plugin } = branch;
   const speech: Speech = {
-    exhibit,
-    view: viewOf(exhibit, language),
-    catalogue: exhibit.words[language],
-    words: panelWords[language].why,
+    plugin,
+    view: viewOf(plugin, language),
+    protocolStrings: plugin.strings[language],
+    strings: panelStrings[language].why,
   };
   const { choice, node } = moment;
   const record = node === null ? undefined : world.nodes[node];
@@ -64,14 +64,14 @@ export function describeMoment(now: Now, language: Language): MomentText {
     node,
     said:
       moment.choice === null || was === null
-        ? speech.words.beginning
-        : choiceText(exhibit, language, moment, was.world),
+        ? speech.strings.beginning
+        : choiceText(plugin, language, moment, was.world),
     notes: notesOf(now, speech),
     sent: choice?.type === 'say' || (isAttached(branch) && choice?.type === 'request') ? [] : sentOf(now, speech),
     lost: lostOf(now, speech),
-    torn: node !== null && choice !== null && 'cut' in choice ? speech.words.torn(node, moment.effects.length) : null,
+    torn: node !== null && choice !== null && 'cut' in choice ? speech.strings.torn(node, moment.effects.length) : null,
     error: fresh ? error : null,
-    refused: moment.refused === null ? null : speech.words.refusedPlan(moment.refused),
+    refused: moment.refused === null ? null : speech.strings.refusedPlan(moment.refused),
     changes: isAttached(branch) ? null : changesOf(now, speech),
     by: byOf(now),
   };
@@ -82,29 +82,29 @@ export function headline({ notes, said, refused }: MomentText): string {
   return refused?.title ?? notes[0]?.title ?? said.title;
 }
 
-function notesOf({ moment, branch }: Now, { exhibit, catalogue }: Speech): readonly ExplainedNote[] {
+function notesOf({ moment, branch }: Now, { plugin, protocolStrings }: Speech): readonly ExplainedNote[] {
   return moment.effects.flatMap((effect): ExplainedNote[] => {
     if (effect.type !== 'note') return [];
-    const known = exhibit.notes[effect.note];
+    const known = plugin.notes[effect.note];
     if (known?.minor === true) return [];
-    const say = catalogue.notes[effect.note];
+    const say = protocolStrings.notes[effect.note];
     const why = say?.(effect.with, moment.node ?? '', branch.scenario.off) ?? { title: effect.note, text: '' };
     return [{ ...why, note: effect.note, source: known?.source ?? null, rule: known?.rule ?? null }];
   });
 }
 
-function sentOf({ moment }: Now, { view, words }: Speech): readonly string[] {
+function sentOf({ moment }: Now, { view, strings }: Speech): readonly string[] {
   const receivers = new Map<string, NodeId[]>();
   for (const effect of moment.effects) {
     if (effect.type !== 'send') continue;
     const { type } = view.message(effect.message);
     receivers.set(type, [...(receivers.get(type) ?? []), effect.to]);
   }
-  return [...receivers].map(([type, to]) => words.sent(type, to));
+  return [...receivers].map(([type, to]) => strings.sent(type, to));
 }
 
-function lostOf({ moment }: Now, { view, words }: Speech): readonly string[] {
-  return moment.losses.map(({ packet, why }) => words.lost(named(packet, view), words.losses[why]));
+function lostOf({ moment }: Now, { view, strings }: Speech): readonly string[] {
+  return moment.losses.map(({ packet, why }) => strings.lost(named(packet, view), strings.losses[why]));
 }
 
 function changesOf(now: Now, speech: Speech): readonly string[] | null {
@@ -119,24 +119,28 @@ function changesOf(now: Now, speech: Speech): readonly string[] | null {
 /** Who got what, and that nothing came of it but a timer. */
 function withoutEffect(
   { moment: { node, packet, effects }, world, was }: Now,
-  { view, catalogue, words }: Speech,
+  { view, protocolStrings, strings }: Speech,
 ): readonly string[] {
   if (node === null) return [];
   const noted = world.nodes[node]!.state !== was!.world.nodes[node]!.state;
-  const timers = effects.flatMap((effect) => (effect.type === 'setTimer' ? [timerText(catalogue, effect.timer)] : []));
+  const timers = effects.flatMap((effect) =>
+    effect.type === 'setTimer' ? [timerText(protocolStrings, effect.timer)] : [],
+  );
   return [
-    packet === null ? words.idle(node) : words.taken(view.message(packet.message).kind, packet.from, packet.to, noted),
-    ...timers.map((timer) => words.startsAgain(node, timer)),
+    packet === null
+      ? strings.idle(node)
+      : strings.taken(view.message(packet.message).kind, packet.from, packet.to, noted),
+    ...timers.map((timer) => strings.startsAgain(node, timer)),
   ];
 }
 
-function shownChanges({ world, was }: Now, { view, words }: Speech): readonly string[] {
+function shownChanges({ world, was }: Now, { view, strings }: Speech): readonly string[] {
   return Object.keys(world.nodes).flatMap((id) => {
     const [before, after] = [was!.world.nodes[id]!, world.nodes[id]!];
     if (before === after) return [];
     const fields = markChanges(view.node(after, id).fields, view.node(before, id).fields);
     return fields.flatMap((field) =>
-      field.was === null ? [] : [words.changed(id, field.name, field.was, field.value)],
+      field.was === null ? [] : [strings.changed(id, field.name, field.was, field.value)],
     );
   });
 }

@@ -1,6 +1,6 @@
-import type { PictureWords } from './types.ts';
+import type { PictureStrings } from './types.ts';
 
-export const en: PictureWords = {
+export const en: PictureStrings = {
   title: 'Save a picture',
   text: 'This moment as an image, or a part of the run as an animation.',
   preview: 'Preview of the picture',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { PictureWords } from './types.ts';
+import type { PictureStrings } from './types.ts';
 
-export const pictureWords: { readonly [language in Language]: PictureWords } = { en };
+export const pictureStrings: { readonly [language in Language]: PictureStrings } = { en };

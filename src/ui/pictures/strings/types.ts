@@ -3,7 +3,7 @@ interface Choice<Value extends string> {
   readonly options: { readonly [value in Value]: string };
 }
 
-export interface PictureWords {
+export interface PictureStrings {
   readonly title: string;
   readonly text: string;
   readonly preview: string;

@@ -1,10 +1,10 @@
 /** English. */
-import type { PlacementViewWords } from './types.ts';
+import type { PlacementViewStrings } from './types.ts';
 
 const number = (value: number): string => value.toLocaleString('en-US');
 const percent = (share: number): string => `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}\u00a0%`;
 
-export const en: PlacementViewWords = {
+export const en: PlacementViewStrings = {
   title: 'Placement',
   text: 'Which node keeps which key: hash rings, tables and ranges as real systems compute them. Add a node and see what moves.',
   close: 'Back to the run',

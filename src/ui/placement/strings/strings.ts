@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { PlacementViewWords } from './types.ts';
+import type { PlacementViewStrings } from './types.ts';
 
-export const placementViewWords: { readonly [language in Language]: PlacementViewWords } = { en };
+export const placementViewStrings: { readonly [language in Language]: PlacementViewStrings } = { en };

@@ -3,7 +3,7 @@ import type { ExampleId } from '#app/placement/examples.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import type { Change, Plan } from '#placement/lab/plan.ts';
 
-export interface PlacementViewWords {
+export interface PlacementViewStrings {
   readonly title: string;
   readonly text: string;
   readonly close: string;

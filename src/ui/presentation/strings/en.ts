@@ -1,6 +1,6 @@
-import type { PresentationWords } from './types.ts';
+import type { PresentationStrings } from './types.ts';
 
-export const en: PresentationWords = {
+export const en: PresentationStrings = {
   view: 'View',
   views: {
     locks: 'Cluster, locks',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { PresentationWords } from './types.ts';
+import type { PresentationStrings } from './types.ts';
 
-export const presentationWords: { readonly [language in Language]: PresentationWords } = { en };
+export const presentationStrings: { readonly [language in Language]: PresentationStrings } = { en };

@@ -1,4 +1,4 @@
-export interface PresentationWords {
+export interface PresentationStrings {
   readonly view: string;
   readonly views: { readonly [view in 'locks' | 'logs' | 'stage' | 'panels' | 'timeline' | 'table']: string };
   /** `epoch`: the protocol's word for one. */

@@ -1,6 +1,6 @@
-import type { ReferenceWords } from './types.ts';
+import type { ReferenceStrings } from './types.ts';
 
-export const en: ReferenceWords = {
+export const en: ReferenceStrings = {
   title: 'References',
   text: 'The works that the lab cites, by the names under which it cites them.',
   works: 'Papers, books and documentation',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { ReferenceWords } from './types.ts';
+import type { ReferenceStrings } from './types.ts';
 
-export const referenceWords: { readonly [language in Language]: ReferenceWords } = { en };
+export const referenceStrings: { readonly [language in Language]: ReferenceStrings } = { en };

@@ -1,4 +1,4 @@
-export interface ReferenceWords {
+export interface ReferenceStrings {
   readonly title: string;
   readonly text: string;
   readonly works: string;

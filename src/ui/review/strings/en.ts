@@ -1,7 +1,7 @@
 /** English. */
-import type { ReviewSectionWords } from './types.ts';
+import type { ReviewSectionStrings } from './types.ts';
 
-export const en: ReviewSectionWords = {
+export const en: ReviewSectionStrings = {
   title: 'Ask me again',
   text: 'A day and a week after a lesson, its subject returns as a question about a new run.',
   start: (count) => (count === 1 ? 'Answer 1 question' : `Answer ${count} questions`),

@@ -1,6 +1,6 @@
 /** The words of the section "Ask me again" in every language. */
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { ReviewSectionWords } from './types.ts';
+import type { ReviewSectionStrings } from './types.ts';
 
-export const reviewSectionWords: { readonly [language in Language]: ReviewSectionWords } = { en };
+export const reviewSectionStrings: { readonly [language in Language]: ReviewSectionStrings } = { en };

@@ -1,6 +1,6 @@
 /** The words of the section "Ask me again". A language is one more file here; a missing key is a compile error. */
 
-export interface ReviewSectionWords {
+export interface ReviewSectionStrings {
   readonly title: string;
   readonly text: string;
   readonly start: (count: number) => string;

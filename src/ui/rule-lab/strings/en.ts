@@ -1,6 +1,6 @@
-import type { RuleLabWords } from './types.ts';
+import type { RuleLabStrings } from './types.ts';
 
-export const en: RuleLabWords = {
+export const en: RuleLabStrings = {
   title: 'Rule lab',
   text: 'Every safety rule of every protocol, the law that it guards, and the shortest run known that breaks it once the rule is switched off.',
   close: 'Back to the run',
@@ -9,7 +9,7 @@ export const en: RuleLabWords = {
   shown: (rules, of) => (rules === of ? `${of} rules` : `${rules} of ${of} rules`),
   violated: (rules, of) => (rules === of ? 'a violation of each is known' : `a violation of ${rules} is known`),
   none: 'No rule has all of these words.',
-  columns: { rule: 'Rule', law: 'Law that breaks', violation: 'Shortest violation known' },
+  columns: { rule: 'Rule', property: 'Law that breaks', violation: 'Shortest violation known' },
   also: 'also guards',
   events: (events) => `${events.toLocaleString('en')} ${events === 1 ? 'event' : 'events'}`,
   choices: (choices) => `${choices.toLocaleString('en')} ${choices === 1 ? 'choice' : 'choices'}`,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { RuleLabWords } from './types.ts';
+import type { RuleLabStrings } from './types.ts';
 
-export const ruleLabWords: { readonly [language in Language]: RuleLabWords } = { en };
+export const ruleLabStrings: { readonly [language in Language]: RuleLabStrings } = { en };

@@ -1,7 +1,7 @@
 /** The words of the rule lab. A language is one more file here; a missing key is a compile error. */
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
 
-export interface RuleLabWords {
+export interface RuleLabStrings {
   readonly title: string;
   readonly text: string;
   readonly close: string;
@@ -12,7 +12,7 @@ export interface RuleLabWords {
   /** Of how many a violation is known. */
   readonly violated: (rules: number, of: number) => string;
   readonly none: string;
-  readonly columns: { readonly rule: string; readonly law: string; readonly violation: string };
+  readonly columns: { readonly rule: string; readonly property: string; readonly violation: string };
   readonly also: string;
   readonly events: (events: number) => string;
   readonly choices: (choices: number) => string;

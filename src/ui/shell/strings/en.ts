@@ -1,6 +1,6 @@
-import type { ShellWords } from './types.ts';
+import type { ShellStrings } from './types.ts';
 
-export const en: ShellWords = {
+export const en: ShellStrings = {
   brand: 'Consensus Lab',
   nodes: (protocol, servers) => `${protocol} · ${servers} ${servers === 1 ? 'node' : 'nodes'}`,
   size: (servers) => `· ${servers} ${servers === 1 ? 'node' : 'nodes'}`,

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { ShellWords } from './types.ts';
+import type { ShellStrings } from './types.ts';
 
-export const shellWords: { readonly [language in Language]: ShellWords } = { en };
+export const shellStrings: { readonly [language in Language]: ShellStrings } = { en };

@@ -1,7 +1,7 @@
 /** The words of the shell. A language is one more file here; a missing key is a compile error. */
 import type { CommandId } from '#ui/shell/time-commands.ts';
 
-export interface ShellWords {
+export interface ShellStrings {
   readonly brand: string;
   readonly nodes: (protocol: string, servers: number) => string;
   /** The same, behind the protocol's name. */

@@ -1,6 +1,6 @@
-import type { StageWords } from './types.ts';
+import type { StageStrings } from './types.ts';
 
-export const en: StageWords = {
+export const en: StageStrings = {
   stage: 'Nodes and messages. Arrow keys move between nodes, messages and links; Shift+F10 opens what can be done.',
   hint: 'Drag from node to node to cut · draw a line to partition · click a message to hold · right-click for more',
   hintTouch: 'Drag to cut or partition · hold for more',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { StageWords } from './types.ts';
+import type { StageStrings } from './types.ts';
 
-export const stageWords: { readonly [language in Language]: StageWords } = { en };
+export const stageStrings: { readonly [language in Language]: StageStrings } = { en };

@@ -19,7 +19,7 @@ export type StageMark =
   | 'lossy'
   | 'partition';
 
-export interface StageWords {
+export interface StageStrings {
   readonly stage: string;
   readonly hint: string;
   readonly hintTouch: string;

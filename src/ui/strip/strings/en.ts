@@ -1,16 +1,16 @@
 /** The strip in English. */
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { StripWords } from './types.ts';
+import type { StripStrings } from './types.ts';
 
 const number = (count: number) => count.toLocaleString('en');
 const counted = (count: number, one: string, many: string) => `${number(count)} ${count === 1 ? one : many}`;
 
-export const en: StripWords = {
+export const en: StripStrings = {
   strip: 'Laws, history and cost',
   holding: (count) => `${counted(count, 'law holds', 'laws hold')}`,
   broken: (count) => counted(count, 'law violated', 'laws violated'),
   open: 'Laws, history and cost so far',
-  laws: 'Laws',
+  properties: 'Laws',
   holds: 'holds',
   excused: 'is not promised in this run',
   isBroken: 'violated',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { StripWords } from './types.ts';
+import type { StripStrings } from './types.ts';
 
-export const stripWords: { readonly [language in Language]: StripWords } = { en };
+export const stripStrings: { readonly [language in Language]: StripStrings } = { en };

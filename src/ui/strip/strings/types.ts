@@ -2,12 +2,12 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 
-export interface StripWords {
+export interface StripStrings {
   readonly strip: string;
   readonly holding: (count: number) => string;
   readonly broken: (count: number) => string;
   readonly open: string;
-  readonly laws: string;
+  readonly properties: string;
   readonly holds: string;
   readonly excused: string;
   readonly isBroken: string;
@@ -26,7 +26,7 @@ export interface StripWords {
   readonly waiting: (count: number, first: string, why: string) => string;
   readonly waitingShort: (count: number) => string;
   readonly waits: (command: string, client: NodeId, why: string) => string;
-  readonly reasons: WaitingWords;
+  readonly reasons: WaitingStrings;
   readonly stuck: string;
   readonly held: (count: number) => string;
   readonly paused: (nodes: readonly NodeId[]) => string;
@@ -36,11 +36,11 @@ export interface StripWords {
   readonly idleLines: string;
   readonly idleLine: (line: string, why: Refusal) => string;
   readonly cost: string;
-  readonly costs: CostWords;
+  readonly costs: CostStrings;
 }
 
 /** Why an operation waits: where the client's last word got to. */
-export interface WaitingWords {
+export interface WaitingStrings {
   readonly onItsWay: (to: NodeId) => string;
   readonly held: (to: NodeId) => string;
   readonly lost: (to: NodeId) => string;
@@ -54,7 +54,7 @@ export interface WaitingWords {
   readonly unsent: string;
 }
 
-export interface CostWords {
+export interface CostStrings {
   readonly sent: (count: number) => string;
   readonly lost: (count: number) => string;
   readonly bytes: (text: string) => string;

@@ -1,10 +1,10 @@
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { TimelineWords } from './types.ts';
+import type { TimelineStrings } from './types.ts';
 
 const ms = (time: number): string => `${Math.round(time)} ms`;
 const list = (names: readonly string[]): string => names.join(', ');
 
-export const en: TimelineWords = {
+export const en: TimelineStrings = {
   toolbar: 'Space-time diagram: tools',
   zoomIn: 'Zoom in (W)',
   zoomOut: 'Zoom out (S)',
@@ -27,7 +27,7 @@ export const en: TimelineWords = {
   epochShort: (word, epoch) => (epoch.length > 2 ? epoch : `${word.slice(0, 1)}${epoch}`),
   elected: (node) => `${node} leads`,
   decided: (slot) => `decision ${slot}`,
-  broken: (law) => `broken: ${law}`,
+  broken: (property) => `broken: ${property}`,
   order: 'Show an order of the operations that explains them (O)',
   troubles: { down: (node) => `${node} down`, paused: (node) => `${node} paused`, clock: (node) => `${node}: clock` },
   firstWrong: 'the first operation that no order explains',

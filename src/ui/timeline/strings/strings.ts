@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { TimelineWords } from './types.ts';
+import type { TimelineStrings } from './types.ts';
 
-export const timelineWords: { readonly [language in Language]: TimelineWords } = { en };
+export const timelineStrings: { readonly [language in Language]: TimelineStrings } = { en };

@@ -2,7 +2,7 @@
 import type { Refusal } from '#model/refusal.ts';
 import type { Loss } from '#model/world.ts';
 
-export interface TimelineWords {
+export interface TimelineStrings {
   readonly toolbar: string;
   readonly zoomIn: string;
   readonly zoomOut: string;
@@ -28,7 +28,7 @@ export interface TimelineWords {
   readonly epochShort: (word: string, epoch: string) => string;
   readonly elected: (node: string) => string;
   readonly decided: (slot: string) => string;
-  readonly broken: (law: string) => string;
+  readonly broken: (property: string) => string;
   readonly order: string;
   /** What was wrong with a server, over the clients' lanes. */
   readonly troubles: { readonly [kind in 'down' | 'paused' | 'clock']: (node: string) => string };

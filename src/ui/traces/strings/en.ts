@@ -1,9 +1,9 @@
-import type { TraceViewWords } from './types.ts';
+import type { TraceViewStrings } from './types.ts';
 
 const counted = (count: number, one: string, many = `${one}s`): string =>
   `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
 
-export const en: TraceViewWords = {
+export const en: TraceViewStrings = {
   title: 'Trace of another program',
   text: 'Logs of servers, traces of etcd-raft, Apalache, Quint and TLC, drawn as runs of the lab are.',
   close: 'Back to the run',

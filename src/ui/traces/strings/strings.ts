@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { TraceViewWords } from './types.ts';
+import type { TraceViewStrings } from './types.ts';
 
-export const traceViewWords: { readonly [language in Language]: TraceViewWords } = { en };
+export const traceViewStrings: { readonly [language in Language]: TraceViewStrings } = { en };

@@ -1,7 +1,7 @@
 /** The words of the view of traces. A language is one more file here; a missing key is a compile error. */
 import type { MissingFeature, TraceFormat } from '#app/traces/trace.ts';
 
-export interface TraceViewWords {
+export interface TraceViewStrings {
   readonly title: string;
   readonly text: string;
   readonly close: string;

@@ -1,6 +1,6 @@
-import type { WorksheetWords } from './types.ts';
+import type { WorksheetStrings } from './types.ts';
 
-export const en: WorksheetWords = {
+export const en: WorksheetStrings = {
   button: 'Worksheet…',
   title: 'Worksheet',
   text: 'One page for each question. The answers follow on pages of their own.',

@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { WorksheetWords } from './types.ts';
+import type { WorksheetStrings } from './types.ts';
 
-export const worksheetWords: { readonly [language in Language]: WorksheetWords } = { en };
+export const worksheetStrings: { readonly [language in Language]: WorksheetStrings } = { en };

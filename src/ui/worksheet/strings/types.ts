@@ -1,4 +1,4 @@
-export interface WorksheetWords {
+export interface WorksheetStrings {
   readonly button: string;
   readonly title: string;
   readonly text: string;

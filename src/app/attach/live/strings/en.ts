@@ -1,6 +1,6 @@
-import type { LiveWords } from './types.ts';
+import type { LiveStrings } from './types.ts';
 
-export const en: LiveWords = {
+export const en: LiveStrings = {
   branch: (seq) => `rerun, new after event ${seq}`,
   future: 'the programs have not reached that time, and cannot be fast-forwarded',
   earlierBranch: 'this branch has no programs any more; go back to the present',

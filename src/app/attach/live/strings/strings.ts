@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { LiveWords } from './types.ts';
+import type { LiveStrings } from './types.ts';
 
-export const liveWords: { readonly [language in Language]: LiveWords } = { en };
+export const liveStrings: { readonly [language in Language]: LiveStrings } = { en };

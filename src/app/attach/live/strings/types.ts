@@ -1,5 +1,5 @@
 /** What a page says when a live run cannot do something. Reasons are parts of a sentence. */
-export interface LiveWords {
+export interface LiveStrings {
   /** The name of the branch that a rerun begins. */
   readonly branch: (seq: number) => string;
   readonly future: string;

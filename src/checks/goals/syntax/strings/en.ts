@@ -1,6 +1,6 @@
-import type { SyntaxWords } from './types.ts';
+import type { SyntaxStrings } from './types.ts';
 
-export const en: SyntaxWords = {
+export const en: SyntaxStrings = {
   empty: "the goal is empty; write a condition such as 'leads n3'",
   tooLong: (most) => `a goal has at most ${most} characters`,
   missingAfter: (word) => `a condition is missing after '${word}'`,

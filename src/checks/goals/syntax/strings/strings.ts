@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { SyntaxWords } from './types.ts';
+import type { SyntaxStrings } from './types.ts';
 
-export const syntaxWords: { readonly [language in Language]: SyntaxWords } = { en };
+export const syntaxStrings: { readonly [language in Language]: SyntaxStrings } = { en };

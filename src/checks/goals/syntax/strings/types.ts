@@ -11,7 +11,7 @@ export type NameKind =
   | 'action'
   | 'outcome';
 
-export interface SyntaxWords {
+export interface SyntaxStrings {
   readonly empty: string;
   readonly tooLong: (most: number) => string;
   readonly missingAfter: (word: string) => string;

@@ -2,7 +2,7 @@
  * Faults by chance. The dice are thrown for each message by its name, not one after another: so a seed gives the same
  * faults to the same messages, in whatever order a run sends them.
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { hashOfText } from '#base/prng.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -34,14 +34,14 @@ export function randomFaults({ seed, servers, clients }: Scenario, load: Load, n
   const outageOdds = Math.max(2, Math.round((load.rate * load.timeLimit) / 1_000 / OUTAGES));
   const shortfall = shortfallOf(load);
   return (on, now) => {
-    const dice = new Dice(hashOfText(printName(on), seed));
+    const rng = new Rng(hashOfText(printName(on), seed));
     const [from, to] = endsOf(on.link);
     if (clients.includes(to)) return null;
-    if (!clients.includes(from)) return messageFault(dice, on, nemeses, isProgram(from) && isProgram(to));
+    if (!clients.includes(from)) return messageFault(rng, on, nemeses, isProgram(from) && isProgram(to));
     // A client's requests are the same in every run of a seed. So are the outages that they bring about, while clients keep pace.
-    if (outages.length === 0 || dice.below(outageOdds) >= shortfall(now)) return null;
-    const outage = outageOf(dice, dice.pick(outages), programs);
-    return { kind: 'outage', on, outage, lasts: SHORTEST_OUTAGE + dice.below(Math.ceil(load.timeLimit / 2) + 1) };
+    if (outages.length === 0 || rng.below(outageOdds) >= shortfall(now)) return null;
+    const outage = outageOf(rng, rng.pick(outages), programs);
+    return { kind: 'outage', on, outage, lasts: SHORTEST_OUTAGE + rng.below(Math.ceil(load.timeLimit / 2) + 1) };
   };
 }
 
@@ -61,21 +61,21 @@ function shortfallOf({ rate }: Load): (now: Millis) => number {
 
 /** Programs may rely on services to answer, as in Maelstrom: their messages are only late. */
 function messageFault(
-  dice: Dice,
+  rng: Rng,
   on: MessageName,
   nemeses: readonly Nemesis[],
   isBetweenPrograms: boolean,
 ): Fault | null {
-  const hits = (kind: keyof typeof ODDS) => dice.once(ODDS[kind]) && nemeses.includes(kind);
+  const hits = (kind: keyof typeof ODDS) => rng.once(ODDS[kind]) && nemeses.includes(kind);
   const kind = (['drop', 'duplicate'] as const).find(hits);
   if (kind !== undefined && isBetweenPrograms) return { kind, on };
-  return hits('delay') ? { kind: 'delay', on, by: DELAY.least + dice.below(DELAY.most - DELAY.least + 1) } : null;
+  return hits('delay') ? { kind: 'delay', on, by: DELAY.least + rng.below(DELAY.most - DELAY.least + 1) } : null;
 }
 
-function outageOf(dice: Dice, type: Outage['type'], programs: readonly NodeId[]): Outage {
-  if (type !== 'partition') return { type, node: dice.pick(programs) };
+function outageOf(rng: Rng, type: Outage['type'], programs: readonly NodeId[]): Outage {
+  if (type !== 'partition') return { type, node: rng.pick(programs) };
   const majority = [...programs];
-  const size = 1 + dice.below(Math.floor(programs.length / 2));
-  while (programs.length - majority.length < size) majority.splice(dice.below(majority.length), 1);
+  const size = 1 + rng.below(Math.floor(programs.length / 2));
+  while (programs.length - majority.length < size) majority.splice(rng.below(majority.length), 1);
   return { type, groups: [programs.filter((node) => !majority.includes(node)), majority] };
 }

@@ -107,7 +107,7 @@ describe('the bus', () => {
     const { live } = session;
     const { script, ...trace } = live.trace();
     const written = script.map(([seq, at, choice]) => [seq, at, parse(print(choice))] as const);
-    const moments = replay(live.branch.exhibit.protocol, { ...trace, script: written });
+    const moments = replay(live.branch.plugin.protocol, { ...trace, script: written });
     expect(moments.length).toBeGreaterThan(200);
     expect(moments.map(({ world }) => signature(world))).toEqual(
       live.branch.moments.map(({ world }) => signature(world)),

@@ -7,7 +7,7 @@ import { apply } from '#kernel/kernel.ts';
 import { refusal } from '#kernel/permits.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import type { Choice } from '#model/choice.ts';
-import type { Exhibit } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
@@ -52,8 +52,8 @@ export class LiveRun {
   private text = 0;
 
   /** Nothing happens before `go`. */
-  constructor(exhibit: Exhibit, scenario: Scenario, launcher: Launcher) {
-    this.branch = firstBranch(exhibit, scenario);
+  constructor(plugin: ProtocolPlugin, scenario: Scenario, launcher: Launcher) {
+    this.branch = firstBranch(plugin, scenario);
     this.nodes = scenario.servers.filter(isProgram);
     this.scheduler = clockScheduler(scenario);
     this.programs = new Programs(launcher, scenario, (node, output) => this.take(node, output));
@@ -115,8 +115,8 @@ export class LiveRun {
   /** A choice of a hand, of a fault script or of a workload. Returns why not; after the end nothing is done. */
   act(choice: Choice): Refusal | null {
     this.catchUp();
-    const { scenario, exhibit } = this.branch;
-    const why = refusal(scenario, this.world, choice, exhibit.protocol);
+    const { scenario, plugin } = this.branch;
+    const why = refusal(scenario, this.world, choice, plugin.protocol);
     if (why !== null) return why;
     // What a listener does belongs to the moment that it has seen.
     this.happen(this.isAnnouncing ? this.world.now : this.now(), choice, true);
@@ -220,9 +220,9 @@ export class LiveRun {
   /** The one place where a moment comes to be. */
   private happen(at: Millis, choice: Choice, isScripted: boolean): void {
     if (this.ending !== null) return;
-    const { exhibit, scenario, script } = this.branch;
+    const { plugin, scenario, script } = this.branch;
     const was = this.world;
-    const moment = apply(exhibit.protocol, scenario, was, choice, at);
+    const moment = apply(plugin.protocol, scenario, was, choice, at);
     if (isScripted) script.push([was.seq, moment.world.now, choice]);
     extend(this.branch, moment);
     if (choice.type === 'say') this.noteOutput(choice.node, choice.text, was);

@@ -47,9 +47,9 @@ test('in the past another choice leads to another end', async () => {
 });
 
 test('a program with chance says where it went another way, and goes on from there', async () => {
-  let dice = 0;
+  let rng = 0;
   const code = greeting((system) => (line) => {
-    if (line.includes('"c1"')) system.write(`{"dest":"n1","body":{"type":"vote","for":${(dice += 1)}}}`);
+    if (line.includes('"c1"')) system.write(`{"dest":"n1","body":{"type":"vote","for":${(rng += 1)}}}`);
   });
   const session = await startedSession(code);
   await commands(session, 'request c1>n0 read');

@@ -5,7 +5,7 @@ import { sleep } from './clock.ts';
 import type { LiveRun } from './live-run.ts';
 import { LONGEST_START } from './program.ts';
 
-const words = cli.attach.start;
+const strings = cli.attach.start;
 
 /** After so long a silence the usual cause is named, ms. */
 const HINT_AFTER = 5_000;
@@ -23,13 +23,13 @@ export async function start(live: LiveRun, warn: (line: string) => void): Promis
     const waited = performance.now() - begun;
     if (ended !== null || waited > LONGEST_START || live.end !== null) {
       live.close();
-      if (ended === null) throw new BadInput(words.noAnswer(late, awaited!, Math.round(waited / 1_000), lastLines));
-      if ('how' in ended) throw new BadInput(words.ended(node, awaited!, ended.how, lastLines));
-      throw new BadInput(words.notStarted(String(live.branch.scenario.config['program']), ended.code));
+      if (ended === null) throw new BadInput(strings.noAnswer(late, awaited!, Math.round(waited / 1_000), lastLines));
+      if ('how' in ended) throw new BadInput(strings.ended(node, awaited!, ended.how, lastLines));
+      throw new BadInput(strings.notStarted(String(live.branch.scenario.config['program']), ended.code));
     }
     if (waited > HINT_AFTER && !hasHinted) {
       hasHinted = true;
-      warn(words.hint(node, awaited!));
+      warn(strings.hint(node, awaited!));
     }
     await sleep(5);
   }

@@ -224,7 +224,7 @@ describe('faults', () => {
     await pass(3_000);
     const { status, branch, cursor } = shown(page);
     expect([session.live.isStopped, status]).toEqual([true, 'violated']);
-    expect(branch.judgements[cursor]!.broken).toMatchObject([{ law: 'NothingLost', seq: cursor }]);
+    expect(branch.checkStates[cursor]!.violated).toMatchObject([{ property: 'NothingLost', seq: cursor }]);
   });
 
   test('when a program dies the page rests at that event, and counts it as the present', async () => {
@@ -244,8 +244,8 @@ describe('faults', () => {
     expect(shown(page).problem?.detail).toMatch(/its own clock and timers/);
     expect(await onTestClock(page.lab.choose(parse('crash n0'), 60_000))).toBe(false);
     expect(shown(page).problem?.detail).toMatch(/cannot be fast-forwarded/);
-    const { branch, exhibit } = shown(page);
-    await page.lab.open(exhibit, branch.scenario, null);
+    const { branch, plugin } = shown(page);
+    await page.lab.open(plugin, branch.scenario, null);
     expect(shown(page).branch).toBe(branch);
   });
 });
@@ -355,10 +355,10 @@ describe('acting in the past', () => {
 
 test('the saved run opens without programs, with the same checksum, and can only be looked at', async () => {
   const { session, page } = await stopped();
-  const { exhibit, branch } = shown(page);
-  const file = writeFile(exhibit, sharedRun(page.lab));
+  const { plugin, branch } = shown(page);
+  const file = writeFile(plugin, sharedRun(page.lab));
   vi.useRealTimers();
-  const lab = new Lab(openHost, exhibit, branch.scenario, {});
+  const lab = new Lab(openHost, plugin, branch.scenario, {});
   await openFileText(lab, [attachedSource], file, 'run.lab.json');
   expect(lab.store.getState()).toMatchObject({ problem: null, status: 'paused', host: { reason: null } });
   expect(session.live.world.packets).not.toEqual([]);

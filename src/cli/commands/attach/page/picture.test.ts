@@ -7,27 +7,27 @@ import { apply } from '#kernel/kernel.ts';
 import type { Panel } from '#model/panels.ts';
 import { parse } from '#model/text.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
-import exhibit from '#protocols/attached/index.ts';
+import plugin from '#protocols/attached/index.ts';
 import { SERVICE_IDS } from '#protocols/attached/node/names.ts';
 
-const view = exhibit.views.en;
+const view = plugin.views.en;
 
 function after(lines: readonly string[], programs = 3): Branch {
   const servers = [...Array.from({ length: programs }, (_, index) => `n${index}`), ...SERVICE_IDS];
-  const config = Object.fromEntries(exhibit.protocol.settings.map(({ key, value }) => [key, value]));
+  const config = Object.fromEntries(plugin.protocol.settings.map(({ key, value }) => [key, value]));
   const rest = { clients: ['c1'], off: [], seed: 1, network: DEFAULT_NETWORK, disks: {}, plan: [] };
   const scenario = { protocol: 'attached', servers, config, ...rest };
-  const branch = firstBranch(exhibit, scenario);
+  const branch = firstBranch(plugin, scenario);
   for (const line of [...[...servers, 'c1'].map((node) => `restart ${node}`), ...lines])
-    extend(branch, apply(exhibit.protocol, scenario, branch.moments.at(-1)!.world, parse(line), 0));
+    extend(branch, apply(plugin.protocol, scenario, branch.moments.at(-1)!.world, parse(line), 0));
   return branch;
 }
 
 const send = (from: string, dest: string, body: object = { type: 'tell' }, repeats?: string) =>
   `say ${from} ${JSON.stringify({ dest, body, repeats })}`;
 
-function panel<T extends Panel['type']>({ moments, judgements }: Branch, id: string, _type: T) {
-  const panels = view.panels(moments.at(-1)!, judgements.at(-1)!.observed);
+function panel<T extends Panel['type']>({ moments, checkStates }: Branch, id: string, _type: T) {
+  const panels = view.panels(moments.at(-1)!, checkStates.at(-1)!.observed);
   return panels.find((other) => other.id === id) as Extract<Panel, { type: T }> | undefined;
 }
 

@@ -36,8 +36,8 @@ export class RunLog {
     const { moments, script } = this.live.branch;
     for (let seq = this.events.length; seq < moments.length - 1; seq++) {
       const { choice, world } = moments[seq + 1]!;
-      const byHand = script[this.scripted]?.[0] === seq ? script[this.scripted++]![2] : null;
-      const event: Event = [world.now, print(byHand ?? choice!), byHand === null ? 0 : 1];
+      const manual = script[this.scripted]?.[0] === seq ? script[this.scripted++]![2] : null;
+      const event: Event = [world.now, print(manual ?? choice!), manual === null ? 0 : 1];
       if (!event.every((part, index) => part === this.repeated?.[seq]?.[index])) this.fork();
       this.events.push(event);
       if (this.repeated === null) this.entries.push(event);

@@ -10,7 +10,7 @@ import { LINES_PER_SECOND, LONGEST_LINE, readLines } from './lines.ts';
 
 export interface ProgramCommand {
   /** The program and its arguments. No shell reads them. */
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   /** Its working directory. */
   readonly folder: string;
   /** A folder that exists, for all of standard error; null: none. */
@@ -38,9 +38,9 @@ export function systemLauncher(command: ProgramCommand): Launcher {
   };
 }
 
-function launch({ words, folder, logs }: ProgramCommand, node: NodeId, data: string, events: ProcessEvents): Process {
+function launch({ args, folder, logs }: ProgramCommand, node: NodeId, data: string, events: ProcessEvents): Process {
   // A group of its own, so that what a script starts is stopped and killed with it.
-  const child = spawn(words[0]!, words.slice(1), {
+  const child = spawn(args[0]!, args.slice(1), {
     cwd: folder,
     detached: HAS_GROUPS,
     env: { ...process.env, LAB_DATA: data },

@@ -146,7 +146,7 @@ test.for(['txn-list-append', 'txn-rw-register'])(
     const replayed = await labOn(branch, 'replay run.lab.json');
     expect(replayed.code).toBe(1);
     expect(replayed.out).toContain(verdict.lines[1]!.trim());
-    expect(replayed.out).toContain(`event ${verdict.broken!.seq}`);
+    expect(replayed.out).toContain(`event ${verdict.violated!.seq}`);
     expect(replayed.out).not.toContain('not checked');
     const sound = (await testRun(programs.transactions('seq-kv'), flags)).branch;
     const codes = async (line: string) => [(await labOn(branch, line)).code, (await labOn(sound, line)).code];
@@ -165,13 +165,13 @@ test('a write is not called lost because the lab cannot see a program’s memory
 });
 
 test('a saved run has only the laws of its workload', async () => {
-  const lawsOf = async (code: ProgramCode, flags: string) => {
+  const propertiesOf = async (code: ProgramCode, flags: string) => {
     const { out } = await labOn((await testRun(code, `${CALM} ${flags}`)).branch, 'replay run.lab.json --json');
-    const { laws, nothingToJudge } = JSON.parse(out) as { laws: object; nothingToJudge: string[] };
-    return [...Object.keys(laws), ...nothingToJudge];
+    const { properties, nothingToJudge } = JSON.parse(out) as { properties: object; nothingToJudge: string[] };
+    return [...Object.keys(properties), ...nothingToJudge];
   };
-  expect(await lawsOf(programs.set(), '-w g-set')).toEqual(['NothingLost', 'NothingInvented', 'KeepsRunning']);
-  expect(await lawsOf(programs.proxy('lin-kv'), '-w lin-kv --availability total')).toEqual([
+  expect(await propertiesOf(programs.set(), '-w g-set')).toEqual(['NothingLost', 'NothingInvented', 'KeepsRunning']);
+  expect(await propertiesOf(programs.proxy('lin-kv'), '-w lin-kv --availability total')).toEqual([
     'Availability',
     'KeepsRunning',
     'linearizability',

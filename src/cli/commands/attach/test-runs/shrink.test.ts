@@ -7,19 +7,19 @@ const drop = (count: number): Fault => ({ kind: 'drop', on: { link: 'n0>n1', typ
 const ALL = Array.from({ length: 30 }, (_, index) => drop(index + 1));
 
 /** `law`: what a run with these messages dropped breaks; `run`: its number. */
-async function shrunk(law: (dropped: readonly (number | null)[], run: number) => string | null) {
+async function shrunk(property: (dropped: readonly (number | null)[], run: number) => string | null) {
   let runs = 0;
-  const resultOf = (faults: readonly Fault[], broken: string | null) =>
+  const resultOf = (faults: readonly Fault[], violated: string | null) =>
     ({
       seed: 1,
       faults,
-      verdict: { broken: broken === null ? null : { law: broken, seq: 1 } },
+      verdict: { violated: violated === null ? null : { property: violated, seq: 1 } },
       branch: { moments: [] },
     }) as unknown as TestResult;
   const run = async ({ faults }: Trial) =>
     resultOf(
       faults,
-      law(
+      property(
         faults.map(({ on }) => on.count),
         (runs += 1),
       ),

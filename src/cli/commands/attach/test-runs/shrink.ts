@@ -33,7 +33,7 @@ export async function shrink(
     let [failures, example]: [number, TestResult | null] = [0, null];
     const one = async () => {
       const result = await tester.run({ seed, faults, nemeses: [] });
-      if (result.verdict.broken?.law !== verdict.broken!.law) return;
+      if (result.verdict.violated?.property !== verdict.violated!.property) return;
       failures += 1;
       example ??= result;
     };

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { splitWords } from '#cli/commands/attach/flags.ts';
+import { splitArgs } from '#cli/commands/attach/flags.ts';
 import type { Context } from '#cli/command.ts';
 import { lab } from '#cli/lab.ts';
 import { inPlaceSetup, onTestClock, type ProgramCode } from '#testing/attach/in-place.ts';
@@ -13,7 +13,7 @@ afterEach(() => void vi.useRealTimers());
 const QUICK = ['--test', '--nodes', '2', '--time-limit', '1s'];
 
 async function tested(code: ProgramCode, ...more: readonly string[]) {
-  const words = [...QUICK, ...more];
+  const args = [...QUICK, ...more];
   const files = new Map<string, string>();
   let text = '';
   const write = (piece: string) => void (text += piece);
@@ -22,10 +22,8 @@ async function tested(code: ProgramCode, ...more: readonly string[]) {
     warn: (line: string) => write(`(${line})\n`),
     save: (path: string, content: string) => void files.set(path, content),
   };
-  const setup = await inPlaceSetup(code, words);
-  const exit = await onTestClock(
-    runTests(setup, splitWords(words).flags, ['./my node'], context as unknown as Context),
-  );
+  const setup = await inPlaceSetup(code, args);
+  const exit = await onTestClock(runTests(setup, splitArgs(args).flags, ['./my node'], context as unknown as Context));
   return { exit, text, files };
 }
 
@@ -45,7 +43,7 @@ test(
     expect(JSON.parse(again.text)).toMatchObject({ failed: 2, failure: { faults: [script], failsIn: null } });
     vi.useRealTimers();
     const environment = {
-      exhibits: [],
+      plugins: [],
       write: () => undefined,
       log: () => undefined,
       read: (path: string) => files.get(path)!,

@@ -13,7 +13,7 @@ import { cli } from '#cli/strings/strings.ts';
 import { MEASURED_RUNS, shrink, type Shrunk } from './shrink.ts';
 import { Tester, type TestResult } from './test-run.ts';
 
-const words = cli.attach.test;
+const strings = cli.attach.test;
 
 /** Runs mostly wait. But each has its processes, and they all start at once. */
 const USUAL_JOBS = 5;
@@ -44,7 +44,7 @@ export async function runTests(
   const { runs, shown } = await runAll(tester, setup, flags, say);
   const count = (state: Summary['state']) => runs.filter((run) => run.state === state).length;
   const totals = { passed: count('pass'), failed: count('fail'), undecided: count('undecided') };
-  if (runs.length > 1) say([words.totals(runs.length, totals.failed, totals.undecided)]);
+  if (runs.length > 1) say([strings.totals(runs.length, totals.failed, totals.undecided)]);
   let failure = null;
   if (totals.failed > 0) {
     // Saved before it is shortened, which takes minutes and may be interrupted.
@@ -59,12 +59,19 @@ export async function runTests(
     const repeat = commandLine(flags, command, seed, faults);
     say([
       '',
-      words.repeat(repeat),
-      ...(shrunk === null ? [] : [words.failsIn(shrunk.failures, MEASURED_RUNS)]),
+      strings.repeat(repeat),
+      ...(shrunk === null ? [] : [strings.failsIn(shrunk.failures, MEASURED_RUNS)]),
       ...(file === null ? [] : [cli.attach.saved(file)]),
     ]);
     const failsIn = shrunk === null ? null : { failures: shrunk.failures, runs: MEASURED_RUNS };
-    failure = { seed, law: shown.verdict.broken!.law, faults: faults.map(printFault), failsIn, command: repeat, file };
+    failure = {
+      seed,
+      law: shown.verdict.violated!.property,
+      faults: faults.map(printFault),
+      failsIn,
+      command: repeat,
+      file,
+    };
   } else if (flags.save !== undefined && saveRun(context, shown.branch, flags.save) !== null)
     say([cli.attach.saved(flags.save)]);
   if (flags.json === true) writeJson(context, { ...totals, runs, failure });
@@ -90,7 +97,7 @@ async function runAll(tester: Tester, { scenario, faults }: Setup, flags: Flags,
     return {
       seed,
       state: verdict.state,
-      law: verdict.broken?.law ?? null,
+      law: verdict.violated?.property ?? null,
       faults: result.faults.length,
       limit,
       report: verdict.document,
@@ -101,21 +108,21 @@ async function runAll(tester: Tester, { scenario, faults }: Setup, flags: Flags,
   all.catch(() => undefined);
   for (const [index, run] of pending.entries()) {
     const { seed, state, faults: injected } = await Promise.race([run, all.then(() => run)]);
-    say([words.run(index + 1, seed, injected, state)]);
+    say([strings.run(index + 1, seed, injected, state)]);
   }
-  say(['', ...(count > 1 ? [words.ofSeed(shown!.seed)] : []), ...report(shown!)]);
+  say(['', ...(count > 1 ? [strings.ofSeed(shown!.seed)] : []), ...report(shown!)]);
   return { runs: await all, shown: shown! };
 }
 
 function report({ verdict, limit }: TestResult): readonly string[] {
-  return [...verdict.lines, ...(limit === null ? [] : [words.cutShort(cli.attach.ended[limit])])];
+  return [...verdict.lines, ...(limit === null ? [] : [strings.cutShort(cli.attach.ended[limit])])];
 }
 
 async function shortened(tester: Tester, failed: TestResult, context: Context, say: Say): Promise<Shrunk> {
-  context.warn(words.shortening(failed.seed, failed.faults.length));
-  const shrunk = await shrink(tester, failed, (left) => context.warn(words.left(left)));
+  context.warn(strings.shrinking(failed.seed, failed.faults.length));
+  const shrunk = await shrink(tester, failed, (left) => context.warn(strings.left(left)));
   const { faults, example } = shrunk;
-  say(['', words.shortened(failed.faults.length, faults.length), ...faults.map((fault) => `  ${printFault(fault)}`)]);
+  say(['', strings.shrunk(failed.faults.length, faults.length), ...faults.map((fault) => `  ${printFault(fault)}`)]);
   if (example !== null && faults.length < failed.faults.length) say(report(example));
   return shrunk;
 }
@@ -124,7 +131,7 @@ function nemesesIn(text: string): readonly Nemesis[] {
   const known = [...NEMESES, 'none'];
   return splitList(text).flatMap((typed) => {
     const name = matchName(typed, known);
-    if (!known.includes(name)) throw new BadInput(withSuggestion(words.noNemesis(typed, known), typed, known));
+    if (!known.includes(name)) throw new BadInput(withSuggestion(strings.noNemesis(typed, known), typed, known));
     return name === 'none' ? [] : [name as Nemesis];
   });
 }

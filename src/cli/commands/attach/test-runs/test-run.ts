@@ -1,5 +1,5 @@
 /** One run without a person: the programs start, clients ask under faults, the faults end, and the run is judged. */
-import { breaksAt, type Branch } from '#app/run/branch.ts';
+import { violatesAt, type Branch } from '#app/run/branch.ts';
 import type { Fault } from '#cli/commands/attach/faults/fault.ts';
 import { Injector } from '#cli/commands/attach/faults/injector.ts';
 import { randomFaults, type Nemesis } from '#cli/commands/attach/faults/random.ts';
@@ -62,15 +62,15 @@ export class Tester {
   }
 
   private async runNow({ seed, faults, nemeses }: Trial): Promise<TestResult> {
-    const { exhibit, load } = this.setup;
+    const { plugin, load } = this.setup;
     const scenario = { ...this.setup.scenario, seed };
-    const live = new LiveRun(exhibit, scenario, this.setup.launcher((this.count += 1)));
+    const live = new LiveRun(plugin, scenario, this.setup.launcher((this.count += 1)));
     const injector = new Injector(live, faults, randomFaults(scenario, load, nemeses));
     this.running.add(live);
     try {
       await start(live, this.warn);
       live.listen(({ world }) => {
-        if (breaksAt(live.branch, world.seq, null)) live.close();
+        if (violatesAt(live.branch, world.seq, null)) live.close();
       });
       await runClients(live, load);
       injector.end();

@@ -48,7 +48,7 @@ export class Asking {
   }
 
   send(client: NodeId, to: NodeId, request: Request): void {
-    this.live.act({ type: 'request', node: client, to, command: this.live.branch.exhibit.commands.print(request) });
+    this.live.act({ type: 'request', node: client, to, command: this.live.branch.plugin.commands.print(request) });
   }
 
   /** As soon as the client is idle. null: the operation has not ended. */

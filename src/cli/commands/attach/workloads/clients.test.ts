@@ -19,7 +19,7 @@ function operationsOf({ branch }: Pick<LiveRun, 'branch'>) {
   return items(branch.histories.at(-1)!.operations).map((operation) => ({
     ...operation,
     ...(operation.command as Request & { readonly server: string }),
-    text: branch.exhibit.commands.print(operation.command),
+    text: branch.plugin.commands.print(operation.command),
   }));
 }
 

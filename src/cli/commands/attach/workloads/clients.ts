@@ -40,7 +40,7 @@ export async function runClients(live: LiveRun, { rate, timeLimit }: Load, signa
       if (asking.isOver || !asking.isIdle(client)) continue;
       const count = asking.countOf(client);
       asking.send(client, operations.server(client, count), { body: operations.request(client, count) });
-      due += (clients.length * interval * (operations.dice('pause', client, count).below(200) + 0.5)) / 100;
+      due += (clients.length * interval * (operations.rng('pause', client, count).below(200) + 0.5)) / 100;
     }
   };
   await Promise.all([asking.wait(timeLimit).then(() => asking.stop()), ...clients.map(work)]);
@@ -56,8 +56,8 @@ export async function finishWorkload(live: LiveRun, { settle }: Load, signal?: A
   if (asking.isOver) return;
   for (const repair of repairsOf(live.world, scenario)) live.act(repair);
   await asking.until(() => scenario.clients.every((client) => asking.isIdle(client)));
-  const { judge, availability } = observedIn(live);
-  if (judge?.isRead === undefined) {
+  const { checker, availability } = observedIn(live);
+  if (checker?.isRead === undefined) {
     // A share of operations is judged at the first request that comes after the workload.
     if (availability > 0 && availability < 100) await closingRequest(asking);
     return;
@@ -78,7 +78,7 @@ export async function finishWorkload(live: LiveRun, { settle }: Load, signal?: A
 }
 
 function observedIn({ branch }: LiveRun): Observed {
-  return branch.judgements.at(-1)!.observed as Observed;
+  return branch.checkStates.at(-1)!.observed as Observed;
 }
 
 async function closingRequest(asking: Asking): Promise<void> {

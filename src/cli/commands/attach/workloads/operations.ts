@@ -2,7 +2,7 @@
  * What a client asks next. It depends on the seed, the client and its own count, and not on timing, so that a seed brings the
  * same messages in each run. Only the offsets of kafka come from what the client was answered.
  */
-import { Dice } from '#base/rng.ts';
+import { Rng } from '#base/rng.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { hashOfText } from '#base/prng.ts';
 import { at } from '#base/sequence.ts';
@@ -38,8 +38,8 @@ export class Operations {
   }
 
   /** Dice that are the same for the same question. */
-  dice(purpose: string, client: NodeId, count: number): Dice {
-    return new Dice(hashOfText(`${purpose} ${client} ${count}`, this.branch.scenario.seed));
+  rng(purpose: string, client: NodeId, count: number): Rng {
+    return new Rng(hashOfText(`${purpose} ${client} ${count}`, this.branch.scenario.seed));
   }
 
   /** A client keeps to one server, as in Maelstrom, unless there are too few clients for that. */
@@ -53,7 +53,7 @@ export class Operations {
   /** `count`: how many requests the client has made. */
   request(client: NodeId, count: number): Body {
     const { clients, config } = this.branch.scenario;
-    const dice = this.dice('request', client, count);
+    const rng = this.rng('request', client, count);
     const number = count * clients.length + clients.indexOf(client);
     const workload = workloadOf(config);
     switch (workload) {
@@ -62,35 +62,35 @@ export class Operations {
       case 'unique-ids':
         return { type: 'generate' };
       case 'broadcast':
-        return dice.once(2) ? { type: 'read' } : { type: 'broadcast', message: this.unused(number + 1) };
+        return rng.once(2) ? { type: 'read' } : { type: 'broadcast', message: this.unused(number + 1) };
       case 'g-set':
-        return dice.once(2) ? { type: 'read' } : { type: 'add', element: this.unused(number + 1) };
+        return rng.once(2) ? { type: 'read' } : { type: 'add', element: this.unused(number + 1) };
       case 'g-counter':
-        return dice.once(2) ? { type: 'read' } : { type: 'add', delta: dice.below(5) };
+        return rng.once(2) ? { type: 'read' } : { type: 'add', delta: rng.below(5) };
       case 'pn-counter':
-        return dice.once(2) ? { type: 'read' } : { type: 'add', delta: dice.below(10) - 5 };
+        return rng.once(2) ? { type: 'read' } : { type: 'add', delta: rng.below(10) - 5 };
       case 'lin-kv':
-        return registerRequest(dice, count, clients.length);
+        return registerRequest(rng, count, clients.length);
       case 'txn-list-append':
       case 'txn-rw-register':
-        return { type: 'txn', txn: this.transaction(dice, number, workload === 'txn-list-append' ? 'append' : 'w') };
+        return { type: 'txn', txn: this.transaction(rng, number, workload === 'txn-list-append' ? 'append' : 'w') };
       case 'kafka':
-        return this.logRequest(dice, client, number);
+        return this.logRequest(rng, client, number);
     }
   }
 
-  private transaction(dice: Dice, number: number, write: string): readonly MicroOperation[] {
+  private transaction(rng: Rng, number: number, write: string): readonly MicroOperation[] {
     const { keys, operations, steps } = TRANSACTION;
-    return Array.from({ length: 1 + dice.below(steps) }, (_, step) => {
-      const key = Math.floor(number / operations) + dice.below(keys);
-      return dice.once(2) ? ['r', key, null] : [write, key, this.unused(number * steps + step + 1)];
+    return Array.from({ length: 1 + rng.below(steps) }, (_, step) => {
+      const key = Math.floor(number / operations) + rng.below(keys);
+      return rng.once(2) ? ['r', key, null] : [write, key, this.unused(number * steps + step + 1)];
     });
   }
 
-  private logRequest(dice: Dice, client: NodeId, number: number): Body {
+  private logRequest(rng: Rng, client: NodeId, number: number): Body {
     const keys = Array.from({ length: LOG.keys }, (_, place) => String(Math.floor(number / LOG.operations) + place));
-    const kind = dice.below(10);
-    if (kind < 5) return { type: 'send', key: dice.pick(keys), msg: this.unused(number + 1) };
+    const kind = rng.below(10);
+    if (kind < 5) return { type: 'send', key: rng.pick(keys), msg: this.unused(number + 1) };
     if (kind === 9) return { type: 'list_committed_offsets', keys };
     const polled = keys.map((key) => [key, this.lastPolled(client, key)] as const);
     const processed = polled.filter(([, offset]) => offset !== null);
@@ -124,11 +124,11 @@ export class Operations {
 }
 
 /** A client's last operation on a key is a read: it tells the monitor in which order the last writes took effect. */
-function registerRequest(dice: Dice, count: number, clients: number): Body {
+function registerRequest(rng: Rng, count: number, clients: number): Body {
   const each = Math.max(4, Math.round(REGISTER.operations / clients));
   const key = Math.floor(count / each) % REGISTER.keys;
-  const kind = count % each === each - 1 ? 0 : dice.below(3);
-  const value = () => dice.below(REGISTER.values);
+  const kind = count % each === each - 1 ? 0 : rng.below(3);
+  const value = () => rng.below(REGISTER.values);
   if (kind === 0) return { type: 'read', key };
   return kind === 1 ? { type: 'write', key, value: value() } : { type: 'cas', key, from: value(), to: value() };
 }

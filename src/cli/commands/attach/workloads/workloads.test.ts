@@ -43,7 +43,13 @@ test.for(CORRECT)(
 
 const CALM = '--nemesis none --time-limit 1 --settle 1 --latency 0-10';
 
-const MISTAKES: readonly (readonly [law: string, name: string, code: ProgramCode, flags: string, faults?: string])[] = [
+const MISTAKES: readonly (readonly [
+  property: string,
+  name: string,
+  code: ProgramCode,
+  flags: string,
+  faults?: string,
+])[] = [
   ['EchoMatches', 'changes the text', programs.echo('lower-case'), `-w echo ${CALM}`],
   ['KeepsRunning', 'dies', programs.echo('exits'), `-w echo ${CALM}`],
   ['UniqueIds', 'counts on each server', programs.ids('own-counter'), `-w unique-ids ${CALM}`],
@@ -114,9 +120,9 @@ const MISTAKES: readonly (readonly [law: string, name: string, code: ProgramCode
 
 test('each planted mistake breaks its law, and the verdict says how', { tags: 'slow', timeout: 60_000 }, async () => {
   let text = '';
-  for (const [law, name, code, flags, faults] of MISTAKES) {
+  for (const [property, name, code, flags, faults] of MISTAKES) {
     const { verdict } = await testRun(code, flags, faults);
-    expect.soft(verdict.broken?.law, name).toBe(law);
+    expect.soft(verdict.violated?.property, name).toBe(property);
     text += `${name}: ${flags}${faults === undefined ? '' : ` --faults '${faults}'`}\n----\n${verdict.lines.join('\n')}\n\n`;
   }
   await expect(text).toMatchFileSnapshot('./mistakes.txt');

@@ -5,11 +5,11 @@ import { begunEpoch, firstViolation } from '#protocols/kit/verify/properties.ts'
 import { SETTLING_TIMEOUTS } from '#protocols/raft/verify/liveness.ts';
 import { leadersOf, memoryOf } from '#protocols/raft/verify/records.ts';
 import { mayCampaign } from '#protocols/raft/node/configuration.ts';
-import { amount, switchedOn } from '#protocols/raft/node/settings.ts';
+import { numberSetting, booleanSetting } from '#protocols/raft/node/settings.ts';
 import type { ServerState } from '#protocols/raft/node/state.ts';
-import { claimed, timedLaw, onClaims, sometimes, timed } from './property.ts';
+import { claimed, timedProperty, onClaims, sometimes, timed } from './property.ts';
 
-export const CLIENT_LAWS = {
+export const CLIENT_PROPERTIES = {
   /** A command with a session is executed at one place of the log only, however often it was sent. */
   ExactlyOnce: onClaims('Raft §6.3', 'applies', (applied, node, observed) => {
     const { client, session, seq, index, executed, value } = applied;
@@ -39,9 +39,9 @@ export const CLIENT_LAWS = {
 const timeouts =
   (count: number) =>
   ({ env }: ServerState) =>
-    count * amount(env, 'electionTimeout');
+    count * numberSetting(env, 'electionTimeout');
 
-export const LIVENESS_LAWS = {
+export const LIVENESS_PROPERTIES = {
   /** Who has everything and is undisturbed keeps its office. */
   NoNeedlessElection: timed('Raft §4.2.3, §9.6', ({ world }, _was, { stable }) => {
     if (stable === null || stable.ended === null) return null;
@@ -58,24 +58,24 @@ export const LIVENESS_LAWS = {
     const state = memoryOf(record);
     const due = record?.timers['election']?.due;
     if (state === null || state.role !== 'follower' || due === undefined || !mayCampaign(state)) return null;
-    const timeout = amount(state.env, 'electionTimeout');
+    const timeout = numberSetting(state.env, 'electionTimeout');
     const left = due - world.now;
     if (message.term !== state.currentTerm || left >= timeout || !isHealthy(world, node!)) return null;
     return { node: node!, leader, term: message.term, left, timeout };
   }),
 
   /** A leader that can reach no quorum steps down: a check may come a whole timeout late, and answers before it count. */
-  LeaderInReach: timedLaw(
+  LeaderInReach: timedProperty(
     'Raft §6.2',
     ({ isolated }) => Object.keys(isolated).length > 0,
     ({ isolated }, node) => isolated[node],
     timeouts(4),
     ({ role, env, currentTerm: term }, since) =>
-      role === 'leader' && switchedOn(env, 'checkQuorum') ? { leader: env.self, term, since } : null,
+      role === 'leader' && booleanSetting(env, 'checkQuorum') ? { leader: env.self, term, since } : null,
   ),
 
   /** Those who could elect a leader do so before long. Split votes are rare, so that many in a row are none. */
-  LeaderInTime: timedLaw(
+  LeaderInTime: timedProperty(
     'Raft §3.4',
     ({ leaderless }) => leaderless !== null,
     ({ leaderless }) => leaderless?.since,
@@ -84,7 +84,7 @@ export const LIVENESS_LAWS = {
   ),
 
   /** A server that is told to take over from a stable leader does so: three messages need less than two timeouts. */
-  TransferInTime: timedLaw(
+  TransferInTime: timedProperty(
     'Raft §3.10',
     ({ handover }) => handover !== null,
     ({ handover }) => handover?.sentAt,
@@ -93,7 +93,7 @@ export const LIVENESS_LAWS = {
   ),
 
   /** A leader that is undisturbed for long has committed something of its own term, unless followers still catch up. */
-  OwnTermCommits: timedLaw(
+  OwnTermCommits: timedProperty(
     'Raft §6.4, step 1',
     ({ stable }) => stable !== null,
     ({ stable }, node) => (stable?.leader === node && stable.ended === null ? stable.caughtUp : null),

@@ -1,15 +1,15 @@
 /** How laws are written down, and what several of them ask. */
-import { lawsOnClaims, claimsOf } from '#protocols/kit/verify/claims.ts';
-import { lawMakers } from '#protocols/kit/verify/properties.ts';
-import { timedLaws } from '#protocols/kit/verify/liveness.ts';
+import { propertiesOnClaims, claimsOf } from '#protocols/kit/verify/claims.ts';
+import { propertyMakers } from '#protocols/kit/verify/properties.ts';
+import { timedProperties } from '#protocols/kit/verify/liveness.ts';
 import type { RaftObserved } from '#protocols/raft/verify/observer.ts';
 import { recordChange, memoryOf, type RaftMoment, type RaftWorld } from '#protocols/raft/verify/records.ts';
 import { lastIndex } from '#protocols/raft/node/log.ts';
 import type { Claims, Durable, Log, Message, State } from '#protocols/raft/node/state.ts';
 
-export const { always, timed, sometimes, where } = lawMakers<State, Message, Durable, RaftObserved>();
-export const onClaims = lawsOnClaims<State, Message, Durable, RaftObserved, Claims>();
-export const timedLaw = timedLaws<State, Message, Durable, RaftObserved>();
+export const { always, timed, sometimes, where } = propertyMakers<State, Message, Durable, RaftObserved>();
+export const onClaims = propertiesOnClaims<State, Message, Durable, RaftObserved, Claims>();
+export const timedProperty = timedProperties<State, Message, Durable, RaftObserved>();
 
 /** What servers claim in a moment, in order. */
 export const claimed = claimsOf<Claims>();

@@ -3,11 +3,11 @@ import type { GridCell, GridPanel } from '#model/panels.ts';
 import { AnswerGlyph } from '#ui/panels/kinds/parts/AnswerGlyph.tsx';
 import { Lines } from '#ui/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/panels/kinds/parts/NodeName.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';
-import { useCatalogue, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useStrings } from '#ui/use-lab.ts';
 import { GridLegend } from './GridLegend.tsx';
 import { outlinesOf, HEIGHT, WIDTH } from './outlines.ts';
 import styles from './QuorumGrid.module.css';
@@ -15,7 +15,7 @@ import styles from './QuorumGrid.module.css';
 /** `explained`: with its legend. */
 export function QuorumGrid({ panel, explained }: { readonly panel: GridPanel; readonly explained: boolean }) {
   const { title, rows, columns, cells, quorums, lines } = panel;
-  const { grid: words } = useWords(kindWords);
+  const { grid: strings } = useStrings(kindStrings);
   const tip = useTip();
   return (
     <div className={styles.panel} {...tip.handlers}>
@@ -53,7 +53,7 @@ export function QuorumGrid({ panel, explained }: { readonly panel: GridPanel; re
         </div>
       </div>
       {quorums.length > 0 && (
-        <ul className={styles.quorums} aria-label={words.quorums}>
+        <ul className={styles.quorums} aria-label={strings.quorums}>
           {quorums.map(({ phase, nodes, reached, text }) => (
             <li key={`${phase} ${nodes.join()}`} className={styles.quorum} data-reached={reached}>
               <svg width={22} height={12} aria-hidden>
@@ -69,8 +69,8 @@ export function QuorumGrid({ panel, explained }: { readonly panel: GridPanel; re
                 />
               </svg>
               <span>
-                {text === '' ? words.quorum(phase, nodes) : text}{' '}
-                <span className={styles.fate}>{reached ? `✓ ${words.reached}` : words.open}</span>
+                {text === '' ? strings.quorum(phase, nodes) : text}{' '}
+                <span className={styles.fate}>{reached ? `✓ ${strings.reached}` : strings.open}</span>
               </span>
             </li>
           ))}
@@ -84,11 +84,11 @@ export function QuorumGrid({ panel, explained }: { readonly panel: GridPanel; re
 }
 
 function Cell({ cell }: { readonly cell: GridCell | null }) {
-  const catalogue = useCatalogue();
-  const { grid: words } = useWords(kindWords);
+  const protocolStrings = useProtocolStrings();
+  const { grid: strings } = useStrings(kindStrings);
   if (cell === null) return <td className={styles.place} />;
   const { node, tone, epoch, state, text } = cell;
-  const said = words.cell(node, words.states[state], text);
+  const said = strings.cell(node, strings.states[state], text);
   return (
     <td className={styles.place}>
       <div
@@ -102,11 +102,11 @@ function Cell({ cell }: { readonly cell: GridCell | null }) {
           <svg width={14} height={14} viewBox="-7 -7 14 14" className={styles.glyph} aria-hidden>
             <AnswerGlyph kind={state} />
           </svg>
-          {words.states[state]}
+          {strings.states[state]}
         </span>
         {epoch !== null && (
           <span className={styles.epoch} style={{ color: epochInk(epoch) }}>
-            {catalogue.epochText(epoch)}
+            {protocolStrings.epochText(epoch)}
           </span>
         )}
       </div>

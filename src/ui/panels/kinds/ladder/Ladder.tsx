@@ -4,11 +4,11 @@ import type { LadderPanel, Rung } from '#model/panels.ts';
 import { AnswerGlyph, ANSWERS } from '#ui/panels/kinds/parts/AnswerGlyph.tsx';
 import { PanelLegend } from '#ui/panels/kinds/parts/PanelLegend.tsx';
 import { Empty, Lines } from '#ui/panels/kinds/parts/Lines.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
-import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './Ladder.module.css';
 
 /** `explained`: with its legend. */
@@ -42,15 +42,20 @@ const ICONS = { preparing: CircleDashed, accepting: Vote, chosen: Check, abandon
 
 function Step({ rung: { epoch, owner, value, state, marks, safe, text } }: { readonly rung: Rung }) {
   const lab = useLab();
-  const catalogue = useCatalogue();
-  const { ladder: words } = useWords(kindWords);
-  const ballot = catalogue.epochText(epoch);
+  const protocolStrings = useProtocolStrings();
+  const { ladder: strings } = useStrings(kindStrings);
+  const ballot = protocolStrings.epochText(epoch);
   const Icon = ICONS[state];
   return (
     <li
       className={styles.rung}
       data-state={state}
-      aria-label={words.rung(`${catalogue.epoch} ${ballot}`, owner, value ?? words.open, words.states[state])}
+      aria-label={strings.rung(
+        `${protocolStrings.epoch} ${ballot}`,
+        owner,
+        value ?? strings.open,
+        strings.states[state],
+      )}
       style={{ '--epoch': epochColour(epoch) } as React.CSSProperties}
     >
       <span className={styles.ballot} data-tip={text} tabIndex={0} role="img" aria-label={text}>
@@ -58,14 +63,14 @@ function Step({ rung: { epoch, owner, value, state, marks, safe, text } }: { rea
       </span>
       <div className={styles.what}>
         <button type="button" className={styles.owner} onClick={() => lab.select({ type: 'node', node: owner })}>
-          {words.by(owner)}
+          {strings.by(owner)}
         </button>
         <code className={styles.value} data-open={value === null || undefined}>
-          {value ?? words.open}
+          {value ?? strings.open}
         </code>
         <span className={styles.state}>
           <Icon size={12} aria-hidden />
-          {words.states[state]}
+          {strings.states[state]}
         </span>
       </div>
       <ul className={styles.marks}>
@@ -73,8 +78,8 @@ function Step({ rung: { epoch, owner, value, state, marks, safe, text } }: { rea
           <li
             key={node}
             className={styles.mark}
-            aria-label={words.mark(node, words.marks[kind], said)}
-            data-tip={words.mark(node, words.marks[kind], said)}
+            aria-label={strings.mark(node, strings.marks[kind], said)}
+            data-tip={strings.mark(node, strings.marks[kind], said)}
             tabIndex={0}
           >
             <svg width={14} height={14} viewBox="-7 -7 14 14" aria-hidden className={styles.glyph}>
@@ -84,7 +89,7 @@ function Step({ rung: { epoch, owner, value, state, marks, safe, text } }: { rea
           </li>
         ))}
       </ul>
-      {safe !== '' && <p className={styles.safe}>{words.safe(safe)}</p>}
+      {safe !== '' && <p className={styles.safe}>{strings.safe(safe)}</p>}
     </li>
   );
 }

@@ -2,9 +2,9 @@
 import type { ScaleLinear } from 'd3';
 import type { Millis } from '#model/protocol.ts';
 import type { Lane, LaneMark, Span } from '#model/panels.ts';
-import { measureWords } from '#ui/strings/strings.ts';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { LaneGlyph } from './LaneGlyph.tsx';
 import styles from './Lanes.module.css';
 import { BAR_HEIGHT, truncated, labelIn, LOCK, markLabels, spread, type LaneLayout } from './layout.ts';
@@ -38,7 +38,7 @@ export function LaneMarks({
   active,
   line,
 }: Props) {
-  const { lanes: words } = useWords(kindWords);
+  const { lanes: strings } = useStrings(kindStrings);
   const places = spread(
     marks.map(({ at }) => x(at)),
     width,
@@ -49,7 +49,7 @@ export function LaneMarks({
     tabIndex: active === `${number}:${index}` ? 0 : -1,
   });
   return (
-    <g transform={`translate(0 ${top})`} role="list" aria-label={words.lane(node, role)} data-lane={number}>
+    <g transform={`translate(0 ${top})`} role="list" aria-label={strings.lane(node, role)} data-lane={number}>
       <line
         className={styles.ground}
         x1={x.range()[0]}
@@ -114,14 +114,14 @@ interface StretchProps {
 }
 
 function Stretch({ node, span: { from, to: until, kind, label, text }, to, x, y, hatch, line, stop }: StretchProps) {
-  const { lanes: words } = useWords(kindWords);
-  const { duration } = useWords(measureWords);
+  const { lanes: strings } = useStrings(kindStrings);
+  const { duration } = useStrings(measureStrings);
   const end = until ?? to;
   const [left, right] = [x(from), Math.max(x(from) + 2, x(end))];
   const took = duration(end - from);
-  const said = words.stretch(
+  const said = strings.stretch(
     node,
-    label === '' ? words.spans[kind] : label,
+    label === '' ? strings.spans[kind] : label,
     duration(from),
     took,
     until !== null,
@@ -156,13 +156,13 @@ interface LockProps {
 }
 
 function Lock({ node, lock: { from, to: until, state, label, text }, to, x, y, stop }: LockProps) {
-  const { lanes: words } = useWords(kindWords);
-  const { duration } = useWords(measureWords);
+  const { lanes: strings } = useStrings(kindStrings);
+  const { duration } = useStrings(measureStrings);
   const end = until ?? to;
   const [left, right] = [x(from), Math.max(x(from) + 2, x(end))];
-  const said = words.stretch(
+  const said = strings.stretch(
     node,
-    `${words.locks[state]} ${label}`,
+    `${strings.locks[state]} ${label}`,
     duration(from),
     duration(end - from),
     until !== null,
@@ -199,10 +199,10 @@ interface MarkProps {
 }
 
 function Mark({ node, mark: { at: time, kind, label: full, text }, at, place, y, label, stop }: MarkProps) {
-  const { lanes: words } = useWords(kindWords);
-  const { duration } = useWords(measureWords);
-  const named = words.marks[kind];
-  const said = words.point(node, named.includes(full) ? named : `${named} ${full}`, duration(time), text);
+  const { lanes: strings } = useStrings(kindStrings);
+  const { duration } = useStrings(measureStrings);
+  const named = strings.marks[kind];
+  const said = strings.point(node, named.includes(full) ? named : `${named} ${full}`, duration(time), text);
   return (
     <g className={styles.item} role="listitem" aria-label={said} data-tip={said} {...stop}>
       <path className={styles.stem} d={`M${place} ${y - 7}L${at} ${y}V${y + 5}`} fill="none" />

@@ -3,13 +3,13 @@ import { scaleLinear } from 'd3';
 import { useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Millis } from '#model/protocol.ts';
 import type { LanesPanel } from '#model/panels.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import { Lines } from '#ui/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/panels/kinds/parts/NodeName.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { LaneMarks, type Scale } from './LaneItems.tsx';
 import styles from './Lanes.module.css';
 import { LanesLegend } from './LanesLegend.tsx';
@@ -84,7 +84,7 @@ interface ChartProps {
 }
 
 function Chart({ panel: { lanes, decision }, to, places, width, x }: ChartProps) {
-  const { lanes: words } = useWords(kindWords);
+  const { lanes: strings } = useStrings(kindStrings);
   const svg = useRef<SVGSVGElement>(null);
   const hatch = useId();
   const height = places.reduce((sum, place) => sum + place.height, 0);
@@ -106,7 +106,7 @@ function Chart({ panel: { lanes, decision }, to, places, width, x }: ChartProps)
         </pattern>
       </defs>
       <Ruler x={x} width={width} height={height} line={decision === null ? null : x(decision.at)} />
-      <g role="group" aria-description={words.help}>
+      <g role="group" aria-description={strings.help}>
         {lanes.map((lane, index) => (
           <LaneMarks
             key={lane.node}
@@ -139,7 +139,7 @@ function Ruler({
   readonly height: number;
   readonly line: number | null;
 }) {
-  const { duration } = useWords(measureWords);
+  const { duration } = useStrings(measureStrings);
   const ticks = x.ticks(Math.max(2, Math.floor(width / 84)));
   const shown = roomOnRuler(
     ticks.map(x),
@@ -178,11 +178,11 @@ function Decision({
   readonly width: number;
   readonly height: number;
 }) {
-  const { lanes: words } = useWords(kindWords);
-  const { duration } = useWords(measureWords);
-  const said = words.decided(words.decision[outcome], duration(time), text);
+  const { lanes: strings } = useStrings(kindStrings);
+  const { duration } = useStrings(measureStrings);
+  const said = strings.decided(strings.decision[outcome], duration(time), text);
   const room = Math.max(at, width - at) - 12;
-  const shown = lengthOf(text) <= room ? text : words.decision[outcome];
+  const shown = lengthOf(text) <= room ? text : strings.decision[outcome];
   const left = at + 12 + lengthOf(shown) > width;
   return (
     <g

@@ -4,8 +4,8 @@ import { useRef, type CSSProperties } from 'react';
 import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
 import type { LockPanel } from '#model/panels.ts';
 import { useSize } from '#ui/stage/use-size.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
-import { measureWords } from '#ui/strings/strings.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
+import { measureStrings } from '#ui/strings/strings.ts';
 import styles from './Chart.module.css';
 import { KeepAlives, LineSample } from './KeepAlives.tsx';
 import { colourOf, Sign } from './marks.tsx';
@@ -18,7 +18,7 @@ const [FIGURE, LETTER, MARK] = [80, 6.2, 34];
 type Frame = Shown & { readonly width: number };
 
 export function Chart({ panel: { title, window, lanes, conflicts } }: { readonly panel: LockPanel }) {
-  const { duration } = useWords(measureWords);
+  const { duration } = useStrings(measureStrings);
   const area = useRef<HTMLDivElement>(null);
   const frame = {
     ...shownAt(

@@ -5,10 +5,10 @@ import type { LockPanel } from '#model/panels.ts';
 import { Lines, SeverityIcon } from '#ui/panels/kinds/parts/Lines.tsx';
 import parts from '#ui/panels/kinds/parts/parts.module.css';
 import { TableView } from '#ui/panels/kinds/table/TableView.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { Chart, Legend } from './Chart.tsx';
 import styles from './Locks.module.css';
 import { colourOf, Sign } from './marks.tsx';
@@ -47,7 +47,7 @@ export function Locks({ panel }: { readonly panel: LockPanel }) {
 
 /** While a question is open the bars stay; the sentence and what is red would answer it. */
 export function SentenceAndBars({ panel }: { readonly panel: LockPanel }) {
-  const { moods, legend } = useWords(kindWords);
+  const { moods, legend } = useStrings(kindStrings);
   const { mood, text } = panel.summary;
   return (
     <div className={styles.picture} data-facts>

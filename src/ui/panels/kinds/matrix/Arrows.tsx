@@ -1,8 +1,8 @@
 /** From the vote that was reported to the proposal that it forces: over the cells, each with its sentence. */
 import { useId } from 'react';
 import type { MatrixPanel } from '#model/panels.ts';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import styles from './Matrix.module.css';
 import { curvedPath, pointOf, type Places } from './places.ts';
 
@@ -11,7 +11,7 @@ interface Props extends Pick<MatrixPanel, 'arrows' | 'rows' | 'columns'> {
 }
 
 export function Arrows({ arrows, rows, columns, places }: Props) {
-  const { matrix: words } = useWords(kindWords);
+  const { matrix: strings } = useStrings(kindStrings);
   const head = useId();
   const drawn = arrows.flatMap(({ from, to, text }, index) => {
     const [start, end] = [pointOf(from, rows, columns, places), pointOf(to, rows, columns, places)];
@@ -34,7 +34,7 @@ export function Arrows({ arrows, rows, columns, places }: Props) {
           <path className={styles.tip} d="M0 0L8 4L0 8Z" />
         </marker>
       </defs>
-      <g role="group" aria-label={words.arrows}>
+      <g role="group" aria-label={strings.arrows}>
         {drawn.map(({ key, text, path }) => (
           <g key={key} className={styles.arrow} role="img" aria-label={text} data-tip={text} tabIndex={0}>
             <path className={styles.under} d={path} />

@@ -8,10 +8,10 @@ import { ToNewest } from '#ui/panels/logs/ToNewest.tsx';
 import { useGridCursor } from '#ui/panels/logs/use-grid-cursor.ts';
 import { useWindow } from '#ui/panels/logs/use-window.ts';
 import { Empty, Lines } from '#ui/panels/kinds/parts/Lines.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { Arrows } from './Arrows.tsx';
 import styles from './Matrix.module.css';
 import { MatrixLegend } from './MatrixLegend.tsx';
@@ -23,7 +23,7 @@ const HEADS = -1;
 
 /** `explained`: with its legend. */
 export function Matrix({ panel, explained }: { readonly panel: MatrixPanel; readonly explained: boolean }) {
-  const { matrix: words } = useWords(kindWords);
+  const { matrix: strings } = useStrings(kindStrings);
   const { rows, columns, corner, arrows } = panel;
   const [total, setTotal] = useState(CELL);
   const scroller = useRef<HTMLDivElement>(null);
@@ -61,8 +61,8 @@ export function Matrix({ panel, explained }: { readonly panel: MatrixPanel; read
         <div className={styles.canvas} style={{ width: HEADER + width + (sight.width % CELL) }}>
           <div
             role="grid"
-            aria-label={words.grid(panel.title, corner)}
-            aria-description={words.help}
+            aria-label={strings.grid(panel.title, corner)}
+            aria-description={strings.help}
             aria-colcount={columns.length + 1}
             aria-rowcount={rows.length + 1}
             onKeyDown={onKeyDown}

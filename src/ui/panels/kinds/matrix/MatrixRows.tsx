@@ -2,9 +2,9 @@
 import { memo } from 'react';
 import type { MatrixCell, MatrixColumn, MatrixRow } from '#model/panels.ts';
 import { NodeName } from '#ui/panels/kinds/parts/NodeName.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { epochColour } from '#ui/theme/epochs.ts';
-import { useCatalogue, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useStrings } from '#ui/use-lab.ts';
 import styles from './Matrix.module.css';
 import { CELL, coveredBy, type Places } from './places.ts';
 
@@ -18,13 +18,13 @@ interface Shared {
 }
 
 export function Head({ corner, columns, places, stretch, active }: Shared) {
-  const { matrix: words } = useWords(kindWords);
+  const { matrix: strings } = useStrings(kindStrings);
   return (
     <div className={styles.head} role="row" aria-rowindex={1}>
       <div className={styles.corner} role="columnheader" aria-colindex={1} tabIndex={0}>
-        <span className={styles.hidden}>{words.nodes}</span>
+        <span className={styles.hidden}>{strings.nodes}</span>
         <span aria-hidden>{corner}</span>
-        <span aria-hidden>{words.chosen}</span>
+        <span aria-hidden>{strings.chosen}</span>
       </div>
       <div className={styles.places} role="presentation">
         {columns.slice(stretch.from, stretch.to).map(({ key, label, chosen }, index) => {
@@ -38,7 +38,7 @@ export function Head({ corner, columns, places, stretch, active }: Shared) {
               data-cell={`-1:${column}`}
               tabIndex={active === column ? 0 : -1}
               aria-label={
-                chosen === null ? words.nothingChosen(corner, label) : words.chosenIn(corner, label, chosen.text)
+                chosen === null ? strings.nothingChosen(corner, label) : strings.chosenIn(corner, label, chosen.text)
               }
               style={{ left: (column + places.box) * CELL }}
             >
@@ -122,15 +122,15 @@ function Promised({ row: { promised } }: { readonly row: MatrixRow }) {
 }
 
 function Bar({ row: { node, promised } }: { readonly row: MatrixRow }) {
-  const catalogue = useCatalogue();
-  const { matrix: words } = useWords(kindWords);
+  const protocolStrings = useProtocolStrings();
+  const { matrix: strings } = useStrings(kindStrings);
   if (promised === null) return null;
   const { epoch, label, text } = promised;
-  const shown = label === catalogue.epochText(epoch) ? words.promisedLabel(label) : label;
+  const shown = label === protocolStrings.epochText(epoch) ? strings.promisedLabel(label) : label;
   return (
     <div
       className={styles.bar}
-      data-tip={words.promised(node, text)}
+      data-tip={strings.promised(node, text)}
       data-none={epoch <= 0 || undefined}
       style={{ '--epoch': epochColour(epoch) } as React.CSSProperties}
       aria-hidden
@@ -149,20 +149,20 @@ interface SnapshotProps {
 }
 
 function Snapshot({ row: { node, snapshot }, number, width, down, active }: SnapshotProps) {
-  const { matrix: words } = useWords(kindWords);
+  const { matrix: strings } = useStrings(kindStrings);
   const { upTo, text } = snapshot!;
   return (
     <div
       role="gridcell"
       aria-colindex={2}
-      aria-label={words.snapshot(node, text)}
+      aria-label={strings.snapshot(node, text)}
       className={styles.snapshot}
       data-cell={`${number}:snapshot`}
       data-down={down || undefined}
       tabIndex={active ? 0 : -1}
       style={{ width: width - 2 }}
     >
-      <span className={styles.snapshotText}>{words.snapshotLabel(upTo)}</span>
+      <span className={styles.snapshotText}>{strings.snapshotLabel(upTo)}</span>
     </div>
   );
 }
@@ -193,13 +193,13 @@ const Vote = memo(function Vote({
   decision,
   down,
 }: VoteProps) {
-  const { matrix: words } = useWords(kindWords);
-  const catalogue = useCatalogue();
+  const { matrix: strings } = useStrings(kindStrings);
+  const protocolStrings = useProtocolStrings();
   return (
     <div
       role="gridcell"
       aria-colindex={column + 2}
-      aria-label={words.cell(node, text, words.states[state])}
+      aria-label={strings.cell(node, text, strings.states[state])}
       className={styles.cell}
       data-cell={`${row}:${column}`}
       data-decision={decision}
@@ -208,7 +208,7 @@ const Vote = memo(function Vote({
       tabIndex={active ? 0 : -1}
       style={{ left, '--epoch': epochColour(epoch) } as React.CSSProperties}
     >
-      <span className={styles.epoch}>{catalogue.epochText(epoch)}</span>
+      <span className={styles.epoch}>{protocolStrings.epochText(epoch)}</span>
       <span className={styles.text}>{label}</span>
     </div>
   );
@@ -223,12 +223,12 @@ const Nothing = memo(function Nothing({
   corner,
   label,
 }: Place & { readonly corner: string; readonly label: string }) {
-  const { matrix: words } = useWords(kindWords);
+  const { matrix: strings } = useStrings(kindStrings);
   return (
     <div
       role="gridcell"
       aria-colindex={column + 2}
-      aria-label={words.nothing(node, corner, label)}
+      aria-label={strings.nothing(node, corner, label)}
       className={styles.empty}
       data-cell={`${row}:${column}`}
       tabIndex={active ? 0 : -1}

@@ -2,8 +2,8 @@
 import { memo } from 'react';
 import type { OutputLine, OutputPanel } from '#model/output-panel.ts';
 import { Empty } from '#ui/panels/kinds/parts/Lines.tsx';
-import { panelWords } from '#ui/panels/strings/strings.ts';
-import { useLab, useLabState, useWords } from '#ui/use-lab.ts';
+import { panelStrings } from '#ui/panels/strings/strings.ts';
+import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import styles from './Output.module.css';
 
 /** While the run plays only so many lines are drawn: a program may replace them all for every picture. */
@@ -32,11 +32,11 @@ const Source = memo(function Source({ node, title, lines }: OutputPanel['sources
 
 const Line = memo(function Line({ seq, text, mood }: OutputLine) {
   const lab = useLab();
-  const words = useWords(panelWords);
+  const strings = useStrings(panelStrings);
   return (
     <li data-mood={mood}>
       {/* The keyboard has the table of events for this; here it would have hundreds of stops. */}
-      <span className={styles.event} title={words.event(seq)} onClick={() => lab.seek(seq)}>
+      <span className={styles.event} title={strings.event(seq)} onClick={() => lab.seek(seq)}>
         {seq}
       </span>
       <samp>{text}</samp>

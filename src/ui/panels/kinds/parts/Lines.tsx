@@ -3,8 +3,8 @@ import { Check, CircleSmall, CircleX, Info, TriangleAlert } from 'lucide-react';
 import type { Severity, Statement } from '#model/panels.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/references/Citation.tsx';
-import { useLab, useWords } from '#ui/use-lab.ts';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { aroundName } from './about.ts';
 import styles from './parts.module.css';
 
@@ -22,7 +22,7 @@ export function SeverityIcon({ mood, size = 14 }: { readonly mood: Severity; rea
 
 /** `label`: the list's name; without one it belongs to the panel above it. */
 export function Lines({ lines, label }: { readonly lines: readonly Statement[]; readonly label?: string }) {
-  const { moods } = useWords(kindWords);
+  const { moods } = useStrings(kindStrings);
   if (lines.length === 0) return null;
   return (
     <ul className={styles.lines} aria-label={label}>

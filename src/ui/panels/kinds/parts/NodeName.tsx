@@ -1,8 +1,8 @@
 /** A node's name with the mark of what it does; chooses the node. */
 import type { Tone } from '#model/panels.ts';
-import { useCatalogue, useLab, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useLab, useStrings } from '#ui/use-lab.ts';
 import { epochInk } from '#ui/theme/epochs.ts';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import styles from './parts.module.css';
 import { ToneGlyph } from './ToneGlyph.tsx';
 
@@ -16,8 +16,8 @@ interface Props {
 
 export function NodeName({ node, tone, epoch, numbered = false }: Props) {
   const lab = useLab();
-  const catalogue = useCatalogue();
-  const words = useWords(kindWords);
+  const protocolStrings = useProtocolStrings();
+  const strings = useStrings(kindStrings);
   return (
     <button
       type="button"
@@ -28,11 +28,11 @@ export function NodeName({ node, tone, epoch, numbered = false }: Props) {
     >
       {node}
       <ToneGlyph tone={tone} epoch={epoch} />
-      <span className={styles.hidden}>{words.tones[tone]}</span>
+      <span className={styles.hidden}>{strings.tones[tone]}</span>
       {numbered && epoch !== null && tone !== 'down' && (
         <span className={styles.epoch} style={{ color: epochInk(epoch) }}>
-          <span className={styles.hidden}>{catalogue.epoch} </span>
-          {catalogue.epochText(epoch)}
+          <span className={styles.hidden}>{protocolStrings.epoch} </span>
+          {protocolStrings.epochText(epoch)}
         </span>
       )}
     </button>

@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import type { LegendMark } from '#model/view.ts';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { sampleColour } from '#ui/sample-colour.ts';
-import { useView, useWords } from '#ui/use-lab.ts';
+import { useView, useStrings } from '#ui/use-lab.ts';
 import styles from './parts.module.css';
 
 /**
@@ -18,7 +18,7 @@ export function PanelLegend({
   readonly samples: { readonly [mark in LegendMark]?: ReactNode };
   readonly epochs?: readonly (number | null)[];
 }) {
-  const { legend } = useWords(kindWords);
+  const { legend } = useStrings(kindStrings);
   const entries = useView().legend.filter(({ mark }) => samples[mark] !== undefined);
   if (entries.length === 0) return null;
   return (

@@ -5,11 +5,11 @@ import type { PhasePanel, PhaseRow } from '#model/panels.ts';
 import { Lines } from '#ui/panels/kinds/parts/Lines.tsx';
 import { NodeName } from '#ui/panels/kinds/parts/NodeName.tsx';
 import { ToneGlyph } from '#ui/panels/kinds/parts/ToneGlyph.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';
-import { useCatalogue, useWords } from '#ui/use-lab.ts';
+import { useProtocolStrings, useStrings } from '#ui/use-lab.ts';
 import styles from './Phases.module.css';
 
 /** A stretch of the strip, px from its left edge. */
@@ -19,7 +19,7 @@ interface Column {
 }
 
 export function Phases({ panel: { title, phases, rows, lines } }: { readonly panel: PhasePanel }) {
-  const { phases: words } = useWords(kindWords);
+  const { phases: strings } = useStrings(kindStrings);
   const tip = useTip();
   const strip = useRef<HTMLOListElement>(null);
   const columns = useColumns(strip, phases.map(({ label }) => label).join());
@@ -27,7 +27,7 @@ export function Phases({ panel: { title, phases, rows, lines } }: { readonly pan
     <div className={styles.panel} {...tip.handlers}>
       <div className={styles.scroller}>
         <div className={styles.canvas}>
-          <ol ref={strip} className={styles.strip} aria-label={words.phases}>
+          <ol ref={strip} className={styles.strip} aria-label={strings.phases}>
             {phases.map(({ id, label, text }) => (
               <li key={id} className={styles.phase} data-tip={text} aria-label={`${label}: ${text}`} tabIndex={0}>
                 <span aria-hidden>{label}</span>
@@ -74,14 +74,14 @@ interface RowProps {
 }
 
 function Row({ row: { node, tone, epoch, phase, text, figures }, phases, columns }: RowProps) {
-  const catalogue = useCatalogue();
-  const words = useWords(kindWords);
+  const protocolStrings = useProtocolStrings();
+  const strings = useStrings(kindStrings);
   const standing = phases.findIndex(({ id }) => id === phase);
   const place = columns[standing];
-  const where = phases[standing]?.label ?? (tone === 'down' ? words.tones.down : words.phases.inNone);
-  const said = figures.map((figure) => words.phases.figure(figure.label, figure.text, words.on[figure.on]));
+  const where = phases[standing]?.label ?? (tone === 'down' ? strings.tones.down : strings.phases.inNone);
+  const said = figures.map((figure) => strings.phases.figure(figure.label, figure.text, strings.on[figure.on]));
   return (
-    <li className={styles.row} aria-label={words.phases.row(node, where, text, ...said)}>
+    <li className={styles.row} aria-label={strings.phases.row(node, where, text, ...said)}>
       <div className={styles.name}>
         <NodeName node={node} tone={tone} epoch={epoch} />
       </div>
@@ -102,7 +102,7 @@ function Row({ row: { node, tone, epoch, phase, text, figures }, phases, columns
             data-none={epoch === null || epoch <= 0 || undefined}
           >
             <ToneGlyph tone={tone} epoch={epoch} size={11} />
-            {epoch === null ? '' : catalogue.epochText(epoch)}
+            {epoch === null ? '' : protocolStrings.epochText(epoch)}
           </span>
         )}
         {place === undefined && <span className={styles.none}>{where}</span>}

@@ -1,8 +1,8 @@
 /** Arcs around a circle, thin bands of their copies within, and the keys inside. */
 import { memo, useId, useMemo } from 'react';
 import type { RingArc } from '#model/panels.ts';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import {
   arcMiddle,
   arcPath,
@@ -19,7 +19,7 @@ import { arcItem, emphasisOfArc, emphasisOfCopy, type Emphasis } from './navigat
 
 export function Circle(props: FigureProps) {
   const { width, arcs, keys, colourOf, lights, pointed, tabbable, mine } = props;
-  const { ring: words } = useWords(kindWords);
+  const { ring: strings } = useStrings(kindStrings);
   const hatch = useId();
   const circle = useMemo(() => circleOf(width, arcs), [width, arcs]);
   const places = useMemo(() => keysInside(circle, keys), [circle, keys]);
@@ -28,7 +28,7 @@ export function Circle(props: FigureProps) {
     <svg className={styles.figure} width={width} height={2 * down} viewBox={`${-across} ${-down} ${width} ${2 * down}`}>
       <Hatch id={hatch} />
       <Copies {...props} circle={circle} />
-      <g role="list" aria-label={words.arcs}>
+      <g role="list" aria-label={strings.arcs}>
         {arcs.map(({ from, to, owner, state, label, text }, index) => (
           <Arc
             key={to}

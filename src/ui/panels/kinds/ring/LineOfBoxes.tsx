@@ -1,15 +1,15 @@
 /** Slots, or ranges of keys, as boxes in a row: number, owner and how busy the owner is; the keys above. */
 import { memo, useId, useMemo } from 'react';
 import type { RingArc } from '#model/panels.ts';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { inBox, lineOf, BOX_HEIGHT } from './geometry.ts';
 import { Hatch, Keys, Order, type FigureProps } from './parts.tsx';
 import styles from './Ring.module.css';
 import { arcItem, emphasisOfArc, type Emphasis } from './navigation.ts';
 
 export function LineOfBoxes({ width, arcs, keys, colourOf, loadOf, lights, pointed, tabbable, mine }: FigureProps) {
-  const { ring: words } = useWords(kindWords);
+  const { ring: strings } = useStrings(kindStrings);
   const hatch = useId();
   const line = useMemo(() => lineOf(width, arcs, keys), [width, arcs, keys]);
   const { boxes, top } = line;
@@ -17,7 +17,7 @@ export function LineOfBoxes({ width, arcs, keys, colourOf, loadOf, lights, point
   return (
     <svg className={styles.figure} width={width} height={line.height}>
       <Hatch id={hatch} />
-      <g role="list" aria-label={words.arcs}>
+      <g role="list" aria-label={strings.arcs}>
         {arcs.map(({ to, owner, state, move, load, label, text }, index) => (
           <Box
             key={to}

@@ -1,9 +1,9 @@
 /** All that own something: share and load as bars on one scale, and the place of each in the preference list in question. */
 import type { RingOwner, RingPanel } from '#model/panels.ts';
 import { ToneGlyph } from '#ui/panels/kinds/parts/ToneGlyph.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { memberColour } from '#ui/placement/colours.ts';
-import { useLab, useWords } from '#ui/use-lab.ts';
+import { useLab, useStrings } from '#ui/use-lab.ts';
 import styles from './Ring.module.css';
 import { ownerItem, type Highlights } from './navigation.ts';
 
@@ -14,16 +14,16 @@ interface Props extends Pick<RingPanel, 'owners'> {
 }
 
 export function Owners({ owners, lights, mine }: Props) {
-  const { ring: words } = useWords(kindWords);
+  const { ring: strings } = useStrings(kindStrings);
   if (owners.length === 0) return null;
   const most = Math.max(Number.EPSILON, ...owners.flatMap(({ share, load }) => [share, load ?? 0]));
   const counted = owners.some(({ load }) => load !== null);
   return (
-    <ul className={styles.owners} data-counted={counted} aria-label={words.owners}>
+    <ul className={styles.owners} data-counted={counted} aria-label={strings.owners}>
       <li className={styles.heads} aria-hidden>
         <span />
-        <span>{words.share}</span>
-        {counted && <span>{words.load}</span>}
+        <span>{strings.share}</span>
+        {counted && <span>{strings.load}</span>}
       </li>
       {owners.map((owner, place) => (
         <li
@@ -55,7 +55,7 @@ interface RowProps {
 /** Chooses the owner's node in the lab, if it has one. */
 function Row({ owner: { id, node, label, tone, share, load, text }, most, counted, order, mine }: RowProps) {
   const lab = useLab();
-  const words = useWords(kindWords);
+  const strings = useStrings(kindStrings);
   const inside = (
     <>
       <span className={styles.who}>
@@ -73,10 +73,10 @@ function Row({ owner: { id, node, label, tone, share, load, text }, most, counte
           )}
         </span>
         <ToneGlyph tone={tone} epoch={null} />
-        <span className={styles.hidden}>, {words.tones[tone]}, </span>
+        <span className={styles.hidden}>, {strings.tones[tone]}, </span>
       </span>
-      <Bar name={words.ring.share} value={share} most={most} />
-      {counted && <Bar name={words.ring.load} value={load} most={most} />}
+      <Bar name={strings.ring.share} value={share} most={most} />
+      {counted && <Bar name={strings.ring.load} value={load} most={most} />}
     </>
   );
   const common = {
@@ -96,14 +96,14 @@ function Row({ owner: { id, node, label, tone, share, load, text }, most, counte
 }
 
 function Bar({ name, value, most }: { readonly name: string; readonly value: number | null; readonly most: number }) {
-  const { ring: words } = useWords(kindWords);
+  const { ring: strings } = useStrings(kindStrings);
   return (
     <span className={styles.figureOf}>
       <span className={styles.hidden}>{name} </span>
       <span className={styles.bar} aria-hidden>
         <span style={{ transform: `scaleX(${(value ?? 0) / most})` }} />
       </span>
-      <span className={styles.percent}>{value === null ? words.unknown : words.percent(value)}</span>
+      <span className={styles.percent}>{value === null ? strings.unknown : strings.percent(value)}</span>
     </span>
   );
 }

@@ -5,12 +5,12 @@
 import { useMemo, useRef, useState } from 'react';
 import type { RingOwner, RingPanel } from '#model/panels.ts';
 import { Empty, Lines } from '#ui/panels/kinds/parts/Lines.tsx';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/panels/tip/LaterTip.tsx';
 import { useTip } from '#ui/panels/tip/use-tip.ts';
 import { memberColour } from '#ui/placement/colours.ts';
 import { useSize } from '#ui/stage/use-size.ts';
-import { useLabState, useWords } from '#ui/use-lab.ts';
+import { useLabState, useStrings } from '#ui/use-lab.ts';
 import { Circle } from './Circle.tsx';
 import { LineOfBoxes } from './LineOfBoxes.tsx';
 import { Owners } from './Owners.tsx';
@@ -22,7 +22,7 @@ import { arcItem, keyItem, highlightsOf, nextItem } from './navigation.ts';
 /** `explained`: with its legend. */
 export function RingView({ panel, explained }: { readonly panel: RingPanel; readonly explained: boolean }) {
   const { form, title, owners, arcs, lines, empty } = panel;
-  const { ring: words } = useWords(kindWords);
+  const { ring: strings } = useStrings(kindStrings);
   const keys = useMemo(() => panel.keys.toSorted((a, b) => a.at - b.at), [panel.keys]);
   const body = useRef<HTMLDivElement>(null);
   const frame = useRef<HTMLDivElement>(null);
@@ -57,7 +57,7 @@ export function RingView({ panel, explained }: { readonly panel: RingPanel; read
         {arcs.length === 0 ? (
           <Empty text={empty} />
         ) : (
-          <div ref={frame} role="group" aria-label={title} aria-description={words.help} onKeyDown={onKeyDown}>
+          <div ref={frame} role="group" aria-label={title} aria-description={strings.help} onKeyDown={onKeyDown}>
             {width > 0 && (
               <Figure
                 width={width}

@@ -1,8 +1,8 @@
 /** What the circle and the line of boxes share: hatching, keys with their names, the numbers of copies. */
 import { memo } from 'react';
 import type { RingArc, RingKey } from '#model/panels.ts';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
-import { useWords } from '#ui/use-lab.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
 import { keyName, type KeyPlace, type Spot } from './geometry.ts';
 import { KeyGlyph } from './KeyGlyph.tsx';
 import styles from './Ring.module.css';
@@ -54,10 +54,10 @@ interface KeysProps {
 }
 
 export function Keys({ keys, places, pointed, tabbable }: KeysProps) {
-  const { ring: words } = useWords(kindWords);
+  const { ring: strings } = useStrings(kindStrings);
   if (keys.length === 0) return null;
   return (
-    <g role="list" aria-label={words.keys}>
+    <g role="list" aria-label={strings.keys}>
       {keys.map(({ label, state, text }, index) => {
         const { x, y, label: beside } = places[index]!;
         const item = keyItem({ label });

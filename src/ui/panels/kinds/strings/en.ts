@@ -1,12 +1,12 @@
 import { namesNode } from '#ui/panels/kinds/parts/about.ts';
-import type { KindWords } from './types.ts';
+import type { KindStrings } from './types.ts';
 
 /** 'n1: promised 2:n1', unless the text says whose it is. */
 const named = (node: string, text: string) => (namesNode(text, node) ? text : `${node}: ${text}`);
 const said = (node: string, what: string, text: string) =>
   namesNode(text, node) ? text : `${node} ${what}${text === '' ? '' : `: ${text}`}`;
 
-export const en: KindWords = {
+export const en: KindStrings = {
   legend: 'Legend',
   moods: { plain: '', good: '', warn: 'Attention:', bad: 'Problem:', muted: '' },
   tones: {

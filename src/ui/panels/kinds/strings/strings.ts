@@ -1,5 +1,5 @@
 import type { Language } from '#model/language.ts';
 import { en } from './en.ts';
-import type { KindWords } from './types.ts';
+import type { KindStrings } from './types.ts';
 
-export const kindWords: { readonly [language in Language]: KindWords } = { en };
+export const kindStrings: { readonly [language in Language]: KindStrings } = { en };

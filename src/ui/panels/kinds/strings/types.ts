@@ -15,21 +15,21 @@ import type {
 
 export type RungMark = Rung['marks'][number]['kind'];
 
-export interface KindWords {
+export interface KindStrings {
   readonly legend: string;
   /** Said before a sentence, for its icon alone would not be heard; '' where there is nothing to say. */
   readonly moods: { readonly [mood in Severity]: string };
   readonly tones: { readonly [tone in Tone | 'down']: string };
   readonly on: { readonly [place in Field['on']]: string };
-  readonly matrix: MatrixWords;
-  readonly ladder: LadderWords;
-  readonly phases: PhaseWords;
-  readonly lanes: LaneWords;
-  readonly grid: GridWords;
-  readonly ring: RingWords;
+  readonly matrix: MatrixStrings;
+  readonly ladder: LadderStrings;
+  readonly phases: PhaseStrings;
+  readonly lanes: LaneStrings;
+  readonly grid: GridStrings;
+  readonly ring: RingStrings;
 }
 
-export interface MatrixWords {
+export interface MatrixStrings {
   /** `columns`: 'slot'. */
   readonly grid: (title: string, columns: string) => string;
   readonly help: string;
@@ -49,7 +49,7 @@ export interface MatrixWords {
   readonly arrows: string;
 }
 
-export interface LadderWords {
+export interface LadderStrings {
   readonly rung: (ballot: string, owner: NodeId, value: string, state: string) => string;
   readonly open: string;
   readonly by: (owner: NodeId) => string;
@@ -59,7 +59,7 @@ export interface LadderWords {
   readonly safe: (values: string) => string;
 }
 
-export interface PhaseWords {
+export interface PhaseStrings {
   readonly phases: string;
   readonly inNone: string;
   /** 'n2: SYNCHRONIZATION, waits for n1'. */
@@ -67,7 +67,7 @@ export interface PhaseWords {
   readonly figure: (label: string, text: string, on: string) => string;
 }
 
-export interface LaneWords {
+export interface LaneStrings {
   readonly help: string;
   readonly lane: (node: NodeId, role: string) => string;
   readonly spans: { readonly [kind in Span['kind']]: string };
@@ -80,7 +80,7 @@ export interface LaneWords {
   readonly decided: (outcome: string, at: string, text: string) => string;
 }
 
-export interface GridWords {
+export interface GridStrings {
   readonly cell: (node: NodeId, state: string, text: string) => string;
   readonly states: { readonly [state in GridCell['state']]: string };
   readonly quorums: string;
@@ -89,7 +89,7 @@ export interface GridWords {
   readonly open: string;
 }
 
-export interface RingWords {
+export interface RingStrings {
   readonly help: string;
   readonly arcs: string;
   readonly keys: string;

@@ -3,8 +3,8 @@ import type { TableCell, TablePanel } from '#model/panels.ts';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';
 import { Empty, SeverityIcon } from '#ui/panels/kinds/parts/Lines.tsx';
-import { useWords } from '#ui/use-lab.ts';
-import { kindWords } from '#ui/panels/kinds/strings/strings.ts';
+import { useStrings } from '#ui/use-lab.ts';
+import { kindStrings } from '#ui/panels/kinds/strings/strings.ts';
 import parts from '#ui/panels/kinds/parts/parts.module.css';
 import styles from './TableView.module.css';
 
@@ -49,7 +49,7 @@ export function TableView({ panel: { title, columns, rows, empty } }: { readonly
 
 /** A mood is an icon and a colour, an epoch a colour and a square beside the text that names it. */
 function Cell({ cell }: { readonly cell: string | TableCell }) {
-  const { moods } = useWords(kindWords);
+  const { moods } = useStrings(kindStrings);
   if (typeof cell === 'string') return cell;
   const { text, mood = 'plain', epoch = null } = cell;
   return (
