@@ -24,7 +24,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 }
 
-/** Each takes seconds to judge: in one test they would come near its minute. */
+/** Each takes seconds to check: in one test they would come near its minute. */
 const PARTS = [0, 1, 2, 3];
 
 for (const part of PARTS)
@@ -87,7 +87,7 @@ test('forced colours: canvases show what they show, tabs and entries say which t
     .evaluateAll((cells) => [...new Set(cells.map((cell) => getComputedStyle(cell).backgroundColor))]);
   expect(fills.length).toBeGreaterThan(1);
   await lab.open('#placement');
-  await expect(page.locator('canvas').nth(1)).toBeVisible(); // Behind it the time line's.
+  await expect(page.locator('canvas').nth(1)).toBeVisible(); // Behind it the timeline's.
   await picture();
 });
 

@@ -148,7 +148,7 @@ test('it is asked whether it can go on for ever: an answer where it cannot, a ru
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('without a rule the search ends with the shortest run that breaks a law, and it can be watched', async ({
+test('without a rule the search ends with the shortest run that violates a property, and it can be watched', async ({
   lab,
   page,
 }) => {

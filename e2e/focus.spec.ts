@@ -182,7 +182,7 @@ test('a dialog gives the focus back to where it was', async ({ lab, page }) => {
   await expect(lab.node('n3')).toBeFocused();
 });
 
-test('the search of the time line gives the focus back', async ({ lab, page }) => {
+test('the search of the timeline gives the focus back', async ({ lab, page }) => {
   await lab.openAt(150);
   const field = page.getByRole('textbox', { name: /^Find messages/ });
   await lab.press('/');

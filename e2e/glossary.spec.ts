@@ -51,7 +51,7 @@ test('a tab explains its word to a pointer that was there before the glossary', 
   await expect(tip(page)).toBeVisible();
 });
 
-test('stage, time line and grid explain their words, and are clicked and dragged as ever', async ({ lab, page }) => {
+test('stage, timeline and grid explain their words, and are clicked and dragged as ever', async ({ lab, page }) => {
   await lab.openAt(150);
   const word = await middleOf(lab.node('n2').getByText(/^term \d+$/), 0.3);
   await page.mouse.move(...word);
@@ -76,7 +76,10 @@ test('stage, time line and grid explain their words, and are clicked and dragged
   await expect(tip(page)).toBeVisible();
 });
 
-test('the line of laws explains names and words to a pointer, and to keys in its popover', async ({ lab, page }) => {
+test('the line of properties explains names and words to a pointer, and to keys in its popover', async ({
+  lab,
+  page,
+}) => {
   await lab.openAt(150);
   const [property, verdict] = [
     page.getByText(/^Two servers never lead/),
@@ -112,7 +115,7 @@ test('all words stand on one page of the help: those of the protocol, and the la
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('words of the stage, of labels and of the line of laws explain themselves when they are tapped', async ({
+  test('words of the stage, of labels and of the line of properties explain themselves when they are tapped', async ({
     lab,
     page,
   }) => {

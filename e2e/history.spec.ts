@@ -87,7 +87,7 @@ test('an order that explains the operations is drawn when it is asked for', asyn
   await expect(order).toHaveAttribute('aria-pressed', 'false');
 });
 
-test('a weaker promise is judged as such', async ({ lab, page }) => {
+test('a weaker promise is checked as such', async ({ lab, page }) => {
   await openScenario(lab, zab, 'stale-read', 110);
   await expect(lab.strip.getByRole('button', { name: 'not linearizable, not promised' })).toBeVisible();
   await page.getByRole('tab', { name: 'Clients' }).click();

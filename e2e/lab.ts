@@ -76,7 +76,7 @@ export class Lab {
     this.loaded.clear();
     this.requested.clear();
     await this.page.goto(`./${fragment}`);
-    await expect(this.page.locator('header').first()).toBeVisible(); // Under a view it is no landmark.
+    await expect(this.page.locator('header').first()).toBeVisible(); // Under a view it is no key event.
   }
 
   /** Rests at an event of that run, or of another one. */
@@ -183,7 +183,7 @@ export class Lab {
     return this.page.getByRole('region', { name: 'Why' });
   }
 
-  /** The laws, what waits and the cost, under everything. */
+  /** The properties, what waits and the cost, under everything. */
   get strip(): Locator {
     return this.page.getByRole('region', { name: 'Laws, history and cost' });
   }
@@ -276,7 +276,7 @@ export class Lab {
       },
       [name, text] as const,
     );
-    // Under a view the page itself is no landmark.
+    // Under a view the page itself is no key event.
     await this.page.locator('header').first().dispatchEvent('drop', { dataTransfer });
   }
 

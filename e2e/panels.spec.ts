@@ -1,4 +1,4 @@
-// What an exhibit shows of itself: every tab of every protocol without a serious finding, and read by keyboard.
+// What a plugin shows of itself: every tab of every protocol without a serious finding, and read by keyboard.
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '#app/share/codec.ts';
 import { plugins } from '#protocols/index.ts';
@@ -41,7 +41,7 @@ function focused(page: Page): Promise<string | null> {
   return page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? null);
 }
 
-// Raft's are judged with the whole page, in accessibility.spec.ts.
+// Raft's are checked with the whole page, in accessibility.spec.ts.
 // Lock services share their kinds of panels: the first stands for all.
 const leftOut = [
   'raft',

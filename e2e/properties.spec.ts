@@ -1,10 +1,10 @@
-// A rule that is off lets a law break: the lab stops there, says which law and why, and shows what the rule was for.
+// A rule that is off lets a property break: the lab stops there, says which property and why, and shows what the rule was for.
 import raft from '#protocols/raft/index.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 const { properties, scenarios } = raft.strings.en;
 
-/** Plays Figure 8 without its rule, up to where the law breaks that it is about. */
+/** Plays Figure 8 without its rule, up to where the property breaks that it is about. */
 async function figure8(lab: Lab): Promise<void> {
   await lab.open();
   await lab.settles();
@@ -13,7 +13,10 @@ async function figure8(lab: Lab): Promise<void> {
   await expect(lab.root).toHaveAttribute('data-status', 'violated');
 }
 
-test('Figure 8 with its rule off stops at the violation that it is about, and names the law', async ({ lab, page }) => {
+test('Figure 8 with its rule off stops at the violation that it is about, and names the property', async ({
+  lab,
+  page,
+}) => {
   await figure8(lab);
   const seq = await lab.seq();
   const broken = lab.strip.getByRole('listitem').filter({ hasText: 'violated' });

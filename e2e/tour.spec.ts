@@ -20,7 +20,7 @@ async function wholeLab(lab: Lab): Promise<void> {
   await expect(lab.strip).toContainText(/\d+ laws hold/);
 }
 
-/** Drags the blue dot of the time line until n3 is down. */
+/** Drags the blue dot of the timeline until n3 is down. */
 async function dragBack(page: Page, vertical: boolean): Promise<void> {
   const { x, y, width, height } = (await dot(page).boundingBox())!;
   const [left, top] = [x + width / 2, y + (vertical ? height / 2 : 8)];
@@ -40,7 +40,7 @@ async function pressUntil(button: Locator, there: Locator): Promise<void> {
   }).toPass({ intervals: [50] });
 }
 
-test('by mouse: the time line, a server, the logs, the laws; then the whole lab, with all rules on', async ({
+test('by mouse: the timeline, a server, the logs, the properties; then the whole lab, with all rules on', async ({
   lab,
   page,
 }) => {

@@ -1,4 +1,4 @@
-// Stepping both ways: by event, by round, by landmark, to the ends, at every speed.
+// Stepping both ways: by event, by round, by key event, to the ends, at every speed.
 import { expect, test, type Lab } from './lab.ts';
 
 /** What the moment on screen is: its number, time, logs, and what flies. */
@@ -44,7 +44,7 @@ test('to the start and to the newest moment', async ({ lab, page }) => {
   await lab.rests(0);
 });
 
-test('rounds and landmarks leap over events, and back over the same', async ({ lab, page }) => {
+test('rounds and key events leap over events, and back over the same', async ({ lab, page }) => {
   await lab.openAt(150);
   for (const [on, back] of [
     ['Shift+ArrowRight', 'Shift+ArrowLeft'],
@@ -93,7 +93,7 @@ test('the space bar plays, but on a button it presses the button', async ({ lab,
   await lab.rests(seq - 1);
 });
 
-test('a place on the time line is a moment', async ({ lab, page }) => {
+test('a place on the timeline is a moment', async ({ lab, page }) => {
   await lab.openAt(150);
   const slider = page.getByRole('slider', { name: 'Position in the run' });
   await slider.focus();

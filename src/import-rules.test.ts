@@ -218,7 +218,7 @@ const siblings = (own: string, text: string) =>
     name === own || shared.includes(name) ? [] : [name],
   );
 
-/** Below src/protocols a folder with an index.ts is an exhibit; one without is shared by exhibits. */
+/** Below src/protocols a folder with an index.ts is a plugin; one without is shared by plugins. */
 const shared = foldersIn('src/protocols').filter(
   (folder) => !existsSync(join(root, 'src/protocols', folder, 'index.ts')),
 );

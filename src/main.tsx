@@ -1,4 +1,4 @@
-/** Wires everything: the only file that imports all layers. Exhibits go to the app, the lab goes to React. */
+/** Wires everything: the only file that imports all layers. Plugins go to the app, the lab goes to React. */
 import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
 import { isFirstVisit } from '#app/address/opening.ts';

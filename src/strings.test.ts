@@ -1,5 +1,5 @@
 /**
- * Holds the rule that every word which a reader sees comes from a catalogue: each folder with `strings/` has one for every
+ * Holds the rule that every word which a reader sees comes from a string table: each folder with `strings/` has one for every
  * language, and no component below ui speaks for itself.
  */
 import { expect, test } from 'vitest';
@@ -16,7 +16,7 @@ test('no text refers to an article, which readers do not have', () => {
 
 const folders = [...new Set(Object.keys(modules).map((path) => path.slice(0, path.lastIndexOf('/'))))];
 
-/** What a folder exports a language at a time: `shellWords`, `raftComplaints`. */
+/** What a folder exports a language at a time: `shellStrings`, `raftErrorStrings`. */
 function translations(folder: string): readonly (readonly [name: string, value: unknown])[] {
   const exported = Object.entries(modules)
     .filter(([path]) => path.startsWith(`${folder}/`))
@@ -29,7 +29,7 @@ test('there are folders of words and components to look at', () => {
   expect(Object.keys(components).length).toBeGreaterThan(40);
 });
 
-test.each(folders)('%s has a catalogue for every language, and a file for each', (folder) => {
+test.each(folders)('%s has a string table for every language, and a file for each', (folder) => {
   for (const language of LANGUAGES) expect(Object.keys(modules)).toContain(`${folder}/${language}.ts`);
   const [first] = translations(folder);
   expect(first).toBeDefined();
@@ -42,7 +42,7 @@ const SPOKEN =
 /** The next key of a table of pictures, and a number with its unit. */
 const NO_SPEECH = /^(?:[,;][\s\w]*:|[\d.]+ ms)$/;
 
-/** Words in JSX, and words given to an attribute that is shown or read out. Braces in it are catalogues at work. */
+/** Words in JSX, and words given to an attribute that is shown or read out. Braces in it are string tables at work. */
 function spoken(source: string): readonly string[] {
   const code = source
     .replace(/\/\*[\s\S]*?\*\//g, '')

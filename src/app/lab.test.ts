@@ -32,7 +32,7 @@ async function settled(lab: Lab, check: () => void): Promise<void> {
 const at = (lab: Lab) => lab.store.getState();
 const scriptOf = (lab: Lab) => at(lab).branch.script.map(([seq, time, choice]) => `${seq} ${time} ${print(choice)}`);
 
-test('a choice at the head is recorded with its time, judged, and can be undone and redone', async () => {
+test('a choice at the head is recorded with its time, checked, and can be undone and redone', async () => {
   const lab = await labAt(120);
   const { now } = at(lab).branch.moments.at(-1)!.world;
   expect(await lab.choose(parse('crash n1'))).toBe(true);
@@ -134,7 +134,7 @@ test('what the world does not permit is said and changes nothing', async () => {
   });
 });
 
-test('steps, rounds and landmarks go both ways and agree', async () => {
+test('steps, rounds and key events go both ways and agree', async () => {
   const lab = await labAt(200);
   lab.landmark(-1);
   await settled(lab, () => expect(at(lab).cursor).toBeLessThan(200));
@@ -151,7 +151,7 @@ test('steps, rounds and landmarks go both ways and agree', async () => {
   await settled(lab, () => expect(at(lab).cursor).toBe(round));
 });
 
-test('where nothing new comes the way to the next landmark ends at once, and the run is as it was', async () => {
+test('where nothing new comes the way to the next key event ends at once, and the run is as it was', async () => {
   const lab = await labAt(0);
   await lab.open(plugin, { ...scenario, clients: [], plan: [] }, null);
   for (let seq = 0, problem = null; problem === null;) {
@@ -192,7 +192,7 @@ test('a host that fails is replaced at the same moment, and the page is told', a
   expect(replay(plugin.protocol, lab.trace())).toEqual(at(lab).branch.moments);
 });
 
-test('another scenario begins with a fresh time line; the same one again keeps its markers', async () => {
+test('another scenario begins with a fresh timeline; the same one again keeps its markers', async () => {
   const lab = await labAt(20);
   lab.timeline.setState({ markers: [40], follow: false });
   await lab.open(plugin, scenario, id);

@@ -192,7 +192,7 @@ export class Lab {
     return this.screen.act(this.run, () => this.run.openShared(plugin, shared, scenarioId), null);
   }
 
-  /** Waits for an exhibit's code, and says so meanwhile. null: something else was asked for or opened before it came. */
+  /** Waits for a plugin's code, and says so meanwhile. null: something else was asked for or opened before it came. */
   fetched<T>(name: string, coming: Promise<T>): Promise<T | null> {
     return this.screen.fetched(name, coming);
   }

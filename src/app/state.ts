@@ -22,7 +22,7 @@ export type Selection =
   | { readonly type: 'operation'; readonly op: OpId }
   | null;
 
-/** Something that went wrong and must be said; `kind` has words in the catalogue, `detail` is shown as it is. */
+/** Something that went wrong and must be said; `kind` has words in the string table, `detail` is shown as it is. */
 export interface Problem {
   readonly kind: 'link' | 'file' | 'exhibit' | 'choice' | 'host' | 'limit' | 'storage' | 'code';
   readonly title: string;
@@ -69,7 +69,7 @@ export interface Preferences {
   readonly skipQuiet: boolean;
   /** Heartbeats are drawn thin (false: like all others). */
   readonly foldHeartbeats: boolean;
-  /** Playing stops where a law breaks. */
+  /** Playing stops where a property breaks. */
   readonly stopAtViolation: boolean;
   readonly motion: 'system' | 'reduced' | 'full';
   /** Scenarios are led through, with stops, questions and tasks. */
@@ -79,11 +79,11 @@ export interface Preferences {
 /** One run: its branches, and the moment at which it stands. */
 export interface RunState {
   readonly plugin: ProtocolPlugin;
-  /** The lesson that is on, or null for a scenario of the user's own. */
+  /** The scenario that is on, or null for a scenario of the user's own. */
   readonly scenarioId: string | null;
   /** What its file says of it, in plain text; '': nothing. */
   readonly about: string;
-  /** The only law at which playing stops, that which the lesson is about; null: every one. */
+  /** The only property at which playing stops, that which the scenario is about; null: every one. */
   readonly property: string | null;
   /** All branches of this run, in the order in which they came to be. */
   readonly branches: readonly Branch[];
@@ -122,7 +122,7 @@ export interface ScreenState {
   /** Virtual ms per real ms while playing; Infinity: flat out. */
   readonly speed: number;
   readonly dialog: Dialog | null;
-  /** An exhibit whose code is on its way, by name; the run on screen stays until it has come. */
+  /** A plugin whose code is on its way, by name; the run on screen stays until it has come. */
   readonly fetching: { readonly name: string } | null;
   readonly problem: Problem | null;
   readonly preferences: Preferences;

@@ -41,7 +41,7 @@ export function recordMoment(history: History, moment: Moment): History {
     } else if (effect.type === 'reply') {
       const index = open[effect.op];
       const operation = index === undefined ? undefined : at(operations, index);
-      if (index === undefined || operation === undefined) continue; // A reply to nothing that was asked: the client's law says so.
+      if (index === undefined || operation === undefined) continue; // A reply to nothing that was asked: the client's property says so.
       const { [effect.op]: _, ...rest } = open;
       open = rest;
       operations = replace(operations, index, {

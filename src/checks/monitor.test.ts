@@ -295,29 +295,33 @@ function misled(events: readonly ClientEffect[], seed: number): readonly ClientE
   );
 }
 
-test('the live verdict and the judge of whole histories find the same first wrong operation', { tags: 'slow' }, () => {
-  const model = specModel(spec);
-  const verdicts = [0, 0];
-  fc.assert(
-    fc.property(fc.nat(), fc.boolean(), (seed, honest) => {
-      const events = honest ? lived(seed) : misled(lived(seed), seed);
-      const { wrong, lost } = last(events);
-      if (lost !== null) return;
-      const { firstBad, operations } = check(
-        events.map((event, index): HistoryEvent => ({
-          index,
-          process: event.op,
-          f: 'asks',
-          type: event.type === 'invoke' ? 'invoke' : event.outcome === 'unknown' ? 'info' : 'ok',
-          value: event.type === 'invoke' ? event.command : event.result,
-        })),
-        model,
-      );
-      expect(firstBad === null ? null : operations[firstBad.operation]!.return! + 1).toBe(wrong?.seq ?? null);
-      if (honest) expect(wrong).toBeNull();
-      verdicts[wrong === null ? 1 : 0]! += 1;
-    }),
-    { numRuns: 80, seed: 5 },
-  );
-  expect(Math.min(...verdicts), 'both happen').toBeGreaterThan(15);
-});
+test(
+  'the live verdict and the checker of whole histories find the same first wrong operation',
+  { tags: 'slow' },
+  () => {
+    const model = specModel(spec);
+    const verdicts = [0, 0];
+    fc.assert(
+      fc.property(fc.nat(), fc.boolean(), (seed, honest) => {
+        const events = honest ? lived(seed) : misled(lived(seed), seed);
+        const { wrong, lost } = last(events);
+        if (lost !== null) return;
+        const { firstBad, operations } = check(
+          events.map((event, index): HistoryEvent => ({
+            index,
+            process: event.op,
+            f: 'asks',
+            type: event.type === 'invoke' ? 'invoke' : event.outcome === 'unknown' ? 'info' : 'ok',
+            value: event.type === 'invoke' ? event.command : event.result,
+          })),
+          model,
+        );
+        expect(firstBad === null ? null : operations[firstBad.operation]!.return! + 1).toBe(wrong?.seq ?? null);
+        if (honest) expect(wrong).toBeNull();
+        verdicts[wrong === null ? 1 : 0]! += 1;
+      }),
+      { numRuns: 80, seed: 5 },
+    );
+    expect(Math.min(...verdicts), 'both happen').toBeGreaterThan(15);
+  },
+);

@@ -54,7 +54,7 @@ export interface Monitored {
   readonly wrong: WrongOperation | null;
   /** The moment from which on there were too many ways to keep; null: never. */
   readonly lost: number | null;
-  /** What the judge of whole runs says of all up to here, once this one has given up (see `run-judgement.ts`); null: it has not answered. */
+  /** What the checker of whole runs says of all up to here, once this one has given up (see `run-judgement.ts`); null: it has not answered. */
   readonly whole: WholeOrder | null;
 }
 
@@ -65,7 +65,7 @@ export type WholeOrder = 'unknown' | readonly (readonly [op: OpId, called: numbe
 export const MOST_WAYS = 2_000;
 const SHOWN = 12;
 
-/** null: there is nothing to judge by, or the run began with disks that do not show what was true. */
+/** null: there is nothing to check by, or the run began with disks that do not show what was true. */
 export function initialMonitor(spec: Spec | null, { disks }: Pick<Scenario, 'disks'>): Monitored | null {
   if (spec === null || (spec.given === undefined && Object.keys(disks).length > 0)) return null;
   return {
@@ -105,7 +105,7 @@ export function concerns(spec: Spec, command: Plain): boolean {
 
 function replied(spec: Spec, now: Monitored, { op, outcome, result }: Reply, seq: number): Monitored {
   const returns = now.pending.find((one) => one.op === op);
-  if (returns === undefined) return now; // It was no operation, or was never asked: the client's law says so.
+  if (returns === undefined) return now; // It was no operation, or was never asked: the client's property says so.
   switch (outcome) {
     case 'ok':
       return explained(spec, now, returns, result, seq);

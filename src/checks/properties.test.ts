@@ -1,4 +1,4 @@
-/** A law that is not asked would have had nothing new to say. */
+/** A property that is not asked would have had nothing new to say. */
 import { isAffected, changeKind, type ChangeKind } from './properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
@@ -6,12 +6,12 @@ import { plugins } from '#protocols/index.ts';
 import type { World } from '#model/world.ts';
 import { expect, test } from 'vitest';
 
-test('laws are silent of moments of which they are not asked', { tags: 'slow' }, async () => {
+test('properties are silent of moments of which they are not asked', { tags: 'slow' }, async () => {
   const spared: { [news in ChangeKind]: number } = { facts: 0, disks: 0, states: 0, moments: 0 };
   let idle = 0;
   for (const { load } of plugins) {
     const { observer: memory, properties, scenarios, protocol } = await load();
-    // Lessons that break a law, so that laws do have something to say.
+    // Scenarios that violate a property, so that properties do have something to say.
     for (const { scenario, until } of scenarios.filter(({ violates }) => violates !== null)) {
       let observed = memory.initial(scenario);
       let was: World | null = null;

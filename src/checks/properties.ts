@@ -1,25 +1,25 @@
-/** Every law, judged at every moment: a fold, so that any moment of any branch can be judged from the one before it. */
+/** Every property, checked at every moment: a fold, so that any moment of any branch can be checked from the one before it. */
 import type { ProtocolPlugin, Guarantee, Property } from '#model/plugin.ts';
 import type { Params } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 
-/** Where a law was first broken (or, for a `sometimes` law, first seen), with the terms that the catalogue puts into words. */
+/** Where a property was first violated (or, for a `sometimes` property, first seen), with the terms that the string table puts into words. */
 export interface Verdict {
   readonly property: string;
   readonly seq: number;
   readonly params: Params;
 }
 
-/** What stands where a law does: a promise to clients (`Exhibit.guarantee`) is broken. What else is promised is a law. */
+/** What stands where a property does: a promise to clients (`ProtocolPlugin.guarantee`) is broken. What else is promised is a property. */
 export const PROMISES = { linearizable: 'linearizability', sequential: 'sequential-consistency' } as const satisfies {
   readonly [promise in Exclude<Guarantee, 'convergent'>]: string;
 };
 
-/** Promises that are judged by what clients saw. */
+/** Promises that are checked by what clients saw. */
 export type HistoryPromise = keyof typeof PROMISES;
 
-/** What is known once a moment has been judged. Shared with the moment before it where nothing changed. */
+/** What is known once a moment has been checked. Shared with the moment before it where nothing changed. */
 export interface CheckState {
   readonly observed: unknown;
   readonly violated: readonly Verdict[];
@@ -27,7 +27,7 @@ export interface CheckState {
   readonly asked: Asked;
 }
 
-/** The laws that are still asked: neither broken nor, if they need only be seen once, seen. */
+/** The properties that are still asked: neither broken nor, if they need only be seen once, seen. */
 interface Asked {
   readonly all: readonly Property[];
   /** Those that wait for something to be observed, and whether it is. */
@@ -42,7 +42,7 @@ export function initialCheckState(plugin: ProtocolPlugin, scenario: Scenario): C
   return { observed, violated: [], sighted: [], asked: askedOf(plugin.properties, observed) };
 }
 
-/** The judgement of `moment`, given that of the moment before it. A law that is broken stays broken and is not asked again. */
+/** The check result of `moment`, given that of the moment before it. A property that is violated stays broken and is not asked again. */
 export function checkMoment(plugin: ProtocolPlugin, before: CheckState, moment: Moment, was: World): CheckState {
   const observed = plugin.observer.observe(before.observed, moment, was);
   let { violated, sighted, asked } = before;
@@ -61,7 +61,7 @@ export function checkMoment(plugin: ProtocolPlugin, before: CheckState, moment: 
   return observed === before.observed && asked === before.asked ? before : { observed, violated, sighted, asked };
 }
 
-/** Sorted beforehand, not at every moment: most moments concern few laws. */
+/** Sorted beforehand, not at every moment: most moments concern few properties. */
 function askedOf(all: readonly Property[], observed: unknown): Asked {
   const ready = all.filter((property) => property.waits?.(observed) !== false);
   const affected = (change: ChangeKind) => ready.filter((property) => isAffected(property, change));
@@ -81,14 +81,14 @@ function stillAsked(asked: Asked, observed: unknown): Asked {
   return asked;
 }
 
-/** Whether a law had something to judge in this moment, so that finding no violation means that it holds. */
+/** Whether a property had something to check in this moment, so that finding no violation means that it holds. */
 export function hasCase(property: Property, moment: Moment, was: World, observed: unknown): boolean {
   if (property.appliesTo !== undefined) return property.appliesTo(moment, was, observed);
   const change = changeKind(moment, was);
   return change !== 'moments' && isAffected(property, change);
 }
 
-/** Laws that must hold and have had nothing to judge so far, given those before the moment. */
+/** Properties that must hold and have had nothing to check so far, given those before the moment. */
 export function propertiesWithoutCase(
   properties: readonly Property[],
   moment: Moment,
@@ -99,7 +99,7 @@ export function propertiesWithoutCase(
   return left.length === properties.length ? properties : left;
 }
 
-/** What happened at most; laws that look at less are not asked. */
+/** What happened at most; properties that look at less are not asked. */
 export type ChangeKind = NonNullable<Property['of']>;
 
 export function changeKind({ effects, node, world }: Moment, was: World): ChangeKind {
@@ -111,7 +111,7 @@ export function changeKind({ effects, node, world }: Moment, was: World): Change
   return before.state !== after.state ? 'states' : 'moments';
 }
 
-/** False: nothing happened on which this law could change its mind. */
+/** False: nothing happened on which this property could change its mind. */
 export function isAffected({ of }: Property, news: ChangeKind): boolean {
   switch (of) {
     case 'facts':

@@ -1,5 +1,5 @@
 /**
- * What clients saw of a run, judged as a whole. The judge that watches a run (`monitor.ts`) keeps every order that is still
+ * What clients saw of a run, checked as a whole. The checker that watches a run (`monitor.ts`) keeps every order that is still
  * possible, and gives up where there are too many; this one looks for one order, and knows what came later.
  */
 import type { HistoryEvent } from '#checks/histories/event.ts';

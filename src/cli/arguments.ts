@@ -87,7 +87,7 @@ export function rulesIn({ rules }: ProtocolPlugin, off: readonly string[] = []):
   return off.flatMap(splitList).map((name) => matchName(name, known));
 }
 
-/** The settings of --set, by their own keys; their values are checked by the exhibit. */
+/** The settings of --set, by their own keys; their values are checked by the plugin. */
 export function settingsIn(
   settings: readonly Setting[],
   set: readonly string[] = [],

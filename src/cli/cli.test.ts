@@ -17,7 +17,7 @@ async function documentOf(
   return { ...(JSON.parse(out) as RunDocument), code };
 }
 
-// Two ticks are words, the third is a list: up to 100 ms the law of gossip holds.
+// Two ticks are words, the third is a list: up to 100 ms the property of gossip holds.
 const CALM = 'run gossip --servers 3 --until 100ms';
 
 test('run: the document has exactly the fields that are promised', async () => {
@@ -61,7 +61,7 @@ test('run: the document has exactly the fields that are promised', async () => {
   expect(Object.keys(document).toSorted()).toEqual(Object.keys(cli.help.fields).toSorted());
 });
 
-test('run: a broken law is exit code 1, with where and why', async () => {
+test('run: a violated property is exit code 1, with where and why', async () => {
   const { code, laws: properties } = await documentOf('run gossip --servers 2 --clients 0 --until 1s');
   expect([code, properties['Short Lists']]).toEqual([
     1,

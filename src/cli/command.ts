@@ -38,7 +38,7 @@ export interface Command {
   run(args: readonly string[], context: Context): Promise<number>;
 }
 
-/** The exhibit of that name; BadInput says which there are. `others`: what may stand there too. */
+/** The plugin of that name; BadInput says which there are. `others`: what may stand there too. */
 export async function pluginOf(
   { plugins }: Context,
   name: string,

@@ -91,7 +91,7 @@ function propertyLines({
   const all = Object.entries(properties);
   const unchecked = all.filter(([, said]) => said === 'unjudged').map(([property]) => property);
   const violated = all.filter(([, said]) => said !== 'holds' && said !== 'unjudged');
-  // Where it was promised it stands among the laws.
+  // Where it was promised it stands among the properties.
   const isOnlyNoted = linearizable === false && !('linearizability' in properties);
   return [
     ...(violated.length === 0

@@ -12,7 +12,7 @@ export interface RunDocument
   readonly events: number;
   /** Servers, under the names of the paper. */
   readonly nodes: RunResult['servers'];
-  /** Each law, and what clients were promised: 'holds', 'unjudged', or what broke it and when. */
+  /** Each property, and what clients were promised: 'holds', 'unjudged', or what broke it and when. */
   readonly laws: { readonly [property: string]: string };
   /** The fragment of a link to this run. */
   readonly link: string;
@@ -40,14 +40,14 @@ export interface ExploreDocument {
   /** Every schedule within the budgets was looked at. */
   readonly complete: boolean;
   readonly end: ExploreResult['end'];
-  /** Of each law that must hold and was tried: 'holds' as far as was searched, or the terms of its violation. */
+  /** Of each property that must hold and was tried: 'holds' as far as was searched, or the terms of its violation. */
   readonly laws: { readonly [property: string]: Plain };
   /** How many servers could be exchanged for each other but were not, because they have too many orders; 0: none. */
   readonly toldApart: number;
-  /** In how many situations each of them had something to judge; a law of which nothing was counted is in `nothingToJudge`. */
+  /** In how many situations each of them had something to check; a property of which nothing was counted is in `nothingToJudge`. */
   readonly cases: { readonly [property: string]: number };
   readonly nothingToJudge: readonly string[];
-  /** Laws that must hold and speak of time, which stands still in a search. */
+  /** Properties that must hold and speak of time, which stands still in a search. */
   readonly notTried: readonly string[];
   /** Whether what should happen sometimes was seen. */
   readonly sometimes: { readonly [property: string]: boolean };
@@ -68,7 +68,7 @@ export interface LivenessDocument {
   readonly subject: string;
   readonly off: readonly RuleId[];
   readonly liveness: {
-    /** Laws of the kind `sometimes`: one of them is enough. */
+    /** Properties of the kind `sometimes`: one of them is enough. */
     readonly goal: readonly string[];
     /** See `LivenessAnswer`. */
     readonly verdict: LivenessAnswer['verdict'];

@@ -43,7 +43,7 @@ export function isLink(word: string): boolean {
 
 export type Whole = Extract<Opened, { readonly plugin: object }>;
 
-/** The run of a link or file, without a flaw. */
+/** The run of a link or file, without a load error. */
 export async function openScenario(context: Context, word: string): Promise<Whole> {
   const text = isLink(word) ? null : textOf(context, word);
   if (text !== null) refuseOtherKinds(word, text, 'run');

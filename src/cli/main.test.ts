@@ -65,7 +65,7 @@ test(
   },
 );
 
-test('a broken law is code 1, bad input code 2 and one line', { tags: 'slow', timeout: BUSY }, () => {
+test('a violated property is code 1, bad input code 2 and one line', { tags: 'slow', timeout: BUSY }, () => {
   const violated = spawned(...'run raft --off vote-once --until 5s --loss 5% --clients 2 --json'.split(' '));
   expect(violated.status).toBe(1);
   expect(

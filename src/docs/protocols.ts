@@ -1,4 +1,4 @@
-/** A page for each protocol: its scenarios, settings, rules and laws, under the names that plans, files and commands use. */
+/** A page for each protocol: its scenarios, settings, rules and properties, under the names that plans, files and commands use. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { Setting } from '#model/protocol.ts';

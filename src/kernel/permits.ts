@@ -28,7 +28,7 @@ const STATUSES = {
   clock: ANY_STATUS,
 } as const satisfies { readonly [T in Choice['type']]?: Statuses };
 
-/** Why the world does not permit this choice, as a value that the catalogue puts into words; null if it does. */
+/** Why the world does not permit this choice, as a value that the string table puts into words; null if it does. */
 export function refusal(
   scenario: Scenario,
   world: World,

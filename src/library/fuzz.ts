@@ -73,7 +73,7 @@ export function runFuzzer(
   });
 }
 
-/** Of a node whose code threw there is no law to keep to. */
+/** Of a node whose code threw there is no property to keep to. */
 export function shrinkViolation(
   { trace, verdict: { property } }: FoundViolation,
   { protocol }: ProtocolPlugin,
@@ -83,7 +83,7 @@ export function shrinkViolation(
   return shrinkInWorker({ protocol: protocol.name, trace, property }, () => {}, new AbortController().signal, spawn);
 }
 
-/** The run up to where it breaks the law (or the first that it breaks), with less of everything. */
+/** The run up to where it violates the property (or the first that it breaks), with less of everything. */
 export function shrinkRun(
   plugin: ProtocolPlugin,
   run: Trace,

@@ -25,13 +25,13 @@ export function withSuggestion(text: string, name: string, known: readonly strin
   return meant === null || known.length === 1 ? text : `${text}; ${strings.didYouMean(meant)}`;
 }
 
-/** Throws if the exhibit has no rule of such a name. */
+/** Throws if the plugin has no rule of such a name. */
 export function knownRules({ rules }: ProtocolPlugin, off: readonly string[]): void {
   const known = rules.map(({ id }) => id);
   for (const name of off) if (!known.includes(name)) throw badInputOf({ kind: 'unknown-rule', name, known });
 }
 
-/** Throws the first flaw, if there is one. */
+/** Throws the first load error, if there is one. */
 export function throwFirstLoadError(loadErrors: readonly LoadError[]): void {
   const [loadError] = loadErrors;
   if (loadError !== undefined) throw badInputOf(loadError);

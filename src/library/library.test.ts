@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { BadInput, explore, fuzz, judge, link, place, replay, run, shrink, type Result } from './index.ts';
 
-/** Breaks its law after some seconds, by the losses of its seed. */
+/** Breaks its property after some seconds, by the losses of its seed. */
 const broken = () => run('raft', { off: ['vote-once'], clients: 2, network: { loss: '5%' }, until: 5_000 });
 
 test('run: what came of a cluster, and its last states', () => {
@@ -21,7 +21,7 @@ test('run: a scenario of the lab, changed', () => {
   expect([whole.ok, changed.now <= 500, changed.trace.scenario.seed]).toEqual([true, true, 3]);
 });
 
-test('run: what clients saw is judged, by what was promised and by what was not', () => {
+test('run: what clients saw is checked, by what was promised and by what was not', () => {
   const repeated = run('raft', { scenario: 'duplicate-request-broken' });
   expect([repeated.ok, repeated.linearizable, repeated.laws['linearizable']]).toEqual([false, false, undefined]);
   expect(repeated.laws).toMatchObject({ ExactlyOnce: 'broken', linearizability: 'broken' });
@@ -77,7 +77,7 @@ const WRITE = '{"process":0,"type":"invoke","f":"write","value":1}\n{"process":0
 const read = (value: number) =>
   `{"process":1,"type":"invoke","f":"read"}\n{"process":1,"type":"ok","f":"read","value":${value}}\n`;
 
-test('judge: transactions, with their anomalies and what these rule out', () => {
+test('check: transactions, with their anomalies and what these rule out', () => {
   const txn = (process: number, type: string, value: unknown): string =>
     JSON.stringify({ process, type, f: 'txn', value });
   const [write, read] = [
@@ -105,7 +105,7 @@ test('judge: transactions, with their anomalies and what these rule out', () => 
   expect(judge(txn(0, 'ok', write))).toMatchObject({ ok: false, reason: 'nothing-to-judge' });
 });
 
-test('judge: yes, no, not known, and nothing to judge', () => {
+test('check: yes, no, not known, and nothing to check', () => {
   expect(judge(WRITE + read(1))).toMatchObject({ ok: true, reason: 'passed', examined: 2, model: 'cas-register' });
   expect(judge(WRITE + read(2))).toMatchObject({
     ok: false,

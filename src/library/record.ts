@@ -28,7 +28,7 @@ import { propertiesOf } from './result.ts';
 import type { Operation, RunReport, RunResult } from './types.ts';
 
 interface Verdicts extends Pick<RunResult, 'laws' | 'nothingToJudge' | 'linearizable' | 'undecided' | 'lostWrites'> {
-  /** Laws, and the promise to clients; each where it broke first. */
+  /** Properties, and the promise to clients; each where it broke first. */
   readonly violated: readonly Verdict[];
 }
 
@@ -42,7 +42,7 @@ export class RunRecord {
   private history: History = NO_HISTORY;
   private costs: Costs = NO_COSTS;
   private writes: Writes = NO_WRITES;
-  /** Laws that have had nothing to judge. */
+  /** Properties that have had nothing to check. */
   private untried: readonly Property[];
   private readonly idle: RunResult['withoutEffect'][number][] = [];
   private readonly leaders = new Map<number, NodeId>();
@@ -109,7 +109,7 @@ export class RunRecord {
     return this.times[event]!;
   }
 
-  /** Judges what clients saw, which takes up to some tenths of a second. */
+  /** Checks what clients saw, which takes up to some tenths of a second. */
   verdicts(): Verdicts {
     const seen = (what: HistoryPromise) =>
       this.clients === null
@@ -140,7 +140,7 @@ export class RunRecord {
     };
   }
 
-  /** Laws, and the promise to clients, that hold only because nothing happened that they could judge. */
+  /** Properties, and the promise to clients, that hold only because nothing happened that they could check. */
   nothingToJudge(): readonly string[] {
     const promise = this.plugin.guarantee(this.scenario);
     const isAsked = promise === null || promise === 'convergent' || this.history.operations.length > 0;

@@ -29,7 +29,7 @@ export function stepsOf({ scenario, script }: Trace, event: number, now: number)
   return lines.sort(([a], [b]) => a - b).map(([at, choice]) => `${at}ms ${print(choice)}`);
 }
 
-/** Of each law that must hold, what is known. `more`: what is no law of the exhibit, such as a promise to clients. */
+/** Of each property that must hold, what is known. `more`: what is no property of the plugin, such as a promise to clients. */
 export function propertiesOf(
   plugin: ProtocolPlugin,
   violated: readonly string[],

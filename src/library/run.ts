@@ -22,7 +22,7 @@ import type { Reason, RunOptions, RunResult, Trace as GivenTrace } from './types
 /** Virtual ms of a run that no scenario ends. */
 export const DEFAULT_UNTIL: Millis = 10_000;
 
-/** One run, judged at every event. */
+/** One run, checked at every event. */
 export function playRun(plugin: ProtocolPlugin, options: RunOptions): RunResult {
   const { scenario, until } = scenarioOf(plugin, options);
   const { events } = options;

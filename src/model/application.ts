@@ -10,7 +10,7 @@ export interface Application<S extends object, E> {
   initial(env: Env): S;
   /** `index`: the place of the command in the log. A read is an `apply` whose state is dropped. */
   apply(state: S, command: Plain, index: number, env: Env): Transition<S, E>;
-  /** A command as notes, laws and the inspector write it: `grant c1`. Absent: as JSON. */
+  /** A command as notes, properties and the inspector write it: `grant c1`. Absent: as JSON. */
   readonly text?: (command: Plain) => string;
 }
 

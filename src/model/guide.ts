@@ -107,7 +107,7 @@ export interface Guide {
   };
 }
 
-/** By the names of an exhibit's scenarios. */
+/** By the names of a plugin's scenarios. */
 export type Guides = { readonly [scenario: string]: Guide };
 
 /** The same guides with each sentence replaced: how a language, or a test, speaks them. */

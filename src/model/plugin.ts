@@ -1,5 +1,5 @@
 /**
- * An exhibit: a protocol with its looks, laws, rules, lessons and words: all that a folder under `protocols/` exports.
+ * A plugin: a protocol with its looks, properties, rules, scenarios and words: all that a folder under `protocols/` exports.
  * The rest of the lab knows no protocol by name.
  */
 import type { Millis, NodeId, Outcome, Plain, Protocol, RuleId, Params } from './protocol.ts';
@@ -10,15 +10,15 @@ import type { Scenario } from './trace.ts';
 import type { NodeRecord, Moment, World } from './world.ts';
 import type { View, Why } from './view.ts';
 
-/** What laws remember of the past: a fold over moments, itself immutable, so that any moment can be judged again. */
+/** What properties remember of the past: a fold over moments, itself immutable, so that any moment can be checked again. */
 export interface Observer<S = unknown, M = unknown, D = unknown, G = unknown> {
   initial(scenario: Scenario): G;
   observe(observed: G, moment: Moment<S, M, D>, was: World<S, M, D>): G;
 }
 
 /**
- * A safety claim of the paper. Judged at every moment, after the observer has seen it; may compare with the world
- * before. By induction a law need only look at what changed. null: nothing to say; for `always`: the terms of the
+ * A safety claim of the paper. Checked at every moment, after the observer has seen it; may compare with the world
+ * before. By induction a property need only look at what changed. null: nothing to say; for `always`: the terms of the
  * violation (nodes, terms, indices); for `sometimes`: the terms of the sighting that the run is expected to have.
  */
 export interface Property<S = unknown, M = unknown, D = unknown, G = unknown> {
@@ -36,12 +36,12 @@ export interface Property<S = unknown, M = unknown, D = unknown, G = unknown> {
    * still, cannot check it.
    */
   readonly timed?: true;
-  /** It judges what clients are promised (see `Exhibit.guarantee`). */
+  /** It checks what clients are promised (see `ProtocolPlugin.guarantee`). */
   readonly promise?: 'convergent';
-  /** It is about all transactions of a run together: `checks/transactions` judges it by that consistency model. */
+  /** It is about all transactions of a run together: `checks/transactions` checks it by that consistency model. */
   readonly isolation?: { readonly workload: 'list-append' | 'rw-register'; readonly model: string };
   /**
-   * Whether there is anything in a moment for it to judge: a law about reads has nothing to say while nobody reads. Absent:
+   * Whether there is anything in a moment for it to check: a property about reads has nothing to say while nobody reads. Absent:
    * whatever changes what it looks at (see `of`).
    */
   appliesTo?(moment: Moment<S, M, D>, was: World<S, M, D>, observed: G): boolean;
@@ -56,13 +56,13 @@ export interface Property<S = unknown, M = unknown, D = unknown, G = unknown> {
 export interface Rule {
   readonly id: RuleId;
   readonly source: string;
-  /** The names of the laws that guard it, most significant first. */
+  /** The names of the properties that guard it, most significant first. */
   readonly guards: readonly string[];
   /** The first format of links and files that knows it: runs that were saved in an older one go on without the rule. */
   readonly since?: number;
 }
 
-/** What clients were promised. Nodes replicate it, the judge judges by it. */
+/** What clients were promised. Nodes replicate it, the checker checks by it. */
 export interface Spec {
   readonly initial: Plain;
   /** The state that a scenario's disks hold together. Absent: they do not show it. */
@@ -76,7 +76,7 @@ export interface Spec {
   exported?(command: Plain): { readonly f: string; readonly key: string; readonly value: Plain };
   /** The lab cannot see where servers keep the state, and so does not look for lost writes. */
   readonly isHidden?: true;
-  /** What is known of such stores helps to judge long histories: commands on single keys have `op`, `key`, `value`, `old` and `new`. */
+  /** What is known of such stores helps to check long histories: commands on single keys have `op`, `key`, `value`, `old` and `new`. */
   readonly store?: 'key-value';
 }
 
@@ -105,13 +105,13 @@ export interface ScenarioPreset {
   readonly scenario: Scenario;
   /** Where the scenario ends, virtual ms. */
   readonly until: number;
-  /** The law that it breaks, if it was made to break one. */
+  /** The property that it breaks, if it was made to break one. */
   readonly violates: string | null;
   /** The names of scenarios that it took the place of, in which all its rules were on: they still open. */
   readonly also?: readonly string[];
 }
 
-/** The lesson of that name, or the one that took its place. */
+/** The scenario of that name, or the one that took its place. */
 export function presetNamed(
   { scenarios }: Pick<ProtocolPlugin, 'scenarios'>,
   name: string,
@@ -135,7 +135,7 @@ export interface GlossaryEntry {
 
 /**
  * What clients may count on, as the literature names it (Herlihy & Wing 1990; Lamport 1979). convergent: once nobody writes and
- * nothing fails, all copies become equal (Vogels, Eventually consistent, 2009); that is judged by a law of the exhibit.
+ * nothing fails, all copies become equal (Vogels, Eventually consistent, 2009); that is checked by a property of the plugin.
  */
 export type Guarantee = 'linearizable' | 'sequential' | 'convergent';
 
@@ -152,18 +152,18 @@ export interface RandomTest {
   readonly tearsUntil?: Millis;
 }
 
-/** A random test by its seed. The exhibit survives each with all rules on: its laws and its promise to clients hold. */
+/** A random test by its seed. The plugin survives each with all rules on: its properties and its promise to clients hold. */
 export type RandomTests = (seed: number, off: readonly RuleId[]) => RandomTest;
 
 /**
  * The text for terms at a node, in a run whose rules `off` are switched off (absent: none), because a rule's promise
- * does not hold without it. A method, so that an exhibit's catalogue can have exact types for its own terms and rules.
+ * does not hold without it. A method, so that a plugin's string table can have exact types for its own terms and rules.
  */
 export interface Explanation<T = Params, R extends RuleId = RuleId> {
   say(params: T, node: NodeId, off?: readonly R[]): Why;
 }
 
-/** A language's words for one exhibit. */
+/** A language's words for one plugin. */
 export interface ProtocolStrings {
   /** 'Raft' */
   readonly name: string;
@@ -190,7 +190,7 @@ export interface ProtocolStrings {
   readonly timers: { readonly [timer: string]: string };
 }
 
-/** A timer in words. Of a kind of which there are many, such as `votes:c1.3`, the catalogue knows the kind. */
+/** A timer in words. Of a kind of which there are many, such as `votes:c1.3`, the string table knows the kind. */
 export function timerText({ timers }: Pick<ProtocolStrings, 'timers'>, timer: string): string {
   const colon = timer.indexOf(':');
   const kind = colon < 0 ? undefined : timers[timer.slice(0, colon)];
@@ -202,7 +202,7 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   /** Looks and words, a language at a time. */
   readonly views: { readonly [language in Language]: View<S, M, D, G> };
   readonly strings: { readonly [language in Language]: ProtocolStrings };
-  /** Where each note comes from, and the switch that turns its rule off, if there is one. `notable`: the way from landmark to landmark stops at it. */
+  /** Where each note comes from, and the switch that turns its rule off, if there is one. `notable`: the way from key event to key event stops at it. */
   readonly notes: {
     readonly [note: string]: {
       readonly source: string;
@@ -226,7 +226,7 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   stepFrom?(moments: readonly Moment[], cursor: number, direction: 1 | -1): number;
   /** Kinds of timers that random tests let fire. Seeds draw from the list: its order never changes. */
   readonly timers: readonly string[];
-  /** What clients may count on in this scenario while its rules are on; null: there is no `spec` to judge by. */
+  /** What clients may count on in this scenario while its rules are on; null: there is no `spec` to check by. */
   guarantee(scenario: Scenario): Guarantee | null;
   /** Fetched by random tests: the page does not need it before. */
   readonly randomTests: () => Promise<RandomTests>;
@@ -237,11 +237,11 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   report(record: NodeRecord<S, D>, id: NodeId): { readonly [field: string]: Plain };
   /** An operation in an exported history, at its call (`outcome` null) and its return; null: it is left out. Absent: see `Spec`. */
   readonly exported?: (command: Plain, outcome: Outcome | null, result: Plain) => ExportedOperation | null;
-  /** Where settings decide which laws, specification and commands a run has. Ask `exhibitFor`. */
+  /** Where settings decide which properties, specification and commands a run has. Ask `pluginFor`. */
   readonly variant?: (scenario: Scenario) => ProtocolPlugin;
 }
 
-/** The exhibit as a run of this scenario has it. */
+/** The plugin as a run of this scenario has it. */
 export function pluginFor(general: ProtocolPlugin, scenario: Scenario): ProtocolPlugin {
   return general.variant?.(scenario) ?? general;
 }
@@ -249,7 +249,7 @@ export function pluginFor(general: ProtocolPlugin, scenario: Scenario): Protocol
 /** A run in a format that other tools know for this protocol alone, as lines of text. */
 export type OwnFormat = (scenario: Scenario, beginning: World, moments: Iterable<Moment>) => Iterable<string>;
 
-/** An exhibit by its protocol's name, fetched when it is asked for: the page begins with one and has many. */
+/** A plugin by its protocol's name, fetched when it is asked for: the page begins with one and has many. */
 export interface PluginSource {
   readonly name: string;
   /** In lists it stands under this heading, after those without one. */
@@ -258,7 +258,7 @@ export interface PluginSource {
   readonly unlisted?: true;
   /** Rejects if its code cannot be fetched; may be asked again. */
   readonly load: () => Promise<ProtocolPlugin>;
-  /** Of the first one: the exhibit that `load` gives, there at once, and until then without the explanations of its notes. */
+  /** Of the first one: the plugin that `load` gives, there at once, and until then without the explanations of its notes. */
   readonly early?: ProtocolPlugin;
   /** Beside the formats that every run has. */
   readonly formats?: { readonly [name: string]: () => Promise<OwnFormat> };

@@ -17,7 +17,7 @@ export interface Env {
   readonly self: NodeId;
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** The exhibit's settings, complete: defaults filled in (see `Setting`). */
+  /** The plugin's settings, complete: defaults filled in (see `Setting`). */
   readonly config: { readonly [key: string]: Plain };
   /** Safety rules that the scenario switched off. */
   readonly off: readonly RuleId[];
@@ -34,7 +34,7 @@ export type Input<M> = { readonly clock: Millis } & (
   | { readonly type: 'timer'; readonly timer: string }
   /** The connection to that peer is gone, and all that was on it; only to protocols with connections. */
   | { readonly type: 'disconnected'; readonly peer: NodeId }
-  /** A person's wish, as text in the exhibit's command language (`put x 1`); `to`: the server they named, if any. To a server: an operator's. */
+  /** A person's wish, as text in the plugin's command language (`put x 1`); `to`: the server they named, if any. To a server: an operator's. */
   | { readonly type: 'request'; readonly command: string; readonly to: NodeId | null }
 );
 
@@ -53,12 +53,12 @@ export type Effect<M, D> =
   | { readonly type: 'cancelTimer'; readonly timer: string }
   /** The last of a step: the node stops by itself. Memory and timers are gone, all that it wrote is kept, and somebody may restart it. */
   | { readonly type: 'exit' }
-  /** A client's operation begins, and ends: the history that the judge judges. */
+  /** A client's operation begins, and ends: the history that the checker checks. */
   | { readonly type: 'invoke'; readonly op: OpId; readonly command: Plain }
   | { readonly type: 'reply'; readonly op: OpId; readonly outcome: Outcome; readonly result: Plain }
-  /** For observers: read by laws and views, never by nodes. */
+  /** For observers: read by properties and views, never by nodes. */
   | { readonly type: 'fact'; readonly fact: Fact }
-  /** Why: the rule that fired or refused, with its terms. The words for it stand in the exhibit's catalogue. */
+  /** Why: the rule that fired or refused, with its terms. The words for it stand in the plugin's string table. */
   | { readonly type: 'note'; readonly note: string; readonly with: Params };
 
 export type Params = { readonly [name: string]: Plain };
@@ -72,7 +72,7 @@ export type Fact =
 export type Step<S, M, D> = readonly [state: S, effects: readonly Effect<M, D>[]];
 
 /**
- * A setting of the scenario: its key, kind and default; words stand in the exhibit's catalogue. `later`: the first format
+ * A setting of the scenario: its key, kind and default; words stand in the plugin's string table. `later`: the first format
  * of links and files that knows it, and the value that all runs had before.
  */
 export type Setting = {

@@ -1,5 +1,5 @@
 /**
- * What an exhaustive search must know of an exhibit: the smallest cluster worth searching, what may happen to it, and
+ * What an exhaustive search must know of a plugin: the smallest cluster worth searching, what may happen to it, and
  * which differences between two of its states make none.
  */
 import type { NodeId, RuleId } from './protocol.ts';
@@ -56,8 +56,8 @@ export interface Setup {
 }
 
 /**
- * What a search begins with where nobody says otherwise: at least one command and one crash, or many laws have nothing to
- * judge. Where a rule is off, what its violation needs is enough.
+ * What a search begins with where nobody says otherwise: at least one command and one crash, or many properties have nothing to
+ * check. Where a rule is off, what its violation needs is enough.
  */
 export function startingBounds({ bounds, scenario: { off } }: Setup): Bounds {
   const { crashes, requests } = bounds;
@@ -66,12 +66,12 @@ export function startingBounds({ bounds, scenario: { off } }: Setup): Bounds {
 
 /** Names of fields mean fields anywhere in states, disks, messages and observations. */
 export interface SearchConfig<S = unknown, M = unknown, D = unknown, G = unknown> {
-  /** Settings that deserve a search of their own, too. `variant` is the place of one of them; without it the exhibit's usual ones. */
+  /** Settings that deserve a search of their own, too. `variant` is the place of one of them; without it the plugin's usual ones. */
   readonly variants?: readonly Scenario['config'][];
   /** The smallest cluster in which the lack of these rules can be seen, or, if none is off, all of them at work. */
   usual(off: readonly RuleId[], variant?: number): { readonly servers: number; readonly clients: number };
   /**
-   * Settings under which time matters to no safety law and nothing repeats by itself. Which rules are off may decide on
+   * Settings under which time matters to no safety property and nothing repeats by itself. Which rules are off may decide on
    * settings and commands: without reads nobody misses the rules of reads.
    */
   setup(servers: number, clients: number, off: readonly RuleId[], variant?: number): Setup;
@@ -81,14 +81,14 @@ export interface SearchConfig<S = unknown, M = unknown, D = unknown, G = unknown
   readonly sets: readonly string[];
   /** Fields whose numbers are epochs: only their order matters. */
   readonly epochs: readonly string[];
-  /** What should happen in the end: laws of the kind `sometimes`, one of which is enough. Absent: the last of them. */
+  /** What should happen in the end: properties of the kind `sometimes`, one of which is enough. Absent: the last of them. */
   readonly goals?: readonly string[];
   /** The highest epoch that a node knows of (1, 2, …), to bound a search by; 0: none. */
   epochOf(state: S): number;
   /** The same without what nothing reads in such a cluster: two states that become equal are one. */
   plainer?(state: S, setup: Setup): S;
-  /** What the observer remembers, but for what laws of liveness alone read. */
+  /** What the observer remembers, but for what properties of liveness alone read. */
   observe?(observed: G, moment: Moment<S, M, D>, was: World<S, M, D>): G;
-  /** What was observed, without what laws of safety never ask for once the moment is over. */
+  /** What was observed, without what properties of safety never ask for once the moment is over. */
   forget?(observed: G): G;
 }

@@ -1,5 +1,5 @@
 /**
- * A text before the reader's language is known: one line in every language, as plain data, so that errors, flaws and
+ * A text before the reader's language is known: one line in every language, as plain data, so that errors, load errors and
  * notes can carry it to the place where it is shown.
  */
 import { FIXED_LANGUAGE, inEachLanguage, type Language } from './language.ts';

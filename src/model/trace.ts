@@ -1,5 +1,5 @@
 /**
- * The one format of a run. Links, files, tests, searches, lessons and exports are all this, replayed.
+ * The one format of a run. Links, files, tests, searches, scenarios and exports are all this, replayed.
  */
 import type { Choice } from './choice.ts';
 import type { Millis, NodeId, Plain, RuleId } from './protocol.ts';
@@ -10,7 +10,7 @@ export interface Scenario {
   readonly protocol: string;
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** Only the settings that differ from the exhibit's defaults. */
+  /** Only the settings that differ from the plugin's defaults. */
   readonly config: { readonly [key: string]: Plain };
   /** Safety rules that are switched off. */
   readonly off: readonly RuleId[];
@@ -18,7 +18,7 @@ export interface Scenario {
   readonly network: Network;
   /** What the run does at given times; sorted by time. */
   readonly plan: readonly Planned[];
-  /** Starting disks in the exhibit's own words (see `Protocol.format`). */
+  /** Starting disks in the plugin's own words (see `Protocol.format`). */
   readonly disks: { readonly [id: NodeId]: Plain };
 }
 

@@ -1,6 +1,6 @@
 /**
  * How a protocol wants to be seen: meaning, not paint. Pure functions from its types to plain data; the theme gives a
- * tone its colour, pattern, glyph and shape. Words come from the exhibit's catalogue, so a view is made per language.
+ * tone its colour, pattern, glyph and shape. Words come from the plugin's string table, so a view is made per language.
  */
 import type { Field, LaneMark, LogCell, MatrixCell, Panel, RingArc, RingKey, Span, Tone } from './panels.ts';
 import type { Fact, NodeId } from './protocol.ts';
@@ -88,7 +88,7 @@ export type LegendMark =
   | RingArc['state']
   | RingKey['state'];
 
-/** One mark of a legend: how it is drawn and what it means. An exhibit lists those that it uses. */
+/** One mark of a legend: how it is drawn and what it means. A plugin lists those that it uses. */
 export interface LegendEntry {
   readonly mark: LegendMark;
   readonly text: string;

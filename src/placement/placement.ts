@@ -39,7 +39,7 @@ export type Figure =
   | { readonly shape: 'ranges'; readonly bounds: readonly string[]; readonly owners: Int32Array }
   | { readonly shape: 'scores' };
 
-/** One step of a lookup, in the order in which it is made; words stand in the catalogue under its name. */
+/** One step of a lookup, in the order in which it is made; words stand in the string table under its name. */
 export interface LookupStep {
   readonly step: string;
   readonly with: Params;
@@ -93,7 +93,7 @@ export interface Scheme {
   build(members: readonly Member[], settings: Settings, given?: RebalanceInput): Placement;
 }
 
-/** What is wrong with members, settings or keys: an id of the catalogue and its terms. */
+/** What is wrong with members, settings or keys: an id of the string table and its terms. */
 export class PlacementError extends Error {
   readonly id: string;
   readonly params: Params;

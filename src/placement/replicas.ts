@@ -8,7 +8,7 @@ export type DomainOf<O> = (owner: O) => string | null;
  * The first `count` of a walk, no two in one failure domain while there are others (Cassandra's NetworkTopologyStrategy
  * within a data centre): those passed over for their domain follow, in the order of the walk, if there are fewer domains
  * than copies. Of several kinds of domains (zones, then racks) the first counts most: when its domains are used up, those
- * passed over are judged by the second.
+ * passed over are checked by the second.
  */
 export function spread<O>(walk: Iterable<O>, count: number, ...domains: readonly DomainOf<O>[]): readonly O[] {
   const [domainOf, ...rest] = domains;

@@ -1,4 +1,4 @@
-/** Exhibits that are in the page during development only. */
+/** Plugins that are in the page during development only. */
 import type { PluginSource } from '#model/plugin.ts';
 
 export const development: readonly PluginSource[] = [

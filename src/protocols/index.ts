@@ -1,5 +1,5 @@
 /**
- * Every exhibit of the lab by its protocol's name. The page begins with the first and fetches another when it is asked
+ * Every plugin of the lab by its protocol's name. The page begins with the first and fetches another when it is asked
  * for. A new protocol is one more line here.
  */
 import type { PluginSource } from '#model/plugin.ts';
@@ -36,7 +36,7 @@ export const plugins: readonly PluginSource[] = [
   ...lockServices.map((source) => ({ ...source, group: 'locks' as const })),
 ];
 
-/** Users' own programs (`lab attach`). Whoever opens links and files adds it to the exhibits. */
+/** Users' own programs (`lab attach`). Whoever opens links and files adds it to the plugins. */
 export const attachedSource: PluginSource = {
   name: 'attached',
   unlisted: true,

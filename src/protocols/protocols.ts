@@ -1,5 +1,5 @@
 /**
- * The protocols by name, for the workers that run them: the rules alone, without laws, looks and words, and none before
+ * The protocols by name, for the workers that run them: the rules alone, without properties, looks and words, and none before
  * it is asked for. The lab itself reads `index.ts`.
  */
 import type { Protocol } from '#model/protocol.ts';

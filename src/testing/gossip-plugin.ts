@@ -1,4 +1,4 @@
-/** Gossip as an exhibit: settings, a rule, a law that can be broken by hand, words. For tests of what shows, shares and exports. */
+/** Gossip as a plugin: settings, a rule, a property that can be broken by hand, words. For tests of what shows, shares and exports. */
 import {
   definePlugin,
   type ProtocolStrings,

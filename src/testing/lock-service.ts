@@ -1,4 +1,4 @@
-/** What is asked of every lock service: its scenarios end as they say, its rules are caught, its laws hold under random faults. */
+/** What is asked of every lock service: its scenarios end as they say, its rules are caught, its properties hold under random faults. */
 import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
@@ -46,7 +46,7 @@ export function testLockService(plugin: ProtocolPlugin): void {
     expect(answersTo(plugin, run('holder-crashes'), 'c2')).toEqual(['cycle x → null']);
   });
 
-  test('a scenario without a rule breaks a law that guards it', () => {
+  test('a scenario without a rule violates a property that guards it', () => {
     const unguarded = scenarios.filter(
       ({ scenario: { off }, violates }) =>
         violates !== null && !rules.some(({ id, guards }) => off.includes(id) && guards.includes(violates)),
@@ -54,7 +54,7 @@ export function testLockService(plugin: ProtocolPlugin): void {
     expect(unguarded.map(({ id }) => id)).toEqual([]);
   });
 
-  test('no law breaks in the first random tests, and locks change hands', { tags: 'slow' }, async () => {
+  test('no property breaks in the first random tests, and locks change hands', { tags: 'slow' }, async () => {
     const fuzzer = new Fuzzer(plugin, await plugin.randomTests(), { off: [], from: 1, step: 1 });
     fuzzer.last = 5;
     expect(fuzzer.advance(Infinity)?.verdict).toBeUndefined();

@@ -39,7 +39,7 @@ export class PageTexts {
     for (const { textContent } of svg.querySelectorAll('text:not(a *), title')) this.see(textContent, 'line');
   }
 
-  /** The texts since it was last asked that no catalogue has; phrases that were put into sentences, too. */
+  /** The texts since it was last asked that no string table has; phrases that were put into sentences, too. */
   untranslated(): readonly string[] {
     this.changed(this.observer.takeRecords());
     for (const text of textsGiven) if (text.includes(' ') && !text.startsWith('{')) this.see(text, 'line');

@@ -1,6 +1,6 @@
 /**
- * A made-up language, for tests in the browser: each text of each catalogue stands between ⟦ and ⟧, so that a text that is
- * in no catalogue is the one without. Import it before anything that speaks.
+ * A made-up language, for tests in the browser: each text of each string table stands between ⟦ and ⟧, so that a text that is
+ * in no string table is the one without. Import it before anything that speaks.
  */
 import { withTexts, type Guides } from '#model/guide.ts';
 import { LANGUAGES, type Language } from '#model/language.ts';
@@ -20,7 +20,7 @@ const guides = import.meta.glob<{ readonly [name: string]: { readonly en: Writte
   eager: true,
 });
 
-/** What catalogues were given to put into sentences. */
+/** What string tables were given to put into sentences. */
 export const textsGiven = new Set<string>();
 
 (LANGUAGES as unknown as Language[]).push(MARKED);

@@ -1,4 +1,4 @@
-/** A judge that follows a run to the first broken law. */
+/** A checker that follows a run to the first violated property. */
 import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
@@ -10,11 +10,11 @@ import type { Moment, World } from '#model/world.ts';
 export interface CheckResult extends CheckState {
   readonly world: World;
   readonly moments: number;
-  /** The moment that broke the first law, if one did. */
+  /** The moment that broke the first property, if one did. */
   readonly violatedAt: Moment | null;
 }
 
-/** Plays and judges until a law breaks, nothing can happen any more, or the limits are reached. */
+/** Plays and checks until a property breaks, nothing can happen any more, or the limits are reached. */
 export function runAndCheck(
   plugin: ProtocolPlugin,
   scenario: Scenario,

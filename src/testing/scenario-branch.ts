@@ -1,4 +1,4 @@
-/** A lesson as a branch of the app, with all that is known of each moment: so many events, or all if there are fewer. */
+/** A scenario as a branch of the app, with all that is known of each moment: so many events, or all if there are fewer. */
 import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockScheduler } from '#kernel/schedule.ts';

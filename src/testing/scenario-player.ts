@@ -1,5 +1,5 @@
 /**
- * Reads a lesson aloud in a golden test: `lesson ID`, `until TIME [quietly]`, `laws`, `why`, and what an exhibit has to
+ * Reads a scenario aloud in a golden test: `lesson ID`, `until TIME [quietly]`, `laws`, `why`, and what a plugin has to
  * show at that moment under words of its own. What comes out is what the why card said meanwhile.
  */
 import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';

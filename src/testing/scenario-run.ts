@@ -1,4 +1,4 @@
-/** A lesson replayed to its end, and what tests ask of it. */
+/** A scenario replayed to its end, and what tests ask of it. */
 import { items } from '#base/sequence.ts';
 import { NO_HISTORY, recordMoment, type History } from '#checks/history.ts';
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
@@ -13,7 +13,7 @@ import type { Moment, World } from '#model/world.ts';
 import { expect } from 'vitest';
 
 export interface ScenarioRun<Observed = unknown> {
-  /** Names of laws: broken ones, and those of the kind `sometimes` that were seen. */
+  /** Names of properties: broken ones, and those of the kind `sometimes` that were seen. */
   readonly violated: readonly string[];
   readonly sighted: readonly string[];
   /** Choices of its plan that were not possible. */
@@ -22,17 +22,17 @@ export interface ScenarioRun<Observed = unknown> {
   /** The last one. */
   readonly world: World;
   readonly history: History;
-  /** null: the exhibit promises nothing to clients. */
+  /** null: the plugin promises nothing to clients. */
   readonly monitor: Monitored | null;
   readonly moments: readonly Moment[];
 }
 
-/** What holds at the end of each lesson, and of the run that each earlier name opens. */
+/** What holds at the end of each scenario, and of the run that each earlier name opens. */
 export type ScenarioExpectations<Id extends string, Run> = { readonly [id in Id]: (run: Run) => void } & {
   readonly [earlier: string]: (run: Run) => void;
 };
 
-/** All names under which a lesson opens, earlier ones too. */
+/** All names under which a scenario opens, earlier ones too. */
 export function namesOf({ scenarios }: ProtocolPlugin): readonly string[] {
   return scenarios.flatMap(({ id, also = [] }) => [id, ...also]);
 }
@@ -41,7 +41,7 @@ export function presetOf(plugin: ProtocolPlugin, name: string): ScenarioPreset {
   return presetUnderName(presetNamed(plugin, name)!, name);
 }
 
-/** `changes`: of the lesson's scenario. */
+/** `changes`: of the preset's scenario. */
 export function replayScenario<Observed>(
   plugin: ProtocolPlugin,
   id: string,
@@ -75,7 +75,7 @@ export function replayScenario<Observed>(
   };
 }
 
-/** Every choice of the plan was possible, and the law that the lesson breaks was broken; where it breaks none, all held. */
+/** Every choice of the plan was possible, and the property that the scenario breaks was broken; where it breaks none, all held. */
 export function expectVerdict(plugin: ProtocolPlugin, id: string, { violated, refused }: ScenarioRun): void {
   const { violates } = presetOf(plugin, id);
   expect(refused).toEqual([]);
@@ -89,7 +89,7 @@ export interface NoteEntry<Params> {
   readonly with: Params;
 }
 
-/** `NoteTerms`: the terms of the protocol's notes, by name. */
+/** `NoteParams`: the terms of the protocol's notes, by name. */
 export function notesIn<NoteParams>() {
   return <N extends keyof NoteParams>({ moments }: ScenarioRun, note: N): readonly NoteEntry<NoteParams[N]>[] =>
     moments.flatMap(({ node, effects, world }) =>

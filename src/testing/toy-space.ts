@@ -7,14 +7,14 @@ export interface ToyEdge {
   readonly from: string;
   readonly to: string;
   readonly action: string;
-  /** The law that the step breaks. */
+  /** The property that the step breaks. */
   readonly violates?: string;
 }
 
 export interface Toy {
   readonly first: readonly string[];
   readonly edges: readonly ToyEdge[];
-  /** States that break a law by themselves. */
+  /** States that violate a property by themselves. */
   readonly bad?: { readonly [state: string]: string };
   /** Actions that nobody must take. */
   readonly unfair?: readonly string[];

@@ -1,4 +1,4 @@
-/** What is the same in every language, and so stands in no catalogue. */
+/** What is the same in every language, and so stands in no string table. */
 import { EXAMPLES } from '#app/placement/examples.ts';
 import { partsOf, REFERENCES } from '#app/references/references.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
@@ -37,7 +37,7 @@ const texts = new Set([
       `. ${where}`,
       new URL(url).pathname.slice(1),
     ]),
-  // Names: of exhibits whose code has not come, hash functions, members of placements; regular expressions.
+  // Names: of plugins whose code has not come, hash functions, members of placements; regular expressions.
   ...plugins.map(({ name }) => name),
   ...HASHES.keys(),
   ...EXAMPLES.flatMap(({ plan }) => plan.members.map(({ id }) => id)),

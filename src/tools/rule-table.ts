@@ -1,6 +1,6 @@
 /**
  * `npm run rules`: the shortest violation known of every rule that can be switched off, for the rule lab. Fuzzes each
- * rule, makes what it finds small, does the same with the lessons that switch the rule off, and keeps whichever is the
+ * rule, makes what it finds small, does the same with the scenarios that switch the rule off, and keeps whichever is the
  * shortest, what was known before included. `npm run rules -- raft paxos/back-off` does only those; with a link
  * (`zab/truncate=#s=…`) it takes that run, a plan written by hand, if nothing else is known, and does not hunt.
  * `npm run rules -- recheck raft`, when a protocol has a new rule: hunts only where what is known breaks nothing with it on.
@@ -19,7 +19,7 @@ const FILE = new URL('../app/rule-lab/violations.ts', import.meta.url);
 
 const recheck = process.argv.includes('recheck');
 
-/** Every rule there is, in the order of the exhibits and of each one's own list. */
+/** Every rule there is, in the order of the plugins and of each one's own list. */
 async function allRules(): Promise<readonly RuleTask[]> {
   const loaded = await Promise.all(plugins.map(({ load }) => load()));
   return loaded.flatMap(({ protocol: { name }, rules }) =>

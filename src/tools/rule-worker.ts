@@ -53,7 +53,7 @@ async function hunted(plugin: ProtocolPlugin, { id, guards }: Rule): Promise<rea
   return rows;
 }
 
-/** The shortest within so many states of the exhibit's own setup for the rule; what no guard of the rule is about is left to others. */
+/** The shortest within so many states of the plugin's own setup for the rule; what no guard of the rule is about is left to others. */
 function searched(plugin: ProtocolPlugin, { id, guards }: Rule): readonly Row[] {
   const begun = performance.now();
   const proof = searchViolation(plugin, id, STATES);
@@ -71,7 +71,7 @@ function searched(plugin: ProtocolPlugin, { id, guards }: Rule): readonly Row[] 
   return [row(plugin, id, property, trace, { found: 'search', seconds, seed: null })];
 }
 
-/** The lessons that switch it off, and it alone. */
+/** The scenarios that switch it off, and it alone. */
 function taught(plugin: ProtocolPlugin, { id }: Rule): readonly Row[] {
   return plugin.scenarios.flatMap(({ scenario, until, violates }) => {
     if (violates === null || scenario.off.length !== 1 || scenario.off[0] !== id) return [];
@@ -101,7 +101,7 @@ function row({ protocol }: ProtocolPlugin, rule: RuleId, property: string, trace
   };
 }
 
-/** A run that somebody gave, by the first law of the rule that it breaks. */
+/** A run that somebody gave, by the first property of the rule that it breaks. */
 async function given(plugin: ProtocolPlugin, { id, guards }: Rule, link: string): Promise<readonly Row[]> {
   const opened = await decodeLink(plugins, link);
   if (opened.shared === null) return [];
@@ -122,7 +122,7 @@ async function given(plugin: ProtocolPlugin, { id, guards }: Rule, link: string)
   return [shortened(plugin, id, violation.property, trace, { found: 'plan', seconds: 0, seed: null })];
 }
 
-/** The one that is known, if it still breaks its law; another seed stands for its own if that makes another run today. */
+/** The one that is known, if it still violates its property; another seed stands for its own if that makes another run today. */
 async function known(plugin: ProtocolPlugin, { guards }: Rule, before: KnownViolation | null): Promise<readonly Row[]> {
   const opened = before === null ? null : await decodeLink(plugins, before.fragment);
   if (before === null || opened?.shared == null) return [];
@@ -164,7 +164,7 @@ async function finds(
   return hunt.advance(Infinity) !== null;
 }
 
-/** The first seed that breaks the law today; null: none within the time. */
+/** The first seed that violates the property today; null: none within the time. */
 async function seedFor(plugin: ProtocolPlugin, { rule, property }: KnownViolation): Promise<number | null> {
   const hunt = new Fuzzer(plugin, await plugin.randomTests(), {
     off: [rule],

@@ -11,7 +11,7 @@ import { LabContext } from '#ui/use-lab.ts';
 import '#ui/theme/tokens.css';
 import '#ui/theme/page.css';
 
-/** Begins with the first scenario of the first exhibit. */
+/** Begins with the first scenario of the first plugin. */
 export async function labOnPage(plugins: readonly PluginSource[], openHost: OpenHost): Promise<Lab> {
   providePlugins(plugins);
   const plugin = await plugins[0]!.load();

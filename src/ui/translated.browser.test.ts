@@ -1,5 +1,5 @@
 /**
- * Every text comes from a catalogue: the lab speaks a made-up language in which each is marked, and what is seen without
+ * Every text comes from a string table: the lab speaks a made-up language in which each is marked, and what is seen without
  * marks is named. The walk need not be complete, but it opens whatever opens.
  */
 import { MARKED } from '#testing/pseudo-language.ts';
@@ -86,7 +86,7 @@ async function run(protocol: string, length: number, plan?: string): Promise<voi
   await drawn();
 }
 
-test('a text that is in no catalogue is named, wherever it stands', async () => {
+test('a text that is in no string table is named, wherever it stands', async () => {
   seen.untranslated();
   seen.place = 'here';
   const button = document.createElement('button');
@@ -363,7 +363,7 @@ test('files of others, good and bad', async () => {
   expect(seen.untranslated()).toEqual([]);
 });
 
-test('the list of protocols, the rule lab, the lock services, the time line as a table, and what went wrong', async () => {
+test('the list of protocols, the rule lab, the lock services, the timeline as a table, and what went wrong', async () => {
   for (const type of ['home', 'rules', 'locks'] as const) {
     seen.place = type;
     lab.openDialog({ type });

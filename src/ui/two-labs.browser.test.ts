@@ -69,7 +69,7 @@ beforeEach(async () => {
 
 afterEach(() => mounted.splice(0).forEach(({ remove }) => remove()));
 
-test('both play, and each follows its own run in a time line of its own', async () => {
+test('both play, and each follows its own run in a timeline of its own', async () => {
   for (const { lab } of mounted) {
     lab.setSpeed(1);
     lab.play();

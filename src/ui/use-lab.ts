@@ -26,12 +26,12 @@ export function useTimeline<T>(selector: (state: TimelineState) => T): T {
   return useStore(useLab().timeline, selector);
 }
 
-/** The exhibit's way of looking, in the reader's language; it also knows the messages that the kernel sends. */
+/** The plugin's way of looking, in the reader's language; it also knows the messages that the kernel sends. */
 export function useView(): View {
   return useLabState(({ plugin, language }) => viewOf(plugin, language));
 }
 
-/** The exhibit's words, in the reader's language. */
+/** The plugin's words, in the reader's language. */
 export function useProtocolStrings(): ProtocolStrings {
   return useLabState(({ plugin, language }) => plugin.strings[language]);
 }

@@ -1,7 +1,7 @@
 /** Which scenarios the lists mark as being without a rule. */
 import type { ScenarioPreset } from '#model/plugin.ts';
 
-/** True of a lesson that shows what breaks without a rule; some do without one because their paper does. */
+/** True of a scenario that shows what breaks without a rule; some do without one because their paper does. */
 export function violatesWithoutRule({ scenario, violates }: Pick<ScenarioPreset, 'scenario' | 'violates'>): boolean {
   return violates !== null && scenario.off.length > 0;
 }

@@ -1,4 +1,4 @@
-/** Links that were saved with the first release are still those of their lessons, whatever was corrected since. */
+/** Links that were saved with the first release are still those of their scenarios, whatever was corrected since. */
 import { expect, test } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { plugins } from '#protocols/index.ts';
@@ -6,7 +6,7 @@ import { savedIn } from '#testing/saved-runs/saved.ts';
 import { openFragment } from './address.ts';
 import { Lab } from '#app/lab.ts';
 
-test('a saved link to a lesson opens as that lesson, without later corrections', async () => {
+test('a saved link to a scenario opens as that scenario, without later corrections', async () => {
   const raft = await plugins[0]!.load();
   const lab = new Lab(
     async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }),

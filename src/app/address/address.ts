@@ -136,7 +136,7 @@ async function leadOn(lab: Lab, place: GuidePlace): Promise<void> {
   if (player === null && lab.store.getState().branch === branch) guideOf(lab).setState(null, true);
 }
 
-/** A link to a lesson is that lesson, so that the picker says so. */
+/** A link to a scenario is that scenario, so that the picker says so. */
 function scenarioIdOf(plugin: ProtocolPlugin, { trace }: Shared): string | null {
   // Also one that was saved before its protocol had the latest corrections, and goes on without them.
   const corrections = plugin.rules.filter(({ since }) => since !== undefined).map(({ id }) => id);

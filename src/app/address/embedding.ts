@@ -79,7 +79,7 @@ async function obey(lab: Lab, plugins: readonly PluginSource[], request: Request
   }
 }
 
-/** `broken`: the laws that are broken at this moment. */
+/** `broken`: the properties that are violated at this moment. */
 function stateOf(state: LabState): object {
   const { plugin, cursor, length, status, branch } = state;
   return {

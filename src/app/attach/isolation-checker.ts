@@ -1,5 +1,5 @@
 /**
- * Judges the transactions of a run beside it, and writes a violation down where a law would have. Each time all of them are
+ * Checks the transactions of a run beside it, and writes a violation down where a property would have. Each time all of them are
  * looked at, so there is a rest between two times. Fetched when it is needed.
  */
 import type { Branch } from '#app/run/branch.ts';
@@ -7,7 +7,7 @@ import type { CheckState, Verdict } from '#checks/properties.ts';
 import { checkingIsolation, type IsolationVerdict } from '#checks/transactions/run.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 
-/** It works for so long at a time, ms, and rests for so many times as long as a judgement took. */
+/** It works for so long at a time, ms, and rests for so many times as long as a check result took. */
 const SLICE = 8;
 const REST = 4;
 

@@ -15,7 +15,7 @@ import { comparisonStrings } from './strings/strings.ts';
 /** A field with a longer value does not fit into a sentence. */
 const LONGEST = 40;
 
-/** Of an event that both runs have. A rule may change only what a node remembers, which fields show or laws notice. */
+/** Of an event that both runs have. A rule may change only what a node remembers, which fields show or properties notice. */
 export function isSameEvent([a, b]: Pair<Branch>, seq: number): boolean {
   const seen = (branch: Branch) =>
     JSON.stringify([branch.moments[seq]!.effects, fieldsAt(branch, seq, FIXED_LANGUAGE), violatedAt(branch, seq)]);

@@ -1,4 +1,4 @@
-/** Two time lines that show the same stretch of time in the same way. */
+/** Two timelines that show the same stretch of time in the same way. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { TimelineState } from '#app/screen/timeline.ts';
 import { otherSide, SIDES, type Pair, type Side } from './pair.ts';

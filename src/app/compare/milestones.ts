@@ -1,4 +1,4 @@
-/** What can be compared between any two runs, however their messages differ: laws, answers, crashes, leaders, decisions. */
+/** What can be compared between any two runs, however their messages differ: properties, answers, crashes, leaders, decisions. */
 import type { Branch } from '#app/run/branch.ts';
 import { valueText } from '#app/exports/events.ts';
 import { propertyTitle } from '#app/explore/property-strings.ts';
@@ -16,7 +16,7 @@ export interface Milestone {
   readonly kind: (typeof MILESTONE_KINDS)[number];
   readonly seq: number;
   readonly at: Millis;
-  /** What it is about among those of its kind: a law, an operation, a status. */
+  /** What it is about among those of its kind: a property, an operation, a status. */
   readonly subject: string;
   /** Equal for two that say the same of their subject. */
   readonly value: string;

@@ -72,7 +72,7 @@ export class PairedRuns {
     return outcome;
   }
 
-  /** Landmarks and rounds are those of the active run. */
+  /** Key events and rounds are those of the active run. */
   private async leap(direction: Direction, stops: Stops): Promise<Outcome> {
     const side = this.listener.active();
     const outcome = await this.runs[side].leap(direction, stops);

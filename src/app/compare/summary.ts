@@ -13,7 +13,7 @@ export type Position = Pick<RunState, 'branch' | 'cursor'>;
 
 export interface Summary {
   readonly plugin: ProtocolPlugin;
-  /** Names of laws, and of the promise to clients. */
+  /** Names of properties, and of the promise to clients. */
   readonly violated: readonly string[];
   readonly linearizable: boolean | 'unknown';
   readonly lostWrites: readonly OpId[];

@@ -63,7 +63,7 @@ export function tableOf(summaries: Pair<Summary>, language: Language): readonly 
   ];
 }
 
-/** One for each law that is violated in either run. */
+/** One for each property that is violated in either run. */
 function propertyRows(summaries: Pair<Summary>, language: Language): readonly Row[] {
   const { violated } = comparisonStrings[language].table;
   const titles = mapPair(summaries, ({ violated, plugin }) =>

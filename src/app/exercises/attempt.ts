@@ -1,4 +1,4 @@
-/** One branch as an attempt at an exercise. The page and `lab grade` both judge by this. */
+/** One branch as an attempt at an exercise. The page and `lab grade` both check by this. */
 import type { Branch } from '#app/run/branch.ts';
 import { watchGoal } from '#checks/goals/evaluate.ts';
 import { actionsBetween } from '#checks/goals/checked-run.ts';

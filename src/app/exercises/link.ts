@@ -76,7 +76,7 @@ export function answerIn(link: string, { options }: Exercise): number | null {
   return [...options.keys()].find((index) => String(index) === answer) ?? null;
 }
 
-/** The run of a link, replayed and judged. Throws a TextError unless all of it replays as it was. */
+/** The run of a link, replayed and checked. Throws a TextError unless all of it replays as it was. */
 export async function branchIn(plugins: readonly PluginSource[], link: string): Promise<Branch> {
   const opened = await decodeLink(plugins, link);
   if (opened.plugin === null || opened.loadError !== null) throw toTextError(opened.loadError!);

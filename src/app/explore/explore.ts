@@ -12,14 +12,14 @@ import type { readShape } from './shape.ts';
 
 export type { FaultKind };
 
-/** What the form has. Of the bounds and commands only what differs from the exhibit's own; commands bound themselves. */
+/** What the form has. Of the bounds and commands only what differs from the plugin's own; commands bound themselves. */
 export interface ExploreDraft {
   readonly protocol: string;
   readonly kind: SearchRequest['kind'];
   readonly off: readonly RuleId[];
-  /** The place of the settings among `SearchTerms.variants`; null: the usual ones. */
+  /** The place of the settings among `SearchConfig.variants`; null: the usual ones. */
   readonly variant: number | null;
-  /** null: as many as the exhibit's terms say. */
+  /** null: as many as the plugin's terms say. */
   readonly servers: number | null;
   readonly clients: number | null;
   readonly bounds: Partial<Omit<Bounds, 'requests'>>;
@@ -63,7 +63,7 @@ const DRAFT: ExploreDraft = {
   shape: { faults: [], every: null, settings: {}, plan: '' },
 };
 
-/** What would be searched exhaustively, with as many commands as are asked; null: nobody has said how to search this exhibit. */
+/** What would be searched exhaustively, with as many commands as are asked; null: nobody has said how to search this plugin. */
 export function setupOf({ search }: ProtocolPlugin, draft: ExploreDraft): Setup | null {
   if (search === undefined) return null;
   const { off } = draft;
@@ -99,7 +99,7 @@ class Exploration {
     this.store.setState({ draft: { ...draft, ...change } });
   }
 
-  /** Another exhibit: its rules, bounds and commands are its own. */
+  /** Another plugin: its rules, bounds and commands are its own. */
   turnTo(protocol: string, off: readonly RuleId[] = []): void {
     const {
       draft: { kind, order, symmetry, workers, seed, shape },

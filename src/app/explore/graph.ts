@@ -19,7 +19,7 @@ export function linesOf(value: Plain): string {
     .trim();
 }
 
-/** A step of an exhibit's space: what is chosen, and the message that it takes from the wire. */
+/** A step of a plugin's space: what is chosen, and the message that it takes from the wire. */
 export interface Step {
   readonly choice: Choice;
   readonly packet: { readonly from: NodeId; readonly to: NodeId; readonly message: unknown } | null;

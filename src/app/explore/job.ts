@@ -46,10 +46,10 @@ export interface FuzzFigures {
   readonly simulated: number;
 }
 
-/** A law that broke, and a run in which it does. */
+/** A property that broke, and a run in which it does. */
 export interface Finding {
   readonly property: string;
-  /** Of the violation, as the catalogue puts them into words. */
+  /** Of the violation, as the string table puts them into words. */
   readonly params: Params;
   readonly trace: Trace;
   /** Moments up to the violation. */
@@ -79,9 +79,9 @@ export interface Job {
   readonly perSecond: number;
   /** How often each note was written. */
   readonly coverage: { readonly [note: string]: number };
-  /** The laws of the kind `sometimes` that were seen. */
+  /** The properties of the kind `sometimes` that were seen. */
   readonly sighted: readonly string[];
-  /** In how many situations each law that must hold had something to judge; true: in some. One that is missing had nothing. */
+  /** In how many situations each property that must hold had something to check; true: in some. One that is missing had nothing. */
   readonly cases: { readonly [property: string]: number | true };
   readonly finding: Finding | null;
   /** All states, once they were asked for; a text: why there is no picture. */

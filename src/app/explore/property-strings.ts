@@ -1,4 +1,4 @@
-/** Which laws a search tries, and the words for what it found broken: an exhibit's own law, or one that all share. */
+/** Which properties a search tries, and the words for what it found broken: a plugin's own property, or one that all share. */
 import { appStrings } from '#app/strings/strings.ts';
 import type { ProtocolPlugin, Property } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';

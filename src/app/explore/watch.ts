@@ -34,7 +34,7 @@ function playOut(lab: Lab): void {
   lab.play();
 }
 
-/** Opens a run at its beginning, and leads through it to where the law breaks. `open`: false if it cannot be opened. */
+/** Opens a run at its beginning, and leads through it to where the property breaks. `open`: false if it cannot be opened. */
 export async function guideThrough(lab: Lab, property: string, open: () => Promise<boolean>): Promise<boolean> {
   const { embedded, preferences } = lab.store.getState();
   const guide = guideOf(lab);
@@ -60,7 +60,7 @@ export async function watchFinding(
   playOut(lab);
 }
 
-/** Opens a run that was found at its last moment, at which the law breaks. */
+/** Opens a run that was found at its last moment, at which the property breaks. */
 export async function openAtEnd(lab: Lab, plugin: ProtocolPlugin, { trace }: Pick<Finding, 'trace'>): Promise<void> {
   await lab.openShared(plugin, shared(plugin, trace), null);
 }

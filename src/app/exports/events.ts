@@ -1,4 +1,4 @@
-/** A run as exports read it: each moment with the world before it, its packets by name, and the laws that broke in it. */
+/** A run as exports read it: each moment with the world before it, its packets by name, and the properties that broke in it. */
 import { checkMoment, initialCheckState, type Verdict } from '#checks/properties.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
@@ -19,7 +19,7 @@ export interface Run {
   readonly events: readonly Event[];
 }
 
-/** An exhibit, and the language of its texts. */
+/** A plugin, and the language of its texts. */
 type Spoken = Pick<Run, 'plugin' | 'language'>;
 
 /** One format of export: lines of text, without their line ends. */
@@ -35,7 +35,7 @@ export interface Event {
   readonly planned: boolean;
   /** For each `send` among the effects, in order: its packet, and its twin if the network duplicated it. */
   readonly sent: readonly (readonly Packet[])[];
-  /** Laws that held before. */
+  /** Properties that held before. */
   readonly violated: readonly Verdict[];
 }
 
@@ -114,7 +114,7 @@ export function epochText({ plugin, language }: Spoken, epoch: number): string {
   return exportStrings[language].epoch(said.epoch, said.epochText(epoch));
 }
 
-/** A command or a result in the exhibit's own words. */
+/** A command or a result in the plugin's own words. */
 export function valueText(plugin: ProtocolPlugin, value: Plain): string {
   if (typeof value === 'string') return value;
   return value !== null && typeof value === 'object' && !Array.isArray(value)

@@ -26,7 +26,7 @@ export interface ExportedFile {
   readonly lacks: readonly string[];
 }
 
-/** The names of what this exhibit's runs may become. */
+/** The names of what this plugin's runs may become. */
 export function exportNames(sources: readonly PluginSource[], protocol: string): readonly string[] {
   return formatNames(sources.find(({ name }) => name === protocol) ?? {});
 }

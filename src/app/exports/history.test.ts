@@ -123,7 +123,7 @@ test('the rules of histories hold under random faults, and EDN and JSON say the 
   expect(unknown).toBeGreaterThan(0);
 });
 
-test("what an exhibit promises is judged over the same events: all is well, and one answer that is another one's is found", () => {
+test("what a plugin promises is checked over the same events: all is well, and one answer that is another one's is found", () => {
   const run = runUntil('raft', BUSY, 8_000);
   const {
     plugin: { spec },

@@ -12,7 +12,7 @@ import { exportStrings } from './strings/strings.ts';
 export const edn: Format = (run) => historyToEdn(history(run));
 export const json: Format = (run) => historyToJson(history(run));
 
-/** What such a history cannot hold of this run, a sentence each: another judge may come to another verdict. */
+/** What such a history cannot hold of this run, a sentence each: another check may come to another verdict. */
 export function historyLacks({ plugin, scenario, language }: Run): readonly string[] {
   const strings = exportStrings[language].history;
   const { spec } = plugin;

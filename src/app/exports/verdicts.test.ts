@@ -1,5 +1,5 @@
 /**
- * What the lab judges itself gets the same verdict from its exports: runs of every protocol, with and without a
+ * What the lab checks itself gets the same verdict from its exports: runs of every protocol, with and without a
  * violation.
  */
 import { expect, test } from 'vitest';

@@ -266,7 +266,7 @@ async function watched() {
   return { lab, player };
 }
 
-test('a rule that is off: where it is missed, the law that breaks, and the same run with the rule on', async () => {
+test('a rule that is off: where it is missed, the property that breaks, and the same run with the rule on', async () => {
   const { lab, player } = await watched();
   const said: string[] = [];
   player.store.subscribe(({ say, hint, phase }) => phase === 'standing' && said.push(`${say} ${hint}`));
@@ -290,7 +290,7 @@ test('a rule that is off: where it is missed, the law that breaks, and the same 
   expect([branch.scenario.off, branch.checkStates[cursor]!.violated]).toEqual([[], []]);
 });
 
-test('a scenario for which no guide is written: what to watch for, its landmarks, and what was seen', async () => {
+test('a scenario for which no guide is written: what to watch for, its key events, and what was seen', async () => {
   const written = (await raft.guides!()).en;
   const { id } = raft.scenarios.find((preset) => !(preset.id in written) && preset.violates === null)!;
   const { player } = await guided(id);

@@ -1,5 +1,5 @@
 /**
- * The guide of a run for which none was written: what is to be seen, the landmarks that lead to the point, and the law that
+ * The guide of a run for which none was written: what is to be seen, the key events that lead to the point, and the property that
  * breaks there. If a rule is off: where that matters, what happens with it on, and the same run again to see it.
  */
 import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
@@ -17,7 +17,7 @@ import { plainStrings } from './strings/strings.ts';
 
 /** Real seconds for all that leads from one stop to the next. */
 const WAY = 3;
-/** Landmarks on the way to the point; to where a rule is missed, and from there to where the law breaks. */
+/** Key events on the way to the point; to where a rule is missed, and from there to where the property breaks. */
 const MOST = { whole: 2, before: 1, after: 1 } as const;
 
 /** The text before anything happens, and what is offered after the end. */
@@ -34,7 +34,7 @@ export function guideOfScenario(plugin: ProtocolPlugin, preset: ScenarioPreset, 
   return resultInSlices(guiding(guidedRun(plugin, preset), language, { title, text: watch, next }));
 }
 
-/** Of a run that breaks a law without a rule. */
+/** Of a run that violates a property without a rule. */
 export function guideWithoutRule(guided: GuidedRun, language: Language): Promise<Guide> {
   const { plugin } = guided;
   const strings = plainStrings[language];
@@ -88,13 +88,13 @@ function startsOf({ moments }: Branch): number {
   return after < 0 ? 1 : after - 1;
 }
 
-/** A run beside the same one with a rule on, in which the law holds. */
+/** A run beside the same one with a rule on, in which the property holds. */
 interface Missed {
   readonly rule: RuleId;
   readonly title: string;
   readonly demands: string;
   readonly ruled: Branch;
-  /** Where the rule begins to matter; null: nothing shows it but the law. */
+  /** Where the rule begins to matter; null: nothing shows it but the property. */
   readonly difference: Difference | null;
 }
 
@@ -112,7 +112,7 @@ function* missing(guided: GuidedRun, branch: Branch, language: Language): Genera
   return { rule, title, demands: text, ruled, difference: firstDifference(branch, ruled, language) };
 }
 
-/** The rule without which the law breaks; null: the run has all that guard it. */
+/** The rule without which the property breaks; null: the run has all that guard it. */
 function missedRule({ plugin, trace, violates }: GuidedRun): RuleId | null {
   if (violates === null) return null;
   const { off } = trace.scenario;
@@ -132,7 +132,7 @@ class Stops {
     this.language = language;
   }
 
-  /** The most important landmarks up to a moment. */
+  /** The most important key events up to a moment. */
   keyEvents(to: number, most: number): void {
     for (const seq of pointsBetween(this.branch, this.last, to, most)) this.add(seq, { more: '' });
   }
@@ -173,7 +173,7 @@ function violatedAt({ plugin, checkStates }: Branch, property: string, language:
   };
 }
 
-/** The same run with the rule on: what happens where it was missed, and that the law holds. */
+/** The same run with the rule on: what happens where it was missed, and that the property holds. */
 function taskOf({ rule, ruled, difference }: Missed, property: string, language: Language): Task {
   const strings = plainStrings[language];
   const does = `rule ${rule} on`;

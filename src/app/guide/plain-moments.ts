@@ -120,7 +120,7 @@ export function goalOf({ moments, checkStates }: Branch, after: number, seq: num
 /** So much more counts what happens later in a run: it leads to the point. */
 const LATER = 2;
 
-/** The most important landmarks between two moments, at most so many, in their order. */
+/** The most important key events between two moments, at most so many, in their order. */
 export function pointsBetween(branch: Branch, from: number, to: number, most: number): readonly number[] {
   const points: (readonly [seq: number, weight: number])[] = [];
   const seen = new Map<string, number>();

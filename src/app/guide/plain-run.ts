@@ -11,11 +11,11 @@ import { varied } from './variation.ts';
 /** A run that is to be led through. */
 export interface GuidedRun {
   readonly plugin: ProtocolPlugin;
-  /** Its length is 0 if it has not been computed yet; otherwise it ends where the law breaks. */
+  /** Its length is 0 if it has not been computed yet; otherwise it ends where the property breaks. */
   readonly trace: Trace;
   /** Where it ends at the latest, virtual ms. */
   readonly until: Millis;
-  /** The law, or the promise to clients, that it breaks; null: none. */
+  /** The property, or the promise to clients, that it breaks; null: none. */
   readonly violates: string | null;
 }
 
@@ -23,7 +23,7 @@ export function guidedRun(plugin: ProtocolPlugin, { scenario, until, violates }:
   return { plugin, trace: { version: 1, scenario, script: [], length: 0 }, until, violates };
 }
 
-/** The run up to where its law breaks, or to its end. Yields after each event. */
+/** The run up to where its property breaks, or to its end. Yields after each event. */
 export function* playGuidedRun({ plugin, trace, until, violates }: GuidedRun): Generator<undefined, Branch> {
   const { scenario, script, length } = trace;
   return yield* living(

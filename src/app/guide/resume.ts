@@ -22,7 +22,7 @@ export interface Resumed {
   readonly trace: Trace;
 }
 
-/** `scenario`: what the guide began with, if that is none of the exhibit's own. */
+/** `scenario`: what the guide began with, if that is none of the plugin's own. */
 export async function resumed(
   guide: Guide,
   state: Here & Pick<RunState, 'plugin' | 'scenarioId'>,

@@ -23,7 +23,7 @@ export async function startGuide(
   return lead(lab, guideFor(plugin, preset, language), { goesOn, until: preset.until }, said);
 }
 
-/** Leads through the run on screen, from its beginning to the law that breaks at its end. null: another was opened meanwhile. */
+/** Leads through the run on screen, from its beginning to the property that breaks at its end. null: another was opened meanwhile. */
 export async function startViolation(lab: Lab, property: string): Promise<GuidePlayer | null> {
   const { plugin, language, branch } = lab.store.getState();
   const until = branch.moments.at(-1)!.world.now;

@@ -34,7 +34,7 @@ beforeEach(() => {
   asked.length = 0;
 });
 
-test('a history is read, judged and shown with what was broken meanwhile', async () => {
+test('a history is read, checked and shown with what was broken meanwhile', async () => {
   await showHistory(lab, FINE, 'fine.edn');
   expect(asked).toEqual([{ type: 'history' }]);
   const { name, opened, bands, progress, problem } = historyOf(lab).getState();
@@ -47,7 +47,7 @@ test('a history is read, judged and shown with what was broken meanwhile', async
   ]);
 });
 
-test('asked again it is judged by what is asked and else as before', async () => {
+test('asked again it is checked by what is asked and else as before', async () => {
   await showHistory(lab, FINE, 'fine.edn');
   await checkAgain(lab, { consistency: 'sequential' });
   await checkAgain(lab, { model: 'register' });
@@ -76,7 +76,7 @@ test('the budget ends in unknown, and more patience decides', async () => {
   expect(historyOf(lab).getState().opened?.checkResult.verdict).toBe(true);
 });
 
-test('of a small history that is not linearizable each weaker promise is judged', async () => {
+test('of a small history that is not linearizable each weaker promise is checked', async () => {
   const stale = [
     line(0, 'invoke', 'write', '0'),
     line(0, 'ok', 'write', '0'),

@@ -1,4 +1,4 @@
-/** The history that was opened in a lab, how far it is read and judged, and the result. */
+/** The history that was opened in a lab, how far it is read and checked, and the result. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { faultIntervals, type FaultInterval } from '#checks/histories/fault-intervals.ts';
 import { CONSISTENCIES, type Consistency } from '#checks/linearizability/result.ts';
@@ -12,7 +12,7 @@ export interface HistoryState {
   readonly name: string;
   /** null: nothing is being done. */
   readonly progress: HistoryProgress | null;
-  /** The latest that was judged; it stays while it is judged anew. */
+  /** The latest that was checked; it stays while it is checked anew. */
   readonly opened: OpenedHistory | null;
   /** What was broken meanwhile. */
   readonly bands: readonly FaultInterval[];
@@ -48,7 +48,7 @@ export async function showHistory(lab: Lab, text: string, name: string): Promise
   await doing(lab, (signal, progress) => openHistory(text, {}, signal, progress));
 }
 
-/** Judges the same history by another model, for another promise or with more patience. */
+/** Checks the same history by another model, for another promise or with more patience. */
 export async function checkAgain(lab: Lab, question: HistoryQuestion): Promise<void> {
   const { opened } = historyOf(lab).getState();
   if (opened === null) return;
@@ -56,7 +56,7 @@ export async function checkAgain(lab: Lab, question: HistoryQuestion): Promise<v
   await doing(lab, (signal, progress) => checkOpenedHistory(opened, question, signal, progress));
 }
 
-/** The largest history of which weaker promises are judged unasked, operations; and how long each is looked at, configurations. */
+/** The largest history of which weaker promises are checked unasked, operations; and how long each is looked at, configurations. */
 const SMALL = { operations: 120, configurations: 4_000 } as const;
 
 /** What holds of a history that is not linearizable: each weaker promise that is soon decided, if it is small. Rejects with the signal's reason. */

@@ -1,4 +1,4 @@
-/** A dropped history: read and judged in slices, with progress, and given up when nobody waits for it any more. */
+/** A dropped history: read and checked in slices, with progress, and given up when nobody waits for it any more. */
 import { expect, test } from 'vitest';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { TextError } from '#model/sentence.ts';
@@ -10,7 +10,7 @@ const nothing = (): void => {};
 
 const GOOD = '0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1\n';
 
-test('what is found is judged by the model whose words it uses', async () => {
+test('what is found is checked by the model whose words it uses', async () => {
   const opened = await openHistory(GOOD, {}, going(), nothing);
   expect(opened).toMatchObject({
     format: 'jepsen-text',
@@ -22,7 +22,7 @@ test('what is found is judged by the model whose words it uses', async () => {
   expect(opened.models).toContain('mutex');
 });
 
-test('what was read may be judged again, by another model or promise', async () => {
+test('what was read may be checked again, by another model or promise', async () => {
   const bad = await openHistory(GOOD.replace(/1\n$/, '7\n'), {}, going(), nothing);
   expect(bad.checkResult).toMatchObject({ verdict: false, firstBad: { operation: 1, states: [1] } });
   const again = await checkHistory(bad, { model: 'key-value', consistency: 'sequential' }, going(), nothing);

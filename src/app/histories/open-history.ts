@@ -1,6 +1,6 @@
 /**
- * A history from a file: read and judged a slice at a time, so that the page stays responsive. Fetched when it is
- * needed: it brings the readers and the judge.
+ * A history from a file: read and checked a slice at a time, so that the page stays responsive. Fetched when it is
+ * needed: it brings the readers and the checker.
  */
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { initialValue } from '#checks/histories/initial.ts';
@@ -33,17 +33,17 @@ export type HistoryProgress =
 
 export interface OpenedHistory extends ReadHistory {
   readonly model: string;
-  /** By which it may be judged instead. */
+  /** By which it may be checked instead. */
   readonly models: readonly string[];
   readonly consistency: Promised;
-  /** By which it may be judged instead. */
+  /** By which it may be checked instead. */
   readonly promises: readonly Promised[];
   /** As it was typed. */
   readonly initial: string;
   readonly checkResult: HistoryCheckResult;
   /** What was found, where the operations are transactions; null: they are not. */
   readonly transactions: TransactionCheckResult | null;
-  /** Real ms that the judge was at work. */
+  /** Real ms that the checker was at work. */
   readonly milliseconds: number;
 }
 
@@ -54,7 +54,7 @@ const SLICE = 12;
 /** Of a weaker promise, where nobody says how many: a search without a bound in sight. */
 const WEAKER = 20_000;
 
-/** Reads a text and judges it. Rejects with a TextError where the text or the question is bad, and with the signal's reason. */
+/** Reads a text and checks it. Rejects with a TextError where the text or the question is bad, and with the signal's reason. */
 export async function openHistory(
   text: string,
   question: HistoryQuestion & { readonly format?: HistoryFormat },
@@ -67,7 +67,7 @@ export async function openHistory(
   return checkHistory(read, question, signal, progress);
 }
 
-/** Judges a history that is read. Rejects like `openHistory`. */
+/** Checks a history that is read. Rejects like `openHistory`. */
 export async function checkHistory(
   { format, events, lines }: ReadHistory,
   question: HistoryQuestion,
@@ -95,7 +95,7 @@ export async function checkHistory(
   };
 }
 
-/** Judges it again; what the question leaves open stays as it was, as far as the model knows it. */
+/** Checks it again; what the question leaves open stays as it was, as far as the model knows it. */
 export function checkOpenedHistory(
   opened: OpenedHistory,
   question: HistoryQuestion,

@@ -6,7 +6,7 @@ import { viewOf } from './plugin-view.ts';
 
 const plugin = await plugins[0]!.load();
 
-/** An exhibit that knows its own messages only, and objects to all others. */
+/** A plugin that knows its own messages only, and objects to all others. */
 const strict = {
   ...plugin,
   views: {
@@ -20,12 +20,12 @@ const strict = {
   },
 };
 
-test('the loss of a connection is told in words of the lab, and no exhibit is asked', () => {
+test('the loss of a connection is told in words of the lab, and no plugin is asked', () => {
   expect(() => strict.views.en.message(RESET)).toThrow('not mine');
   const { type, label, answer, epoch } = viewOf(strict, 'en').message(RESET);
   expect([type, label, answer, epoch]).toEqual(['connection lost', 'connection lost', null, null]);
 });
-test('of its own messages the exhibit says what it likes', () => {
+test('of its own messages the plugin says what it likes', () => {
   expect(viewOf(strict, 'en').message('mine').type).toBe('Mine');
 });
 test('the same view whenever it is asked for', () => {

@@ -1,6 +1,6 @@
 /**
- * How everything outside an exhibit looks at it. What the kernel puts on the wire by itself is answered for here, in the
- * lab's own words, so that no exhibit is ever asked about a message that is not its own.
+ * How everything outside a plugin looks at it. What the kernel puts on the wire by itself is answered for here, in the
+ * lab's own words, so that no plugin is ever asked about a message that is not its own.
  */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
@@ -11,7 +11,7 @@ import { appStrings } from '#app/strings/strings.ts';
 
 const known = new WeakMap<ProtocolPlugin, Map<Language, View>>();
 
-/** The exhibit's view in that language; always the same object, for its looks are remembered by it. */
+/** The plugin's view in that language; always the same object, for its looks are remembered by it. */
 export function viewOf(plugin: ProtocolPlugin, language: Language): View {
   const views = known.get(plugin) ?? new Map<Language, View>();
   known.set(plugin, views);

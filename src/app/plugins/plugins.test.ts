@@ -1,4 +1,4 @@
-/** Exhibits that are fetched when they are needed, and the message if they are not there. */
+/** Plugins that are fetched when they are needed, and the message if they are not there. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PluginSource } from '#model/plugin.ts';
 import { gossipPlugin, gossipSource } from '#testing/gossip-plugin.ts';
@@ -11,7 +11,7 @@ import { explain } from '#app/share/strings/strings.ts';
 
 const scenarioFile = (protocol: string): string => JSON.stringify({ consensusLab: 1, protocol });
 
-test('only the exhibit that is asked for is fetched; the others are known by their names', async () => {
+test('only the plugin that is asked for is fetched; the others are known by their names', async () => {
   const fetched: string[] = [];
   const sources = ['one', 'gossip', 'three'].map((name): PluginSource => ({
     name,
@@ -77,7 +77,7 @@ function labBefore() {
   return { lab, sources, come, fail, state: () => lab.store.getState() };
 }
 
-test('what was on screen stays until the code has come; then the lesson has the screen to itself', async () => {
+test('what was on screen stays until the code has come; then the scenario has the screen to itself', async () => {
   const { lab, sources, come, state } = labBefore();
   const { branch } = state();
   const opened = openScenario(lab, sources, 'other', 'loud');

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { plugins } from '#protocols/index.ts';
 
-test.each(plugins)('$name: notes, rules and laws name public sources', async ({ load }) => {
+test.each(plugins)('$name: notes, rules and properties name public sources', async ({ load }) => {
   const { notes, rules, properties } = await load();
   const sources = [...Object.values(notes), ...rules, ...properties].map(({ source }) => source);
   expect(sources.length).toBeGreaterThan(20);

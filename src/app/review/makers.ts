@@ -146,7 +146,7 @@ const clientAnswer: QuestionMaker = (branch, seq, language) => {
   ];
 };
 
-/** The wrong options are laws that guard other rules and hold to the end of the run. */
+/** The wrong options are properties that guard other rules and hold to the end of the run. */
 const violatedProperty: QuestionMaker = ({ plugin, checkStates }, seq, language) => {
   const { violated } = checkStates.at(-1)!;
   const verdict = violated.find((other) => other.seq === seq);

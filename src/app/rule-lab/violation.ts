@@ -4,7 +4,7 @@ import type { RuleId } from '#model/protocol.ts';
 export interface KnownViolation {
   readonly protocol: string;
   readonly rule: RuleId;
-  /** The law that breaks, or `linearizability`. */
+  /** The property that breaks, or `linearizability`. */
   readonly property: string;
   /** The link's fragment, as `lab shrink` and the page write it: it replays to the violation, which is its last moment. */
   readonly fragment: string;
@@ -13,8 +13,8 @@ export interface KnownViolation {
   /** Choices that the default scheduler would not have made: lines of the plan and of the script. */
   readonly choices: number;
   /**
-   * search: exhaustive, so that no shorter one exists within its bounds; fuzz: random tests by the seed; lesson: a scenario of
-   * the exhibit, or a variation of one; plan: written by hand, and shrunk.
+   * search: exhaustive, so that no shorter one exists within its bounds; fuzz: random tests by the seed; scenario: a scenario of
+   * the plugin, or a variation of one; plan: written by hand, and shrunk.
    */
   readonly found: 'search' | 'fuzz' | 'lesson' | 'plan';
   /** Seconds that it took to find on two cores, before it was shrunk. */

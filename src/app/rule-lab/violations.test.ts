@@ -1,4 +1,4 @@
-/** The table of the rule lab is true: each of its links still opens, and breaks its law just there, without that rule alone. */
+/** The table of the rule lab is true: each of its links still opens, and violates its property just there, without that rule alone. */
 import { decodeLink } from '#app/share/codec.ts';
 import { isDueToRules } from '#checks/fuzz/fuzzer.ts';
 import { Run } from '#checks/fuzz/run.ts';
@@ -37,7 +37,7 @@ sweep(VIOLATIONS)(
   },
 );
 
-test('a rule has one row at most, in the order of the exhibits and their rules', async () => {
+test('a rule has one row at most, in the order of the plugins and their rules', async () => {
   const loaded = await Promise.all(plugins.map(({ load }) => load()));
   const known = new Set(VIOLATIONS.map(({ protocol, rule }) => `${protocol}/${rule}`));
   expect(known.size).toBe(VIOLATIONS.length);

@@ -1,4 +1,4 @@
-/** A known violation on screen, from its beginning to where the law breaks. */
+/** A known violation on screen, from its beginning to where the property breaks. */
 import type { PluginSource } from '#model/plugin.ts';
 import { openFragment } from '#app/address/address.ts';
 import type { Lab } from '#app/lab.ts';

@@ -31,7 +31,7 @@ export interface Branch {
   readonly moments: Moment[];
   readonly checkStates: CheckState[];
   readonly histories: History[];
-  /** What clients saw, judged; null: it cannot be. */
+  /** What clients saw, checked; null: it cannot be. */
   readonly monitors: (Monitored | null)[];
   /** When what clients were promised was broken; null: it was not. */
   readonly promises: (number | null)[];
@@ -81,8 +81,8 @@ export function cutAfter(branch: Branch, seq: number): Branch {
 }
 
 /**
- * Adds a moment and judges it. Returns true if a law broke in it that held before, or what was promised to clients; a promise
- * weaker than linearizability is judged apart (see `promise.ts`).
+ * Adds a moment and checks it. Returns true if a property broke in it that held before, or what was promised to clients; a promise
+ * weaker than linearizability is checked apart (see `promise.ts`).
  */
 export function extend(branch: Branch, moment: Moment): boolean {
   const { moments, checkStates, histories, monitors, promises, writes, costs, plugin, scenario } = branch;
@@ -106,12 +106,12 @@ export function extend(branch: Branch, moment: Moment): boolean {
   return violated;
 }
 
-/** What this run promises its clients, and null where nothing can be judged. */
+/** What this run promises its clients, and null where nothing can be checked. */
 export function guaranteeOf({ plugin, scenario }: Pick<Branch, 'plugin' | 'scenario'>): Guarantee | null {
   return plugin.guarantee(scenario);
 }
 
-/** True if something is broken at a moment: a law, or what was promised to clients. */
+/** True if something is broken at a moment: a property, or what was promised to clients. */
 export function violatedAt(branch: Branch, seq: number): boolean {
   return branch.checkStates[seq]!.violated.length > 0 || branch.promises[seq] !== null;
 }

@@ -1,7 +1,7 @@
 /**
- * The events that are worth a stop: somebody acts on the run, something is decided, a law breaks; and what is new since
+ * The events that are worth a stop: somebody acts on the run, something is decided, a property breaks; and what is new since
  * somebody acted or a new leader decided something: another role, a node that is blocked or fails, a refusal, an answer to a
- * client, a note that is worth it, the first message of its type. Judged only when somebody asks, and only around there, so
+ * client, a note that is worth it, the first message of its type. Checked only when somebody asks, and only around there, so
  * that playing pays nothing and long runs cost no more than short ones.
  */
 import { CATEGORY } from '#model/choice.ts';
@@ -15,10 +15,10 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 /** After so many events at the latest everything is news again. */
 const STRETCH = 2_048;
 
-/** What has been judged of a branch: one piece, from a place at which everything was news. */
+/** What has been checked of a branch: one piece, from a place at which everything was news. */
 interface Scan {
   readonly from: number;
-  /** The first moment that is not judged yet. */
+  /** The first moment that is not checked yet. */
   next: number;
   readonly keyEvents: number[];
   readonly news: Set<string>;

@@ -48,7 +48,7 @@ const WAYS: readonly (readonly Act[])[] = [
 
 const CASES: readonly (readonly [scenario: string, plugin: ProtocolPlugin, led: boolean])[] = [
   ['figure-8-broken', raft, false],
-  ['amnesia', paxos, false], // It breaks its law with its last event.
+  ['amnesia', paxos, false], // It violates its property with its last event.
   ['figure-8-broken', raft, true],
   ['bug-of-2015', raft, true], // No guide was written for it.
 ];

@@ -12,7 +12,7 @@ import type { LoadError } from '#app/share/strings/load-error.ts';
 const SLICE = 30;
 
 /**
- * `flaw`: why the run ends early or differs, if it does. `progress` gets a share from 0 to 1. Ends with the last moment
+ * `loadError`: why the run ends early or differs, if it does. `progress` gets a share from 0 to 1. Ends with the last moment
  * at or before virtual time `until`, if that comes before the run's length.
  */
 export async function replayInSlices(

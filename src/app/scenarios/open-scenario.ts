@@ -5,7 +5,7 @@ import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { appStrings } from '#app/strings/strings.ts';
 
-/** Plays a lesson, the exhibit's first if none is named. What is on screen stays until its code has come, or if it cannot come. */
+/** Plays a scenario, the plugin's first if none is named. What is on screen stays until its code has come, or if it cannot come. */
 export async function openScenario(
   lab: Lab,
   plugins: readonly PluginSource[],
@@ -28,7 +28,7 @@ export async function openScenario(
   await beginScenario(lab, plugin, presetNamed(plugin, scenarioId ?? '') ?? plugin.scenarios[0]!);
 }
 
-/** Begins a scenario of the exhibit, and leads through it. `shown`: when there is all that time is to pass in. */
+/** Begins a scenario of the plugin, and leads through it. `shown`: when there is all that time is to pass in. */
 export async function beginScenario(
   lab: Lab,
   plugin: ProtocolPlugin,

@@ -31,7 +31,7 @@ test('what names who is no more is left out, the rest stays', () => {
   ]);
 });
 
-test('every lesson of every protocol runs on any number of servers', { tags: 'slow' }, async () => {
+test('every scenario of every protocol runs on any number of servers', { tags: 'slow' }, async () => {
   for (const { load } of plugins) {
     const plugin = await load();
     for (const preset of plugin.scenarios) {

@@ -25,7 +25,7 @@ test('what it shows is what the kernel lived, moment after moment, and time neve
   }
 });
 
-test('it begins anew where its lesson ends, and where nothing can happen any more', () => {
+test('it begins anew where its scenario ends, and where nothing can happen any more', () => {
   const ends = (thumbnail: Thumbnail): number => {
     let begun = 0;
     for (let i = 0, last = 0; i < 20_000 && begun < 2; i++) {

@@ -1,6 +1,6 @@
 /**
- * A small running cluster, for the list of protocols: a lesson as the kernel lives it, computed in place and kept only at
- * its present moment, so that many of them cost little. Nobody judges it and nobody can touch it.
+ * A small running cluster, for the list of protocols: a scenario as the kernel lives it, computed in place and kept only at
+ * its present moment, so that many of them cost little. Nobody checks it and nobody can touch it.
  */
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
@@ -37,7 +37,7 @@ export class Thumbnail {
     return this.present;
   }
 
-  /** Advances by this much real time, and starts again where the lesson ends. */
+  /** Advances by this much real time, and starts again where the scenario ends. */
   pass(elapsed: number): void {
     if (this.upcoming === null || this.time >= this.preset.until) return this.begin();
     const quiet = inFlight(this.present).length === 0;
@@ -63,7 +63,7 @@ export class Thumbnail {
     this.time = Math.max(this.present.now, Math.min(halfWay, this.upcoming?.world.now ?? halfWay));
   }
 
-  /** Lives from the beginning to the first moment of the lesson that is such a one. */
+  /** Lives from the beginning to the first moment of the scenario that is such a one. */
   private reach(isSuch: (decided: boolean) => boolean): boolean {
     this.begin();
     let decided = false;

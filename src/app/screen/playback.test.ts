@@ -56,7 +56,7 @@ test(
       for (const input of inputs) {
         if (input === 'advanced' || input === 'stopped') {
           await finish(input);
-          // A law that broke ends playing, unless the user has gone elsewhere since.
+          // A property that broke ends playing, unless the user has gone elsewhere since.
           if (frame && input === 'stopped' && !outdated) playing = false;
           frame = false;
         } else {

@@ -1,4 +1,4 @@
-/** Two protocols side by side: two runs, two time lines, one clock. */
+/** Two protocols side by side: two runs, two timelines, one clock. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -101,7 +101,7 @@ test('what is taken by hand to another time takes the other with it; what is don
   expect(right.timeline.getState().markers).toEqual([]);
 });
 
-test('a law that breaks in one stops both; one that has nothing more to do does not hold up the other', async () => {
+test('a property that breaks in one stops both; one that has nothing more to do does not hold up the other', async () => {
   const violated = raft.scenarios.find(({ violates }) => violates !== null)!.scenario;
   const idle: Scenario = { ...twoPhase.scenarios[0]!.scenario, plan: parsePlan('') };
   const {
@@ -114,7 +114,7 @@ test('a law that breaks in one stops both; one that has nothing more to do does 
   expect(at(right).status).not.toBe('playing');
 });
 
-test('a scenario stops at the law that it is about; the same run as a link, or as a scenario of one’s own, at each', async () => {
+test('a scenario stops at the property that it is about; the same run as a link, or as a scenario of one’s own, at each', async () => {
   const { id, scenario, violates } = paxos.scenarios.find((preset) => preset.id === 'amnesia')!;
   const {
     labs: [lab],

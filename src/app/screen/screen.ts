@@ -104,7 +104,7 @@ export class Screen {
     }
   }
 
-  /** Waits for an exhibit's code, and says so meanwhile. null: something else was asked for or opened before it came. */
+  /** Waits for a plugin's code, and says so meanwhile. null: something else was asked for or opened before it came. */
   async fetched<T>(name: string, coming: Promise<T>): Promise<T | null> {
     const fetching = { name };
     this.store.setState({ fetching });

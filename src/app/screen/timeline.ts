@@ -1,4 +1,4 @@
-/** What a lab's time line shows and how: window, filter, follow, markers. The run does not depend on it. */
+/** What a lab's timeline shows and how: window, filter, follow, markers. The run does not depend on it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Millis } from '#model/protocol.ts';
 

@@ -10,7 +10,7 @@ import { detailed } from './strings/strings.ts';
  */
 export const plain = v.custom<Plain>(() => true);
 
-/** `read` of what the text says, or the flaw that it is not JSON or not of this shape. */
+/** `read` of what the text says, or the load error that it is not JSON or not of this shape. */
 export function parseChecked<T, R>(
   schema: v.GenericSchema<unknown, T>,
   text: string,

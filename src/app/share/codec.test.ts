@@ -1,4 +1,4 @@
-/** Links: what goes in comes out, and whatever else arrives is answered with a flaw and what can be kept. */
+/** Links: what goes in comes out, and whatever else arrives is answered with a load error and what can be kept. */
 import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Files: what goes in comes out, a few lines by hand are enough, and whatever else arrives is answered with a flaw. */
+/** Files: what goes in comes out, a few lines by hand are enough, and whatever else arrives is answered with a load error. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { print } from '#model/text.ts';

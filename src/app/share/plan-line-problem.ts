@@ -9,7 +9,7 @@ import type { Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
 import { detailed } from './strings/strings.ts';
 
-/** null: nothing is wrong. May throw the TextError of the exhibit's command language. */
+/** null: nothing is wrong. May throw the TextError of the plugin's command language. */
 export function planLineProblem(
   plugin: ProtocolPlugin,
   { servers, clients }: Scenario,

@@ -1,6 +1,6 @@
 /**
  * A valid scenario from loose parts, in one place for links, files, the command line and the setup dialog. What is wrong
- * is collected and left out, so that a caller may refuse at the first flaw or keep what can be kept.
+ * is collected and left out, so that a caller may refuse at the first load error or keep what can be kept.
  */
 import { envOf, completeSettings } from '#kernel/initial-world.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -107,7 +107,7 @@ function isReserved(name: string): boolean {
   return RESERVED.includes(name.toLowerCase()) || name in Object.prototype;
 }
 
-/** Values of settings, perhaps as texts; what is none is left out, and its flaw added. */
+/** Values of settings, perhaps as texts; what is none is left out, and its load error added. */
 export function chosenSettings(
   loadErrors: LoadError[],
   settings: readonly Setting[],
@@ -199,7 +199,7 @@ function percentage(text: string): number {
   }
 }
 
-/** The value if it is a whole number in the range, else a flaw and `otherwise`. */
+/** The value if it is a whole number in the range, else a load error and `otherwise`. */
 export function wholeNumber(
   loadErrors: LoadError[],
   field: NumberField,

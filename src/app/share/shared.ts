@@ -20,7 +20,7 @@ export interface Shared {
   readonly about?: string;
 }
 
-/** What could be kept, and the first thing that was wrong; a flaw without `shared`: nothing could. */
+/** What could be kept, and the first thing that was wrong; a load error without `shared`: nothing could. */
 export type Opened =
   | { readonly plugin: ProtocolPlugin; readonly shared: Shared; readonly loadError: LoadError | null }
   | { readonly plugin: null; readonly shared: null; readonly loadError: LoadError };
@@ -44,7 +44,7 @@ export function notOpened(loadError: LoadError): Opened {
 }
 
 /**
- * Turns words into a run. A scenario with a flaw is kept without its flaw and without its script, which was written for
+ * Turns words into a run. A scenario with a load error is kept without its load error and without its script, which was written for
  * another one; a script is kept up to its first line that is no choice.
  */
 export async function openParsed(plugins: readonly PluginSource[], said: ParsedRun): Promise<Opened> {

@@ -1,4 +1,4 @@
-/** The words of the app layer: what is said of branches and problems. `ui` has its own catalogue for what it draws. */
+/** The words of the app layer: what is said of branches and problems. `ui` has its own string table for what it draws. */
 import type { Fallback } from '#hosts/nodes/open-host.ts';
 import type { NODE_THREW } from '#checks/fuzz/run.ts';
 import type { PROMISES } from '#checks/properties.ts';
@@ -9,7 +9,7 @@ export interface AppStrings {
   /** What fits behind a colon, as a sentence of its own. */
   readonly sentence: (text: string) => string;
   readonly moved: (what: string, at: number) => string;
-  /** What no exhibit has a law of its own for, and searches find all the same. */
+  /** What no plugin has a property of its own for, and searches find all the same. */
   readonly commonProperties: {
     readonly [property in CommonProperty]: { readonly title: string; readonly violation: string };
   };

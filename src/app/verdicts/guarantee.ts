@@ -28,7 +28,7 @@ export function needsCheck(branch: Branch): boolean {
   );
 }
 
-/** Judges the newest moment. Returns true if it broke what was promised, and writes that down. */
+/** Checks the newest moment. Returns true if it broke what was promised, and writes that down. */
 export async function checkGuarantee(branch: Branch): Promise<boolean> {
   const { sequentialAt } = await import('./sequential.ts');
   const last = branch.moments.length - 1;

@@ -26,7 +26,7 @@ test('without a rule that keeps commands from being executed twice, the read tha
     wrong: { op: 'c1.3', client: 'c1', command: 'get x', result: 'aa', seq: 289, refused: false, instead: ['a'] },
     violated: 289,
   });
-  expect(violatedAt(branch, 288)).toBe(true); // By a law: the promise is broken an event later, and playing stops there again.
+  expect(violatedAt(branch, 288)).toBe(true); // By a property: the promise is broken an event later, and playing stops there again.
   expect(firstViolation(branch, 288, 300)).toBe(289);
   expect(firstViolation(branch, 289, 300)).toBeNull();
 });
@@ -46,7 +46,7 @@ test('a stale read of a deposed leader is inside four events: call, receipt, ans
   expect(inside.map((seq) => branch.moments[seq]!.node)).toEqual(['c1', 'n1', 'c1']);
 });
 
-test('where less is promised a stale read is no violation, and the weaker promise is judged', () => {
+test('where less is promised a stale read is no violation, and the weaker promise is checked', () => {
   const branch = scenarioBranch(zab, 'stale-read', 110);
   const verdict = verdictAt(branch, 110);
   expect(verdict).toMatchObject({ state: 'wrong', promise: 'sequential', violated: null });
@@ -67,7 +67,7 @@ test('a client that sees two values and then the older one again is not even tol
   expect(sequentialAt({ ...branch, moments: twisted }, 110)).toBe(false);
 });
 
-test('runs that begin with disks are judged where the disks tell what they hold', () => {
+test('runs that begin with disks are checked where the disks tell what they hold', () => {
   const run = scenarioBranch(twoPhase, 'presumed-abort', 30);
   expect(verdictAt(run, 30)).toMatchObject({ state: 'holds', returned: 1 });
   expect(verdictAt(scenarioBranch(raft, 'figure-7', 30), 30)).toMatchObject({
@@ -78,7 +78,7 @@ test('runs that begin with disks are judged where the disks tell what they hold'
 });
 
 test(
-  'a store that promises convergence is judged by that, and shows the first answer that one copy would not give',
+  'a store that promises convergence is checked by that, and shows the first answer that one copy would not give',
   { tags: 'slow' },
   () => {
     const skewed = scenarioBranch(ring, 'clock-skew', 2_000);

@@ -32,13 +32,13 @@ export interface WrongOperation {
 
 export interface Verdict {
   /**
-   * holds: linearizable so far; asking: too many orders are possible to watch, and the whole run is being judged; lost: that
+   * holds: linearizable so far; asking: too many orders are possible to watch, and the whole run is being checked; lost: that
    * search, too, ended at its limit; unjudged: nobody knows what clients should have seen.
    */
   readonly state: 'holds' | 'wrong' | 'asking' | 'lost' | 'unjudged';
   readonly promise: Guarantee | null;
   /**
-   * Why it is not judged: the starting disks do not show earlier answers to clients, or there is no specification;
+   * Why it is not checked: the starting disks do not show earlier answers to clients, or there is no specification;
    * null: it is.
    */
   readonly unchecked: 'starting-disks' | 'no-specification' | null;
@@ -84,7 +84,7 @@ function described({ plugin, moments }: Branch, { op, seq, command, result, refu
   return { op, client: moments[seq]!.node!, command: plugin.commands.print(command), result, seq, refused, instead };
 }
 
-/** What was promised of what clients see, as a law that may break. */
+/** What was promised of what clients see, as a property that may break. */
 export function promiseStrings(
   language: Language,
   promise: Guarantee | null,
@@ -92,7 +92,7 @@ export function promiseStrings(
   return appStrings[language].commonProperties[PROMISES[promise === 'sequential' ? promise : 'linearizable']];
 }
 
-/** Where copies must become equal: the law that judges it, and the moment that broke it, if one has by then. */
+/** Where copies must become equal: the property that checks it, and the moment that broke it, if one has by then. */
 export function convergenceAt({ plugin, checkStates }: Branch, seq: number) {
   const property = plugin.properties.find(({ promise }) => promise === 'convergent')?.name ?? '';
   return {

@@ -11,7 +11,7 @@ import { assemble } from '#app/share/scenario.ts';
 import { orderAt, verdictAt } from './verdict.ts';
 import { WholeRunChecker } from './whole-run-checker.ts';
 
-/** A healthy run of which the judge that watches it gives up: a fifth of all messages is lost, and clients soon give up. */
+/** A healthy run of which the checker that watches it gives up: a fifth of all messages is lost, and clients soon give up. */
 let run: Branch;
 
 beforeAll(() => {
@@ -33,7 +33,7 @@ function next({ moments, scenario }: Branch): Moment {
   return apply(raft.protocol, scenario, world, choice, at);
 }
 
-/** A judge that answers at once, and what it was asked. */
+/** A checker that answers at once, and what it was asked. */
 function makeChecker() {
   const asked: RunQuestion[] = [];
   const signals: AbortSignal[] = [];
@@ -45,7 +45,7 @@ function makeChecker() {
   return { asked, signals, check };
 }
 
-test('where the judge that watches a run gives up, the whole run is judged, and the verdict stands like any other', async () => {
+test('where the checker that watches a run gives up, the whole run is checked, and the verdict stands like any other', async () => {
   const branch = cutAfter(run, 900);
   const { lost } = branch.monitors.at(-1)!;
   expect([verdictAt(branch, lost! - 1).state, verdictAt(branch, 900).state]).toEqual(['holds', 'asking']);
@@ -67,7 +67,7 @@ test('where the judge that watches a run gives up, the whole run is judged, and 
   expect(early.length).toBeLessThan(orderAt(branch, 900).length);
 });
 
-test('a run that goes on is judged again once a client has got another answer', async () => {
+test('a run that goes on is checked again once a client has got another answer', async () => {
   const branch = cutAfter(run, 900);
   const { asked, check } = makeChecker();
   const told = vi.fn();

@@ -1,5 +1,5 @@
 /**
- * Where the judge that watches a run gives up, for too many orders are possible, another one judges the whole run in a
+ * Where the checker that watches a run gives up, for too many orders are possible, another one checks the whole run in a
  * worker. What it finds is written down where the first would have written it. Fetched when it is needed.
  */
 import type { Monitored } from '#checks/monitor.ts';
@@ -55,7 +55,7 @@ export class WholeRunChecker {
     if (checkResult === null || signal.aborted) return;
     writeDown(branch, length, history, checkResult);
     this.changed();
-    // A run that goes on is judged again, and as long as that takes there is a rest.
+    // A run that goes on is checked again, and as long as that takes there is a rest.
     this.pause = setTimeout(() => {
       this.work = null;
       this.follow(branch);
@@ -63,7 +63,7 @@ export class WholeRunChecker {
   }
 }
 
-/** `length`: the moments that were judged. */
+/** `length`: the moments that were checked. */
 function writeDown(branch: Branch, length: number, history: ClientHistory, checkResult: RunCheckResult): void {
   const { monitors, promises, moments } = branch;
   const lost = monitors[length - 1]!.lost!;

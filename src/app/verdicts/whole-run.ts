@@ -1,4 +1,4 @@
-/** Fetches a judge of whole runs once it is needed: too many orders are possible to follow, or a law is about all transactions. */
+/** Fetches a checker of whole runs once it is needed: too many orders are possible to follow, or a property is about all transactions. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Branch } from '#app/run/branch.ts';
 import type { RunState } from '#app/state.ts';

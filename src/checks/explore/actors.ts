@@ -78,7 +78,7 @@ export class ActorSpace implements Space {
   private readonly records = new Lists(() => this.envelopes);
   private readonly recorded = new Memo();
   private readonly breaches: ViolatedProperty[] = [];
-  /** Of each history: its verdict + 1; 0: not yet judged. */
+  /** Of each history: its verdict + 1; 0: not yet checked. */
   private verdicts: Int32Array = new Int32Array(64);
   private readonly fired = new Map<string, number>();
 

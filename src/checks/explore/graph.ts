@@ -17,7 +17,7 @@ export class StateGraph {
   readonly table: StateTable;
   /** Whether all states are there; else those that were found first. */
   readonly complete: boolean;
-  /** States that break a law, or whose step here does. */
+  /** States that violate a property, or whose step here does. */
   readonly violated: ReadonlySet<number>;
   /** The levels at which states were found, from 1. */
   readonly depths: readonly number[];

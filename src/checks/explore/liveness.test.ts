@@ -89,7 +89,7 @@ describe('of a part of the states', () => {
   });
 });
 
-/** States 0 to 4; a step that breaks the law is the goal. */
+/** States 0 to 4; a step that violates the property is the goal. */
 const drawnAtRandom = fc.record({
   edges: fc.array(
     fc.record({

@@ -4,7 +4,7 @@ import { Precomputed } from './precomputed.ts';
 import { NO_BOUNDS, Search } from './search.ts';
 import { Successors } from './space.ts';
 
-/** A binary tree of five levels, in which the step to the last state breaks a law. */
+/** A binary tree of five levels, in which the step to the last state violates a property. */
 const edges = Array.from({ length: 30 }, (_, i) => ({
   from: `${(i + 2) >> 1}`,
   to: `${i + 2}`,

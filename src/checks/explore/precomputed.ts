@@ -12,7 +12,7 @@ export class Precomputed {
   /** The states from `first` to before `end` have been taken or skipped, by their index in the table. */
   first = 0;
   end = 0;
-  /** By index - first: where its successors begin in `words`; they end where those of the next begin. */
+  /** By index - first: where its successors begin in `strings`; they end where those of the next begin. */
   private starts: Int32Array = new Int32Array(256);
   /** Of each successor its action, its verdict and its words. */
   private words: Int32Array = new Int32Array(1024);

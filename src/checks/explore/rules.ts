@@ -34,7 +34,7 @@ export interface Invariant<Q extends Plain = Plain> {
   readonly parts: readonly number[];
   readonly initial: Q;
   gather(sofar: Q, value: Plain, part: number): Q;
-  /** null: nothing to say (see Law). */
+  /** null: nothing to say (see Property). */
   check(gathered: Q): Params | null;
 }
 

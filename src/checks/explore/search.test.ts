@@ -46,7 +46,7 @@ const DETOURS: Toy = {
   ],
 };
 
-/** Few states, many edges, some of which break a law. */
+/** Few states, many edges, some of which violate a property. */
 const toys = fc
   .array(fc.record({ from: fc.nat(7), to: fc.nat(7), violates: fc.nat(5) }), { maxLength: 20 })
   .map((edges): Toy => ({
@@ -59,7 +59,7 @@ const toys = fc
     })),
   }));
 
-/** The least number of steps that break the law; null: none do. By brute force. */
+/** The least number of steps that violate the property; null: none do. By brute force. */
 function shortest({ edges }: Toy): number | null {
   let reached = new Set(['0']);
   for (let steps = 1; steps <= 9; steps++) {
@@ -89,12 +89,12 @@ describe('breadth first', () => {
     );
   });
 
-  test('a state that breaks a law by itself is found when it is reached, a first state at once', () => {
+  test('a state that violates a property by itself is found when it is reached, a first state at once', () => {
     expect(trace(searched(new ToySpace({ ...DETOURS, bad: { 1: 'no one' } })))).toEqual(['on']);
     expect(trace(searched(new ToySpace({ ...DETOURS, bad: { 0: 'not even here' } })))).toEqual([]);
   });
 
-  test('with `all` it goes on, for the first violation of each other law', () => {
+  test('with `all` it goes on, for the first violation of each other property', () => {
     const progress = searched(new ToySpace({ ...DETOURS, bad: { 2: 'no two', 3: 'no two' } }), {
       all: true,
     }).progress();
@@ -105,7 +105,7 @@ describe('breadth first', () => {
     expect(progress).toMatchObject({ end: 'all', distinct: 6 });
   });
 
-  test('of two ways to a state the one that breaks the law is told', () => {
+  test('of two ways to a state the one that violates the property is told', () => {
     expect(trace(searched(new ToySpace({ first: ['0'], edges: [edge('0 well 1'), edge('0 ill 1', 'law')] })))).toEqual([
       'ill',
     ]);

@@ -25,7 +25,7 @@ export interface Bounds {
 
 export const NO_BOUNDS: Bounds = { states: Infinity, depth: Infinity, bytes: Infinity };
 
-/** A law broken: by the step to the state `to` from `from` (ROOT: a first state breaks it). */
+/** A property broken: by the step to the state `to` from `from` (ROOT: a first state breaks it). */
 export interface Violation extends ViolatedProperty {
   readonly from: number;
   readonly to: number;
@@ -50,7 +50,7 @@ export interface Progress {
   /** States from which nothing follows. */
   readonly terminal: number;
   readonly bytes: number;
-  /** The first of each law. */
+  /** The first of each property. */
   readonly violations: readonly Violation[];
   /** null: not at its end. */
   readonly end: SearchEnd | null;
@@ -59,7 +59,7 @@ export interface Progress {
 export interface SearchOptions {
   readonly order: Order;
   readonly bounds: Bounds;
-  /** Whether it goes on when a law has been broken, for the first violation of each other. */
+  /** Whether it goes on when a property has been broken, for the first violation of each other. */
   readonly all: boolean;
   /** For random walks. */
   readonly seed: number;

@@ -6,7 +6,7 @@
 import type { Plain, Params } from '#model/protocol.ts';
 import { withCapacity, type Column, type Pool } from './pool.ts';
 
-/** A law that a step breaks, with the terms that words are made of. */
+/** A property that a step breaks, with the terms that words are made of. */
 export interface ViolatedProperty {
   readonly property: string;
   readonly params: Params;
@@ -27,15 +27,15 @@ export interface Space {
   begin(out: Successors): void;
   /** All that may follow from the state whose words begin at `states[at]`; those that equal it as well. */
   expand(states: Int32Array, at: number, out: Successors): void;
-  /** The verdict on a state by itself, asked once for each that is new. Absent: steps are judged, in `expand`. */
+  /** The verdict on a state by itself, asked once for each that is new. Absent: steps are checked, in `expand`. */
   check?(states: Int32Array, at: number): number;
   /** An action in words, taken in that state. */
   describe(states: Int32Array, at: number, action: number): string;
-  /** What a verdict's number (from 1) says. 0: all laws hold. */
+  /** What a verdict's number (from 1) says. 0: all properties hold. */
   breach(verdict: number): ViolatedProperty;
-  /** Laws of the kind `sometimes` that have been seen on the way, by name. */
+  /** Properties of the kind `sometimes` that have been seen on the way, by name. */
   sightings(): ReadonlyMap<string, Params>;
-  /** In how many situations each law that must hold had something to judge, as far as that is counted. Absent: in all. */
+  /** In how many situations each property that must hold had something to check, as far as that is counted. Absent: in all. */
   cases?(): ReadonlyMap<string, number>;
   /** How often each note (or rule) has been computed; those that never were stand with 0 as far as they are known. */
   coverage(): ReadonlyMap<string, number>;
@@ -107,7 +107,7 @@ export class Successors {
     this.count = 0;
   }
 
-  /** One more; its words are then written at `words[returned]` and on. What stood there before is still there. */
+  /** One more; its words are then written at `strings[returned]` and on. What stood there before is still there. */
   add(action: number, verdict = 0): number {
     const { count } = this;
     if (count === this.actions.length) this.grow();

@@ -39,7 +39,7 @@ export class StateCodec {
     return [...this.sent, ...this.received].reduce((sum, { byteLength }) => sum + byteLength, 0);
   }
 
-  /** `words` becomes part of the result. */
+  /** `strings` becomes part of the result. */
   pack(words: Int32Array): EncodedStates {
     const { columns, width } = this.space;
     this.written = 0;

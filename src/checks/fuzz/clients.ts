@@ -1,4 +1,4 @@
-/** What clients saw of a run, kept while it passes and judged when it is over. */
+/** What clients saw of a run, kept while it passes and checked when it is over. */
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { check } from '#checks/linearizability/check.ts';
 import { specModel } from '#checks/linearizability/spec-model.ts';
@@ -52,7 +52,7 @@ export class Clients {
         this.record(process, 'invoke', effect.command, seq);
       } else if (effect.type === 'reply') {
         const process = this.open.get(effect.op);
-        if (process === undefined) continue; // It was no operation, or was never asked: the client's law says so.
+        if (process === undefined) continue; // It was no operation, or was never asked: the client's property says so.
         this.record(process, TYPES[effect.outcome], effect.result, seq);
         if (effect.outcome === 'unknown') this.end(node!, effect.op);
         else this.open.delete(effect.op);

@@ -41,7 +41,7 @@ async function hunted(
   return hunt.advance(Infinity)!;
 }
 
-/** The law that breaks at the very end of a trace, by the judge alone. */
+/** The property that breaks at the very end of a trace, by the checker alone. */
 function violatedAtEnd(plugin: ProtocolPlugin, trace: Trace): readonly string[] {
   const moments = replay(plugin.protocol, trace);
   let now = initialCheckState(plugin, trace.scenario);
@@ -50,7 +50,7 @@ function violatedAtEnd(plugin: ProtocolPlugin, trace: Trace): readonly string[] 
   return now.violated.filter(({ seq }) => seq === trace.length).map(({ property }) => property);
 }
 
-test('a law that gossip was made to break is found, and the trace replays to it', async () => {
+test('a property that gossip was made to break is found, and the trace replays to it', async () => {
   const { verdict, trace, seed } = await hunted(gossipPlugin, [], 5);
   expect([verdict.property, seed]).toEqual(['Short Lists', 1]);
   expect(violatedAtEnd(gossipPlugin, trace)).toEqual(['Short Lists']);
@@ -128,7 +128,7 @@ test('what is found with torn steps is written down with them', () => {
 });
 
 test(
-  'the promise to clients is judged: a read without a round is not linearizable, and the run is cut at its return',
+  'the promise to clients is checked: a read without a round is not linearizable, and the run is cut at its return',
   { tags: 'slow' },
   async () => {
     const { verdict, trace } = await hunted(raft, ['read-round'], 400, ['linearizability']);
@@ -143,7 +143,7 @@ test(
 
 const SCRAMBLED = 3_029;
 
-test('what no random test and no lesson comes to is found among dozens of choices in a moment', () => {
+test('what no random test and no scenario comes to is found among dozens of choices in a moment', () => {
   const hunt = new Fuzzer(raft, raftTests, {
     off: ['stickiness'],
     from: SCRAMBLED,

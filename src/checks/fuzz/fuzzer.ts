@@ -1,5 +1,5 @@
 /**
- * Run after run, each by its seed, until one breaks something: random tests, and where a rule is off, every other time a lesson
+ * Run after run, each by its seed, until one breaks something: random tests, and where a rule is off, every other time a scenario
  * varied, or a random variant. Several workers share the seeds: each takes every so many-th.
  */
 import type { Verdict } from '#checks/properties.ts';
@@ -18,7 +18,7 @@ export interface FuzzerOptions {
   /** The first seed, and the distance to the next. */
   readonly from: number;
   readonly step: number;
-  /** The laws that count (see `RunOptions`). */
+  /** The properties that count (see `RunOptions`). */
   readonly properties?: readonly string[];
   readonly shape?: Shape;
 }
@@ -38,7 +38,7 @@ export interface FoundViolation {
   readonly trace: Trace;
 }
 
-/** The run of a seed: a random test, a lesson varied, or a random variant. With all rules on, and where somebody shapes them, random tests alone: some lessons are about what no rule promises. */
+/** The run of a seed: a random test, a scenario varied, or a random variant. With all rules on, and where somebody shapes them, random tests alone: some scenarios are about what no rule promises. */
 export function runOf(
   plugin: ProtocolPlugin,
   randomTests: RandomTests,
@@ -56,7 +56,7 @@ export function runOf(
 }
 
 export class Fuzzer {
-  /** Notes and `sometimes` laws seen so far, and other laws that had something to judge. */
+  /** Notes and `sometimes` properties seen so far, and other properties that had something to check. */
   readonly fired = new Set<string>();
   tally: Tally = { runs: 0, events: 0, millis: 0 };
   /** The seed of the current run. */
@@ -69,7 +69,7 @@ export class Fuzzer {
   private current: { readonly randomTest: RandomTest; readonly script: readonly Scripted[]; readonly run: Run } | null =
     null;
 
-  /** `randomTests`: what the exhibit's `randomTests` came to. */
+  /** `randomTests`: what the plugin's `randomTests` came to. */
   constructor(plugin: ProtocolPlugin, randomTests: RandomTests, options: FuzzerOptions) {
     this.plugin = plugin;
     this.randomTests = randomTests;
@@ -138,7 +138,7 @@ const NOTHING: Outcome = { events: 0, now: 0, violation: null };
 /** Events between two looks at whether to go on. */
 const SLICE = 500;
 
-/** False if the law breaks with all rules on, too, before that time: then what was found is no fault of theirs. */
+/** False if the property breaks with all rules on, too, before that time: then what was found is no fault of theirs. */
 export function isDueToRules(
   plugin: ProtocolPlugin,
   { scenario, script }: Trace,

@@ -1,5 +1,5 @@
 /**
- * A handful of choices in a moment, on the cluster of some lesson: what takes a candidate, a link that is slow and a vote
+ * A handful of choices in a moment, on the cluster of some scenario: what takes a candidate, a link that is slow and a vote
  * that comes too late is rare in a random test of seconds, and common among dozens of choices within a few hundred milliseconds.
  */
 import { Rng } from '#base/rng.ts';
@@ -38,7 +38,7 @@ export function randomVariant(plugin: ProtocolPlugin, seed: number, off: readonl
   return { scenario, until: window + rng.pick([300, 300, 1_000, 6_000]), tears: rng.once(8) ? 60 : 0 };
 }
 
-/** The cluster of a lesson, now and then of three of its servers; as it was left, or from nothing. */
+/** The cluster of a scenario, now and then of three of its servers; as it was left, or from nothing. */
 function clusterOf(rng: Rng, { scenarios }: ProtocolPlugin): Scenario {
   let { scenario } = rng.pick(scenarios);
   if (rng.once(2)) for (const id of scenario.servers.slice(3)) scenario = withoutNode(scenario, id);
@@ -118,7 +118,7 @@ const WAYS: { readonly [T in Choice['type']]: readonly Way[] } = {
   hold: [],
   release: [],
   delay: [],
-  // Variations of lessons try it (`variation.ts`).
+  // Variations of scenarios try it (`variation.ts`).
   pause: [],
   resume: [],
   plan: [],

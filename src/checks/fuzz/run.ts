@@ -1,5 +1,5 @@
 /**
- * One run, played and judged as it passes: laws at every moment, the promise to clients at the end. Pure and synchronous,
+ * One run, played and checked as it passes: properties at every moment, the promise to clients at the end. Pure and synchronous,
  * a slice at a time; no moment is kept, so that a run of any length costs the memory of its world.
  */
 import {
@@ -24,15 +24,15 @@ export interface Outcome {
   readonly events: number;
   /** Where it ended, virtual ms. */
   readonly now: Millis;
-  /** A law, a promise to clients (see `PROMISES`), or THREW. */
+  /** A property, a promise to clients (see `PROMISES`), or THREW. */
   readonly violation: Verdict | null;
 }
 
-/** Stands where a law does: a node's own code threw. */
+/** Stands where a property does: a node's own code threw. */
 export const NODE_THREW = 'no-error';
 
 export interface RunOptions {
-  /** The laws that count as violations; without it all, and promises to clients and errors of nodes too. */
+  /** The properties that count as violations; without it all, and promises to clients and errors of nodes too. */
   readonly properties?: readonly string[];
   /** Moments after which the run ends. */
   readonly most?: number;
@@ -48,13 +48,13 @@ export class Run {
   private readonly clients: Clients | null;
   private readonly fired: Set<string>;
   private verdicts: CheckState;
-  /** Laws that no run has had anything to judge by. */
+  /** Properties that no run has had anything to check by. */
   private untried: readonly Property[];
   private world: World;
   private outcome: Outcome | null = null;
 
   /**
-   * `fired`: notes, `sometimes` laws that were seen, and others that had something to judge are added to it. Throws what `initialWorld` throws: a setting that the
+   * `fired`: notes, `sometimes` properties that were seen, and others that had something to check are added to it. Throws what `initialWorld` throws: a setting that the
    * protocol refuses.
    */
   constructor(

@@ -1,6 +1,6 @@
 /**
  * Random tests as somebody wants them: which faults, how often, with which settings, and a plan that every run begins with.
- * Clusters, clients and all that is left open stay as the exhibit's own tests draw them.
+ * Clusters, clients and all that is left open stay as the plugin's own tests draw them.
  */
 import { Rng } from '#base/rng.ts';
 import { envOf } from '#kernel/initial-world.ts';
@@ -32,7 +32,7 @@ export type FaultKind = keyof typeof KINDS;
 export const FAULT_KINDS = Object.keys(KINDS) as readonly FaultKind[];
 
 export interface Shape {
-  /** Absent: those that the exhibit's own test of that seed has. */
+  /** Absent: those that the plugin's own test of that seed has. */
   readonly faults?: readonly FaultKind[];
   /** Virtual ms from one fault to the next, on average. */
   readonly every?: Millis;
@@ -155,7 +155,7 @@ function drawnFaults(
   return plan;
 }
 
-/** Beside those that lessons are varied with, which are fixed: what their seeds make depends on them. */
+/** Beside those that scenarios are varied with, which are fixed: what their seeds make depends on them. */
 function faultsOf(type: Choice['type'], draw: VariationDraft): readonly Fault[] {
   const { rng, node, links, scenario } = draw;
   switch (type) {

@@ -1,6 +1,6 @@
 /**
  * Ways to make a run smaller: each proposes one after another and learns which are accepted; `now` is the current run.
- * None has to be right: every proposal is played and judged.
+ * None has to be right: every proposal is played and checked.
  */
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';

@@ -1,4 +1,4 @@
-/** What a hunt finds becomes small, still breaks the same law, and does so wherever it is replayed. */
+/** What a hunt finds becomes small, still breaks the same property, and does so wherever it is replayed. */
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { parse, print } from '#model/text.ts';
@@ -33,7 +33,7 @@ function shrunk(plugin: ProtocolPlugin, { trace, verdict }: FoundViolation, slic
   return shrink.trace;
 }
 
-/** Where the law breaks when the trace is played again. */
+/** Where the property breaks when the trace is played again. */
 function violatesAt(plugin: ProtocolPlugin, { scenario, script, length }: Trace, property: string): number | undefined {
   return new Run(plugin, { scenario, until: Infinity }, scriptScheduler(script, clockScheduler(scenario)), new Set(), {
     properties: [property],
@@ -47,7 +47,7 @@ const CASES: readonly (readonly [name: string, plugin: ProtocolPlugin, off: read
   ['a vote that is counted twice', twoPhase, ['count-each-vote-once'], 'AC2'],
 ];
 
-describe('a small run breaks the law at its end, and holds with all rules on', () => {
+describe('a small run violates the property at its end, and holds with all rules on', () => {
   sweep(CASES)('%s', async (_name, plugin, off, property) => {
     const large = await found(plugin, off, [property]);
     const small = shrunk(plugin, large);

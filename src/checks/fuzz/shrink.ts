@@ -1,5 +1,5 @@
 /**
- * From a run that breaks a law to a small one that breaks the same law: less of everything, as long as the law still
+ * From a run that violates a property to a small one that breaks the same property: less of everything, as long as the property still
  * breaks and (where rules are off) holds in the same scenario with all rules on. Deterministic; a slice at a time.
  */
 import { canonical } from '#base/fingerprint.ts';
@@ -75,7 +75,7 @@ export class Shrink {
     }
   }
 
-  /** True if it breaks the law and is smaller than the best. */
+  /** True if it violates the property and is smaller than the best. */
   private take(proposal: ShrinkCase): boolean {
     const { scenario, script } = proposal;
     const room = weight(this.best) - weight({ ...proposal, length: 0 }) - 1;

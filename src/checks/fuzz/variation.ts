@@ -1,5 +1,5 @@
 /**
- * A lesson, varied by the seed: its shape may be just what a broken rule needs. The first seeds are the lessons as they
+ * A scenario, varied by the seed: its shape may be just what a broken rule needs. The first seeds are the scenarios as they
  * are, later ones change a few things: other times, other nodes, a line more or less, another setting, another network.
  */
 import { Rng } from '#base/rng.ts';
@@ -14,7 +14,7 @@ import { linkId, type Network } from '#model/world.ts';
 /** How long a varied run goes on after its end, virtual ms: effects may show late. */
 const LATER = 600;
 
-/** The rules that are off are `off`, whatever the lesson says. */
+/** The rules that are off are `off`, whatever the scenario says. */
 export function variation(plugin: ProtocolPlugin, seed: number, off: readonly RuleId[]): RandomTest {
   const { scenarios } = plugin;
   const as = scenarios[seed - 1];

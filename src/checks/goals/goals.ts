@@ -10,7 +10,7 @@
  *     cut n1>n2, mend n1>n2      a link is cut, or heals
  *     event 120                  the run has come to its 120th event
  *     does crash n1              this was chosen, by hand, by the plan or by the clock; as a plan writes it
- *     broken LAW, seen LAW       a law breaks here for the first time, or what it looks for is seen
+ *     broken LAW, seen LAW       a property breaks here for the first time, or what it looks for is seen
  *
  * Several are joined by ` and `: they come true at the same moment.
  * These are the events of the language, and all that guides need. `evaluate.ts` builds goals over whole runs on them.
@@ -23,7 +23,7 @@ import { print } from '#model/text.ts';
 import { goalStrings } from './strings/strings.ts';
 import type { Moment, World } from '#model/world.ts';
 
-/** A moment, the world before it, and how it was judged. */
+/** A moment, the world before it, and how it was checked. */
 export interface CheckedMoment {
   readonly moment: Moment;
   readonly was: World;

@@ -1,4 +1,4 @@
-/** Who judges a history, and by which promise: as it was asked for, or as its operations suggest. */
+/** Who checks a history, and by which promise: as it was asked for, or as its operations suggest. */
 import { CONSISTENCIES, type Consistency } from '#checks/linearizability/result.ts';
 import type { Model } from '#checks/linearizability/model.ts';
 import { CONSISTENCY_MODELS, type ConsistencyModel } from '#checks/transactions/consistency-models.ts';

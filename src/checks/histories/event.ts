@@ -1,6 +1,6 @@
 /**
  * A history as Jepsen writes it down: who asked for what, and how it ended, one event after another. The one currency
- * of judges, importers and exporters: every format is read into it and written from it.
+ * of checks, importers and exporters: every format is read into it and written from it.
  */
 import type { Plain } from '#model/protocol.ts';
 

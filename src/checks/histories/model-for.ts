@@ -1,4 +1,4 @@
-/** By what a history is judged: what is asked for, or what it is most likely about. */
+/** By what a history is checked: what is asked for, or what it is most likely about. */
 import type { Plain } from '#model/protocol.ts';
 import type { Model } from '#checks/linearizability/model.ts';
 import { modelNamed, MODELS } from '#checks/linearizability/models/models.ts';
@@ -6,7 +6,7 @@ import { WORKLOADS } from '#checks/transactions/workload.ts';
 import { NEMESIS, type HistoryEvent } from './event.ts';
 import { historyError } from './strings/strings.ts';
 
-/** All by which a history may be judged; those of transactions come last. */
+/** All by which a history may be checked; those of transactions come last. */
 export const MODEL_NAMES: readonly string[] = [...MODELS.map(({ name }) => name), ...WORKLOADS];
 
 /** What each model can be asked; the first that knows all words of a history is meant, where nobody says which. */

@@ -53,7 +53,7 @@ function readingEvents(text: string, format: HistoryFormat): Generator<number, O
   return format === 'porcupine' ? readingPorcupine(text) : readingMaps(text, format === 'json' || format === 'jsonl');
 }
 
-/** Operations. Judging them takes about a minute and two gigabytes. */
+/** Operations. Checking them takes about a minute and two gigabytes. */
 export const MOST_OPERATIONS = 500_000;
 /** What stands once in each operation. */
 const CALLED: { readonly [format in HistoryFormat]?: string } = { porcupine: '"ClientId"' };

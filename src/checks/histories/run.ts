@@ -24,7 +24,7 @@ export function historyOf(plugin: Checkable, scenario: Scenario, steps: Iterable
   return plugin.exported === undefined ? events.map(({ event }) => event) : inOwnWords(events, plugin.exported);
 }
 
-/** See `Exhibit.exported`. */
+/** See `ProtocolPlugin.exported`. */
 function inOwnWords(
   all: readonly RunEvent[],
   exported: NonNullable<ProtocolPlugin['exported']>,
@@ -50,7 +50,7 @@ function inOwnWords(
     .map((event, index) => ({ ...event, index }));
 }
 
-/** The same events for a judge that knows the exhibit's own specification: `value` is the command, and in the end its result. */
+/** The same events for a checker that knows the plugin's own specification: `value` is the command, and in the end its result. */
 export function operationsAsked(
   plugin: Checkable,
   scenario: Scenario,

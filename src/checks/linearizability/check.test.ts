@@ -109,7 +109,7 @@ test('slices lead to the same answer as the whole, and none takes longer than it
 });
 
 test(
-  'fifty clients of a store with ten keys, each key for itself: judged with few configurations',
+  'fifty clients of a store with ten keys, each key for itself: checked with few configurations',
   { tags: 'slow' },
   () => {
     for (const seed of [1, 2, 3]) {
@@ -132,7 +132,7 @@ function pending(count: number, last: number): readonly HistoryEvent[] {
   return historyOf(...lost, ...reads, '999 read', `999 ok ${last}`);
 }
 
-test('operations of unknown outcome need not be placed: histories with dozens of them are judged at once', () => {
+test('operations of unknown outcome need not be placed: histories with dozens of them are checked at once', () => {
   for (const count of [18, 60]) {
     // Of every value there is one write; the last read wants one that is still there, was read before, or never was.
     expect(check(pending(count, 4), register, { configurations: 5_000 }).verdict).toBe(true);
@@ -197,7 +197,7 @@ function lab(seed: number, stale: boolean): readonly HistoryEvent[] {
   });
 }
 
-test("a run of the lab is judged by its exhibit's own spec, key by key", () => {
+test("a run of the lab is checked by its plugin's own spec, key by key", () => {
   const model = specModel(spec);
   expect(Array.from({ length: 10 }, (_, seed) => check(lab(seed, false), model).verdict)).toEqual(
     Array.from({ length: 10 }, () => true),

@@ -1,5 +1,5 @@
 /**
- * The judge of histories: is there an order of the operations, each between its call and its return, in which the object
+ * The checker of histories: is there an order of the operations, each between its call and its return, in which the object
  * does what clients were told (Herlihy & Wing, Linearizability, 1990)? If so it shows one, if not the first operation
  * that none explains.
  *

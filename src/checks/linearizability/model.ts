@@ -1,4 +1,4 @@
-/** What an object may do: the sequential meaning of operations, by which histories of concurrent ones are judged. */
+/** What an object may do: the sequential meaning of operations, by which histories of concurrent ones are checked. */
 import { canonical } from '#base/fingerprint.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Operation } from './pairing.ts';

@@ -146,7 +146,7 @@ sweep(Object.keys(SAMPLES))(
       fc.property(fc.nat(), (seed) => {
         const events = garbled(history(name, seed, { operations: 7, lost: 5 }, seed % 2 === 0), new Rng(seed));
         const operations = kept(model, events);
-        // One object at a time: that parts are judged apart is another test.
+        // One object at a time: that parts are checked apart is another test.
         const one = operations.map(({ key: _, ...rest }) => rest);
         const expected = truth(model, one);
         const { verdict, order, firstBad } = check(

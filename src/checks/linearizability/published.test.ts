@@ -1,4 +1,4 @@
-/** Histories whose verdicts are published or were made by an independent judge; see `../shared/histories/formats.md`. */
+/** Histories whose verdicts are published or were made by an independent check; see `../shared/histories/formats.md`. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readHistory } from '#checks/histories/read.ts';
@@ -62,7 +62,7 @@ describe.skipIf(ABSENT)('published histories (skipped without ../shared)', () =>
     );
   });
 
-  test('the log of etcd and what Jepsen wrote of the same run are judged alike', () => {
+  test('the log of etcd and what Jepsen wrote of the same run are checked alike', () => {
     for (const { file } of published()
       .filter(({ model }) => model === 'cas-register-strict')
       .slice(0, 10)) {

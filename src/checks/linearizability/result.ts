@@ -1,4 +1,4 @@
-/** What a judge of histories answers. */
+/** What a checker of histories answers. */
 import type { Plain } from '#model/protocol.ts';
 
 /** unknown: the budget ended before the search did. */

@@ -1,4 +1,4 @@
-/** The promise of an exhibit as a model: what its nodes replicate is what its clients are judged by. */
+/** The promise of a plugin as a model: what its nodes replicate is what its clients are checked by. */
 import { getOwn } from '#base/own.ts';
 import type { Spec } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
@@ -34,7 +34,7 @@ interface KeyValueCommand {
 
 /**
  * What the model of one key knows of values that nobody reads any more, for the commands of a whole store: the same
- * verdicts, and histories of many unknown outcomes are decided. Operations that are judged together are about one key.
+ * verdicts, and histories of many unknown outcomes are decided. Operations that are checked together are about one key.
  */
 function withKeyValue(model: Model): Model {
   const valueIn = (state: Plain, key: string): Plain => getOwn(state as { readonly [key: string]: Plain }, key) ?? null;

@@ -46,7 +46,7 @@ export interface Arrow {
   readonly to: number;
 }
 
-/** What a trace of this format cannot show, that a run of the lab can: the words stand in the view's catalogue. */
+/** What a trace of this format cannot show, that a run of the lab can: the words stand in the view's string table. */
 export type MissingFeature = 'replay' | 'laws' | 'time' | 'states' | 'losses' | 'messages' | 'faults';
 
 const ALWAYS = ['replay', 'laws', 'faults'] as const;

@@ -199,7 +199,7 @@ describe('registers', () => {
   });
 });
 
-test('a promise is judged by what it says of order: a stale read breaks no serializability', () => {
+test('a promise is checked by what it says of order: a stale read breaks no serializability', () => {
   const stale = inTurn(LISTS, [0, 'append x 1'], [1, 'append x 2'], [2, 'r x 1'], [3, 'r x 1,2']);
   expect(check(stale, LISTS, 'serializable')).toMatchObject({ verdict: true, anomalies: [], not: [] });
   const skew = atOnce(LISTS, 'r x · append y 1', 'r y · append x 1');

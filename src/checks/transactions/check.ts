@@ -1,5 +1,5 @@
 /**
- * The judge of transactions: which anomalies show that a history is not what a database promised, and what it may still have
+ * The checker of transactions: which anomalies show that a history is not what a database promised, and what it may still have
  * promised. From the published definitions: Adya, Weak Consistency, 1999; Kingsbury and Alvaro, Elle: Inferring Isolation
  * Anomalies from Experimental Observations, VLDB 2020. Every anomaly found is one; others may have left no trace.
  */

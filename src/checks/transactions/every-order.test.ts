@@ -1,4 +1,4 @@
-/** The judge against one that tries every order, on small histories of transactions that read anything. */
+/** The checker against one that tries every order, on small histories of transactions that read anything. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';

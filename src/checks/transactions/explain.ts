@@ -11,7 +11,7 @@ import { anomalyStrings } from './strings/strings.ts';
 export interface ExplainedTransaction {
   /** T1, T2, … */
   readonly name: string;
-  /** Its place in the judgement's list. */
+  /** Its place in the check result's list. */
   readonly transaction: number;
   /** Events, by their index. */
   readonly call: number;
@@ -37,7 +37,7 @@ export interface ExplainedAnomaly {
   readonly reasons: readonly Reason[];
 }
 
-/** `history`: the one that was judged. */
+/** `history`: the one that was checked. */
 export function explained(
   checkResult: Pick<TransactionCheckResult, 'transactions' | 'workload' | 'anomalies'>,
   { events, lines }: Pick<ReadHistory, 'events' | 'lines'>,

@@ -1,4 +1,4 @@
-/** The transactions of a run of the lab, judged for a law that names a consistency model (`Law.isolation`). */
+/** The transactions of a run of the lab, checked for a property that names a consistency model (`Property.isolation`). */
 import { items } from '#base/sequence.ts';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { History } from '#checks/history.ts';
@@ -12,7 +12,7 @@ import { isRuledOut, type ConsistencyModel } from './consistency-models.ts';
 import { explained } from './explain.ts';
 import { anomalyStrings } from './strings/strings.ts';
 
-/** `unknown`: why it cannot be said whether the law holds; `broken`: where it first does not. */
+/** `unknown`: why it cannot be said whether the property holds; `broken`: where it first does not. */
 export interface IsolationVerdict {
   readonly property: string;
   readonly violated: Verdict | null;
@@ -24,7 +24,7 @@ type RunEvent = HistoryEvent & { readonly op: OpId; readonly seq: number };
 
 const TYPES = { ok: 'ok', fail: 'fail', unknown: 'info' } as const;
 
-/** Yields now and then. null: the exhibit has no such law. */
+/** Yields now and then. null: the plugin has no such property. */
 export function* checkingIsolation(
   plugin: ProtocolPlugin,
   history: History,

@@ -1,4 +1,4 @@
-/** The kinds of transactions that can be judged, and which of them a history has. */
+/** The kinds of transactions that can be checked, and which of them a history has. */
 import { canonical } from '#base/fingerprint.ts';
 import { NEMESIS, type HistoryEvent } from '#checks/histories/event.ts';
 import type { Plain } from '#model/protocol.ts';

@@ -186,7 +186,7 @@ test('a history without requests has nothing to check', async () => {
   expect([code, out]).toEqual([0, expect.stringMatching(/^none\.edn: nothing to check: /)]);
 });
 
-test('a run of the lab, from its link or its file, by what its exhibit promises; its exports say the same', async () => {
+test('a run of the lab, from its link or its file, by what its plugin promises; its exports say the same', async () => {
   const plan =
     '400ms request c1 put x 1\n600ms request c2 get x\n700ms crash leader\n1s request c1 append x 2\n3s request c2 get x\n';
   const files: { [path: string]: string } = { 'p.txt': plan };
@@ -328,7 +328,7 @@ test.each([
   expect(err).not.toContain('\n');
 });
 
-test('a store that promises convergence is judged by that elsewhere, and here by a model that is named', async () => {
+test('a store that promises convergence is checked by that elsewhere, and here by a model that is named', async () => {
   const { link } = JSON.parse((await call('run --scenario clock-skew ring --json')).out) as { readonly link: string };
   expect(await call(`check ${link}`)).toMatchObject({
     code: 2,
@@ -337,7 +337,7 @@ test('a store that promises convergence is judged by that elsewhere, and here by
   expect((await call(`check ${link} --model key-value`)).out).toMatch(/^the link: NOT linearizable/);
 });
 
-test('a run whose clients are promised nothing cannot be judged by that', async () => {
+test('a run whose clients are promised nothing cannot be checked by that', async () => {
   const { out } = await call('run gossip --until 50ms --json');
   const { link } = JSON.parse(out) as { readonly link: string };
   expect(await call(`check ${link}`)).toMatchObject({

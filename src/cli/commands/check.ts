@@ -51,7 +51,7 @@ export interface CheckDocument extends Partial<TransactionFindings> {
   readonly operations: number;
   /** There is none: the verdict says nothing. */
   readonly nothingToJudge: boolean;
-  /** Real ms for reading and judging. */
+  /** Real ms for reading and checking. */
   readonly milliseconds: number;
   /** What was found to be in the file: a format of histories, or a run of the lab. */
   readonly format: HistoryFormat | 'run';
@@ -134,7 +134,7 @@ interface Found {
   readonly others: readonly string[];
 }
 
-/** What is to be judged, by whom, and how an operation is written. */
+/** What is to be checked, by whom, and how an operation is written. */
 interface Case extends Pick<ReadHistory, 'events' | 'lines'> {
   readonly format: CheckDocument['format'];
   readonly checker: CheckerChoice;
@@ -205,7 +205,7 @@ function historyCase(context: Context, text: string, { format, model, consistenc
   return { ...read, checker: chooseChecker(read.events, model, consistency, initial), opText: eventText };
 }
 
-/** A run, replayed; by the promise of its exhibit, or by a model that is named, in the terms of the export. */
+/** A run, replayed; by the promise of its plugin, or by a model that is named, in the terms of the export. */
 async function runCase(context: Context, file: string, question: Question): Promise<Case> {
   const { plugin: general, shared } = await openRun(context, file);
   const { scenario } = shared.trace;

@@ -74,7 +74,7 @@ export const run: Command = {
   },
 };
 
-/** What the flags are laid over: nothing, a lesson's scenario, or a file's. */
+/** What the flags are laid over: nothing, a preset's scenario, or a file's. */
 interface Base {
   readonly plugin: ProtocolPlugin;
   readonly parts: ScenarioParts;

@@ -1,4 +1,4 @@
-/** `shrink`: a run that breaks a law, made small. */
+/** `shrink`: a run that violates a property, made small. */
 import { matchName } from '#base/names.ts';
 import { PROMISES } from '#checks/properties.ts';
 import { shrinkRun } from '#library/fuzz.ts';

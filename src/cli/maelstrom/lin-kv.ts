@@ -1,5 +1,5 @@
 /**
- * Maelstrom's linearizable key-value store (lin-kv) in the words of an exhibit: `read`, `write` and `cas` become commands
+ * Maelstrom's linearizable key-value store (lin-kv) in the words of a plugin: `read`, `write` and `cas` become commands
  * of its language, and what came of them the answer. Keys and values are JSON of any kind; the store keeps their text.
  */
 import type { Outcome, Plain } from '#model/protocol.ts';

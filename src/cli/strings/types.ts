@@ -277,7 +277,7 @@ export interface ExploreStrings {
   readonly about: (models: readonly string[]) => string;
   readonly options: { readonly [option in ExploreOption]: string };
   readonly noOrder: (order: string) => string;
-  /** `laws`: how many were tried; `said`: the violation in the exhibit's words; null: of a model. */
+  /** `laws`: how many were tried; `said`: the violation in the plugin's words; null: of a model. */
   readonly answer: (
     name: string,
     epoch: string,
@@ -362,7 +362,7 @@ interface CheckAbout {
   };
 }
 
-/** Of a history that was judged. */
+/** Of a history that was checked. */
 export interface CheckStrings {
   /** What the command takes. */
   readonly what: string;

@@ -1,4 +1,4 @@
-/** A worker that searches: the loop, and the subject that it has to open; exhibits are fetched when they are needed. */
+/** A worker that searches: the loop, and the subject that it has to open; plugins are fetched when they are needed. */
 import { exploreLoop } from './loop.ts';
 import { openSubject, checkLiveness } from './subject.ts';
 import type { ToExplorer } from './wire.ts';

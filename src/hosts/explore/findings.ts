@@ -6,7 +6,7 @@ export interface Finding extends Violation {
   readonly worker: number;
 }
 
-/** The earliest of each law, earliest first. `found`: by worker, each in its own order. */
+/** The earliest of each property, earliest first. `found`: by worker, each in its own order. */
 export function earliestOfEachProperty(found: readonly (readonly Violation[])[]): readonly Finding[] {
   const all = found.flatMap((violations, worker) => violations.map((violation) => ({ ...violation, worker })));
   // One worker has its order already, also where it does not go by levels.

@@ -28,7 +28,7 @@ import { HelperLine, lookingAhead, SHARED_MEMORY } from './helper.ts';
 /** What a subject is once it is opened. */
 export interface OpenedSubject {
   readonly space: Space;
-  /** A path that breaks a law as something that can be replayed elsewhere; null: there is no such thing. */
+  /** A path that violates a property as something that can be replayed elsewhere; null: there is no such thing. */
   describe(path: Path, property: string): Plain;
 }
 

@@ -122,7 +122,7 @@ describe('several workers find what one finds', () => {
   });
 });
 
-describe('an exhibit in several workers', () => {
+describe('a plugin in several workers', () => {
   /** One election, nobody crashes. */
   function setupOf(off: readonly string[]) {
     const { servers, clients } = raft.search!.usual(off);

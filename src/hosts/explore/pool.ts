@@ -35,11 +35,11 @@ export interface ExploreProgress extends Omit<WorkerProgress, 'end' | 'violation
   readonly milliseconds: number;
   /** Distinct states a second: over the last second or so, at the end over the whole. */
   readonly statesPerSecond: number;
-  /** The first of each law, so far. */
+  /** The first of each property, so far. */
   readonly violations: readonly Violation[];
 }
 
-/** `stages`: what happens, state by state; empty if the workers were gone by then. `proof`: a `Proof` (exhibits), or null. */
+/** `stages`: what happens, state by state; empty if the workers were gone by then. `proof`: a `Proof` (plugins), or null. */
 export interface ExploreViolation {
   readonly property: string;
   readonly params: Params;

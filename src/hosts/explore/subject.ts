@@ -1,11 +1,11 @@
-/** What a subject of a search is: a model by its name, or an exhibit that is loaded for it. */
+/** What a subject of a search is: a model by its name, or a plugin that is loaded for it. */
 import { modelSpace } from '#checks/explore/models/models.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { OpenedSubject, LivenessCheck } from './loop.ts';
 import type { Subject } from './wire.ts';
 
-/** `load` finds an exhibit by its protocol's name. Rejects with an Error that says what is wrong with the subject. */
+/** `load` finds a plugin by its protocol's name. Rejects with an Error that says what is wrong with the subject. */
 export async function openSubject(
   subject: Subject,
   load: (protocol: string) => Promise<ProtocolPlugin>,
@@ -27,7 +27,7 @@ export async function openSubject(
   };
 }
 
-/** Whether an exhibit can go on for ever without what it says should happen. */
+/** Whether a plugin can go on for ever without what it says should happen. */
 export async function checkLiveness(
   { setup, early, states }: Parameters<LivenessCheck>[0],
   load: (protocol: string) => Promise<ProtocolPlugin>,

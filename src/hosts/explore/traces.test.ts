@@ -29,7 +29,7 @@ async function search(subject: Subject, workers: number, options: Partial<Explor
   return result;
 }
 
-/** The laws that one worker finds broken, after it is shown that two and three report the same to the last step. */
+/** The properties that one worker finds broken, after it is shown that two and three report the same to the last step. */
 async function violatedAlike(subject: Subject, options: Partial<ExploreOptions> = {}): Promise<readonly string[]> {
   const { violations, end } = await search(subject, 1, options);
   for (const { stages, length } of violations) expect(stages).toHaveLength(length);
@@ -60,7 +60,7 @@ describe('workers that share out the states report the traces of one worker', ()
     expect(await violatedAlike(without('two-phase', 'force-prepared-record'), { opening: 40 })).toEqual(['WAL']);
   });
 
-  test('of a model, whose states are judged and not its steps', async () => {
+  test('of a model, whose states are checked and not its steps', async () => {
     const size = { ...MODEL_SIZES['single-copy'], servers: 2 };
     expect(await violatedAlike({ type: 'model', name: 'single-copy', size })).toEqual(['linearizable']);
   });

@@ -9,7 +9,7 @@ import type { Progress, SearchOptions } from '#checks/explore/search.ts';
 import type { Plain, Params } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
 
-/** What is searched: a reference model, or an exhibit in a small cluster. */
+/** What is searched: a reference model, or a plugin in a small cluster. */
 export type Subject =
   | { readonly type: 'model'; readonly name: ModelName; readonly size: ModelSize }
   /** `symmetric`: of states that differ in names alone, one stands for all. */
@@ -34,16 +34,16 @@ export interface ExploreOptions extends SearchOptions {
 export interface WorkerProgress extends Progress {
   /** Notes (or rules) and how often each has been computed; 0: never. */
   readonly coverage: { readonly [note: string]: number };
-  /** In how many situations each law that must hold had something to judge; where that is not counted, none stands here. */
+  /** In how many situations each property that must hold had something to check; where that is not counted, none stands here. */
   readonly cases: { readonly [property: string]: number };
-  /** Laws of the kind `sometimes` that have been seen. */
+  /** Properties of the kind `sometimes` that have been seen. */
   readonly sightings: { readonly [property: string]: Params };
 }
 
 export type ToExplorer =
   /** Instead of a search: the whole space as a drawing, if it has no more than `most` states. */
   | { readonly type: 'draw'; readonly subject: Subject; readonly most: number }
-  /** Instead of a search: whether an exhibit can go on for ever without one of the goals it is expected to reach. */
+  /** Instead of a search: whether a plugin can go on for ever without one of the goals it is expected to reach. */
   | { readonly type: 'ask-liveness'; readonly setup: Setup; readonly early: boolean; readonly states: number }
   /** Breadth first, all but worker 0 say when they are ready, and wait for `share-out`. */
   | { readonly type: 'start'; readonly options: ExploreOptions; readonly me: number }

@@ -1,4 +1,4 @@
-/** A worker that fuzzes: the loop, and the exhibit that it has to load. */
+/** A worker that fuzzes: the loop, and the plugin that it has to load. */
 import { plugins } from '#protocols/index.ts';
 import { fuzzLoop } from './loop.ts';
 import type { ToFuzzer } from './wire.ts';

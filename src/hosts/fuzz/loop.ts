@@ -10,7 +10,7 @@ const SLICE = 2_000;
 /** Real milliseconds between two reports of progress. */
 const REPORT_INTERVAL = 200;
 
-/** `load` finds an exhibit by its protocol's name; `post` carries answers out. */
+/** `load` finds a plugin by its protocol's name; `post` carries answers out. */
 export function fuzzLoop(
   load: (protocol: string) => Promise<ProtocolPlugin>,
   post: (message: FromFuzzer) => void,

@@ -22,7 +22,7 @@ export interface FuzzProgress {
   readonly tally: Tally;
   /** Real milliseconds of work, pauses aside. */
   readonly worked: number;
-  /** Notes and `sometimes` laws seen so far. */
+  /** Notes and `sometimes` properties seen so far. */
   readonly fired: ReadonlySet<string>;
   /** The violation with the lowest seed so far; final once the state is `found`. */
   readonly found: FoundViolation | null;

@@ -12,7 +12,7 @@ export interface SeedRange {
   readonly from: number;
   readonly step: number;
   readonly last: number | null;
-  /** The laws that count; without it all. */
+  /** The properties that count; without it all. */
   readonly properties?: readonly string[];
   readonly shape?: Shape;
 }

@@ -1,4 +1,4 @@
-/** The judge of whole runs in a real worker: it knows the specification by the protocol's name. */
+/** The checker of whole runs in a real worker: it knows the specification by the protocol's name. */
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { checkInWorker } from './run-checker.ts';

@@ -1,4 +1,4 @@
-/** Judges what clients saw of a run beside the page. Where no worker can be had, the page does it in turns. */
+/** Checks what clients saw of a run beside the page. Where no worker can be had, the page does it in turns. */
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import type { RunCheckResult } from '#checks/whole-run.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -1,4 +1,4 @@
-/** A worker that judges what clients saw of a run, by the specification of its exhibit. */
+/** A worker that checks what clients saw of a run, by the specification of its plugin. */
 import { runToEnd } from '#base/run-to-end.ts';
 import { checkRunInSlices, type RunCheckResult } from '#checks/whole-run.ts';
 import type { RunQuestion } from './run-checker.ts';

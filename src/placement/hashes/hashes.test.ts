@@ -59,7 +59,7 @@ test('UTF-8 is that of TextEncoder, halves of pairs too', () => {
 });
 
 describe('published values', () => {
-  // RFC 1321 A.5, FIPS 180, the CRC catalogue (reveng), Noll's fnv test suite.
+  // RFC 1321 A.5, FIPS 180, the CRC string table (reveng), Noll's fnv test suite.
   const basics: readonly [name: string, got: string, published: string][] = [
     ['md5("")', hex(md5('')), 'd41d8cd98f00b204e9800998ecf8427e'],
     ['md5("abc")', hex(md5('abc')), '900150983cd24fb0d6963f7d28e17f72'],

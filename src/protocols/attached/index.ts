@@ -1,4 +1,4 @@
-/** Attached programs as an exhibit. It has no rules, scenarios, search or random tests: `lab attach` makes its runs. */
+/** Attached programs as a plugin. It has no rules, scenarios, search or random tests: `lab attach` makes its runs. */
 import { definePlugin, type ProtocolPlugin } from '#model/plugin.ts';
 import { inEachLanguage } from '#model/language.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -56,7 +56,7 @@ const general: ProtocolPlugin = definePlugin<State, Message, Durable, Observed &
 
 const variants = new Map<string, ProtocolPlugin>();
 
-/** With the laws and the commands of the run's workload. */
+/** With the properties and the commands of the run's workload. */
 function variantFor({ config }: Scenario): ProtocolPlugin {
   const workload = workloadOf(config);
   const model = String(config['consistencyModel'] ?? 'strict-serializable');

@@ -1,4 +1,4 @@
-/** Handles, events, ephemeral files, ACLs and sequencers do what their scenarios say, and their laws catch planted faults. */
+/** Handles, events, ephemeral files, ACLs and sequencers do what their scenarios say, and their properties catch planted faults. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';

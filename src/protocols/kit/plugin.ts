@@ -1,5 +1,5 @@
 /**
- * Makes an exhibit of what is particular about a protocol. Whatever is not given has a default: its looks, what is
+ * Makes a plugin of what is particular about a protocol. Whatever is not given has a default: its looks, what is
  * searched, random tests, the report, what clients are promised, and most words.
  */
 import {

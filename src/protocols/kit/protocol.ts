@@ -14,7 +14,7 @@ interface Parts<S, SD, C, CD, M, W> {
   format(disk: Plain, env: Env): SD;
   readonly connections?: Connections<S | C, M>;
   readonly operates?: (command: string) => boolean;
-  /** Says what is wrong with a setting: a server names the problem, `words` have the sentence. */
+  /** Says what is wrong with a setting: a server names the problem, `strings` have the sentence. */
   readonly inputError?: (say: (strings: W, language: Language) => string) => TextError;
 }
 

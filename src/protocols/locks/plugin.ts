@@ -1,4 +1,4 @@
-/** Makes an exhibit of a lock service: its own parts, those that all services share, and those of its log. */
+/** Makes a plugin of a lock service: its own parts, those that all services share, and those of its log. */
 import {
   definePlugin,
   type ProtocolStrings,
@@ -29,14 +29,14 @@ import { lockStrings } from './strings/strings.ts';
 
 type Shared = 'notes' | 'rules' | 'scenarios' | 'timers' | 'randomTests';
 
-/** `W`: its words, a `ServiceWords`. Its names of notes, timers, laws and settings are not those of its log. */
+/** `W`: its words, a `ServiceStrings`. Its names of notes, timers, properties and settings are not those of its log. */
 export interface ServiceParts<T extends ServiceTypes, O, W>
   extends
     Pick<ProtocolPlugin, Shared>,
     Partial<Pick<ProtocolPlugin, 'commands' | 'guides' | 'glossary' | 'guarantee' | 'epochKey'>> {
   readonly protocol: LockProtocol<T>;
   readonly checker: ServiceChecker<T, O>;
-  /** Beside the laws of locks. */
+  /** Beside the properties of locks. */
   readonly properties: readonly ServiceProperty<T, O>[];
   readonly search: ServiceSearch;
   readonly strings: { readonly [language in Language]: W };

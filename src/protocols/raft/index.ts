@@ -1,4 +1,4 @@
-/** Raft, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
+/** Raft, as the lab shows it: the protocol with its view, texts, properties, rules and scenarios. */
 import { LANGUAGES } from '#model/language.ts';
 import { earlyRaft } from './early.ts';
 import { raftNoteStrings } from './strings/notes.ts';

@@ -1,4 +1,4 @@
-/** A Dynamo-style store on a hash ring, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
+/** A Dynamo-style store on a hash ring, as the lab shows it: the protocol with its view, texts, properties, rules and scenarios. */
 import { definePlugin } from '#model/plugin.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { timersOf } from '#protocols/kit/view/timers.ts';
@@ -26,7 +26,7 @@ export default definePlugin({
   rules: RING_RULES,
   spec: ringSpec,
   commands: ringCommands,
-  // What a get may answer depends on what its reader had seen: the laws judge that.
+  // What a get may answer depends on what its reader had seen: the properties check that.
   guarantee: () => 'convergent',
   randomTests: async () => (await import('./verify/random-tests.ts')).ringTests,
   scenarios: RING_SCENARIOS,

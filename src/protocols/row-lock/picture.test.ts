@@ -106,7 +106,7 @@ test('a client is marked while it believes, and is offered what it can do', () =
   expect(n2!.store).toBe(true);
 });
 
-test('a law that did not hold after a pause is excused, and the others are not', () => {
+test('a property that did not hold after a pause is excused, and the others are not', () => {
   const { observed } = replayScenario(rowLock, 'paused-holder');
   const excused = rowLock.properties.filter((property) => property.excused?.(observed) === true);
   expect(excused.map(({ name }) => name)).toEqual(['ResourceExclusive', 'BeliefInside']);

@@ -53,7 +53,7 @@ test('a transaction that checks the lock row refuses the late write without a to
   expect(run('check-outside-transaction', { off: [] }).observed.counts).toMatchObject({ staleRefused: 1, cycles: 1 });
 });
 
-test.each([540, 595, 2_420])('a crash between a write and its claim is no broken law, seed %i', async (seed) => {
+test.each([540, 595, 2_420])('a crash between a write and its claim is no violated property, seed %i', async (seed) => {
   const randomTest = (await rowLock.randomTests())(seed, []);
   expect(randomTest.tears).toBeGreaterThan(0);
   expect(new Run(rowLock, randomTest, withTornSteps(randomTest)).advance(Infinity)).toMatchObject({ violation: null });

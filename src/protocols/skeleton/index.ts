@@ -1,4 +1,4 @@
-/** The skeleton as an exhibit, with defaults for all that it does not say. It is in the page during development only. */
+/** The skeleton as a plugin, with defaults for all that it does not say. It is in the page during development only. */
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { pluginWithDefaults } from '#protocols/kit/plugin.ts';
 import { SKELETON_PROPERTIES, SKELETON_RULES } from './verify/properties.ts';

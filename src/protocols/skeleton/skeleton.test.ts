@@ -30,7 +30,7 @@ test('the search finds what the rule is for, and nothing while it is on', () => 
   expect(searchViolation(skeleton, 'deliver-once', 20_000, kept)).toBeNull();
 });
 
-test('under random faults no law breaks and nothing throws', async () => {
+test('under random faults no property breaks and nothing throws', async () => {
   const randomTests = await skeleton.randomTests();
   for (let seed = 1; seed <= 20; seed += 1) {
     const randomTest = randomTests(seed, []);

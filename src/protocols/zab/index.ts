@@ -1,4 +1,4 @@
-/** ZAB, as the lab shows it: the protocol with its view, texts, laws, rules and lessons. */
+/** ZAB, as the lab shows it: the protocol with its view, texts, properties, rules and scenarios. */
 import { definePlugin } from '#model/plugin.ts';
 import { spec } from '#protocols/client/node/key-value.ts';
 import { storeGuarantee } from '#protocols/client/verify/guarantee.ts';

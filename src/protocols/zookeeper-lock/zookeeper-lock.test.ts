@@ -246,7 +246,7 @@ describe('sessions', () => {
   });
 });
 
-describe('laws that no rule breaks catch a planted fault', () => {
+describe('properties that no rule breaks catch a planted fault', () => {
   type Machine = { machine: { store: object } };
 
   /** `plant` changes n2, which keeps the watch of c2 on the node of c1. */

@@ -1,5 +1,5 @@
 /**
- * Real processes, real time, a bad network: the answers to clients are judged. And clusters that are known to be wrong
+ * Real processes, real time, a bad network: the answers to clients are checked. And clusters that are known to be wrong
  * are caught.
  * @module-tag slow
  */

@@ -8,7 +8,7 @@ export class NodeProcess {
   readonly ended: Promise<number | null>;
   private readonly child: ChildProcessWithoutNullStreams;
 
-  /** `lab`: what Node is to run; `words`: what `lab node` takes. */
+  /** `lab`: what Node is to run; `strings`: what `lab node` takes. */
   constructor(
     lab: readonly string[],
     args: readonly string[],

@@ -19,7 +19,7 @@ interface Inputs {
 
 const INPUTS = JSON.parse(textOf('random-inputs.json')) as { readonly [protocol: string]: Inputs };
 
-/** The exhibit as random runs knew it. `scenarios`: the saved ones by their names. */
+/** The plugin as random runs knew it. `scenarios`: the saved ones by their names. */
 export function withSavedScenarios(plugin: ProtocolPlugin, scenarios: ReadonlyMap<string, Scenario>): ProtocolPlugin {
   const { protocol } = plugin;
   const { settings, commands, lessons: presets } = INPUTS[protocol.name]!;

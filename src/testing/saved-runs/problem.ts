@@ -11,7 +11,7 @@ export interface Problem {
 /** Lines of a message that show what happens today. */
 const MOST_LINES = 60;
 
-/** `pieces`: the texts that were folded, events or placements; `flaw`: what the lab itself objects to. null: all is as it was. */
+/** `pieces`: the texts that were folded, events or placements; `loadError`: what the lab itself objects to. null: all is as it was. */
 export function problemOf(
   saved: Saved,
   fold: RunningHash,

@@ -1,4 +1,4 @@
-/** Two runs on a desktop: each stage above its time line, and the table beside them. */
+/** Two runs on a desktop: each stage above its timeline, and the table beside them. */
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { SIDES } from '#app/compare/pair.ts';
 import shell from '#ui/shell/App.module.css';

@@ -1,4 +1,4 @@
-/** Two runs on a phone: their stages, or their time lines, are two pages of one swipe. */
+/** Two runs on a phone: their stages, or their timelines, are two pages of one swipe. */
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { LETTERS, SIDES, type Side } from '#app/compare/pair.ts';

@@ -1,6 +1,6 @@
 /**
  * A run of one's own: protocol, sizes, seed, a plan, settings and rules. Checked as it is typed, by the same rules as files
- * and the command line. Another protocol begins with what its first lesson has.
+ * and the command line. Another protocol begins with what its first scenario has.
  */
 import { explain } from '#app/share/strings/strings.ts';
 import { LIMITS } from '#model/world.ts';

@@ -1,4 +1,4 @@
-/** The settings and rules that an exhibit has, as fields of the scenario dialog; folded, for most runs leave them alone. */
+/** The settings and rules that a plugin has, as fields of the scenario dialog; folded, for most runs leave them alone. */
 import type { ReactNode } from 'react';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain, RuleId, Setting } from '#model/protocol.ts';

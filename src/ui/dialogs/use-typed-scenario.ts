@@ -1,5 +1,5 @@
 /**
- * A scenario as it is typed into the dialog. Another protocol begins with what its first lesson has; what was typed stays,
+ * A scenario as it is typed into the dialog. Another protocol begins with what its first scenario has; what was typed stays,
  * and what belongs to one protocol alone is there again when that one is.
  */
 import { useState } from 'react';

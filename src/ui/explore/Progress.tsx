@@ -1,4 +1,4 @@
-/** How far a search is: its figures, its result so far, which laws hold, and which rules were used. */
+/** How far a search is: its figures, its result so far, which properties hold, and which rules were used. */
 import { ChevronDown, Pause, Play, Share2, Square } from 'lucide-react';
 import { useDeferredValue } from 'react';
 import { DRAWABLE } from '#app/explore/graph.ts';

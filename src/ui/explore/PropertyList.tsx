@@ -1,4 +1,4 @@
-/** Every law of what is searched: broken or not, and what a search should come across, seen or not. */
+/** Every property of what is searched: broken or not, and what a search should come across, seen or not. */
 import { CircleDashed, TimerOff } from 'lucide-react';
 import { memo } from 'react';
 import type { Job } from '#app/explore/job.ts';

@@ -1,4 +1,4 @@
-/** Random tests of a wanted shape, from the form to the run that one of them found, at the point where the law breaks. */
+/** Random tests of a wanted shape, from the form to the run that one of them found, at the point where the property breaks. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import type { Lab } from '#app/lab.ts';

@@ -16,7 +16,7 @@ export const REST = 500;
 
 const known = new WeakMap<ProtocolPlugin, Map<Language, Promise<Glossary>>>();
 
-/** Always the same promise for the same exhibit and language, so that React need not wait for it twice. */
+/** Always the same promise for the same plugin and language, so that React need not wait for it twice. */
 export function glossaryOf(plugin: ProtocolPlugin, language: Language): Promise<Glossary> {
   const languages = known.get(plugin) ?? new Map<Language, Promise<Glossary>>();
   known.set(plugin, languages);

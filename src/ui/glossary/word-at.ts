@@ -34,7 +34,7 @@ export function explanationAt(glossary: Glossary, area: Element, point: Point, d
   const short = pointed.closest('[data-words]:not([role=slider])'); // A handle is there to be dragged.
   if (short !== null) return { mark: short, lines: meaningsIn(glossary, wordsFor(short)!) };
   const word = wordAt(glossary, pointed, point);
-  // A name that is in no glossary, such as that of a law, brings its meaning with it.
+  // A name that is in no glossary, such as that of a property, brings its meaning with it.
   const named = pointed.closest('[data-meaning]');
   return named === null ? word : { mark: named, lines: [named.getAttribute('data-meaning')!, ...(word?.lines ?? [])] };
 }

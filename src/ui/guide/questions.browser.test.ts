@@ -57,7 +57,7 @@ function shown(): string {
 
 /**
  * The parts of a text that reveal how the run will answer: the scenario's title, its events as the lab describes them,
- * the laws that break, and the right option, unless another can be read, too.
+ * the properties that break, and the right option, unless another can be read, too.
  */
 function givenAway(text: string, { options }: Question, { option, seq }: NonNullable<Forecast['answer']>, run: Branch) {
   const { properties, scenarios, name } = run.plugin.strings.en;

@@ -85,7 +85,7 @@ export function Tools({ opened, look, change, keys, timed, found, toWrong, toNex
   );
 }
 
-/** What the history is judged by: the object that it is about, and the promise. */
+/** What the history is checked by: the object that it is about, and the promise. */
 function QuestionPickers({ opened }: Pick<ToolsProps, 'opened'>) {
   const lab = useLab();
   const strings = useStrings(historyStrings);
@@ -108,7 +108,7 @@ function QuestionPickers({ opened }: Pick<ToolsProps, 'opened'>) {
   );
 }
 
-/** What the object holds before the first operation: it is judged anew with Enter, or when the field is left. */
+/** What the object holds before the first operation: it is checked anew with Enter, or when the field is left. */
 function InitialField({ given }: { readonly given: string }) {
   const lab = useLab();
   const strings = useStrings(historyStrings);

@@ -1,4 +1,4 @@
-/** A judged history as a picture: a row for each process, a bar from each call to its return, bands of faults, and the order as a line. */
+/** A checked history as a picture: a row for each process, a bar from each call to its return, bands of faults, and the order as a line. */
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import type { HistoryState } from '#app/histories/history-store.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
@@ -39,7 +39,7 @@ export interface ChartModel {
   /** Operations name the object that they are about. */
   readonly keyed: boolean;
   readonly rows: readonly string[];
-  /** Those that were judged, then those that failed and so were not. */
+  /** Those that were checked, then those that failed and so were not. */
   readonly operations: readonly CheckedOperation[];
   /** In the order of their calls. */
   readonly bars: readonly ChartBar[];
@@ -110,7 +110,7 @@ export function textOf(
   return operationText(failed ? { ...operation, return: null } : operation, keyed);
 }
 
-/** Those that failed, by their calls, may have been judged, too. */
+/** Those that failed, by their calls, may have been checked, too. */
 function withFailures(
   checked: readonly CheckedOperation[],
   failures: readonly CheckedOperation[],

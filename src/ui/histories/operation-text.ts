@@ -43,5 +43,5 @@ function whole(value: Plain): string {
   return fields.length === 0 ? '{}' : fields.map(([name, field]) => `${name}=${whole(field as Plain)}`).join(' ');
 }
 
-/** One operation from its call to its return, in the judge's terms. */
+/** One operation from its call to its return, in the checker's terms. */
 export type CheckedOperation = OpenedHistory['checkResult']['operations'][number];

@@ -83,7 +83,7 @@ class Tour implements GuideControls {
     return this.at < this.steps.length;
   }
 
-  /** Once the time line has its size, and again if that changes. */
+  /** Once the timeline has its size, and again if that changes. */
   private showWholeRun(): void {
     timelineCommands.fit(this.lab);
   }

@@ -1,5 +1,5 @@
 /**
- * Ctrl+K: one search over all that can be done, and over the scenarios, rules, laws and settings of all protocols. A typed
+ * Ctrl+K: one search over all that can be done, and over the scenarios, rules, properties and settings of all protocols. A typed
  * line of a plan is offered as an act.
  */
 import { Autocomplete } from '@base-ui/react/autocomplete';

@@ -68,7 +68,7 @@ export const WEIGHTS: { readonly [kind in FoundKind]: number } = {
 };
 const OF_THE_RUN = 1.5;
 
-/** All that an exhibit has. `current`: it is on screen. */
+/** All that a plugin has. `current`: it is on screen. */
 export function entriesOf(plugin: ProtocolPlugin, language: Language, current: boolean): readonly Entry[] {
   const { protocol, scenarios, rules, properties, strings } = plugin;
   const { name, ...said } = strings[language];

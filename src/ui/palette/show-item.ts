@@ -1,4 +1,4 @@
-/** Shows a rule, a law or a setting in the details, among the others of its protocol. */
+/** Shows a rule, a property or a setting in the details, among the others of its protocol. */
 import { comparisonOf } from '#app/compare/comparison-status.ts';
 import type { Lab } from '#app/lab.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';

@@ -1,5 +1,5 @@
 /**
- * The right side: what the exhibit shows of itself, terms, clients, the selected thing, rules and laws as tabs; under
+ * The right side: what the plugin shows of itself, terms, clients, the selected thing, rules and properties as tabs; under
  * whichever is open, what the event on screen did and why, and in short what is selected. How high each is only a hand
  * changes, never an event.
  */
@@ -149,14 +149,14 @@ function useInSight(tab: string, count: number): React.RefObject<HTMLDivElement 
   return list;
 }
 
-/** What the exhibit shows of the moment on screen. */
+/** What the plugin shows of the moment on screen. */
 function usePanels(): readonly Shown[] {
   const view = useView();
   const { moment, checkState } = useNow();
   return view.panels(moment, checkState.observed);
 }
 
-/** Of the tabs that every exhibit has those that say something about this one. */
+/** Of the tabs that every plugin has those that say something about this one. */
 function useMoreTabs(): readonly MoreTabId[] {
   const view = useView();
   const { branch, world } = useNow();

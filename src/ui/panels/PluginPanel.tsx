@@ -1,4 +1,4 @@
-/** One panel of an exhibit, drawn as its kind wants. All but the logs are fetched when they are first shown. */
+/** One panel of a plugin, drawn as its kind wants. All but the logs are fetched when they are first shown. */
 import type { Panel } from '#model/panels.ts';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';

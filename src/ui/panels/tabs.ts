@@ -1,4 +1,4 @@
-/** Which tabs there are: first what the exhibit shows of itself, then those that every exhibit has. */
+/** Which tabs there are: first what the plugin shows of itself, then those that every plugin has. */
 import type { Panel } from '#model/panels.ts';
 
 export const MORE_TABS = ['terms', 'clients', 'selected', 'rules', 'laws'] as const;

@@ -1,4 +1,4 @@
-/** Puts a picture together: for each run a column of heading, stage and time line, and under all the footer. */
+/** Puts a picture together: for each run a column of heading, stage and timeline, and under all the footer. */
 import { latestAt } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -18,7 +18,7 @@ export interface PictureOptions {
   /** Side by side. */
   readonly runs: readonly { readonly title: string; readonly state: LabState }[];
   readonly parts: 'stage' | 'timeline' | 'both';
-  /** Of each stage; a time line is as wide. */
+  /** Of each stage; a timeline is as wide. */
   readonly size: Size;
   readonly theme: 'light' | 'dark';
   readonly range: TimeRange;

@@ -14,7 +14,7 @@ export const SECONDS = { least: 1, most: 30 } as const;
 /** Real ms for each virtual one, as the lab plays at first. */
 const SLOW_MOTION = 15;
 
-/** From the first marker to the last; between a single one and the present; else the window of the time line. */
+/** From the first marker to the last; between a single one and the present; else the window of the timeline. */
 export function markedRange(
   { markers, viewport }: Pick<TimelineState, 'markers' | 'viewport'>,
   time: Millis,
@@ -27,7 +27,7 @@ export function markedRange(
   const marked = markers.length === 1 ? [...markers, Math.round(time)] : markers;
   const range = within(Math.min(...marked), Math.max(...marked));
   if (range.from < range.to) return range;
-  // A time line that is not on screen, as on a phone, has not followed the run.
+  // A timeline that is not on screen, as on a phone, has not followed the run.
   const span = spanOf(viewport);
   const start = time >= viewport.start && time <= viewport.start + span ? viewport.start : time - span;
   return within(start, Math.max(0, start) + span);

@@ -1,4 +1,4 @@
-/** The time line as SVG: the page's painters, on a context that records. */
+/** The timeline as SVG: the page's painters, on a context that records. */
 import { Context } from 'svgcanvas';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';

@@ -1,4 +1,4 @@
-/** One run, enlarged: the lab's own stage, panels or time line. */
+/** One run, enlarged: the lab's own stage, panels or timeline. */
 import type { LockPanel, Panel } from '#model/panels.ts';
 import { lazyPart, LazyPart } from '#ui/lazy.tsx';
 import { PluginPanel } from '#ui/panels/PluginPanel.tsx';

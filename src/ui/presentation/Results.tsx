@@ -1,4 +1,4 @@
-/** What the judges say of the moment on screen. */
+/** What the checkers say of the moment on screen. */
 import { CircleX, ShieldCheck } from 'lucide-react';
 import { propertyStatuses } from '#ui/panels/properties/property-status.ts';
 import { useNow } from '#ui/panels/now.ts';

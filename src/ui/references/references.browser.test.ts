@@ -22,7 +22,7 @@ afterAll(() => lab.dispose());
 const focused = () => document.activeElement?.textContent;
 
 test(
-  'from a law of the run',
+  'from a property of the run',
   async () => {
     openPartOf(lab).setState({ tab: 'laws' });
     await page.getByRole('button', { name: 'Raft §3.4, Election Safety' }).click(PATIENT);

@@ -1,4 +1,4 @@
-/** One switch: the rule, the law that breaks without it, the shortest run known that shows it. */
+/** One switch: the rule, the property that breaks without it, the shortest run known that shows it. */
 import { Play, Radar } from 'lucide-react';
 import { useId } from 'react';
 import { watchViolation } from '#app/rule-lab/watch.ts';

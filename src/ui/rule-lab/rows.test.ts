@@ -23,7 +23,7 @@ test('every rule has a row in its order, and its own violation', () => {
   ]);
 });
 
-test('linearizability is a law that all share', () => {
+test('linearizability is a property that all share', () => {
   expect(
     rowsOf(raft, 'en', [{ ...violation, property: 'linearizability' }]).find(({ id }) => id === 'vote-once'),
   ).toMatchObject({ violated: 'Linearizability', violation: { events: 12 } });

@@ -11,14 +11,14 @@ export interface Row {
   readonly title: string;
   readonly text: string;
   readonly source: string;
-  /** The laws that are broken without it, most significant first, as text. */
+  /** The properties that are violated without it, most significant first, as text. */
   readonly guards: readonly string[];
   readonly violation: KnownViolation | null;
-  /** The law that breaks in that violation, or the most significant of those that should, as text. */
+  /** The property that breaks in that violation, or the most significant of those that should, as text. */
   readonly violated: string;
 }
 
-/** Every rule of an exhibit, in its order. */
+/** Every rule of a plugin, in its order. */
 export function rowsOf(
   plugin: ProtocolPlugin,
   language: Language,

@@ -1,4 +1,4 @@
-/** On a phone one part at a time: the cluster, the details, the time line. */
+/** On a phone one part at a time: the cluster, the details, the timeline. */
 import { Network, ListTree, Waypoints } from 'lucide-react';
 import type { OpenPart } from '#ui/open-part.ts';
 import { useStrings } from '#ui/use-lab.ts';

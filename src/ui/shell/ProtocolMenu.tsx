@@ -1,4 +1,4 @@
-/** What runs and on how many nodes: both can be chosen. Another protocol begins with its first lesson. */
+/** What runs and on how many nodes: both can be chosen. Another protocol begins with its first scenario. */
 import { Menu } from '@base-ui/react/menu';
 import { openScenario } from '#app/scenarios/open-scenario.ts';
 import { resized } from '#app/scenarios/resize.ts';

@@ -1,4 +1,4 @@
-/** The lessons of the exhibit, each with what to watch for. */
+/** The scenarios of the plugin, each with what to watch for. */
 import { Select } from '@base-ui/react/select';
 import { ChevronDown } from 'lucide-react';
 import { useStore } from 'zustand';

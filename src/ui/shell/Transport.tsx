@@ -1,4 +1,4 @@
-/** Time, in places that never move: start, back, play, on, next landmark; speed; where we are. */
+/** Time, in places that never move: start, back, play, on, next key event; speed; where we are. */
 import { Pause, Play, SkipForward, StepBack, StepForward, SkipBack } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';

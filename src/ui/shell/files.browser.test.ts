@@ -70,7 +70,7 @@ test('with every step of etcd stands what each server is', async () => {
   await expect.element(dialog.getByRole('region', { name: 'Details' })).toHaveTextContent('role leader');
 });
 
-test('an object may start with a value, and the history is judged anew', async () => {
+test('an object may start with a value, and the history is checked anew', async () => {
   const lab = await openLab();
   const line = (type: string, value: string): string =>
     `{:process 0 :type :${type} :f :get :key "x" :value ${value}}\n`;

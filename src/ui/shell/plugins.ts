@@ -1,5 +1,5 @@
 /**
- * The exhibits of this page, whatever labs show them, handed over once by `main.tsx`: the ui knows no protocol by name,
+ * The plugins of this page, whatever labs show them, handed over once by `main.tsx`: the ui knows no protocol by name,
  * and has one at hand only when its code has come.
  */
 import { useCallback, useEffect, useState } from 'react';
@@ -18,12 +18,12 @@ export function plugins(): readonly PluginSource[] {
 
 const listed = () => sources.filter(({ unlisted }) => unlisted !== true);
 
-/** A part that explains events comes together with the words that the first exhibit has begun without. */
+/** A part that explains events comes together with the words that the first plugin has begun without. */
 export async function withExplanations<T>(part: Promise<T>): Promise<T> {
   return (await Promise.all([part, sources[0]?.load()]))[0];
 }
 
-/** What is known of an exhibit now; null: its code is on its way, or has `failed` to come. */
+/** What is known of a plugin now; null: its code is on its way, or has `failed` to come. */
 export interface LoadedPlugin {
   readonly name: string;
   readonly group?: PluginSource['group'];
@@ -37,7 +37,7 @@ export interface KnownPlugins {
   readonly retry: () => void;
 }
 
-/** All exhibits, each as soon as it is there. */
+/** All plugins, each as soon as it is there. */
 export function usePlugins(): KnownPlugins {
   const [known, setKnown] = useState(() =>
     listed().map(({ name, group }): LoadedPlugin => ({ name, group, plugin: come.get(name) ?? null, failed: false })),

@@ -1,4 +1,4 @@
-/** Every mark of the stage and what it means: the exhibit's words for its own, the stage's for what all protocols share. */
+/** Every mark of the stage and what it means: the plugin's words for its own, the stage's for what all protocols share. */
 import { Popover } from '@base-ui/react/popover';
 import { Shapes } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -15,7 +15,7 @@ import type { StageMark, StageStrings } from './strings/types.ts';
 
 const LINES = 'M-5 5L5 -5M-7 1L1 -7M-1 7L7 -1';
 
-/** Of the exhibit's marks those that the stage draws; panels have legends of their own. */
+/** Of the plugin's marks those that the stage draws; panels have legends of their own. */
 const OF_PLUGIN: { readonly [mark in LegendMark]?: ReactNode } = {
   leading: (
     <>
@@ -136,7 +136,7 @@ interface Shown {
   readonly picture: ReactNode;
 }
 
-/** `connections`: the protocol has some, which may be lost. What the exhibit says of a mark goes before the stage's words for it. */
+/** `connections`: the protocol has some, which may be lost. What the plugin says of a mark goes before the stage's words for it. */
 export function legendOf(
   entries: readonly LegendEntry[],
   strings: StageStrings,

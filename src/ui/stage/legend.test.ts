@@ -5,7 +5,7 @@ import { stageStrings } from './strings/strings.ts';
 const strings = stageStrings.en;
 const shown = (...args: Parameters<typeof legendOf>) => legendOf(...args).map(({ mark, text }) => [mark, text]);
 
-test('what the exhibit says of a mark stands for what the stage would say', () => {
+test('what the plugin says of a mark stands for what the stage would say', () => {
   const blocked = shown([{ mark: 'blocked', text: 'in doubt' }], strings, false).filter(([mark]) => mark === 'blocked');
   expect(blocked).toEqual([['blocked', 'in doubt']]);
   expect(shown([], strings, false)).toContainEqual(['blocked', strings.marks.blocked]);

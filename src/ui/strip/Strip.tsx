@@ -1,5 +1,5 @@
 /**
- * The bottom line: every law at the moment on screen, what the clients saw, what waits and why, and the cost so far. It
+ * The bottom line: every property at the moment on screen, what the clients saw, what waits and why, and the cost so far. It
  * shows in one line what fits and all of it in a popover.
  */
 import { CircleX, Clock3, PauseCircle, ShieldCheck } from 'lucide-react';

@@ -89,7 +89,7 @@ export function paintEventLines(scene: Scene): void {
   }
 }
 
-/** A red line where a law breaks, and which: as many names below each other as there are neighbours. */
+/** A red line where a property breaks, and which: as many names below each other as there are neighbours. */
 export function paintViolations(scene: Scene): void {
   const { layout, tracks } = scene;
   const violations = inWindow(scene, tracks.violations, 200);

@@ -92,7 +92,7 @@ describe('tracks', () => {
     ]);
   });
 
-  test('a broken promise to clients is a violation without a law, and only where it was promised', () => {
+  test('a broken promise to clients is a violation without a property, and only where it was promised', () => {
     const { scenario } = raft.scenarios.find(({ id }) => id === 'duplicate-request-broken')!;
     const violated = lived('', 300, scenario);
     expect(drawnUp(violated).violations.filter(({ property }) => property === null)).toEqual([

@@ -22,7 +22,7 @@ export async function drawSheet(sheet: Sheet, screen: LabState): Promise<DrawnSh
     ...sheet,
     address,
     code: code && pictureOf({ width: code.size, height: code.size }, code.image),
-    // The time line names broken laws, so only the answer has it.
+    // The timeline names violated properties, so only the answer has it.
     asked: sheet.asked && (await drawRun(sheet.asked, 'stage', screen)),
     answered: sheet.answered && (await drawRun(sheet.answered, 'both', screen)),
     ...(sheet.plan && (await drawPlan(sheet.plan, screen))),

@@ -1,7 +1,7 @@
 /** Programs are watched in real time, and not slowed down as simulated servers are. */
 import type { Lab } from '#app/lab.ts';
 
-/** Of the time line, px per ms. */
+/** Of the timeline, px per ms. */
 const SCALE = 0.25;
 
 export function showInRealTime(lab: Lab): void {

@@ -19,7 +19,7 @@ import type { LiveStrings } from './strings/types.ts';
 
 /** The picture is so far behind the lab's clock, so that it moves evenly between updates, ms. */
 const LAG = 45;
-/** For so long the way to a landmark takes steps of the programs, real ms. */
+/** For so long the way to a key event takes steps of the programs, real ms. */
 const LONGEST_LEAP = 3_000;
 
 /** What the run needs of the page around it (`follower.ts`). */

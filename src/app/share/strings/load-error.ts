@@ -1,6 +1,6 @@
 /**
  * What can be wrong with a link, a file, a plan or a setting: expected outcomes, so values and not exceptions, with the
- * terms that the catalogue (`strings/`) puts into a sentence. `detail` comes from the grammar of choices or from a protocol.
+ * terms that the string table (`strings/`) puts into a sentence. `detail` comes from the grammar of choices or from a protocol.
  */
 import type { Plain, Setting } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';

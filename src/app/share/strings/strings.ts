@@ -11,7 +11,7 @@ export function detailed(say: (strings: DetailStrings) => string): Sentence {
   return sentence((language) => say(shareStrings[language].details));
 }
 
-/** A flaw as a sentence. */
+/** A load error as a sentence. */
 export function explain(loadError: LoadError, language: Language): string {
   const say = shareStrings[language].loadErrors[loadError.kind] as (loadError: LoadError) => string;
   return say(loadError);

@@ -1,13 +1,13 @@
-/** The words for flaws: one sentence each, in one line and without a full stop, so that it also fits behind a file's name. */
+/** The words for load errors: one sentence each, in one line and without a full stop, so that it also fits behind a file's name. */
 import type { LoadError, LoadErrorKind } from './load-error.ts';
 
 export interface ShareStrings {
   readonly loadErrors: {
     readonly [K in LoadErrorKind]: (loadError: Extract<LoadError, { readonly kind: K }>) => string;
   };
-  /** What exactly is wrong, behind a flaw's colon. */
+  /** What exactly is wrong, behind a load error's colon. */
   readonly details: DetailStrings;
-  /** What became of the rest: shown after a flaw on the page. */
+  /** What became of the rest: shown after a load error on the page. */
   readonly kept: {
     readonly nothing: string;
     readonly scenario: string;

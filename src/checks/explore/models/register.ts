@@ -1,6 +1,6 @@
 /**
  * What the three registers have in common: clients that write once and then read, and the history by which they are
- * judged (stateright's register actors and LinearizabilityTester; the state holds the history, so it counts).
+ * checked (stateright's register actors and LinearizabilityTester; the state holds the history, so it counts).
  */
 import type { HistoryEvent } from '#checks/histories/event.ts';
 import { check } from '#checks/linearizability/check.ts';

@@ -17,7 +17,7 @@ export class StateAbstraction {
   }
 
   /**
-   * The number of the shape of a state: records, messages in flight, faults that are left. Not what laws remember: that
+   * The number of the shape of a state: records, messages in flight, faults that are left. Not what properties remember: that
    * grows for ever.
    */
   of(states: Int32Array, at: number): number {

@@ -1,4 +1,4 @@
-/** A search says of each law in how many situations it had something to judge: a law that was never tried holds nothing. */
+/** A search says of each property in how many situations it had something to check: a property that was never tried holds nothing. */
 import { expect, test } from 'vitest';
 import { Search, NO_BOUNDS } from '#checks/explore/search.ts';
 import { startingBounds } from '#model/search-config.ts';
@@ -17,7 +17,7 @@ function casesWith(commands: readonly string[]): ReadonlyMap<string, number> {
   return space.cases();
 }
 
-test('reads are judged where somebody reads, and nowhere else', { tags: 'slow' }, () => {
+test('reads are checked where somebody reads, and nowhere else', { tags: 'slow' }, () => {
   const [written, read] = [casesWith(['put x 1']), casesWith(['get x'])];
   expect(written.get('ReadSafety')).toBeUndefined();
   expect(read.get('ReadSafety')).toBeGreaterThan(0);

@@ -1,5 +1,5 @@
 /**
- * The nodes of a search and their messages, without what no law and no step reads: times, dice, names of packets. Time
+ * The nodes of a search and their messages, without what no property and no step reads: times, dice, names of packets. Time
  * stands still at 0, where every clock reads 0; any running timer may fire, any packet arrive.
  */
 import { TRUE_CLOCK } from '#kernel/clock.ts';

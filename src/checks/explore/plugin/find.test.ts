@@ -1,4 +1,4 @@
-/** Without a rule the search finds the shortest run that breaks a law, and the judge confirms it; with the rule it finds none there. */
+/** Without a rule the search finds the shortest run that violates a property, and the checker confirms it; with the rule it finds none there. */
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import multiPaxos from '#protocols/multi-paxos/index.ts';

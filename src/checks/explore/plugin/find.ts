@@ -1,4 +1,4 @@
-/** The shortest run that breaks a law once a rule is off, by search. */
+/** The shortest run that violates a property once a rule is off, by search. */
 import { NO_BOUNDS, Search, type Violation } from '#checks/explore/search.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
@@ -6,14 +6,14 @@ import type { Setup } from '#model/search-config.ts';
 import { PluginSpace } from './space.ts';
 import { proveViolation, type Proof } from './trace.ts';
 
-/** The exhibit's own setup for that rule. */
+/** The plugin's own setup for that rule. */
 export function setupFor({ search }: ProtocolPlugin, off: readonly RuleId[]): Setup {
   const { servers, clients } = search.usual(off);
   return search.setup(servers, clients, off);
 }
 
 /**
- * The first violation, breadth first, within so many states; of a law that guards the rule, if one of those breaks there.
+ * The first violation, breadth first, within so many states; of a property that guards the rule, if one of those breaks there.
  * Throws if what was found does not replay: then the search is wrong.
  */
 export function searchViolation(

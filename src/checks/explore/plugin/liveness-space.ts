@@ -1,5 +1,5 @@
 /**
- * An exhibit as a space in which one asks whether something happens in the end. Whatever must happen in the end is free:
+ * A plugin as a space in which one asks whether something happens in the end. Whatever must happen in the end is free:
  * messages arrive, clients ask what they have to ask (once), timers fire again and again; only faults have budgets, and
  * nothing need be undone. Clocks stand still, so how long a timer takes is not known. It is either patient, and
  * fires when nothing else is left to happen; or early, and fires at any moment, as in a system without any bounds on time.
@@ -16,7 +16,7 @@ export class LivenessSpace extends PluginSpace {
   private readonly early: boolean;
   private readonly slow: readonly string[];
 
-  /** `goals`: laws of the kind `sometimes`; a step in which one is seen has the verdict of a breach. */
+  /** `goals`: properties of the kind `sometimes`; a step in which one is seen has the verdict of a breach. */
   constructor(plugin: ProtocolPlugin, setup: Setup, goals: readonly string[], early: boolean) {
     const properties = plugin.properties
       .filter(({ name }) => goals.includes(name))

@@ -1,5 +1,5 @@
 /**
- * Can it go on for ever without progress? The question to an exhibit in a small cluster, and the answer as a run that
+ * Can it go on for ever without progress? The question to a plugin in a small cluster, and the answer as a run that
  * can be replayed.
  */
 import { StateGraph } from '#checks/explore/graph.ts';
@@ -18,7 +18,7 @@ import { decompose } from './worlds.ts';
 
 export interface LivenessQuestion {
   readonly setup: Setup;
-  /** Laws of the kind `sometimes`: one of them should be seen. */
+  /** Properties of the kind `sometimes`: one of them should be seen. */
   readonly goals: readonly string[];
   /** Timers fire at any moment, not only when nothing else is left to happen. */
   readonly early: boolean;
@@ -46,7 +46,7 @@ export interface LivenessAnswer {
 /** Steps that a fair scheduler is given. */
 const STEP_LIMIT = 500;
 
-/** What should be seen in the end, as the exhibit says it: its own goals, or the last law of the kind `sometimes`. */
+/** What should be seen in the end, as the plugin says it: its own goals, or the last property of the kind `sometimes`. */
 export function goalsOf({ properties, search }: ProtocolPlugin): readonly string[] {
   return (
     search.goals ??

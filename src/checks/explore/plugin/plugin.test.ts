@@ -1,4 +1,4 @@
-/** What is looked up is what the kernel does: state by state, law by law, for every exhibit, with every kind of fault. */
+/** What is looked up is what the kernel does: state by state, property by property, for every plugin, with every kind of fault. */
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { Successors } from '#checks/explore/space.ts';
 import { apply } from '#kernel/kernel.ts';
@@ -50,7 +50,7 @@ function wild(plugin: ProtocolPlugin, servers = 3): Setup {
 
 describe.each(PLUGINS.map((plugin) => [plugin.protocol.name, plugin] as const))('%s', (_, plugin) => {
   test(
-    'a step that is looked up leads where the kernel leads, and laws say of it what they say of the run',
+    'a step that is looked up leads where the kernel leads, and properties say of it what they say of the run',
     { tags: 'slow' },
     () => {
       const space = new PluginSpace(plugin, wild(plugin), false);

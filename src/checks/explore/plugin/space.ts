@@ -1,5 +1,5 @@
 /**
- * An exhibit as a space to be searched: a state is a number for each node (its record), what laws remember
+ * A plugin as a space to be searched: a state is a number for each node (its record), what properties remember
  * (observations), the messages in flight (net) and the faults that are left (rest). A step is computed once by the
  * protocol's own code in the kernel, and looked up from then on.
  */
@@ -97,7 +97,7 @@ export class PluginSpace implements Space, Parts {
     this.symmetry?.settle(out.words, place);
   }
 
-  /** The cluster as all nodes have started, one after the other; and what laws remember of that. */
+  /** The cluster as all nodes have started, one after the other; and what properties remember of that. */
   booted(): { readonly world: World; readonly observed: unknown } {
     const { protocol, scenario, nodes } = this.cluster;
     let world = initialWorld(protocol, scenario);
@@ -362,7 +362,7 @@ export class PluginSpace implements Space, Parts {
     };
   }
 
-  /** That of what laws remember: few steps change it, and it takes many values. */
+  /** That of what properties remember: few steps change it, and it takes many values. */
   owner(states: Int32Array, at: number): number {
     return this.verdicts.observations.hash(states[at + this.width - 3]!);
   }

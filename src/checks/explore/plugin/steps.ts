@@ -94,7 +94,7 @@ export class Steps {
     return (this.open[record] ??= this.openIn(record));
   }
 
-  /** The inputs that tear a step: after each effect that others, laws or disks can notice, with every number of writes lost. */
+  /** The inputs that tear a step: after each effect that others, properties or disks can notice, with every number of writes lost. */
   tears(transition: number): readonly number[] {
     return (this.torn[transition] ??= this.tornFrom(this.transitions[transition]!));
   }

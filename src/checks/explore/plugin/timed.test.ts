@@ -1,4 +1,4 @@
-/** A search asks no law that speaks of time, and every other: which those are, is seen by whether they ever look at a clock. */
+/** A search asks no property that speaks of time, and every other: which those are, is seen by whether they ever look at a clock. */
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
 import type { ProtocolPlugin, Property } from '#model/plugin.ts';
@@ -24,7 +24,7 @@ class Watched {
 
 const watched = (world: World): World => ({ ...world, now: new Watched(world.now) as unknown as number });
 
-/** The laws that count with time in that run. */
+/** The properties that count with time in that run. */
 function timely(plugin: ProtocolPlugin, scenario: Scenario, events: number, found: Set<string>): void {
   const { protocol, properties } = plugin;
   let observed = plugin.observer.initial(scenario);
@@ -45,12 +45,12 @@ function timely(plugin: ProtocolPlugin, scenario: Scenario, events: number, foun
   }
 }
 
-/** Of lessons that are not about time. */
+/** Of scenarios that are not about time. */
 const EVENTS = 250;
 const LONG = 700;
 
 test.each(plugins.map((source) => [source.name, source] as const))(
-  '%s: the laws of time, and no others, look at a clock',
+  '%s: the properties of time, and no others, look at a clock',
   { tags: 'slow' },
   async (_, { load }) => {
     const plugin = await load();
@@ -64,7 +64,7 @@ test.each(plugins.map((source) => [source.name, source] as const))(
   },
 );
 
-test('a law that looks at a clock is noticed, at that of the world and at one that was remembered', async () => {
+test('a property that looks at a clock is noticed, at that of the world and at one that was remembered', async () => {
   const raft = await plugins[0]!.load();
   const property = (name: string, check: Property['check']): Property => ({ name, kind: 'always', source: '', check });
   const properties = [

@@ -1,4 +1,4 @@
-/** From a path of states to a run that anybody can replay: the same steps in a real world, judged by the usual judge. */
+/** From a path of states to a run that anybody can replay: the same steps in a real world, checked by the usual check. */
 import { checkMoment, initialCheckState, type Verdict } from '#checks/properties.ts';
 import { Successors } from '#checks/explore/space.ts';
 import { apply } from '#kernel/kernel.ts';
@@ -49,15 +49,15 @@ export class Replay {
   }
 }
 
-/** A run through these states (the first one is the booted cluster), such that its last step breaks that law. */
+/** A run through these states (the first one is the booted cluster), such that its last step breaks that property. */
 export interface Proof {
   readonly trace: Trace;
   readonly verdict: Verdict;
 }
 
 /**
- * The proof that a law can be broken: the run through these states, replayed and judged by the usual judge.
- * null: there is no such run, or it does not break the law: then the search is wrong, and that must be said.
+ * The proof that a property can be broken: the run through these states, replayed and checked by the usual check.
+ * null: there is no such run, or it does not violate the property: then the search is wrong, and that must be said.
  */
 export function proveViolation(space: PluginSpace, path: readonly Int32Array[], property: string): Proof | null {
   const choices = choicesThrough(space, path, property);
@@ -95,7 +95,7 @@ function choicesThrough(space: PluginSpace, path: readonly Int32Array[], propert
   return choices;
 }
 
-/** Every law that a run breaks. */
+/** Every property that a run breaks. */
 export function propertiesViolatedBy(plugin: ProtocolPlugin, { scenario, script, length }: Trace): readonly Verdict[] {
   let verdict = initialCheckState(plugin, scenario);
   let was: World | null = null;

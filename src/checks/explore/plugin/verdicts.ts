@@ -1,6 +1,6 @@
 /**
- * What laws remember and say of a step, remembered by what they looked at: the observations, the transition, and those other
- * nodes that they really read. Most steps concern no other node, so that few are judged again among other nodes. Laws of
+ * What properties remember and say of a step, remembered by what they looked at: the observations, the transition, and those other
+ * nodes that they really read. Most steps concern no other node, so that few are checked again among other nodes. Properties of
  * time are not asked: it stands still.
  */
 import { Memo } from '#checks/explore/memo.ts';
@@ -14,10 +14,10 @@ import type { Cluster } from './cluster.ts';
 import type { Steps } from './steps.ts';
 import { ValueKind } from './values.ts';
 
-/** So many cases are enough to say that a law was tried. */
+/** So many cases are enough to say that a property was tried. */
 export const MOST_CASES = 1_000;
 
-/** Stands for the observations of an exhibit that has none. */
+/** Stands for the observations of a plugin that has none. */
 const NOTHING = {};
 
 /** Nothing more is read: the question is answered. */
@@ -31,9 +31,9 @@ const QUESTION = 3;
 
 export class Verdicts {
   readonly observations: ValueKind<object>;
-  /** Laws of the kind `sometimes` that were seen. */
+  /** Properties of the kind `sometimes` that were seen. */
   readonly sightings = new Map<string, Params>();
-  /** How often each law that must hold had something to judge, up to `MOST_CASES`: see `hasCase`. */
+  /** How often each property that must hold had something to check, up to `MOST_CASES`: see `hasCase`. */
   readonly cases = new Map<string, number>();
   /** By the number of the breach - 1. */
   readonly breaches: ViolatedProperty[] = [];
@@ -67,7 +67,7 @@ export class Verdicts {
     return this.observations.bytes + this.roots.bytes + this.branches.bytes + this.questions.byteLength;
   }
 
-  /** How many steps were judged. */
+  /** How many steps were checked. */
   get size(): number {
     return this.written / QUESTION;
   }
@@ -82,7 +82,7 @@ export class Verdicts {
     return Object.keys(value).length === 0 ? null : value;
   }
 
-  /** What laws of safety remember of a moment. */
+  /** What properties of safety remember of a moment. */
   observe(observed: unknown, moment: Moment, was: World): unknown {
     const { searchConfig } = this.cluster;
     return searchConfig.observe === undefined
@@ -105,7 +105,7 @@ export class Verdicts {
     return this.questions[answer + OBSERVED]!;
   }
 
-  /** 0: all laws hold. */
+  /** 0: all properties hold. */
   verdict(answer: number): number {
     return this.questions[answer + VERDICT]!;
   }
@@ -155,7 +155,7 @@ export class Verdicts {
     return this.written - QUESTION;
   }
 
-  /** The number of the breach of the first law that is broken, in the exhibit's order. */
+  /** The number of the breach of the first property that is violated, in the plugin's order. */
   private check(moment: Moment, was: World, observed: unknown): number {
     const change = changeKind(moment, was);
     for (const property of this.sometimes) {

@@ -44,7 +44,7 @@ export function compose({ cluster, wires, faults }: Parts, states: Int32Array, a
   };
 }
 
-/** Writes the state of a world, with what laws remember and what is left. */
+/** Writes the state of a world, with what properties remember and what is left. */
 export function decompose(
   parts: Parts,
   world: World,

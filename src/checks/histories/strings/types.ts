@@ -12,7 +12,7 @@ export interface HistoryErrorStrings {
   /** `strange`: words of the history that the model does not know. */
   readonly strangeWords: (model: string, known: readonly string[], strange: readonly string[]) => string;
   readonly unknownConsistency: (name: string, known: readonly string[]) => string;
-  /** `known`: those that the model can be judged by. */
+  /** `known`: those that the model can be checked by. */
   readonly otherConsistency: (model: string, name: string, known: readonly string[]) => string;
   readonly notAnEvent: string;
   /** `fields`: those of the event. */

@@ -1,4 +1,4 @@
-/** The objects by whose meaning a history can be judged, by the names that Jepsen's tools use. */
+/** The objects by whose meaning a history can be checked, by the names that Jepsen's tools use. */
 import type { Model } from '#checks/linearizability/model.ts';
 import { fifoQueue, growSet, unorderedQueue } from './collections.ts';
 import { consensus } from './consensus.ts';

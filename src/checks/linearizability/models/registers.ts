@@ -30,7 +30,7 @@ export const casRegister: Model = {
   },
 };
 
-/** As Porcupine judges etcd: a read always says something, and a compare-and-set that failed saw another value. */
+/** As Porcupine checks etcd: a read always says something, and a compare-and-set that failed saw another value. */
 export const strictCasRegister: Model = {
   ...casRegister,
   name: 'cas-register-strict',

@@ -85,7 +85,7 @@ async function inTerminal(session: Session, context: Context): Promise<void> {
   }
 }
 
-/** Ctrl+C ends the run in order: it is still judged and saved. */
+/** Ctrl+C ends the run in order: it is still checked and saved. */
 async function untilInterrupt(work: Promise<void>): Promise<void> {
   let interrupt!: () => void;
   const interrupted = new Promise<void>((resolve) => (interrupt = resolve));

@@ -144,7 +144,7 @@ export class Session {
       await finishWorkload(live, load, signal);
       if (signal.aborted) return;
       this.clients = 'finished';
-      // Else the time line would scroll away from all that has happened, and heartbeats would use up the run's events.
+      // Else the timeline would scroll away from all that has happened, and heartbeats would use up the run's events.
       live.stop();
     })();
   }

@@ -49,7 +49,7 @@ test('an operation that still waits counts as time without service', async () =>
   expect(runs).toMatchObject([{ withoutService: 0 }, { withoutService: 400, roundTrips: null }]);
 });
 
-test('the text, and exit code 1 where a law is violated', async () => {
+test('the text, and exit code 1 where a property is violated', async () => {
   const lines = [
     'two-phase three-phase --scenario coordinator-crash',
     'zab raft --plan faults.txt --until 1500ms',

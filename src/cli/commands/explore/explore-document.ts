@@ -11,7 +11,7 @@ import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 const strings = cli.explore;
 
-/** `exhibit` null: the subject is a reference model. */
+/** `plugin` null: the subject is a reference model. */
 export async function exploreDocument(
   name: string,
   plugin: ProtocolPlugin | null,

@@ -44,7 +44,7 @@ test('all schedules of a small cluster are looked at, and the answer says within
 });
 
 test(
-  'it is said what was not done: no law of time is tried, and of nine servers not all orders',
+  'it is said what was not done: no property of time is tried, and of nine servers not all orders',
   { tags: 'slow' },
   () => {
     const { code, out } = call('raft --servers 9 --depth 3');
@@ -71,7 +71,7 @@ test(
 );
 
 test(
-  'a rule that is off is missed: the exit code is 1, and the link opens a run that breaks the law',
+  'a rule that is off is missed: the exit code is 1, and the link opens a run that violates the property',
   { tags: 'slow' },
   async () => {
     const document = documentOf('raft --off vote-once');

@@ -1,4 +1,4 @@
-/** `explore`: every schedule of a small cluster within its budgets, or of a reference model, until a law is broken. */
+/** `explore`: every schedule of a small cluster within its budgets, or of a reference model, until a property is violated. */
 import { matchName } from '#base/names.ts';
 import { MODEL_NAMES, MODEL_SIZES, type ModelName } from '#checks/explore/models/models.ts';
 import { NO_BOUNDS, type Bounds as SearchBounds, type Order } from '#checks/explore/search.ts';

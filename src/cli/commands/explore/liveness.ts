@@ -10,7 +10,7 @@ import type { LivenessDocument } from '#cli/documents.ts';
 const strings = cli.explore;
 
 interface Asked {
-  /** Names with commas in between; absent: the exhibit's own. */
+  /** Names with commas in between; absent: the plugin's own. */
   readonly goal: string | undefined;
   readonly early: boolean;
   readonly states: number | null;

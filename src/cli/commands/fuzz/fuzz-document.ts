@@ -9,7 +9,7 @@ export const FuzzForm = v.object({
   off: texts,
   /** How the random tests were shaped, as flags; null: they were not. */
   shape: v.optional(v.nullable(v.string()), null),
-  /** Changes when the same seeds make other runs, or when other laws judge them. */
+  /** Changes when the same seeds make other runs, or when other properties check them. */
   version: v.string(),
   /** The seeds that were to be played; `last` is null if only time was the limit. */
   seeds: v.object({ from: v.number(), last: v.nullable(v.number()) }),

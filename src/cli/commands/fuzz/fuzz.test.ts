@@ -9,19 +9,31 @@ const call = (line: string) => commandLine(line, { plugins });
 
 const VIOLATING = 'fuzz paxos --off record-promise --workers 1 --seeds 5';
 
-test('fuzz: a rule that is off is missed, and the link replays to the law that breaks', { tags: 'slow' }, async () => {
-  const { code, out, err } = await call(`${VIOLATING} --json`);
-  const { violation, runs, events, off, coverage, ...rest } = JSON.parse(out) as FuzzDocument;
-  expect([code, err, off, rest.failures]).toEqual([1, '', ['record-promise'], []]);
-  expect(violation).toMatchObject({ law: 'MsgInv', seed: 1, events: expect.any(Number), choices: expect.any(Number) });
-  expect(violation!.events).toBeLessThanOrEqual(violation!.found.events);
-  expect([runs > 0, events > 0, rest.virtualHours > 0, coverage.fired.length > 0]).toEqual([true, true, true, true]);
-  const replayed = JSON.parse((await call(`replay ${violation!.link} --json`)).out) as {
-    readonly laws: { readonly [property: string]: unknown };
-    readonly events: number;
-  };
-  expect([replayed.events, replayed.laws['MsgInv']]).toEqual([violation!.events, expect.not.stringMatching(/^holds$/)]);
-});
+test(
+  'fuzz: a rule that is off is missed, and the link replays to the property that breaks',
+  { tags: 'slow' },
+  async () => {
+    const { code, out, err } = await call(`${VIOLATING} --json`);
+    const { violation, runs, events, off, coverage, ...rest } = JSON.parse(out) as FuzzDocument;
+    expect([code, err, off, rest.failures]).toEqual([1, '', ['record-promise'], []]);
+    expect(violation).toMatchObject({
+      law: 'MsgInv',
+      seed: 1,
+      events: expect.any(Number),
+      choices: expect.any(Number),
+    });
+    expect(violation!.events).toBeLessThanOrEqual(violation!.found.events);
+    expect([runs > 0, events > 0, rest.virtualHours > 0, coverage.fired.length > 0]).toEqual([true, true, true, true]);
+    const replayed = JSON.parse((await call(`replay ${violation!.link} --json`)).out) as {
+      readonly laws: { readonly [property: string]: unknown };
+      readonly events: number;
+    };
+    expect([replayed.events, replayed.laws['MsgInv']]).toEqual([
+      violation!.events,
+      expect.not.stringMatching(/^holds$/),
+    ]);
+  },
+);
 
 test('fuzz: with all rules on so many runs hold, and it is said which rules fired', { tags: 'slow' }, async () => {
   const { code, out } = await call('fuzz paxos --seeds 4 --from 11 --workers 1 --json');
@@ -142,7 +154,7 @@ test.each([
   expect([code, err]).toEqual([2, expect.stringMatching(answer)]);
 });
 
-test('shrink: a run that breaks nothing, or not this law, is refused', async () => {
+test('shrink: a run that breaks nothing, or not this property, is refused', async () => {
   const healthy = JSON.parse((await call('run paxos --until 200ms --json')).out) as {
     readonly link: string;
   };

@@ -1,4 +1,4 @@
-/** `fuzz`: runs by the seed, in the background threads, until one breaks a law. */
+/** `fuzz`: runs by the seed, in the background threads, until one violates a property. */
 import { availableParallelism } from 'node:os';
 import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
 import { FAULT_KINDS } from '#checks/fuzz/shape.ts';
@@ -61,7 +61,7 @@ export const fuzz: Command = {
     const shape = await shapeOf(context, plugin, flags);
     const range = shape === null ? seeds : { ...seeds, shape };
     const workers = wholeNumber('--workers', flags.workers, 1, MOST) ?? availableParallelism();
-    // One needs no thread, and then may be of any exhibit that the caller has.
+    // One needs no thread, and then may be of any plugin that the caller has.
     const spawn =
       workers === 1 ? () => fuzzerInPlace(async () => plugin) : () => workerThread('hosts/fuzz/fuzz.worker.ts');
     const progress = await runFuzzer(range, workers, minutes, spawn);
@@ -79,7 +79,7 @@ export const fuzz: Command = {
 
 type Flags = Parsed<typeof OPTIONS>['values'];
 
-/** Joins what shards found. What is missing may have broken a law: then all is not well. */
+/** Joins what shards found. What is missing may have broken a property: then all is not well. */
 async function merge(
   context: Context,
   { merge: _, json, ...others }: Flags,

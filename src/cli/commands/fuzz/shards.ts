@@ -22,7 +22,7 @@ export function shardOf(text: string, all: Shard['all']): { readonly shard: Shar
   return { shard: { index, count, all }, seeds: { from: begin(index), last: begin(index + 1) - 1 } };
 }
 
-/** Of what seeds make and of what judges it: machines with different versions of the lab do not play the same runs. */
+/** Of what seeds make and of what checks it: machines with different versions of the lab do not play the same runs. */
 export async function versionOf(plugin: ProtocolPlugin): Promise<string> {
   const randomTests = await plugin.randomTests();
   const runs = Array.from({ length: VERSION_SEEDS }, (_, at) => {

@@ -1,4 +1,4 @@
-/** What students were asked to do, and how one link is judged by it. */
+/** What students were asked to do, and how one link is checked by it. */
 import { COURSE } from '#app/course/course.ts';
 import { isRunOf, reachesEnd } from '#app/course/lesson-run.ts';
 import { placementKey } from '#app/course/placement-lesson.ts';
@@ -16,7 +16,7 @@ import type { PluginSource } from '#model/plugin.ts';
 
 export const RESULTS = ['passed', 'failed', 'changed', 'unreadable', 'missing'] as const;
 
-/** A field is null where it was not asked for, or could not be judged. */
+/** A field is null where it was not asked for, or could not be checked. */
 export interface Grade {
   readonly result: (typeof RESULTS)[number];
   readonly answer: 'right' | 'wrong' | 'none' | null;
@@ -113,7 +113,7 @@ async function lessonAssignment(plugins: readonly PluginSource[], name: string):
   };
 }
 
-/** It has no run to replay, so only the answer is judged. */
+/** It has no run to replay, so only the answer is checked. */
 function placementAssignment(id: string): Assignment {
   const { options, right } = placementKey(LANGUAGE);
   return {

@@ -80,7 +80,7 @@ test('a class is graded by the teacher’s link', async () => {
   `);
 });
 
-test('without a flag each link is judged by what it carries, with a warning', async () => {
+test('without a flag each link is checked by what it carries, with a warning', async () => {
   const { code, out, err } = await grade('--json', [
     `${SOLVED}&challenge=two-leaders`,
     `${SOLVED}&${EXERCISE}&answer=1`,

@@ -60,7 +60,7 @@ export const trace: Command = {
   },
 };
 
-/** Laws that hold only because nothing happened that they could judge. */
+/** Properties that hold only because nothing happened that they could check. */
 function propertiesWithoutCaseIn(
   plugin: ProtocolPlugin,
   scenario: Scenario,

@@ -68,7 +68,7 @@ export function endingOf(workload: WorkloadName, request: Body, reply: Body): En
   return result === undefined ? malformed(field, shape) : { outcome: 'ok', result };
 }
 
-/** In lin-kv, that a key is missing or has another value is an answer, and is judged. */
+/** In lin-kv, that a key is missing or has another value is an answer, and is checked. */
 function errorOf(workload: WorkloadName, request: Body, { code = null, text = null }: Body): Ending {
   if (workload === 'lin-kv') {
     if (request['type'] === 'read' && code === NO_KEY) return { outcome: 'ok', result: null };

@@ -38,7 +38,7 @@ export const FORMS: { readonly [workload in WorkloadName]: { readonly [type: str
   },
 };
 
-/** undefined: the workload has no such request. It can be sent by hand, and is not judged. */
+/** undefined: the workload has no such request. It can be sent by hand, and is not checked. */
 export function formOf(workload: WorkloadName, { type }: Body): Form | undefined {
   return typeof type === 'string' ? getOwn(FORMS[workload], type) : undefined;
 }

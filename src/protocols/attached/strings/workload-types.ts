@@ -1,4 +1,4 @@
-/** What must be said of workloads: their requests, their laws and their panels. */
+/** What must be said of workloads: their requests, their properties and their panels. */
 import type { FieldKind } from '#protocols/attached/node/requests.ts';
 
 export interface WorkloadStrings {
@@ -9,7 +9,7 @@ export interface WorkloadStrings {
     readonly notJson: (word: string) => string;
     readonly notABody: (example: string) => string;
   };
-  /** The title of the law Isolation in a run with that model. */
+  /** The title of the property Isolation in a run with that model. */
   readonly isolation: (model: string) => string;
   readonly figures: {
     readonly title: string;

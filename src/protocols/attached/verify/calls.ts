@@ -1,4 +1,4 @@
-/** What the judges of all workloads share: operations as the observer knows them, and how a violation is reported. */
+/** What the checkers of all workloads share: operations as the observer knows them, and how a violation is reported. */
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Request } from '#protocols/attached/node/requests.ts';
 
@@ -24,7 +24,7 @@ type Wrong = { readonly op: OpId; readonly server: NodeId };
 /** A record of a log. `by`: the operation that showed it. */
 type OfRecord = { readonly key: string; readonly offset: number; readonly value: Plain; readonly by: OpId };
 
-/** The terms of each law's violation. */
+/** The terms of each property's violation. */
 export interface PropertyParams {
   readonly EchoMatches: Wrong & { readonly sent: Plain; readonly returned: Plain };
   readonly UniqueIds: Wrong & { readonly id: Plain; readonly first: OpId; readonly firstServer: NodeId };
@@ -75,7 +75,7 @@ export interface WorkloadChecker<T> {
   readonly initial: T;
   begin(memory: T, call: Call): T;
   end(memory: T, call: Call, end: Return, report: Report): T;
-  /** Whether the probes and final reads of a server have shown all that the laws need. Absent: they need none. */
+  /** Whether the probes and final reads of a server have shown all that the properties need. Absent: they need none. */
   isRead?(memory: T, server: NodeId): boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The laws at their edges, on histories that are written down. */
+/** The properties at their edges, on histories that are written down. */
 import { expect, test } from 'vitest';
 import type { Outcome, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -31,7 +31,7 @@ function observe(workload: WorkloadName, ...lines: readonly string[]): Observed 
   return observed;
 }
 
-/** The law that breaks, or '', and a history whose lines are parted by semicolons. */
+/** The property that breaks, or '', and a history whose lines are parted by semicolons. */
 function expectProperties(
   workload: WorkloadName,
   cases: readonly (readonly [property: string, history: string])[],

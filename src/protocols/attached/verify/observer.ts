@@ -1,4 +1,4 @@
-/** What is remembered of a run of attached programs. The judge of its workload finds violations; the laws report them. */
+/** What is remembered of a run of attached programs. The checker of its workload finds violations; the properties report them. */
 import { withKey, withoutKey, type Table } from '#base/table.ts';
 import type { Observer } from '#model/plugin.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
@@ -26,9 +26,9 @@ export interface Observed {
   readonly clients: readonly NodeId[];
   /** The share of operations that must succeed, per cent. */
   readonly availability: number;
-  /** null: the monitor or the judge of transactions decides. */
+  /** null: the monitor or the checker of transactions decides. */
   readonly checker: WorkloadChecker<unknown> | null;
-  /** The judge's. */
+  /** The checker's. */
   readonly memory: unknown;
   /** By operation. */
   readonly open: Table<Call>;
@@ -37,7 +37,7 @@ export interface Observed {
   readonly lastLines: Table<readonly string[]>;
   /** How many replies were malformed, and the first of them. */
   readonly malformed: { readonly count: number; readonly first: NoteParams['malformed-reply'] } | null;
-  /** The first of each law. */
+  /** The first of each property. */
   readonly violations: { readonly [property in PropertyName]?: Params };
 }
 
@@ -154,7 +154,7 @@ function isCounted({ clients, open }: Observed, { node }: AttachedMoment, to: No
   return true;
 }
 
-/** The programs whose probes and final reads have not yet shown all that the laws need. */
+/** The programs whose probes and final reads have not yet shown all that the properties need. */
 export function unreadPrograms({ checker, memory, programs }: Observed): readonly NodeId[] {
   return programs.filter((program) => checker?.isRead?.(memory, program) === false);
 }

@@ -1,4 +1,4 @@
-/** The laws of all workloads, and which of them a run has. */
+/** The properties of all workloads, and which of them a run has. */
 import type { Property } from '#model/plugin.ts';
 import type { Moment } from '#model/world.ts';
 import { isRead, type Request } from '#protocols/attached/node/requests.ts';

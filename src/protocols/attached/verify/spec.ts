@@ -1,4 +1,4 @@
-/** lin-kv as the monitor judges it, and the operations of all workloads in an exported history. */
+/** lin-kv as the monitor checks it, and the operations of all workloads in an exported history. */
 import { canonical } from '#base/fingerprint.ts';
 import { getOwn } from '#base/own.ts';
 import type { ExportedOperation, Spec } from '#model/plugin.ts';

@@ -1,4 +1,4 @@
-/** The laws that Chubby has beside those of all locks. */
+/** The properties that Chubby has beside those of all locks. */
 import type { NodeId } from '#model/protocol.ts';
 import type { GrantRecord } from '#protocols/locks/verify/ledger.ts';
 import { conflict } from '#protocols/locks/node/commands.ts';

@@ -1,6 +1,6 @@
 /**
- * The key-value store that is replicated, and what clients were promised of it. Nodes apply it, the judge
- * judges by it: one function for both.
+ * The key-value store that is replicated, and what clients were promised of it. Nodes apply it, the checker
+ * checks by it: one function for both.
  */
 import { getOwn } from '#base/own.ts';
 import type { Application } from '#model/application.ts';

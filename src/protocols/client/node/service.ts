@@ -34,7 +34,7 @@ export const keyValueSemantics: CommandSemantics = {
 
 /**
  * A steady load that a person may switch on: `workload 400ms`, `workload off`. The mix is fixed and every value is
- * written once, so that a history can be judged sharply and a run is the same on every machine. `every` null: off.
+ * written once, so that a history can be checked sharply and a run is the same on every machine. `every` null: off.
  */
 export type WorkloadCommand = { readonly op: 'workload'; readonly every: Millis | null };
 

@@ -90,7 +90,7 @@ describe('the store', () => {
   });
 });
 
-test('the judge leaves the commands of an administrator alone', () => {
+test('the checker leaves the commands of an administrator alone', () => {
   expect(spec.apply({ x: '1' }, { op: 'add', node: 'n4' })).toEqual([{ x: '1' }, null]);
   expect(isKeyValue({ op: 'add', node: 'n4' })).toBe(false);
 });

@@ -1,4 +1,4 @@
-/** The laws that Consul has beside those of all locks. */
+/** The properties that Consul has beside those of all locks. */
 import { CLIENT, SERVER, SESSIONS } from '#protocols/consul-lock/node/notes.ts';
 import { numberSetting, booleanSetting } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes } from '#protocols/consul-lock/node/state.ts';

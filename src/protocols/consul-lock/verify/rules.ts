@@ -1,4 +1,4 @@
-/** The rules of Consul's lock that a scenario can switch off, with the laws that guard them. */
+/** The rules of Consul's lock that a scenario can switch off, with the properties that guard them. */
 import { CLIENT, SERVER, SESSIONS, type ConsulRule } from '#protocols/consul-lock/node/notes.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import type { LockProperty } from '#protocols/locks/verify/observed.ts';

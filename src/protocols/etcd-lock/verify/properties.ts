@@ -1,4 +1,4 @@
-/** The laws that etcd has beside those of all locks. */
+/** The properties that etcd has beside those of all locks. */
 import { API, LESSOR, MUTEX } from '#protocols/etcd-lock/node/notes.ts';
 import { ttlOf } from '#protocols/etcd-lock/node/settings.ts';
 import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';

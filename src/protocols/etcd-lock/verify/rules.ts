@@ -1,4 +1,4 @@
-/** The rules of etcd's lock that a scenario can switch off, with the laws that guard them. */
+/** The rules of etcd's lock that a scenario can switch off, with the properties that guard them. */
 import { API, LESSOR, MUTEX, type EtcdRule } from '#protocols/etcd-lock/node/notes.ts';
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import type { LockProperty } from '#protocols/locks/verify/observed.ts';

@@ -251,7 +251,7 @@ const projection = projectionOf<BankState<unknown>, BankMessage<unknown>, BankDi
   },
 );
 
-describe.each(PLAYED)('$name as the bank shows and judges it', ({ group, config, checker, strings, view, runs }) => {
+describe.each(PLAYED)('$name as the bank shows and checks it', ({ group, config, checker, strings, view, runs }) => {
   function* observedIn(moments: readonly BankMoment[]) {
     let observed = checker.initial(SERVERS);
     for (const [at, moment] of moments.slice(1).entries()) {
@@ -269,7 +269,7 @@ describe.each(PLAYED)('$name as the bank shows and judges it', ({ group, config,
       }),
     );
 
-  test('its laws hold, and break if servers lose their disks', () => {
+  test('its properties hold, and break if servers lose their disks', () => {
     expect(runs.flatMap((run) => violationsIn(run()))).toEqual([]);
     const plan = SERVERS.flatMap((node) => [
       [1_000, { type: 'crash', node }] as const,

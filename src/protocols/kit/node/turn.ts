@@ -14,7 +14,7 @@ export class NamedTurn<
     super.note(note, params);
   }
 
-  /** Says to laws and views, never to servers, what is true from here on. */
+  /** Says to properties and views, never to servers, what is true from here on. */
   claim<K extends keyof C & string>(claim: K, params: C[K]): void {
     this.fact({ type: 'claims', claim, with: params });
   }

@@ -1,4 +1,4 @@
-/** How a lesson is written: a plan as text, and whatever differs from the cluster that the exhibit usually shows. */
+/** How a scenario is written: a plan as text, and whatever differs from the cluster that the plugin usually shows. */
 import type { ScenarioPreset } from '#model/plugin.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
@@ -16,7 +16,7 @@ export interface PresetSpec<R extends RuleId, L extends string> extends Partial<
   readonly also?: readonly string[];
 }
 
-/** Every message takes exactly 10 ms: for lessons about the order of events. */
+/** Every message takes exactly 10 ms: for scenarios about the order of events. */
 export const FIXED_LATENCY: Network = { ...DEFAULT_NETWORK, latency: [10, 10] };
 
 /** n1 to n(count). */
@@ -24,7 +24,7 @@ export function servers(count: number): readonly NodeId[] {
   return Array.from({ length: count }, (_, i) => `n${i + 1}`);
 }
 
-/** Makes lessons of specs, on the exhibit's usual cluster. */
+/** Makes scenarios of specs, on the plugin's usual cluster. */
 export function presetMaker<Id extends string, R extends RuleId, L extends string>(
   usual: Pick<Scenario, 'protocol' | 'servers' | 'clients' | 'network'>,
 ) {
@@ -37,7 +37,7 @@ export function presetMaker<Id extends string, R extends RuleId, L extends strin
   });
 }
 
-/** A lesson by its plan: `lesson(500, { clients: ['c1'] })` and, as a template, what happens until 500 ms, line by line. */
+/** A scenario by its plan: `lesson(500, { clients: ['c1'] })` and, as a template, what happens until 500 ms, line by line. */
 export function preset<R extends RuleId = never, L extends string = never>(
   until: Millis,
   parts: Omit<PresetSpec<R, L>, 'plan' | 'until'> = {},

@@ -1,4 +1,4 @@
-/** Lessons from a table of specs: its keys are their names, its order is that of the picker. */
+/** Scenarios from a table of specs: its keys are their names, its order is that of the picker. */
 import type { ScenarioPreset } from '#model/plugin.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -13,7 +13,7 @@ export function defineScenarios(
   return Object.entries(specs).map(([id, spec]) => toPreset(id, spec));
 }
 
-/** The lesson without that rule, so that that law breaks. */
+/** The scenario without that rule, so that that property breaks. */
 export function without<R extends RuleId, L extends string>(
   rule: R,
   violates: L,

@@ -1,4 +1,4 @@
-/** Parts of sentences that many catalogues share. */
+/** Parts of sentences that many string tables share. */
 import { ballotLabel, type Ballot } from '#protocols/ballots/node/ballot.ts';
 
 /** `n1, n2 and n3`. */

@@ -1,4 +1,4 @@
-/** The words of a log inside another protocol: the part of its catalogue that is about a group. */
+/** The words of a log inside another protocol: the part of its string table that is about a group. */
 import type { ProtocolStrings } from '#model/plugin.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
 import type { Setting } from '#model/protocol.ts';

@@ -1,6 +1,6 @@
 /**
- * All that must be said about an exhibit, in every language. The keys are unions taken from its code, so a rule, law, note,
- * lesson or setting without words does not compile, and neither do words that ask a note for a term that it has not.
+ * All that must be said about a plugin, in every language. The keys are unions taken from its code, so a rule, property, note,
+ * scenario or setting without words does not compile, and neither do words that ask a note for a term that it has not.
  */
 import type { ProtocolStrings, ProtocolPlugin, Explanation } from '#model/plugin.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
@@ -12,7 +12,7 @@ export interface Titled {
   readonly text: string;
 }
 
-/** What an exhibit's words are about. `laws`, `notes`: their terms by name; `view`: what stands beside nodes and in panels. */
+/** What a plugin's words are about. `laws`, `notes`: their terms by name; `view`: what stands beside nodes and in panels. */
 export interface ProtocolVocabulary {
   readonly rules: RuleId;
   readonly properties: object;
@@ -50,7 +50,7 @@ export interface StringsOf<A extends ProtocolVocabulary> {
   readonly view: A['view'];
 }
 
-/** An exhibit's looks and words in each language. */
+/** A plugin's looks and words in each language. */
 export function stringsAndViews<A extends ProtocolVocabulary, V>(
   strings: { readonly [language in Language]: StringsOf<A> },
   view: (strings: StringsOf<A>) => V,
@@ -61,7 +61,7 @@ export function stringsAndViews<A extends ProtocolVocabulary, V>(
   };
 }
 
-/** The words that the lab asks every exhibit for: those of its servers together with those of the clients. */
+/** The words that the lab asks every plugin for: those of its servers together with those of the clients. */
 function withDefaultStrings<A extends ProtocolVocabulary>({
   client,
   view: _,

@@ -20,7 +20,7 @@ export function titledTexts<K extends string>(texts: Texts<K>) {
   return parted(texts, (title, text) => ({ title, text }));
 }
 
-/** Of lessons: what to watch for. */
+/** Of scenarios: what to watch for. */
 export function scenarioTexts<K extends string>(texts: Texts<K>) {
   return parted(texts, (title, watch) => ({ title, watch }));
 }
@@ -46,7 +46,7 @@ export function noteTexts<N extends object, R extends RuleId = RuleId>(texts: No
   return Object.fromEntries(entries) as unknown as { readonly [note in keyof N]: Explanation<N[note]>['say'] };
 }
 
-/** Laws: a title and below it what each promises; then how its violation reads. `L`: the terms of each by its name. */
+/** Properties: a title and below it what each promises; then how its violation reads. `L`: the terms of each by its name. */
 export function propertyTexts<L extends object>(
   promises: { readonly [property in keyof L & string]: string },
   violations: { readonly [property in keyof L]: (params: L[property]) => string },

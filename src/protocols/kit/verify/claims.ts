@@ -1,4 +1,4 @@
-/** Claims of a protocol's servers with the terms that each has, and laws about them. */
+/** Claims of a protocol's servers with the terms that each has, and properties about them. */
 import type { NodeId, Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import { claims, firstViolation, type PropertyEntry } from './properties.ts';
@@ -9,7 +9,7 @@ export function claimsOf<C extends object>() {
     claims(moment, claim) as unknown as readonly C[N][];
 }
 
-/** Makes laws that must hold for every claim of a name; the first violation is reported. */
+/** Makes properties that must hold for every claim of a name; the first violation is reported. */
 export function propertiesOnClaims<S, M, D, G, C extends object>() {
   return <N extends keyof C & string, const T extends Params>(
     source: string,

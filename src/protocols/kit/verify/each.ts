@@ -1,10 +1,10 @@
-/** Laws that ask the same of each of several things in a moment (claims, votes, proposals): the law is what it asks of one. */
+/** Properties that ask the same of each of several things in a moment (claims, votes, proposals): the property is what it asks of one. */
 import type { NodeId, OpId, Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 import { propertyMakers, type PropertyEntry } from './properties.ts';
 
 /**
- * `const onVote = lawsOfEach<State, Message, Durable, Observed>()((moment) => votesIn(moment))` makes laws for a table:
+ * `const onVote = lawsOfEach<State, Message, Durable, Observed>()((moment) => votesIn(moment))` makes properties for a table:
  * `OneVote: onVote.always('Voting.tla', (vote, node, observed) => …terms of the violation, or null…)`. `node`: who acted.
  */
 export function propertiesOfEach<S, M, D, G>() {
@@ -19,7 +19,7 @@ export function propertiesOfEach<S, M, D, G>() {
       ): PropertyEntry<S, M, D, G, T> =>
         where(
           (moment, was) => list(moment, was).length > 0,
-          // A loop, for laws run at every moment.
+          // A loop, for properties run at every moment.
           property(source, (moment, was, observed) => {
             for (const one of list(moment, was)) {
               const said = ask(one, moment.node!, observed, moment);

@@ -148,7 +148,7 @@ export interface FaultMix {
   /** Virtual ms between two faults, on average. */
   readonly every: Millis;
   readonly until: Millis;
-  /** What clients ask at random, in the exhibit's language. */
+  /** What clients ask at random, in the plugin's language. */
   readonly commands: readonly string[];
 }
 

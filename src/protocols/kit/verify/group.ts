@@ -1,5 +1,5 @@
 /**
- * A log inside another protocol, for observers: its notes, timers and safety laws, and the projection that shows them a run
+ * A log inside another protocol, for observers: its notes, timers and safety properties, and the projection that shows them a run
  * of the embedder as if the group ran alone. `G`, `GM`, `GD`: the group's state, messages and disk; `O`: what is observed of it.
  */
 import type { ProtocolPlugin, Property } from '#model/plugin.ts';
@@ -10,10 +10,10 @@ export interface GroupChecker<G, GM, GD, O> {
   /** Those that a group can leave. None has a rule: the log's rules cannot be switched off from outside. */
   readonly notes: ProtocolPlugin['notes'];
   readonly timers: readonly string[];
-  /** See `SearchTerms.epochOf`. */
+  /** See `SearchConfig.epochOf`. */
   epochOf(group: G): number;
   initial(members: readonly NodeId[]): O;
-  /** Of projected moments. The laws and the panel of the logs read it. */
+  /** Of projected moments. The properties and the panel of the logs read it. */
   observe(observed: O, moment: Moment<G, GM, GD>, was: World<G, GM, GD>): O;
   /** Of safety. */
   readonly properties: readonly Property<G, GM, GD, O>[];
@@ -90,7 +90,7 @@ function recordOf<S, M, D, G, GM, GD>(part: GroupPart<S, M, D, G, GM, GD>, recor
   return { ...record, state, durable, unsynced, timers: Object.fromEntries(timers) };
 }
 
-/** The observer and every law ask for the same moment, and for the worlds before and after it. */
+/** The observer and every property ask for the same moment, and for the worlds before and after it. */
 function lastTwo<A extends object, R>(make: (from: A) => R): (from: A) => R {
   let [newer, older]: (readonly [A, R] | undefined)[] = [];
   return (from) => {
@@ -99,7 +99,7 @@ function lastTwo<A extends object, R>(make: (from: A) => R): (from: A) => R {
   };
 }
 
-/** The log's laws as laws of an embedder with one group. `observedOf`: where its observer keeps what `judge.observe` made. */
+/** The log's properties as properties of an embedder with one group. `observedOf`: where its observer keeps what `judge.observe` made. */
 export function propertiesOfGroup<S, M, D, E, G, GM, GD, O>(
   { properties }: GroupChecker<G, GM, GD, O>,
   projection: Projection<S, M, D, G, GM, GD>,

@@ -1,6 +1,6 @@
 /**
  * Liveness, said so that a moment can break it: what ought to pass does so before long, once nothing disturbs those whom
- * it is promised to. Observers remember since when, laws ask whether that is too long.
+ * it is promised to. Observers remember since when, properties ask whether that is too long.
  */
 import type { Millis, NodeId, Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
@@ -26,7 +26,7 @@ function lastedSince(now: Millis, since: readonly Time[]): Millis | null {
 }
 
 /**
- * Makes laws that are asked of the server that acts: `waits`: true if there is anything that ought to pass; `since`: when
+ * Makes properties that are asked of the server that acts: `waits`: true if there is anything that ought to pass; `since`: when
  * that began, and whatever else must have been so all the time; `limit`: how long that may last; `violation`: its terms, or null if it is none after all.
  */
 export function timedProperties<S extends ServerOrClient, M, D extends ServerOrClient, G>() {

@@ -1,5 +1,5 @@
 /**
- * How laws are written down: a table of questions under their names, from which everything else is derived.
+ * How properties are written down: a table of questions under their names, from which everything else is derived.
  *
  *     const { always } = lawMakers<State, Message, Durable, Observed>();
  *     export const LAWS = { ElectionSafety: always('Raft §3.4', (moment) => …terms of the violation, or null…) };
@@ -12,21 +12,21 @@ import type { Moment, World } from '#model/world.ts';
 type Of = NonNullable<Property['of']>;
 type Check<S, M, D, G, T> = (moment: Moment<S, M, D>, was: World<S, M, D>, observed: G) => T | null;
 
-/** A law whose name stands before it in its table. `T`: the terms of its violation. */
+/** A property whose name stands before it in its table. `T`: the terms of its violation. */
 export interface PropertyEntry<S, M, D, G, T> extends Omit<Property<S, M, D, G>, 'name' | 'check'> {
   readonly check: Check<S, M, D, G, T>;
 }
 
 type AppliesTo<S, M, D, G> = NonNullable<PropertyEntry<S, M, D, G, Params>['appliesTo']>;
 
-/** `of`: the moments of which it is asked, see `Law`; all of them if it is not said. */
+/** `of`: the moments of which it is asked, see `Property`; all of them if it is not said. */
 export interface PropertyMaker<S, M, D, G> {
   <const T extends Params>(source: string, check: Check<S, M, D, G, T>): PropertyEntry<S, M, D, G, T>;
   <const T extends Params>(source: string, of: Of, check: Check<S, M, D, G, T>): PropertyEntry<S, M, D, G, T>;
 }
 
 /**
- * `always`: must hold at every moment; `timed`: the same, and says something of time; `converges`: the same, and judges the
+ * `always`: must hold at every moment; `timed`: the same, and says something of time; `converges`: the same, and checks the
  * promise that copies become equal; `sometimes`: should be seen in a run that is meant to show something.
  */
 export function propertyMakers<S, M, D, G>() {
@@ -42,7 +42,7 @@ export function propertyMakers<S, M, D, G>() {
     timed: written({ kind: 'always', timed: true }),
     converges: written({ kind: 'always', timed: true, promise: 'convergent' }),
     sometimes: written({ kind: 'sometimes' }),
-    /** A law that has something to judge only in such moments. */
+    /** A property that has something to check only in such moments. */
     where: <T>(
       appliesTo: AppliesTo<S, M, D, G>,
       property: PropertyEntry<S, M, D, G, T>,
@@ -53,7 +53,7 @@ export function propertyMakers<S, M, D, G>() {
   };
 }
 
-/** The laws in the order of their table. */
+/** The properties in the order of their table. */
 export function propertiesFromTable<S, M, D, G, N extends string>(table: {
   readonly [name in N]: PropertyEntry<S, M, D, G, Params>;
 }): readonly (Property<S, M, D, G> & { readonly name: N })[] {
@@ -63,12 +63,12 @@ export function propertiesFromTable<S, M, D, G, N extends string>(table: {
   }));
 }
 
-/** The terms of each law's violation by its name: what the words may say. */
+/** The terms of each property's violation by its name: what the words may say. */
 export type PropertyParamsOf<L extends object> = {
   readonly [N in keyof L]: L[N] extends PropertyEntry<never, never, never, never, infer T> ? T : never;
 };
 
-/** The first answer that says something: most laws ask the same of several things. */
+/** The first answer that says something: most properties ask the same of several things. */
 export function firstViolation<I, const T>(items: Iterable<I>, ask: (item: I) => T | null): T | null {
   for (const item of items) {
     const answer = ask(item);
@@ -79,7 +79,7 @@ export function firstViolation<I, const T>(items: Iterable<I>, ask: (item: I) =>
 
 const NONE: readonly never[] = [];
 
-/** The terms of every claim of that name in a moment, in order. A loop, for laws run at every moment. */
+/** The terms of every claim of that name in a moment, in order. A loop, for properties run at every moment. */
 export function claims<T extends Params = Params>({ effects }: Pick<Moment, 'effects'>, claim: string): readonly T[] {
   let found: T[] | null = null;
   for (const effect of effects) {

@@ -1,6 +1,6 @@
 /**
  * What the observer sees of a server: its memory while it is up, and its disk. For protocols whose states and disks
- * belong to a server or a client, distinguished by `kind`. Laws and views read records through this.
+ * belong to a server or a client, distinguished by `kind`. Properties and views read records through this.
  */
 import type { NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
@@ -45,7 +45,7 @@ export interface RecordChange<S, D> {
   readonly after: NodeRecord<S, D>;
 }
 
-/** The latest answer of `recordChange`: most laws ask it of the same moment, one after the other. */
+/** The latest answer of `recordChange`: most properties ask it of the same moment, one after the other. */
 let latest: {
   readonly moment: object;
   readonly was: object;

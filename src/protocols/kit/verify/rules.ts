@@ -1,7 +1,7 @@
-/** The safety rules that a scenario can switch off: the source of each, and the laws that guard it. */
+/** The safety rules that a scenario can switch off: the source of each, and the properties that guard it. */
 import type { Rule } from '#model/plugin.ts';
 
-/** `L`: the names of the laws, the most significant first. */
+/** `L`: the names of the properties, the most significant first. */
 export type RuleTable<R extends string, L extends string> = {
   readonly [rule in R]: Pick<Rule, 'source' | 'since'> & { readonly guards: readonly L[] };
 };

@@ -1,4 +1,4 @@
-/** Servers that are up: what laws and panels look through. */
+/** Servers that are up: what properties and panels look through. */
 import type { NodeId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import { memoryOf } from './records.ts';

@@ -25,7 +25,7 @@ interface Parts<M extends Typed, W> {
   readonly looks: {
     readonly [T in Exclude<M, ClientMessage>['type']]: Look<Extract<M, { readonly type: T }>, W>;
   };
-  /** How values are written, by the names of their fields; the others stand as they are, and null is `words.none`. */
+  /** How values are written, by the names of their fields; the others stand as they are, and null is `strings.none`. */
   readonly fields: { readonly [field: string]: (value: never, strings: W) => string };
   /** The epoch of the message, null: none. Absent: its ballot. */
   readonly epoch?: (message: Exclude<M, ClientMessage>) => number | null;

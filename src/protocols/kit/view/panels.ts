@@ -1,4 +1,4 @@
-/** Parts of panels: tables under the titles of a catalogue, and the sentences below. */
+/** Parts of panels: tables under the titles of a string table, and the sentences below. */
 import type { Severity, Statement, TablePanel } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 

@@ -1,4 +1,4 @@
-/** What all exhibits show alike: clients, servers that are down, legends, and fields under their titles. */
+/** What all plugins show alike: clients, servers that are down, legends, and fields under their titles. */
 import type { CommandLanguage } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';

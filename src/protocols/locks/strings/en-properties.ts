@@ -1,4 +1,4 @@
-/** English for the laws of locks and the rules of the resource. */
+/** English for the properties of locks and the rules of the resource. */
 import type { NodeId } from '#model/protocol.ts';
 import { hasOrHave, list } from '#protocols/kit/strings/en-phrases.ts';
 import { propertyTexts, titledTexts } from '#protocols/kit/strings/texts.ts';

@@ -22,7 +22,7 @@ export interface BeliefSpan {
 
 export const isSure = ({ to, doubt }: BeliefSpan): boolean => to === null && !doubt;
 
-/** Laws ask at every moment, and most of the spans are over. */
+/** Properties ask at every moment, and most of the spans are over. */
 export const sureAmong = rememberLatest((spans: readonly BeliefSpan[]): readonly BeliefSpan[] => spans.filter(isSure));
 
 const NONE = {};

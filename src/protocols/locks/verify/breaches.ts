@@ -1,4 +1,4 @@
-/** For each law of locks, the terms of its breach in this moment, or null; whether it is promised is asked elsewhere. */
+/** For each property of locks, the terms of its breach in this moment, or null; whether it is promised is asked elsewhere. */
 import type { Params } from '#model/protocol.ts';
 import { firstViolation } from '#protocols/kit/verify/properties.ts';
 import { conflict } from '#protocols/locks/node/commands.ts';

@@ -1,6 +1,6 @@
 /**
- * What a run has gone through. Some laws of locks hold only in its absence: no lease survives a long pause of its holder.
- * After such a disturbance the law is not promised, and a breach is said instead of counted.
+ * What a run has gone through. Some properties of locks hold only in its absence: no lease survives a long pause of its holder.
+ * After such a disturbance the property is not promised, and a breach is said instead of counted.
  */
 import type { Choice } from '#model/choice.ts';
 import { kindOfTimer, type Millis, type NodeId } from '#model/protocol.ts';
@@ -49,7 +49,7 @@ export type IsEarly = (timer: string, record: LockRecord, now: Millis) => boolea
 
 /**
  * In a run: one that is fired by hand before its time. In a search no time passes, so each is early. The timers of the cycle
- * measure no lease. `timedBy`: see `ServiceJudge`.
+ * measure no lease. `timedBy`: see `ServiceChecker`.
  */
 export function earlyTimers(where: 'run' | 'search', timedBy: readonly string[] | undefined): IsEarly {
   const cycle: readonly string[] = CYCLE_TIMERS;

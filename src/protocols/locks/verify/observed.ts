@@ -23,7 +23,7 @@ export type LockProperty =
   | 'InLine'
   | 'HandedOn';
 
-/** A law did not hold after a disturbance under which it is not promised. */
+/** A property did not hold after a disturbance under which it is not promised. */
 export interface Unpromised {
   readonly property: LockProperty;
   readonly params: Params;
@@ -52,7 +52,7 @@ export interface Counts {
 /** Since when; by client. */
 export type Since = { readonly [client: NodeId]: Millis };
 
-/** `O`: what the service's own laws remember. */
+/** `O`: what the service's own properties remember. */
 export interface LockObserved<O = unknown> {
   readonly cluster: Cluster;
   readonly ledger: Ledger;
@@ -64,7 +64,7 @@ export interface LockObserved<O = unknown> {
   /** For the picture: when clients waited, and when nodes were paused or down. */
   readonly periods: readonly Period[];
   readonly disturbances: readonly Disturbance[];
-  /** The first of each law. */
+  /** The first of each property. */
   readonly unpromised: readonly Unpromised[];
   /** Clients that wait for a lock which nobody uses, while nothing is wrong. */
   readonly stalled: Since;
@@ -81,11 +81,11 @@ export interface LockObserved<O = unknown> {
 type Assumed = readonly DisturbanceKind[];
 
 export interface ServiceChecker<T extends ServiceTypes = ServiceTypes, O = unknown> {
-  /** The laws that it does not promise at all, such as an order of waiters without a queue. */
+  /** The properties that it does not promise at all, such as an order of waiters without a queue. */
   readonly without: readonly LockProperty[];
-  /** The disturbances after which it does not promise a law, beside those after which no service does. */
+  /** The disturbances after which it does not promise a property, beside those after which no service does. */
   readonly assumes: { readonly [property in LockProperty]?: Assumed | ((cluster: Cluster) => Assumed) };
-  /** The kinds of timers on whose length its laws rest: one that fires early is a fast clock. Absent: all of its own. */
+  /** The kinds of timers on whose length its properties rest: one that fires early is a fast clock. Absent: all of its own. */
   readonly timedBy?: readonly string[];
   /** The longest time from a holder's last sign of life until a waiting client has the lock; Infinity: never. */
   handOver(cluster: Cluster, observed: LockObserved<O>): Millis;
@@ -99,7 +99,7 @@ export interface ServiceChecker<T extends ServiceTypes = ServiceTypes, O = unkno
   expiredEarly?(grant: GrantRecord, moment: LockMoment<T>, observed: LockObserved<O>): boolean;
   /** Changes that no node can claim, such as those of a majority or of a lost disk. */
   changes?(moment: LockMoment<T>, was: LockWorld<T>, observed: LockObserved<O>): readonly LockChange[];
-  /** What its own laws and panels remember; `observed` has the ledger of this moment. */
+  /** What its own properties and panels remember; `observed` has the ledger of this moment. */
   readonly observer?: {
     initial(cluster: Cluster): O;
     observe(observed: LockObserved<O>, moment: LockMoment<T>, was: LockWorld<T>): O;

@@ -62,7 +62,7 @@ export function lockObserver(
   };
 }
 
-/** All that the laws of safety need: a search keeps no more. */
+/** All that the properties of safety need: a search keeps no more. */
 export function observeLedger(
   checker: ServiceChecker,
   log: ServiceLog | undefined,

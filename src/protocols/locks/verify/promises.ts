@@ -1,4 +1,4 @@
-/** Whether a service still promises a law, after what a run has gone through. */
+/** Whether a service still promises a property, after what a run has gone through. */
 import type { Params } from '#model/protocol.ts';
 import { DISTURBANCES, type Disturbance, type DisturbanceKind } from './disturbances.ts';
 import type { LockProperty, LockObserved, ServiceChecker } from './observed.ts';
@@ -20,7 +20,7 @@ export function assumptionsOf(
   return [...new Set([...(ASSUMED_BY_ALL[property] ?? []), ...(typeof own === 'function' ? own(cluster) : own)])];
 }
 
-/** The laws that are promised only without some disturbance. */
+/** The properties that are promised only without some disturbance. */
 export function conditionalProperties({ assumes, without }: ServiceChecker): readonly LockProperty[] {
   return (Object.keys({ ...ASSUMED_BY_ALL, ...assumes }) as LockProperty[]).filter(
     (property) => !without.includes(property),

@@ -1,4 +1,4 @@
-/** Each law of locks catches a fault that is planted in what the observer sees, and is excused only as its service says. */
+/** Each property of locks catches a fault that is planted in what the observer sees, and is excused only as its service says. */
 import type { Effect } from '#model/protocol.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
 import { initialWorld } from '#kernel/initial-world.ts';

@@ -1,4 +1,4 @@
-/** The laws of locks. A law that a service promises only without some disturbance is not broken after one. */
+/** The properties of locks. A property that a service promises only without some disturbance is not broken after one. */
 import type { Property } from '#model/plugin.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { firstViolation, propertyMakers } from '#protocols/kit/verify/properties.ts';
@@ -17,7 +17,7 @@ export type ServiceProperty<T extends ServiceTypes = ServiceTypes, O = unknown> 
   LockObserved<O>
 >;
 
-/** For the laws that a service has of its own. */
+/** For the properties that a service has of its own. */
 export function servicePropertyMakers<T extends ServiceTypes, O = unknown>() {
   return propertyMakers<StateOf<T>, MessageOf<T>, DiskOf<T>, LockObserved<O>>();
 }
@@ -30,7 +30,7 @@ const grants = (observed: LockObserved) => begunGrants(observed).length > 0;
 const believes = ({ beliefs }: LockObserved) => sureAmong(beliefs).length > 0;
 const waits = ({ asking }: LockObserved) => Object.keys(asking).length > 0;
 
-/** Where each comes from, when it has something to judge, and whether it speaks of time. */
+/** Where each comes from, when it has something to check, and whether it speaks of time. */
 const PROPERTIES: {
   readonly [property in LockProperty]: readonly [
     source: string,

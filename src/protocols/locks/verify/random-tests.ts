@@ -1,6 +1,6 @@
 /**
  * Random tests of a lock service: clients that compete for a lock or two, and a few kinds of faults in each run. Few, because
- * some laws are promised only until the first fault of some kind.
+ * some properties are promised only until the first fault of some kind.
  */
 import { Rng } from '#base/rng.ts';
 import type { RandomTests } from '#model/plugin.ts';

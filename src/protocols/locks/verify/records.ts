@@ -39,7 +39,7 @@ export function trueTimeOf({ clock }: Pick<NodeRecord, 'clock'>, reading: Millis
   return Math.ceil(clock.at + (reading - clock.reading) / clock.rate);
 }
 
-/** How many grants, beliefs and accesses are remembered: enough for the laws and the picture. */
+/** How many grants, beliefs and accesses are remembered: enough for the properties and the picture. */
 const REMEMBERED = 64;
 
 /** The list with one more; if it is full, without the oldest that is over. */

@@ -1,4 +1,4 @@
-/** What a search of a lock service finds is a run that the usual judge finds wrong too, also where timers have fired. */
+/** What a search of a lock service finds is a run that the usual check finds wrong too, also where timers have fired. */
 import { searchViolation } from '#checks/explore/plugin/find.ts';
 import { plugins } from '#protocols/index.ts';
 import { expect, test } from 'vitest';

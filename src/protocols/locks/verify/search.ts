@@ -14,7 +14,7 @@ import { PROTECTION_OF } from './rules.ts';
 export interface ServiceSearch {
   readonly usual: SetupChange;
   readonly byRule?: SetupsByRule<RuleId>;
-  /** See `SearchTerms.epochs`. */
+  /** See `SearchConfig.epochs`. */
   readonly epochs?: readonly string[];
 }
 

@@ -23,7 +23,7 @@ export function nodeView(record: LockRecord, log: NodeView | null, service: Serv
   return { ...usual, ...own, badges: [...usual.badges, ...badges], fields: [...fields, ...usual.fields] };
 }
 
-/** What an operator may ask of a server that judges leases. */
+/** What an operator may ask of a server that checks leases. */
 export function endSessionActs(clients: readonly NodeId[]): readonly string[] {
   return clients.map((client) => lockCommands.print({ op: 'end-session', client }));
 }

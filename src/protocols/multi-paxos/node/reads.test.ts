@@ -11,7 +11,7 @@ import { expect, test } from 'vitest';
 import multiPaxos from '#protocols/multi-paxos/index.ts';
 import { FIXED_LATENCY, servers } from '#protocols/kit/scenarios/scenario-spec.ts';
 
-/** What each operation came to, who said what of leases and beats, and which laws broke. */
+/** What each operation came to, who said what of leases and beats, and which properties broke. */
 function outcomes(count: number, config: Scenario['config'], until: number, plan: string) {
   const scenario: Scenario = {
     protocol: 'multi-paxos',

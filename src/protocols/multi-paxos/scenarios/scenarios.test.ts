@@ -1,4 +1,4 @@
-/** Every lesson is replayed to its end, and what its words claim is looked for there. */
+/** Every scenario is replayed to its end, and what its words claim is looked for there. */
 import { items } from '#base/sequence.ts';
 import type { Plain } from '#model/protocol.ts';
 import { ballotOf } from '#protocols/ballots/node/ballot.ts';
@@ -349,7 +349,7 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   },
 };
 
-describe('a lesson ends as its words say', () => {
+describe('a scenario ends as its words say', () => {
   sweep(namesOf(multiPaxos))('%s', (id) => {
     const run = replayed(id);
     expectVerdict(multiPaxos, id, run);
@@ -357,7 +357,7 @@ describe('a lesson ends as its words say', () => {
   });
 });
 
-test('every lesson has a title and says what to watch for', () => {
+test('every scenario has a title and says what to watch for', () => {
   for (const { id } of multiPaxos.scenarios)
     expect(multiPaxos.strings.en.scenarios[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
 });

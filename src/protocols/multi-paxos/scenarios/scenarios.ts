@@ -13,7 +13,7 @@ export const MANUAL_ELECTIONS = { electionTimeout: 1_000, sessions: false };
 
 const LEASED = { clients: ['c1', 'c2'], config: { reads: 'lease', lease: true, electionTimeout: 300 } };
 
-/** The lesson `id`, and `id-broken`: the same without a rule, so that a law breaks. `brokenUntil`: its end. */
+/** The scenario `id`, and `id-broken`: the same without a rule, so that a property breaks. `violatedUntil`: its end. */
 function andViolated<N extends string>(
   id: N,
   off: MultiPaxosRule,

@@ -1,6 +1,6 @@
 /**
- * All that must be said about Multi-Paxos, in every language. The keys are unions taken from the code, so a rule, law,
- * note, lesson or setting without words does not compile, and neither do words that ask a note for a term that it has not.
+ * All that must be said about Multi-Paxos, in every language. The keys are unions taken from the code, so a rule, property,
+ * note, scenario or setting without words does not compile, and neither do words that ask a note for a term that it has not.
  */
 import type { PropertyParams } from '#protocols/multi-paxos/verify/properties.ts';
 import type { ScenarioId } from '#protocols/multi-paxos/scenarios/scenarios.ts';

@@ -1,5 +1,5 @@
 /**
- * What the observer remembers, for the laws: every proposal and vote, hence what was chosen, and what replicas have
+ * What the observer remembers, for the properties: every proposal and vote, hence what was chosen, and what replicas have
  * learned. Folded from the messages and claims of servers; small, and shared between moments.
  */
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
@@ -84,7 +84,7 @@ export const paxosObserver: Observer<State, Message, Durable, PaxosObserved> = {
 
 type Next = Draft<PaxosObserved>;
 
-/** Everything that the safety laws need; leaves out liveness and what only panels show. */
+/** Everything that the safety properties need; leaves out liveness and what only panels show. */
 export function observeSlots(observed: PaxosObserved, moment: PaxosMoment): PaxosObserved {
   const next: Next = { ...observed };
   const { node, world } = moment;
@@ -202,7 +202,7 @@ function change(next: Next, slot: number, made: (record: SlotRecord) => Partial<
   next.slots = replace(next.slots, slot - 1, { ...record, ...more });
 }
 
-/** The members of a slot, worked out from the decisions up to a window before it: laws do not trust the servers. */
+/** The members of a slot, worked out from the decisions up to a window before it: properties do not trust the servers. */
 export function membersOf({ configs, window }: PaxosObserved, slot: number): readonly NodeId[] {
   return (configs.findLast((config) => config.slot + window <= slot) ?? configs[0]!).members;
 }

@@ -1,4 +1,4 @@
-/** Laws that good code never breaks are shown broken moments, made by hand from a good one. */
+/** Properties that good code never breaks are shown broken moments, made by hand from a good one. */
 import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
@@ -13,7 +13,7 @@ import type { PaxosProperty } from './properties.ts';
 import type { PaxosMoment, PaxosWorld } from './records.ts';
 import type { Durable, Message, ServerState, Value } from '#protocols/multi-paxos/node/state.ts';
 
-/** The last moment of the pipelining lesson: three servers, n1 leads ballot 1.1, slots 1 to 3 are decided and executed. */
+/** The last moment of the pipelining scenario: three servers, n1 leads ballot 1.1, slots 1 to 3 are decided and executed. */
 const { moment: GOOD, checkState: CHECK_STATE } = lastOf();
 
 function lastOf(): { readonly moment: PaxosMoment; readonly checkState: CheckState } {
@@ -71,7 +71,7 @@ const accept = (slot: number, ballot: number): Effects => [
   says({ type: 'Accept', ballot, slot, value: OTHER, commitUpTo: 3 }),
 ];
 
-/** What the law says of the last of these moments. */
+/** What the property says of the last of these moments. */
 function verdict(property: PaxosProperty, ...moments: readonly PaxosMoment[]): unknown {
   const seen = moments.reduce(
     (observed, moment) => multiPaxos.observer.observe(observed, moment, GOOD.world) as PaxosObserved,

@@ -1,4 +1,4 @@
-/** All laws of Multi-Paxos; those that concern most runs come first. */
+/** All properties of Multi-Paxos; those that concern most runs come first. */
 import type { NodeId } from '#model/protocol.ts';
 import { proposerOf, type Ballot } from '#protocols/ballots/node/ballot.ts';
 import { changedServer } from '#protocols/kit/verify/changed.ts';

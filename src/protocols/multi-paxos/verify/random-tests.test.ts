@@ -1,4 +1,4 @@
-/** All laws hold under random faults on every rung of the ladder; and runs in it do what clusters are for. */
+/** All properties hold under random faults on every rung of the ladder; and runs in it do what clusters are for. */
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';

@@ -1,5 +1,5 @@
 /**
- * Each rule is switched off once, and a law notices: found by random faults within so many seeds, in a lesson that is
+ * Each rule is switched off once, and a property notices: found by random faults within so many seeds, in a scenario that is
  * about something else, or by a plan where dice would take too long. A switch that nobody would miss is no safety rule.
  */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
@@ -170,7 +170,7 @@ function foundWithin(rule: MultiPaxosRule, { property, seeds }: Extract<Proof, {
   return false;
 }
 
-describe('without the rule a law is broken', () => {
+describe('without the rule a property is violated', () => {
   sweep(MULTI_PAXOS_RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
     expect(multiPaxos.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);

@@ -1,5 +1,5 @@
 /**
- * The rules that a scenario can switch off: the source of each, the laws that guard it, and the cluster in which a
+ * The rules that a scenario can switch off: the source of each, the properties that guard it, and the cluster in which a
  * search finds a violation without it.
  */
 import type { SearchConfig } from '#model/search-config.ts';

@@ -14,7 +14,7 @@ const view = multiPaxos.views.en;
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const [FIRST, SECOND] = [ballotOf(1, 'n1', FIVE), ballotOf(1, 'n2', FIVE)];
 
-/** The last moment of a lesson up to a time that satisfies the condition, with its panels. */
+/** The last moment of a scenario up to a time that satisfies the condition, with its panels. */
 function shown(id: string, until: number, when: (moment: Moment) => boolean = () => true) {
   const { scenario } = presetOf(multiPaxos, id);
   let checkState = initialCheckState(multiPaxos, scenario);

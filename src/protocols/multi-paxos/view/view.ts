@@ -1,6 +1,6 @@
 /**
  * How Multi-Paxos is shown: roles, promises and badges beside a node, and nodes on the command line. The texts come
- * from a catalogue.
+ * from a string table.
  */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';

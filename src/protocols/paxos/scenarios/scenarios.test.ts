@@ -1,4 +1,4 @@
-/** Every lesson is replayed to its end, and what its words claim is looked for there. */
+/** Every scenario is replayed to its end, and what its words claim is looked for there. */
 import { items } from '#base/sequence.ts';
 import { ballotText } from '#protocols/ballots/node/ballot.ts';
 import {
@@ -283,7 +283,7 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   'split-grid-broken': (run) => expect(chosen(run)).toEqual(['1.1 tea', '1.4 cake']),
 };
 
-describe('a lesson ends as its words say', () => {
+describe('a scenario ends as its words say', () => {
   sweep(namesOf(paxos))('%s', (id) => {
     const run = replayScenario<PaxosObserved>(paxos, id);
     expectVerdict(paxos, id, run);
@@ -291,6 +291,6 @@ describe('a lesson ends as its words say', () => {
   });
 });
 
-test('every lesson has a title and says what to watch for', () => {
+test('every scenario has a title and says what to watch for', () => {
   for (const { id } of paxos.scenarios) expect(paxos.strings.en.scenarios[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
 });

@@ -1,4 +1,4 @@
-/** English with the nodes and ballots of the moment: what happened and why, and how the violation of a law reads. */
+/** English with the nodes and ballots of the moment: what happened and why, and how the violation of a property reads. */
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
 import { inBallot, list } from '#protocols/kit/strings/en-phrases.ts';
 import { propertyTexts, noteTexts } from '#protocols/kit/strings/texts.ts';

@@ -1,5 +1,5 @@
 /**
- * What the observer remembers, for the laws: who promised, proposed and voted in each ballot, hence what was chosen,
+ * What the observer remembers, for the properties: who promised, proposed and voted in each ballot, hence what was chosen,
  * and since when proposers have waited. Folded from what servers claim and what is on their disks.
  */
 import { append, at, items, replace, sequence } from '#base/sequence.ts';
@@ -74,7 +74,7 @@ export const paxosObserver: Observer<State, Message, Durable, PaxosObserved> = {
   },
 };
 
-/** Everything that the safety laws need; leaves out the waiting proposers. */
+/** Everything that the safety properties need; leaves out the waiting proposers. */
 export function observeVotes(observed: PaxosObserved, moment: PaxosMoment, was: PaxosWorld): PaxosObserved {
   const next: Next = { ...observed };
   observeBoot(next, moment, was);

@@ -1,4 +1,4 @@
-/** Each law is shown a moment that breaks it, made by hand from a good one. */
+/** Each property is shown a moment that breaks it, made by hand from a good one. */
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Effect, Fact } from '#model/protocol.ts';

@@ -1,4 +1,4 @@
-/** All laws of Paxos, in the order of the laws panel: name, source in the papers, and check. */
+/** All properties of Paxos, in the order of the properties panel: name, source in the papers, and check. */
 import { at, items } from '#base/sequence.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { roundOf, type Ballot } from '#protocols/ballots/node/ballot.ts';

@@ -1,4 +1,4 @@
-/** All laws hold under random faults; runs in it do what Paxos is for; and the same scenario leads to the same world. */
+/** All properties hold under random faults; runs in it do what Paxos is for; and the same scenario leads to the same world. */
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
@@ -10,7 +10,7 @@ import { randomPaxos } from './random-tests.ts';
 
 const RUNS = 200;
 
-test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
+test('no property breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {

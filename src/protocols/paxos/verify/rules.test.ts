@@ -1,10 +1,10 @@
 /**
- * Each rule is switched off once, and a law notices: found by random faults within so many seeds, or in a lesson whose
+ * Each rule is switched off once, and a property notices: found by random faults within so many seeds, or in a scenario whose
  * other half keeps the rule. Beside the depths at which TLC finds the same faults (3 acceptors, 2 values; breadth-first,
  * so a depth is the shortest way there), what it takes here, measured: of 2,000 random tests of some 500 moments each the first
- * seed in which any law breaks, and in which Agreement does; and the moments of the lesson until the law that it is about breaks.
+ * seed in which any property breaks, and in which Agreement does; and the moments of the scenario until the property that it is about breaks.
  *
- *   rule                         TLC        first seed, law / Agreement     lesson, law
+ *   rule                         TLC        first seed, property / Agreement     scenario, property
  *   quorums-intersect            10         2 VotesSafe / 3                 32 Agreement
  *   record-promise               13         1 MsgInv / 22                   27 Agreement
  *   accept-not-below-promise     13         4 PromiseMonotone / 140         27 Agreement
@@ -34,7 +34,7 @@ import { randomPaxos } from './random-tests.ts';
 
 const PAXOS_RULES = paxos.rules.map(({ id }) => id as PaxosRule);
 
-/** `lesson`: its end with the rule; without it the law breaks there. `randomTest`: the law that random faults break, within so many seeds. */
+/** `lesson`: its end with the rule; without it the property breaks there. `randomTest`: the property that random faults break, within so many seeds. */
 interface Proof {
   readonly scenarioId: ScenarioId;
   readonly property: PaxosProperty;
@@ -117,8 +117,8 @@ function breaks({ scenario, until }: Run, property: PaxosProperty, scheduler = c
 
 const presetOf = (id: ScenarioId) => paxos.scenarios.find((preset) => preset.id === id)!;
 
-describe('without the rule a law is broken', () => {
-  test.each(PAXOS_RULES)('%s, in a lesson', (rule) => {
+describe('without the rule a property is violated', () => {
+  test.each(PAXOS_RULES)('%s, in a scenario', (rule) => {
     const { scenarioId, property } = PROOFS[rule];
     expect(paxos.rules.find(({ id }) => id === rule)!.guards).toContain(property);
     const { scenario, until } = presetOf(scenarioId);

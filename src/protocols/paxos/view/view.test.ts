@@ -11,7 +11,7 @@ import type { Message } from '#protocols/paxos/node/state.ts';
 
 const view = paxos.views.en;
 
-/** The last moment of a lesson up to a time, with its panels. */
+/** The last moment of a scenario up to a time, with its panels. */
 function shown(id: ScenarioId, until: number) {
   const { scenario } = paxos.scenarios.find((preset) => preset.id === id)!;
   let checkState = initialCheckState(paxos, scenario);

@@ -1,6 +1,6 @@
 /**
  * How Paxos is shown: roles, promises and votes beside a node, labels on messages, and nodes on the command line. The
- * texts come from a catalogue.
+ * texts come from a string table.
  */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Field } from '#model/panels.ts';

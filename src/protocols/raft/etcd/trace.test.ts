@@ -216,7 +216,7 @@ sweep(VIOLATING)('a server without the rule %s is found out, for some seed', (ru
   expect(runs.every((scenario) => firstRejectedLine(traceOf({ ...scenario, off: [] }, 300)) === null)).toBe(true);
 });
 
-test('of the lessons, those in which a server does what etcd must not are found out', { tags: 'slow' }, () => {
+test('of the scenarios, those in which a server does what etcd must not are found out', { tags: 'slow' }, () => {
   const seen = raft.scenarios.map(({ id, scenario, until }) => {
     const [beginning, ...moments] = [...play(raft.protocol, scenario, clockScheduler(scenario), 600)].filter(
       ({ world }) => world.now <= until,

@@ -112,7 +112,7 @@ function executeOnce(turn: ServerTurn, entry: Extract<Entry, { readonly kind: 'c
     answerOwn(turn, entry, client, { type: 'ClientReply', seq, status: 'ok', result: execution.result });
 }
 
-/** For laws: this server has passed this entry, and whether the command took effect. */
+/** For properties: this server has passed this entry, and whether the command took effect. */
 function claimApplied(turn: ServerTurn, entry: Entry, executed = true): void {
   const { index, term } = entry;
   const client = entry.kind === 'no-op' ? null : entry.client;

@@ -209,7 +209,7 @@ export type RaftTimer = (typeof RAFT_TIMERS)[number] | 'answer' | 'stop';
 
 type Applied = { index: number; term: number; value: string };
 
-/** What servers claim, for laws to judge, by the name of the claim. A type, not an interface, so that it is Plain. */
+/** What servers claim, for properties to check, by the name of the claim. A type, not an interface, so that it is Plain. */
 export type Claims = {
   votes: { term: number; for: NodeId };
   commits: { index: number; entryTerm: number; commitTerm: number; value: string; config: Configuration | null };

@@ -1,4 +1,4 @@
-/** Every lesson is replayed to its end, and what its words claim is looked for there. */
+/** Every scenario is replayed to its end, and what its words claim is looked for there. */
 import { items } from '#base/sequence.ts';
 import {
   answersTo,
@@ -279,7 +279,7 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   },
 };
 
-describe('a lesson ends as its words say', () => {
+describe('a scenario ends as its words say', () => {
   sweep(namesOf(raft))('%s', (id) => {
     const run = replayScenario<RaftObserved>(raft, id);
     expectVerdict(raft, id, run);
@@ -287,6 +287,6 @@ describe('a lesson ends as its words say', () => {
   });
 });
 
-test('every lesson has a title and says what to watch for', () => {
+test('every scenario has a title and says what to watch for', () => {
   for (const { id } of raft.scenarios) expect(raft.strings.en.scenarios[id]!.watch).toMatch(/^Watch for .{20,}\.$/);
 });

@@ -1,4 +1,4 @@
-/** English for the laws: what each promises, and how its violation reads with the nodes, terms and indices of the moment. */
+/** English for the properties: what each promises, and how its violation reads with the nodes, terms and indices of the moment. */
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { propertyTexts } from '#protocols/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/raft/verify/properties.ts';

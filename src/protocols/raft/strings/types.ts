@@ -1,6 +1,6 @@
 /**
- * All that must be said about Raft, in every language. The keys are unions taken from the code, so a rule, law, note,
- * lesson or setting without words does not compile, and neither do words that ask a note for a term that it has not.
+ * All that must be said about Raft, in every language. The keys are unions taken from the code, so a rule, property, note,
+ * scenario or setting without words does not compile, and neither do words that ask a note for a term that it has not.
  */
 import type { PropertyParams } from '#protocols/raft/verify/properties.ts';
 import type { RaftRule } from '#protocols/raft/verify/rules.ts';

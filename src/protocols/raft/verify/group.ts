@@ -1,4 +1,4 @@
-/** Raft as the log of another protocol: all that its observer and laws import of Raft. */
+/** Raft as the log of another protocol: all that its observer and properties import of Raft. */
 import type { Plain } from '#model/protocol.ts';
 import { propertiesNamed, notesOfGroup, type GroupChecker } from '#protocols/kit/verify/group.ts';
 import type { RaftDisk, RaftMessage, RaftState } from '#protocols/raft/node/group.ts';

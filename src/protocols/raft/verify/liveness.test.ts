@@ -1,4 +1,4 @@
-/** Whom laws of liveness expect a leader of, and of whom they do not. */
+/** Whom properties of liveness expect a leader of, and of whom they do not. */
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 import { runAndCheck } from '#testing/run-and-check.ts';

@@ -1,5 +1,5 @@
 /**
- * What laws remember of the past and no server may know: who led, who voted for whom, what was committed, what clients
+ * What properties remember of the past and no server may know: who led, who voted for whom, what was committed, what clients
  * were waiting for. A fold over moments, from the facts that servers claim; small, immutable, shared between moments.
  */
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
@@ -60,7 +60,7 @@ export const raftObserver: Observer<State, Message, Durable, RaftObserved> = {
   },
 };
 
-/** Everything that the safety laws need; leaves out what is about time. */
+/** Everything that the safety properties need; leaves out what is about time. */
 export function observeClaims(observed: RaftObserved, moment: RaftMoment): RaftObserved {
   const node = moment.node!;
   let next = observed;

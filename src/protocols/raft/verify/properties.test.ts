@@ -1,4 +1,4 @@
-/** Laws that good code never breaks are shown broken moments, made by hand from a good one. */
+/** Properties that good code never breaks are shown broken moments, made by hand from a good one. */
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
 import type { Fact } from '#model/protocol.ts';
@@ -11,7 +11,7 @@ import { RAFT_PROPERTIES, type RaftProperty } from './properties.ts';
 import type { RaftMoment, RaftWorld } from './records.ts';
 import type { Entry, Log, ServerState } from '#protocols/raft/node/state.ts';
 
-/** The last moment of the replication lesson: five equal logs of five entries, n1 leads term 1. */
+/** The last moment of the replication scenario: five equal logs of five entries, n1 leads term 1. */
 const { moment: GOOD, checkState: CHECK_STATE } = lastOf();
 
 function lastOf(): { readonly moment: RaftMoment; readonly checkState: CheckState } {

@@ -1,4 +1,4 @@
-/** All laws of Raft, those first that most runs are about. Judged at every moment. */
+/** All properties of Raft, those first that most runs are about. Checked at every moment. */
 import { propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { INVARIANTS } from './properties/invariants.ts';
 import { CLIENT_PROPERTIES, GOALS, LIVENESS_PROPERTIES } from './properties/promises.ts';

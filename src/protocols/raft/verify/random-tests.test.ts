@@ -1,4 +1,4 @@
-/** All laws hold under random faults; and runs in it do what clusters are for. */
+/** All properties hold under random faults; and runs in it do what clusters are for. */
 import { canonical } from '#base/fingerprint.ts';
 import { Rng } from '#base/rng.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
@@ -15,7 +15,7 @@ import { raftTests, randomRaft } from './random-tests.ts';
 
 const RUNS = 120;
 
-test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
+test('no property breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
@@ -36,28 +36,32 @@ test('no law breaks, nothing throws, and most runs get something done', { tags: 
   expect(seen.get('Answered')).toBeGreaterThan(RUNS * 0.7);
 });
 
-test('servers that an operator stops, leaders above all, and starts again break no law', { tags: 'slow' }, () => {
-  let handedOver = 0;
-  for (let seed = 1; seed <= 24; seed++) {
-    const { scenario, until, ...randomTest } = raftTests(seed, []);
-    const rng = new Rng(seed);
-    const plan = [...scenario.plan];
-    for (let at = 600; at < until; at += 300 + rng.below(900)) {
-      const node = rng.once(2) ? 'leader' : rng.pick(scenario.servers);
-      plan.push([at, { type: 'request', node, command: 'stop' }]);
-      for (const id of scenario.servers) plan.push([at + 250 + rng.below(300), { type: 'restart', node: id }]);
+test(
+  'servers that an operator stops, leaders above all, and starts again violate no property',
+  { tags: 'slow' },
+  () => {
+    let handedOver = 0;
+    for (let seed = 1; seed <= 24; seed++) {
+      const { scenario, until, ...randomTest } = raftTests(seed, []);
+      const rng = new Rng(seed);
+      const plan = [...scenario.plan];
+      for (let at = 600; at < until; at += 300 + rng.below(900)) {
+        const node = rng.once(2) ? 'leader' : rng.pick(scenario.servers);
+        plan.push([at, { type: 'request', node, command: 'stop' }]);
+        for (const id of scenario.servers) plan.push([at + 250 + rng.below(300), { type: 'restart', node: id }]);
+      }
+      const stopped = { ...scenario, plan: plan.toSorted(([one], [other]) => one - other) };
+      const scheduler = () => withTornSteps({ ...randomTest, until, scenario: stopped });
+      const { violated, world } = runAndCheck(raft, stopped, until, scheduler());
+      expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
+      for (const { effects } of play(raft.protocol, stopped, scheduler(), 4_000))
+        handedOver += effects.filter(
+          (effect) => effect.type === 'note' && effect.note === 'stopped' && effect.with['leader'] !== null,
+        ).length;
     }
-    const stopped = { ...scenario, plan: plan.toSorted(([one], [other]) => one - other) };
-    const scheduler = () => withTornSteps({ ...randomTest, until, scenario: stopped });
-    const { violated, world } = runAndCheck(raft, stopped, until, scheduler());
-    expect([...violated, ...errorsIn(world)], `seed ${seed}`).toEqual([]);
-    for (const { effects } of play(raft.protocol, stopped, scheduler(), 4_000))
-      handedOver += effects.filter(
-        (effect) => effect.type === 'note' && effect.note === 'stopped' && effect.with['leader'] !== null,
-      ).length;
-  }
-  expect(handedOver).toBeGreaterThan(5);
-});
+    expect(handedOver).toBeGreaterThan(5);
+  },
+);
 
 test('no timer fires before its time where clients read by lease', () => {
   const firing = Array.from({ length: 60 }, (_, i) => randomRaft(101 + i).scenario).filter(({ plan }) =>

@@ -42,7 +42,7 @@ function slowed({ scenario, until, ...randomTest }: RandomTest, times: number): 
 /** Runs of the first seeds are saved, and must still be made; none of them breaks a lease. */
 const SAVED_SEEDS = 100;
 
-/** A cluster and its troubles, all by the seed. `keeping`: pre-vote and check-quorum on, as laws about liveness demand. */
+/** A cluster and its troubles, all by the seed. `keeping`: pre-vote and check-quorum on, as properties about liveness demand. */
 export function randomRaft(seed: number, off: readonly RuleId[] = [], keeping = off.length > 0): RandomTest {
   const rng = new Rng(seed * 7919 + 1);
   const count = rng.pick([1, 2, 3, 3, 4, 5, 5]);

@@ -1,6 +1,6 @@
 /**
  * The safety rules that a scenario can switch off, one for each row of the table of published bugs: the source of each,
- * and the laws that guard it.
+ * and the properties that guard it.
  */
 import { rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import type { RaftProperty } from './properties.ts';

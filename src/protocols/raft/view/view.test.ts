@@ -11,7 +11,7 @@ import type { Message } from '#protocols/raft/node/state.ts';
 
 const view = raft.views.en;
 
-/** The last moment of a lesson up to a time that satisfies the condition, with its panels. */
+/** The last moment of a scenario up to a time that satisfies the condition, with its panels. */
 function shown(id: ScenarioId, until: number, when: (moment: Moment) => boolean = () => true) {
   const { scenario } = raft.scenarios.find((preset) => preset.id === id)!;
   let checkState = initialCheckState(raft, scenario);

@@ -1,4 +1,4 @@
-/** How Raft wants to be seen: roles, votes and badges beside a node, labels on messages. Words come from a catalogue. */
+/** How Raft wants to be seen: roles, votes and badges beside a node, labels on messages. Words come from a string table. */
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View } from '#model/view.ts';
 import type { CommandTexts } from '#protocols/kit/view/group.ts';

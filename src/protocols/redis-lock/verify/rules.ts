@@ -1,4 +1,4 @@
-/** The rules of a lock on one Redis master that a scenario can switch off, with the laws that guard them. */
+/** The rules of a lock on one Redis master that a scenario can switch off, with the properties that guard them. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import type { LockProperty } from '#protocols/locks/verify/observed.ts';
 import { REDIS_LOCKS, type SingleRule } from '#protocols/redis/node/notes.ts';

@@ -1,4 +1,4 @@
-/** The laws that Redlock has of its own: about the keys behind a grant, and behind a try that has failed. */
+/** The properties that Redlock has of its own: about the keys behind a grant, and behind a try that has failed. */
 import type { NodeId } from '#model/protocol.ts';
 import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';

@@ -1,6 +1,6 @@
 /**
  * Every note that a server leaves: the names of its terms for the words to say, where its rule stands (sections are
- * Dynamo's, DeCandia et al. 2007), and the switch that turns the rule off. Then what servers claim, for those who judge them.
+ * Dynamo's, DeCandia et al. 2007), and the switch that turns the rule off. Then what servers claim, for those who check them.
  */
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { notable, noteSources, type ParamsOf } from '#protocols/kit/node/notes.ts';

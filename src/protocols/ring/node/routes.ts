@@ -1,7 +1,7 @@
 /**
  * Where keys live: each server has T tokens on a circle of 2^32 positions (Dynamo §6.2, strategy 1), and a key belongs to
  * the N servers that a walk clockwise from its position meets first, no two in one rack if that can be. Made of a
- * membership and the settings alone: servers, clients, laws and pictures use this object and no other.
+ * membership and the settings alone: servers, clients, properties and pictures use this object and no other.
  */
 import type { Env, NodeId } from '#model/protocol.ts';
 import { murmur3x32 } from '#placement/hashes/murmur3.ts';

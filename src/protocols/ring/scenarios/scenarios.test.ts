@@ -1,4 +1,4 @@
-/** Every lesson is replayed to its end, and what its words claim is looked for there. */
+/** Every scenario is replayed to its end, and what its words claim is looked for there. */
 import { items } from '#base/sequence.ts';
 import { expectVerdict, replayScenario, type ScenarioRun } from '#testing/scenario-run.ts';
 import { describe, expect } from 'vitest';
@@ -180,7 +180,7 @@ const CLAIMS: { readonly [L in ScenarioId]?: (run: Run) => void } = {
   'persist-off': (run) => expect(copies(run, 'x')).toEqual({}),
 };
 
-describe('at the end of each lesson stands what its words claim', () => {
+describe('at the end of each scenario stands what its words claim', () => {
   sweep(SCENARIO_IDS)('%s', (id) => {
     const run = replayScenario<RingObserved>(ring, id);
     expectVerdict(ring, id, run);

@@ -1,4 +1,4 @@
-/** Each safety rule is off once, and a law breaks. Where x and w are kept: see `with-rules.ts`. */
+/** Each safety rule is off once, and a property breaks. Where x and w are kept: see `with-rules.ts`. */
 import type { Millis } from '#model/protocol.ts';
 import { preset } from '#protocols/kit/scenarios/scenario-spec.ts';
 import type { RingProperty } from '#protocols/ring/verify/properties.ts';

@@ -1,4 +1,4 @@
-/** Parts of sentences that the English catalogues share. */
+/** Parts of sentences that the English string tables share. */
 
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 

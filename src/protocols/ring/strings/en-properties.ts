@@ -1,4 +1,4 @@
-/** English for the laws: what each promises, and how its violation reads with the nodes and versions of the moment. */
+/** English for the properties: what each promises, and how its violation reads with the nodes and versions of the moment. */
 import { propertyTexts } from '#protocols/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/ring/verify/properties.ts';
 import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';

@@ -1,6 +1,6 @@
 /**
- * All that must be said about the ring, in every language. The keys are unions taken from the code, so a rule, law, note,
- * lesson or setting without words does not compile, and neither do words that ask for a term that is not there.
+ * All that must be said about the ring, in every language. The keys are unions taken from the code, so a rule, property, note,
+ * scenario or setting without words does not compile, and neither do words that ask for a term that is not there.
  */
 import type { PropertyParams } from '#protocols/ring/verify/properties.ts';
 import type { RingRule } from '#protocols/ring/verify/rules.ts';

@@ -1,5 +1,5 @@
 /**
- * What the observer remembers, for laws and panels: every version with its causal history, the answers to clients and
+ * What the observer remembers, for properties and panels: every version with its causal history, the answers to clients and
  * their times, since when all servers agree on the ring, and how long hints and repairs have waited. Folded from the
  * moments.
  */

@@ -1,4 +1,4 @@
-/** Laws that good code never breaks, or hardly ever, are shown broken moments, made by hand from a good one. */
+/** Properties that good code never breaks, or hardly ever, are shown broken moments, made by hand from a good one. */
 import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';

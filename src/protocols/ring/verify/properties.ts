@@ -1,4 +1,4 @@
-/** All laws of the ring, those first that most runs are about, and what should be seen in a run that is meant to show something. Judged at every moment. */
+/** All properties of the ring, those first that most runs are about, and what should be seen in a run that is meant to show something. Checked at every moment. */
 import { getOwn } from '#base/own.ts';
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import { claimsOf, propertiesOnClaims } from '#protocols/kit/verify/claims.ts';

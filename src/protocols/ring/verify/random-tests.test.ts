@@ -1,4 +1,4 @@
-/** All laws hold under random faults; and runs in it do what clusters are for. */
+/** All properties hold under random faults; and runs in it do what clusters are for. */
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
@@ -30,7 +30,7 @@ function restless({ nodes }: World): readonly string[] {
 }
 
 test(
-  'no law breaks, nothing throws, and in the end nobody waits, no hint is left, and every key lies where one ring has it',
+  'no property breaks, nothing throws, and in the end nobody waits, no hint is left, and every key lies where one ring has it',
   { tags: 'slow' },
   () => {
     const seen = new Map<string, number>();

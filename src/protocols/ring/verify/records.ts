@@ -1,4 +1,4 @@
-/** What the observer sees of a server: its memory while it is up, and its disk. Laws and views read records through this. */
+/** What the observer sees of a server: its memory while it is up, and its disk. Properties and views read records through this. */
 import type { NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import { recordChange, diskOf, memoryOf, writtenOf } from '#protocols/kit/verify/records.ts';
@@ -35,7 +35,7 @@ export function* disksIn({ nodes }: RingWorld, of = contents): Generator<readonl
   }
 }
 
-/** The newest ring that any server knows, for pictures: laws look at each server's own. null: there is no disk. */
+/** The newest ring that any server knows, for pictures: properties look at each server's own. null: there is no disk. */
 export function newestRing(world: RingWorld): Membership | null {
   const rings = [...disksIn(world)].map(([, { ring }]) => ring);
   return rings.toSorted((a, b) => versionOf(b) - versionOf(a))[0] ?? null;

@@ -1,5 +1,5 @@
 /**
- * Each rule is switched off once, and a law is broken; with the rule on, the same run breaks none. A switch without
+ * Each rule is switched off once, and a property is violated; with the rule on, the same run breaks none. A switch without
  * effect is no safety rule.
  */
 import { runAndCheck } from '#testing/run-and-check.ts';
@@ -41,7 +41,7 @@ function broken(id: ScenarioId, off?: readonly RingRule[]): readonly string[] {
   ).violated.map(({ property }) => property);
 }
 
-describe('without the rule a law is broken, and with it none', () => {
+describe('without the rule a property is violated, and with it none', () => {
   test.each(RING_RULES.map(({ id }) => id))('%s', (rule) => {
     const { property, scenarioId } = PROOFS[rule];
     expect(ring.scenarios.find(({ id }) => id === scenarioId)!.scenario.off).toEqual([rule]);

@@ -1,8 +1,8 @@
-/** The safety rules that a scenario may switch off, and the laws that notice. */
+/** The safety rules that a scenario may switch off, and the properties that notice. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import type { RingProperty } from './properties.ts';
 
-/** In the order of the screen; the most significant law comes first. */
+/** In the order of the screen; the most significant property comes first. */
 const RULES = {
   'write-quorum': guarded('Dynamo §4.5', 'WriteQuorum', 'Fresh'),
   'read-quorum': guarded('Dynamo §4.5', 'Fresh'),

@@ -1,4 +1,4 @@
-/** All schedules of the smallest cluster: with all rules on none breaks a law; without a rule one does, and it is found. */
+/** All schedules of the smallest cluster: with all rules on none violates a property; without a rule one does, and it is found. */
 import { PluginSpace } from '#checks/explore/plugin/space.ts';
 import { searchViolation, setupFor } from '#checks/explore/plugin/find.ts';
 import { NO_BOUNDS, Search } from '#checks/explore/search.ts';

@@ -126,7 +126,7 @@ test('how stale reads were, beside the theory', () => {
   );
 });
 
-test('every message of every lesson has a letter, a label and fields that say something', { tags: 'slow' }, () => {
+test('every message of every scenario has a letter, a label and fields that say something', { tags: 'slow' }, () => {
   const types = new Set<string>();
   for (const id of SCENARIO_IDS.filter((other) => other !== 'stale-share')) {
     const { scenario, until } = ring.scenarios.find((preset) => preset.id === id)!;

@@ -123,7 +123,7 @@ function renew(turn: Turn, client: NodeId, request: Request, row: Row, token: nu
   return true;
 }
 
-/** The stamp is the client's, unless the database's clock judges. */
+/** The stamp is the client's, unless the database's clock checks. */
 function leased({ state: { env }, clock }: Turn, { sent }: Request, row: Row): Row {
   const now = expiryOf(env) === 'database-clock' ? clock : sent;
   return { ...row, version: row.version + 1, until: now + numberSetting(env, 'lease') };

@@ -10,7 +10,7 @@ type Turn = ClientTurn<LibraryState, Message, NoteParams, RowTimer>;
 
 const NOTHING_SEEN: LibraryState = { seen: null, expired: false };
 
-/** The share of its lease for which a holder relies on it: its clock may be slower than the one that judges. */
+/** The share of its lease for which a holder relies on it: its clock may be slower than the one that checks. */
 const RELIED_ON = 0.97;
 
 export const library: ClientLibrary<LibraryState, Message, Turn> = {

@@ -100,7 +100,7 @@ function forwardEffects(turn: ServerTurn, group: GroupId, effects: readonly Effe
   }
 }
 
-/** Facts of groups are for laws that know of groups; who leads is for everybody. */
+/** Facts of groups are for properties that know of groups; who leads is for everybody. */
 function forwardFact(turn: ServerTurn, group: GroupId, fact: Fact): void {
   if (fact.type === 'leads') turn.fact({ type: 'leads', epoch: colourOf(group) });
   else if (fact.type !== 'claims' || !['votes', 'commits'].includes(fact.claim)) return;

@@ -235,7 +235,7 @@ export type Reply = WithoutPlace<ClientReply>;
 
 type Tx = { readonly tid: TransactionId };
 
-/** The effects of applying an entry, with their terms: for the leader's conclusions, the why card and the laws. */
+/** The effects of applying an entry, with their terms: for the leader's conclusions, the why card and the properties. */
 export interface Events {
   answered: RequestId & { readonly reply: Reply };
   /** `shards`: those of this group that it touched; `away`: of these, those that the group did not serve just then. */

@@ -91,7 +91,7 @@ function finish(work: MachineDraft, tid: TransactionId, commits: boolean): reado
   return lost;
 }
 
-/** What was read, in the order of the operations, as the judge has it. */
+/** What was read, in the order of the operations, as the checker has it. */
 function resultOf(ops: readonly Operation[], reads: Reads): Plain {
   return Object.fromEntries(ops.flatMap(({ op, key }) => (op === 'get' ? [[key, getOwn(reads, key) ?? null]] : [])));
 }

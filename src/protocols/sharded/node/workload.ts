@@ -9,7 +9,7 @@ const KEYS = ['a', 'd', 'g', 'j', 'm', 'p', 's', 'v'] as const;
 const ACCOUNTS = ['b', 'h', 'n', 't', 'w'] as const;
 const MIX = ['put', 'get', 'append', 'txn', 'put', 'get', 'cas', 'txn', 'append', 'get', 'put', 'txn'] as const;
 
-/** The nth command of a client's steady load. Every value is written once, so that a history can be judged sharply. */
+/** The nth command of a client's steady load. Every value is written once, so that a history can be checked sharply. */
 export function shardedLoad(client: NodeId, n: number): KeyValueCommand | Transaction {
   const place = n + 3 * (Number.parseInt(client.replace(/\D/g, ''), 10) || 0);
   const key = KEYS[Math.floor(place / 2) % KEYS.length]!;

@@ -1,4 +1,4 @@
-/** Every lesson is replayed to its end, and what its words claim is looked for there. */
+/** Every scenario is replayed to its end, and what its words claim is looked for there. */
 import { answersTo, expectVerdict, notesIn, replayScenario, type ScenarioRun } from '#testing/scenario-run.ts';
 import { describe, expect, test } from 'vitest';
 import { groupMachines, type ShardedObserved } from '#protocols/sharded/verify/observer.ts';
@@ -186,7 +186,7 @@ const CLAIMS: { readonly [L in ScenarioId]: (run: Run) => void } = {
   },
 };
 
-/** Scenarios in which clients get impossible answers, besides the law that is broken. */
+/** Scenarios in which clients get impossible answers, besides the property that is violated. */
 const WRONG: readonly ScenarioId[] = [
   'two-owners',
   'forgotten-session',
@@ -204,7 +204,7 @@ test('a transaction that is decided after its client went on leaves the later an
   expect(run.monitor!.wrong).toBeNull();
 });
 
-describe('a lesson comes to the end that its words claim', () => {
+describe('a scenario comes to the end that its words claim', () => {
   sweep(SCENARIO_IDS)('%s', (id) => {
     const run = replayScenario<ShardedObserved>(sharded, id);
     CLAIMS[id](run);

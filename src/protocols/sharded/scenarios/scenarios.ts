@@ -26,7 +26,7 @@ const FOUR = { shards: 4 };
 const TRANSFER = `100ms request c1 put a 10
   300ms request c1 transfer a b 4`;
 
-/** That rule is off, and so the law is broken. */
+/** That rule is off, and so the property is violated. */
 const without = (rule: ShardedRule, violates: ShardedProperty) => ({ off: [rule], violates });
 
 const SPECS = {

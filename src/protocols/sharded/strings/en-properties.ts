@@ -1,4 +1,4 @@
-/** English for the rules and the laws: what each says, what goes wrong without a rule, and what a violation is. */
+/** English for the rules and the properties: what each says, what goes wrong without a rule, and what a violation is. */
 import type { Params } from '#model/protocol.ts';
 import { propertyTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { ShardedRule } from '#protocols/sharded/verify/rules.ts';
@@ -43,7 +43,7 @@ export const englishRules = titledTexts<ShardedRule>({
     If a transaction is decided after its client has continued with a later operation, the answer to the later one is kept. Without this the later operation is executed again when it is repeated.`,
 });
 
-/** Raft's own law, with the group that breaks it. */
+/** Raft's own property, with the group that breaks it. */
 function inGroup(name: GroupProperty) {
   const property = raftGroupStrings.en.properties[name]!;
   return {

@@ -1,6 +1,6 @@
 /**
  * All that must be said about the sharded store, in every language. The keys are unions taken from the code, so a rule,
- * law, note, lesson or setting without words does not compile, and neither do words that ask for a term that is not there.
+ * property, note, scenario or setting without words does not compile, and neither do words that ask for a term that is not there.
  */
 import type { ValueOf, StringsOf } from '#protocols/kit/strings/protocol-strings.ts';
 import type { PropertyParams } from '#protocols/sharded/verify/properties.ts';

@@ -27,7 +27,7 @@ test.each([
   expect(() => language.parse(text)).toThrow(why);
 });
 
-test('the judge knows one store, and administrators change nothing in it', () => {
+test('the checker knows one store, and administrators change nothing in it', () => {
   const put = shardedSpec.apply({}, language.parse('put a 10'))[0];
   expect(shardedSpec.apply(put, language.parse('transfer a b 4'))).toEqual([{ a: '6', b: '4' }, {}]);
   expect(shardedSpec.apply(put, language.parse('join g3'))).toEqual([put, null]);

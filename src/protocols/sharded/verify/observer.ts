@@ -1,5 +1,5 @@
 /**
- * What the observer remembers, for the laws: Raft's own observations for each group; each group's machine, as far as
+ * What the observer remembers, for the properties: Raft's own observations for each group; each group's machine, as far as
  * any of its servers has applied the log; the outcomes of transactions, what was executed, and since when shards have
  * been moving. Folded from the moments.
  */
@@ -79,7 +79,7 @@ export const shardedObserver = {
   },
 };
 
-/** All that laws of safety need. */
+/** All that properties of safety need. */
 export function observeLogs(observed: ShardedObserved, moment: ShardedMoment, was: ShardedWorld): ShardedObserved {
   const groups = changedGroups(moment, was);
   const begun = Object.keys(observed.groups).length === 0 ? withGroups(observed, moment) : observed;
@@ -94,7 +94,7 @@ export function observeLogs(observed: ShardedObserved, moment: ShardedMoment, wa
   return groups.reduce((next, group) => observeApplied(next, moment, group), { ...begun, raft, fresh: NOTHING });
 }
 
-/** What Raft's laws and its grid know of a group. */
+/** What Raft's properties and its grid know of a group. */
 export function raftObserved({ raft, scenario }: ShardedObserved, group: GroupId): RaftObserved {
   return raft[group] ?? raftGroupChecker.initial(scenario.servers);
 }

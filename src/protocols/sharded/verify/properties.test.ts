@@ -1,4 +1,4 @@
-/** Laws that good code never breaks are shown broken moments, made by hand from a good one. */
+/** Properties that good code never breaks are shown broken moments, made by hand from a good one. */
 import { checkMoment, initialCheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
@@ -20,7 +20,7 @@ import type {
   ServerState,
 } from '#protocols/sharded/node/state.ts';
 
-/** The end of a lesson in which nothing breaks. */
+/** The end of a scenario in which nothing breaks. */
 function endOf(id: ScenarioId): { readonly moment: ShardedMoment; readonly observed: ShardedObserved } {
   const { scenario, until } = sharded.scenarios.find((preset) => preset.id === id)!;
   let checkState = initialCheckState(sharded, scenario);

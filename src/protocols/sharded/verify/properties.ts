@@ -1,4 +1,4 @@
-/** All laws of the sharded store, those first that most runs are about. Judged at every moment. */
+/** All properties of the sharded store, those first that most runs are about. Checked at every moment. */
 import { canonical } from '#base/fingerprint.ts';
 import { at } from '#base/sequence.ts';
 import type { Params } from '#model/protocol.ts';
@@ -24,7 +24,7 @@ const CONTROLLER = 'MIT 6.5840, lab 5A';
 const MOVES = 'MIT 6.5840, lab 5B';
 const SPANNER = 'Spanner §4.2.1';
 
-/** Laws that are asked of each event of one kind that no server had applied before. */
+/** Properties that are asked of each event of one kind that no server had applied before. */
 const onEvents =
   (property: typeof always) =>
   <E extends Event['event'], const T extends Params>(
@@ -247,7 +247,7 @@ function* sentFirst<T extends 'Vote' | 'Decide'>({ effects }: ShardedMoment, typ
 export type GroupProperty = 'ElectionSafety' | 'LogMatching' | 'LeaderCompleteness' | 'StateMachineSafety';
 type InGroup = Params & { readonly group: GroupId };
 
-/** Raft's own law, asked of each group as if it were alone: the replicated logs under everything else. */
+/** Raft's own property, asked of each group as if it were alone: the replicated logs under everything else. */
 function perGroup(name: GroupProperty): PropertyEntry<State, Message, Durable, ShardedObserved, InGroup> {
   const property = raftGroupChecker.properties.find((known) => known.name === name)!;
   const check = (moment: ShardedMoment, was: ShardedWorld, { raft }: ShardedObserved): InGroup | null => {

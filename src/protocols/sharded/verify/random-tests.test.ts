@@ -1,4 +1,4 @@
-/** All laws hold under random faults, clients see one store, and when all is well again everything that was begun is over. */
+/** All properties hold under random faults, clients see one store, and when all is well again everything that was begun is over. */
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { Run } from '#checks/fuzz/run.ts';
@@ -47,7 +47,7 @@ function differing({ nodes }: World): readonly string[] {
 }
 
 test(
-  'no law breaks, nothing throws, replicas agree, most runs get something done, and in the end all is over',
+  'no property breaks, nothing throws, replicas agree, most runs get something done, and in the end all is over',
   { tags: 'slow' },
   () => {
     const seen = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** What an observer sees of a server, and of its part in one group as Raft's own laws see it. */
+/** What an observer sees of a server, and of its part in one group as Raft's own properties see it. */
 import type { Env, Fact, NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import { recordChange, diskOf, memoryOf } from '#protocols/kit/verify/records.ts';

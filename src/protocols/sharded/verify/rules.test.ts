@@ -1,5 +1,5 @@
 /**
- * A switch without effect is no safety rule: for each there is a scenario in which only this rule is off, and a law
+ * A switch without effect is no safety rule: for each there is a scenario in which only this rule is off, and a property
  * that is broken (see lessons.test.ts).
  */
 import { expect, test } from 'vitest';

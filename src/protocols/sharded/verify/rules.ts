@@ -1,4 +1,4 @@
-/** The safety rules that a scenario can switch off, with the laws that guard them; and where each note comes from. */
+/** The safety rules that a scenario can switch off, with the properties that guard them; and where each note comes from. */
 import type { RuleId } from '#model/protocol.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';

@@ -19,7 +19,7 @@ interface Seen {
   readonly logs: readonly LogPanel[];
 }
 
-/** The last moment of a lesson up to each of these times, with its panels. */
+/** The last moment of a scenario up to each of these times, with its panels. */
 function shown(id: ScenarioId, ...times: readonly number[]): readonly Seen[] {
   const { scenario } = sharded.scenarios.find((preset) => preset.id === id)!;
   let checkState = initialCheckState(sharded, scenario);

@@ -1,4 +1,4 @@
-/** Every lesson is replayed to its end, and what its words claim is looked for there. */
+/** Every scenario is replayed to its end, and what its words claim is looked for there. */
 import { items } from '#base/sequence.ts';
 import {
   expectVerdict,
@@ -227,7 +227,7 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
 
 const STUCK: readonly string[] = ['participant-crash-waits'];
 
-describe('lessons', () => {
+describe('scenarios', () => {
   sweep(namesOf(threePhase))('%s', (id) => {
     const run = replayScenario<ThreePhaseObserved>(threePhase, id);
     expectVerdict(threePhase, id, run);

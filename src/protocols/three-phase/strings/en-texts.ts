@@ -1,4 +1,4 @@
-/** English for rules, laws, settings and lessons: a title, and below it what each says; with terms only where a law is broken. */
+/** English for rules, properties, settings and scenarios: a title, and below it what each says; with terms only where a property is violated. */
 import type { PropertyParams } from '#protocols/three-phase/verify/properties.ts';
 import { hasOrHave, isOrAre, list } from '#protocols/kit/strings/en-phrases.ts';
 import { DONE, rank, STATES } from './en-phrases.ts';

@@ -1,4 +1,4 @@
-/** Laws that good code never breaks are shown broken moments, made by hand from a good one. */
+/** Properties that good code never breaks are shown broken moments, made by hand from a good one. */
 import { append, replace } from '#base/sequence.ts';
 import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
@@ -36,7 +36,7 @@ const UNDISTURBED: Scenario = {
   plan: parsePlan('10ms request c1>n1 put x 1; put y 2; put z 3'),
 };
 
-/** The last moment of a lesson up to a time; null: of the transaction in which nothing goes wrong. */
+/** The last moment of a scenario up to a time; null: of the transaction in which nothing goes wrong. */
 function goodAt(id: ScenarioId | null, until: number, config = {}): Good {
   const usual = id === null ? UNDISTURBED : threePhase.scenarios.find((each) => each.id === id)!.scenario;
   const scenario = { ...usual, config: { ...usual.config, ...config } };
@@ -155,7 +155,7 @@ test('AC2: a commit without every vote', () => {
 test('AC3: an abort though all said yes and nothing failed', () => {
   const calm = goodAt('steady', 150);
   expect(calm.checkState.violated).toEqual([]);
-  // The faults of a lesson are its beginning, too: its trouble is long ago only in one that starts late.
+  // The faults of a scenario are its beginning, too: its trouble is long ago only in one that starts late.
   const settled = {
     ...VOTED,
     checkState: {
@@ -188,7 +188,7 @@ test('AC3: votes that wait behind late copies are no reason to commit', () => {
   const [inOrder, free] = [copied(false), copied(true)];
   expect(inOrder.violated).toEqual([]);
   expect((inOrder.observed as ThreePhaseObserved).slowUntil).toBeGreaterThan(1_000);
-  // Where messages may overtake a late copy, it delays nobody, and the law goes on looking.
+  // Where messages may overtake a late copy, it delays nobody, and the property goes on looking.
   expect((free.observed as ThreePhaseObserved).slowUntil).toBe(0);
 });
 

@@ -24,7 +24,7 @@ interface Around extends Pick<SiteMoment, 'world' | 'effects'> {
   readonly env: Env | null;
 }
 
-/** Laws about each decision of a moment, with what is known of its transaction. */
+/** Properties about each decision of a moment, with what is known of its transaction. */
 const ofNews =
   (property: typeof always) =>
   <const T extends Params>(
@@ -42,7 +42,7 @@ const ofNews =
 const [alwaysOf, timedOf, sometimesOf] = [ofNews(always), ofNews(timed), ofNews(sometimes)];
 
 /**
- * Laws about each other site of a transaction that has just been committed. Where votes are counted they do not apply.
+ * Properties about each other site of a transaction that has just been committed. Where votes are counted they do not apply.
  */
 function besideCommitted<const T extends Params>(
   source: string,
@@ -64,7 +64,7 @@ const MOST_TIMEOUTS = 40;
 
 type Overdue = Pick<SeenTransaction, 'tid' | 'sites'> & { site: NodeId; state: StateLetter; since: Millis; env: Env };
 
-/** Laws about each undecided transaction of the acting site that has had enough time. */
+/** Properties about each undecided transaction of the acting site that has had enough time. */
 function ofOverdue<const T extends Params>(source: string, ask: (late: Overdue, world: SiteWorld) => T | null) {
   return timed(source, ({ node: site, world }, _was, observed) => {
     const memory = site === null ? null : memoryOf(world.nodes[site]);

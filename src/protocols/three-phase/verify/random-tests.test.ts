@@ -1,4 +1,4 @@
-/** All laws hold under the faults that each variant is made for; and runs in it do what clusters are for. */
+/** All properties hold under the faults that each variant is made for; and runs in it do what clusters are for. */
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
@@ -69,7 +69,7 @@ test('the same scenario leads to the same world', () => {
   );
 });
 
-/** Random tests of every variant, random tests without a rule, and all lessons. */
+/** Random tests of every variant, random tests without a rule, and all scenarios. */
 function* manyRuns(): Generator<readonly [Scenario, Scheduler, number]> {
   const randomTests = Array.from({ length: 12 }, (_, i) => randomThreePhase(i + 1));
   for (const randomTest of [...randomTests, randomThreePhase(5, ['yes-durable']), randomThreePhase(5, ['unanimous'])])

@@ -1,4 +1,4 @@
-/** What the observer sees of a site: its memory while it is up, and its disk. Laws and views read records through this. */
+/** What the observer sees of a site: its memory while it is up, and its disk. Properties and views read records through this. */
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import { recordChange, diskOf, latestOf, memoryOf, writtenOf } from '#protocols/kit/verify/records.ts';
 import type { Durable, Entry, Message, SiteDurable, SiteState, State } from '#protocols/three-phase/node/state.ts';

@@ -1,5 +1,5 @@
 /**
- * Each rule is switched off once, and a law notices: found by random faults within so many seeds, in a lesson that is
+ * Each rule is switched off once, and a property notices: found by random faults within so many seeds, in a scenario that is
  * about something else, or by a plan where dice would take too long. A switch that nobody would miss is no safety rule.
  */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
@@ -14,7 +14,7 @@ import { THREE_PHASE_RULES, type ThreePhaseRule } from './rules.ts';
 import type { Variant } from '#protocols/three-phase/node/settings.ts';
 import { randomThreePhase } from './random-tests.ts';
 
-/** `only`: the variants that the random test is made for. A lesson is played with the rule off, and then with every rule on. */
+/** `only`: the variants that the random test is made for. A scenario is played with the rule off, and then with every rule on. */
 type Proof =
   | { readonly property: ThreePhaseProperty; readonly seeds: number; readonly only: readonly Variant[] }
   | { readonly property: ThreePhaseProperty; readonly scenarioId: ScenarioId };
@@ -94,7 +94,7 @@ function foundWithin(rule: ThreePhaseRule, { property, seeds, only }: Extract<Pr
   return false;
 }
 
-describe('without the rule a law is broken', () => {
+describe('without the rule a property is violated', () => {
   test.each(CASES)('$rule: $how', ({ rule, proof }) => {
     expect(threePhase.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);
     if ('seeds' in proof) return expect(foundWithin(rule, proof)).toBe(true);

@@ -1,5 +1,5 @@
 /**
- * The safety rules that a scenario can switch off, the laws that guard them, and what is searched. Where all running
+ * The safety rules that a scenario can switch off, the properties that guard them, and what is searched. Where all running
  * sites decide together, a timer that fires too early makes a running site look crashed, and nothing is promised any
  * more. So searches use E3PC, which counts votes; otherwise they would find nothing else.
  */
@@ -62,7 +62,7 @@ export const threePhaseSearch: SearchConfig<State, Message, Durable, ThreePhaseO
   forget: ({ firsts, seen }) => ({ ...INITIAL_OBSERVED, firsts, seen: seen.map(plain) }),
 };
 
-/** Of lanes laws need only whether a site was ever down; of false suspicions, whether there was one. */
+/** Of lanes properties need only whether a site was ever down; of false suspicions, whether there was one. */
 function plain(seen: SeenTransaction): SeenTransaction {
   const lanes = Object.fromEntries(
     Object.entries(seen.lanes).map(([site, { spans }]) => [

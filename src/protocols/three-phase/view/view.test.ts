@@ -26,7 +26,7 @@ const UNDISTURBED: Scenario = {
   plan: parsePlan('10ms request c1>n1 put x 1; put y 2; put z 3'),
 };
 
-/** Every moment of a lesson, with its panels; null: of a transaction in which nothing goes wrong. */
+/** Every moment of a scenario, with its panels; null: of a transaction in which nothing goes wrong. */
 function* shownThroughout(
   id: string | null,
   until: number,
@@ -42,7 +42,7 @@ function* shownThroughout(
   }
 }
 
-/** The last moment of a lesson up to a time, with its panels. */
+/** The last moment of a scenario up to a time, with its panels. */
 function shown(id: string | null, until: number) {
   const { moment, panels } = [...shownThroughout(id, until)].at(-1)!;
   const find = (name: string) => panels.find((panel) => panel.id === name);
@@ -252,7 +252,7 @@ test('a site that is down is reported from its disk', () => {
   });
 });
 
-describe('at every moment of every lesson all that is shown has words', () => {
+describe('at every moment of every scenario all that is shown has words', () => {
   sweep(threePhase.scenarios.map((preset) => preset.id))('%s', (id) => {
     const { until } = presetOf(threePhase, id);
     let looked = 0;

@@ -1,6 +1,6 @@
 /**
  * How three-phase commit is shown: roles, votes and badges beside a site, labels on messages. The texts come from a
- * catalogue.
+ * string table.
  */
 import { items } from '#base/sequence.ts';
 import type { Field, Tone } from '#model/panels.ts';

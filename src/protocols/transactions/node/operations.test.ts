@@ -52,7 +52,7 @@ test.each([
   expect(run({ x: '7' }, text)).toMatchObject({ how: 'refused', refusal: { found } });
 });
 
-test('the judge executes all or nothing', () => {
+test('the checker executes all or nothing', () => {
   const transfer = parseTransaction('transfer x y 5');
   const [poor, refused] = transactionSpec.apply({ x: '4' }, transfer);
   expect([poor, refused]).toEqual([{ x: '4' }, null]);

@@ -1,6 +1,6 @@
 /**
  * Transactions over several keys: what they consist of, what executing them does, and what clients were promised:
- * all of it or nothing. Nodes execute their share of it, the judge all of it: one function for both.
+ * all of it or nothing. Nodes execute their share of it, the checker all of it: one function for both.
  */
 import { getOwn, setOwn } from '#base/own.ts';
 import { isEmpty } from '#base/table.ts';

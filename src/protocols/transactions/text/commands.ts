@@ -55,7 +55,7 @@ export function parseTransaction(text: string): Transaction {
   return { op: 'txn', ops };
 }
 
-/** The language of transactions alone; an exhibit may put its operator's words around it. */
+/** The language of transactions alone; a plugin may put its operator's words around it. */
 export const transactionCommands: CommandLanguage = {
   parse: parseTransaction,
   print: (command: Plain) => (isTransaction(command) ? operationsText(command.ops) : JSON.stringify(command)),

@@ -1,4 +1,4 @@
-/** Every lesson is replayed to its end, and what its words claim is looked for there. */
+/** Every scenario is replayed to its end, and what its words claim is looked for there. */
 import { items } from '#base/sequence.ts';
 import {
   expectVerdict,
@@ -320,7 +320,7 @@ const CLAIMS: ScenarioExpectations<ScenarioId, Run> = {
   },
 };
 
-describe('a lesson ends as its words claim', () => {
+describe('a scenario ends as its words claim', () => {
   sweep(namesOf(twoPhase))('%s', (id) => {
     const run = replayScenario<TwoPhaseObserved>(twoPhase, id);
     expectVerdict(twoPhase, id, run);

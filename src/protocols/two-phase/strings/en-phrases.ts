@@ -1,4 +1,4 @@
-/** Turns of phrase that the English catalogues share. */
+/** Turns of phrase that the English string tables share. */
 import type { Presumption } from '#protocols/two-phase/node/settings.ts';
 import type { ParticipantOutcome, Vote } from '#protocols/two-phase/node/state.ts';
 

@@ -1,5 +1,5 @@
 /**
- * What the observer remembers, for laws and panels: the true outcome of every transaction, the votes, which
+ * What the observer remembers, for properties and panels: the true outcome of every transaction, the votes, which
  * participants have applied the outcome, and the store that committed transactions should have left. Folded from the
  * claims of servers.
  */
@@ -147,7 +147,7 @@ const OBSERVED: { readonly [claim: string]: (next: Next, said: ClaimedFacts, mom
   },
 };
 
-/** Everything that the safety laws need; leaves out faults and timelines. */
+/** Everything that the safety properties need; leaves out faults and timelines. */
 export function observeFacts(observed: TwoPhaseObserved, moment: TwoPhaseMoment): TwoPhaseObserved {
   let next: Next | null = observed.odd === null ? null : { ...observed, odd: null };
   for (const effect of moment.effects) {

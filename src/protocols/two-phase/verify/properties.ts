@@ -51,7 +51,7 @@ interface Around {
 }
 
 /**
- * Laws about each claim of these names, with what is known of its transaction. Loops, because they run at most moments.
+ * Properties about each claim of these names, with what is known of its transaction. Loops, because they run at most moments.
  */
 const ofClaims =
   (property: typeof always) =>
@@ -102,7 +102,7 @@ function late<W extends { readonly since: Millis }>(
 }
 
 const PROPERTIES = {
-  /** No two nodes decide differently. The decisions of operators have a law of their own. */
+  /** No two nodes decide differently. The decisions of operators have a property of their own. */
   AC1: alwaysOf('BHG §7.3, AC1', ['settles', 'decides'], ({ tid, decision }, known, { claim, node }) => {
     if (claim === 'settles' && isReadOnlyVoter(known, node)) return null;
     const { outcome, decidedBy, settled } = known;

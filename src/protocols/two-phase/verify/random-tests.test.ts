@@ -1,4 +1,4 @@
-/** All laws hold under random faults; and runs in it do what clusters are for. */
+/** All properties hold under random faults; and runs in it do what clusters are for. */
 import { canonical } from '#base/fingerprint.ts';
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
@@ -37,7 +37,7 @@ function storesIn({ nodes }: World): Store {
 }
 
 test(
-  'no law breaks, nothing throws, most runs get something done, and in the end everybody has what was committed',
+  'no property breaks, nothing throws, most runs get something done, and in the end everybody has what was committed',
   { tags: 'slow' },
   () => {
     const seen = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** What the observer sees of a server: its memory while it is up, and its disk. Laws and views read records through this. */
+/** What the observer sees of a server: its memory while it is up, and its disk. Properties and views read records through this. */
 import type { NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 import type { TransactionId } from '#protocols/transactions/node/operations.ts';

@@ -1,5 +1,5 @@
 /**
- * Each rule is switched off once, and a law notices: found by random faults within so many seeds, or in a lesson. A switch
+ * Each rule is switched off once, and a property notices: found by random faults within so many seeds, or in a scenario. A switch
  * that nobody would miss is no safety rule.
  */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
@@ -77,7 +77,7 @@ function violatedIn(id: ScenarioId): readonly string[] {
   return violated.map(({ property }) => property);
 }
 
-describe('without the rule a law is broken', () => {
+describe('without the rule a property is violated', () => {
   sweep(RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
     expect(twoPhase.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);

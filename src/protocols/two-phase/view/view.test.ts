@@ -73,7 +73,7 @@ test('blocked: a lane in doubt that grows, locks that are held, and a reason tha
   expect(rows(seen, 'locks')).toContainEqual(['y', 'n3', 'c1.1 (writes)', '–']);
 });
 
-test('the time line of a finished transaction ends with its last record', () => {
+test('the timeline of a finished transaction ends with its last record', () => {
   const [, commit] = shown('presumed-abort', 1_100).lanes;
   const marks = commit!.lanes.flatMap((lane) => lane.marks.map(({ at, label }) => ({ at, label })));
   expect(marks.find(({ label }) => label === 'end')!.at).toBeLessThanOrEqual(commit!.to);

@@ -1,4 +1,4 @@
-/** The answers to clients, judged by the store alone: one history in the order of zxids explains every answer. */
+/** The answers to clients, checked by the store alone: one history in the order of zxids explains every answer. */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
 import type { RandomTest } from '#model/plugin.ts';

@@ -65,7 +65,7 @@ export function lookForLeader(turn: ServerTurn): void {
   conclude(turn);
 }
 
-/** A vote in a new round. What it could have been made of is for the laws. */
+/** A vote in a new round. What it could have been made of is for the properties. */
 function begin(turn: ServerTurn, vote: Vote): void {
   const { state } = turn;
   const own = ownVote(state);

@@ -175,7 +175,7 @@ export const SERVER_NOTES = {
 
 export type NoteParams = ParamsOf<typeof SERVER_NOTES>;
 
-/** What a server claims, for those who judge it. */
+/** What a server claims, for those who check it. */
 export interface ClaimParams {
   looks: { round: number; peerEpoch: number; zxid: Zxid };
   elects: NoteParams['elected'];

@@ -27,7 +27,7 @@ export const epochFirst: ZabSpec = {
 
 /**
  * n2 decides for n3 in round 1, just before n1 brings n3 into round 2. So the votes of n2 and n3 are of different
- * rounds, though both are for n3. Then n1 restarts. The limits are so short that the law about late joiners is broken
+ * rounds, though both are for n3. Then n1 restarts. The limits are so short that the property about late joiners is broken
  * within the run.
  */
 export const lateJoiner: ZabSpec = {

@@ -1,4 +1,4 @@
-/** English for the laws: what each promises, and how its violation reads with the nodes, epochs and zxids of the moment. */
+/** English for the properties: what each promises, and how its violation reads with the nodes, epochs and zxids of the moment. */
 import { propertyTexts } from '#protocols/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/zab/verify/properties.ts';
 import { nodesHave, list, vote, zxid } from './en-phrases.ts';

@@ -1,4 +1,4 @@
-/** Laws about disks: what a quorum must hold, and what a server must have written when it promises, acknowledges or votes. */
+/** Properties about disks: what a quorum must hold, and what a server must have written when it promises, acknowledges or votes. */
 import type { NodeId } from '#model/protocol.ts';
 import { firstViolation } from '#protocols/kit/verify/properties.ts';
 import { lastCommitted, type ZabObserved } from './observer.ts';

@@ -1,5 +1,5 @@
 /**
- * Since when nothing disturbs the cluster, who serves, and who leads without being able to reach a quorum: what the laws
+ * Since when nothing disturbs the cluster, who serves, and who leads without being able to reach a quorum: what the properties
  * about liveness need to know.
  */
 import type { Millis, NodeId } from '#model/protocol.ts';

@@ -1,5 +1,5 @@
 /**
- * What laws remember of the past and no server may know: who led, what was proposed, committed and delivered, what clients
+ * What properties remember of the past and no server may know: who led, what was proposed, committed and delivered, what clients
  * were waiting for. A fold over moments, from the facts that servers claim; small, immutable, shared between moments.
  */
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
@@ -75,7 +75,7 @@ export const zabObserver: Observer<State, Message, Durable, ZabObserved> = {
   },
 };
 
-/** Everything that the safety laws need; leaves out liveness. */
+/** Everything that the safety properties need; leaves out liveness. */
 export function observeClaims(observed: ZabObserved, moment: ZabMoment, was: ZabWorld): ZabObserved {
   const { choice, effects, world } = moment;
   const node = moment.node ?? '';

@@ -1,4 +1,4 @@
-/** Laws that good code never breaks are shown broken moments, made by hand from a good one; the others stand in rules.test.ts. */
+/** Properties that good code never breaks are shown broken moments, made by hand from a good one; the others stand in rules.test.ts. */
 import { checkMoment, initialCheckState, type CheckState } from '#checks/properties.ts';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';

@@ -1,4 +1,4 @@
-/** All laws of ZAB, those first that most runs are about. Judged at every moment. */
+/** All properties of ZAB, those first that most runs are about. Checked at every moment. */
 import { getOwn } from '#base/own.ts';
 import { at } from '#base/sequence.ts';
 import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
@@ -262,7 +262,7 @@ const PROPERTIES = {
   Answered: sometimes('ZooKeeper (USENIX ATC 2010) §2', clientAnswered),
 };
 
-/** The terms of each law's violation, for the words to name. */
+/** The terms of each property's violation, for the words to name. */
 export type PropertyParams = PropertyParamsOf<typeof PROPERTIES>;
 export type ZabProperty = keyof PropertyParams;
 

@@ -1,4 +1,4 @@
-/** How laws of ZAB are written down, and what several of them ask. */
+/** How properties of ZAB are written down, and what several of them ask. */
 import { claimsOf, propertiesOnClaims } from '#protocols/kit/verify/claims.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { begunEpoch, firstViolation, propertyMakers } from '#protocols/kit/verify/properties.ts';
@@ -18,7 +18,7 @@ export function newLeader(moment: ZabMoment) {
   return epoch === null ? null : { epoch, leader: moment.node!, state: memoryOf(moment.world.nodes[moment.node!]) };
 }
 
-/** A law about each delivery of a moment. */
+/** A property about each delivery of a moment. */
 export const eachDelivery = <const T extends Params>(
   source: string,
   ask: (delivery: Delivery, node: NodeId, observed: ZabObserved, world: ZabWorld) => T | null,

@@ -1,4 +1,4 @@
-/** All laws hold under random faults; and runs in it do what ensembles are for. */
+/** All properties hold under random faults; and runs in it do what ensembles are for. */
 import { canonical } from '#base/fingerprint.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
@@ -16,7 +16,7 @@ import { randomZab, frequentElections, zabTests } from './random-tests.ts';
 
 const RUNS = 16;
 
-test('no law breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
+test('no property breaks, nothing throws, and most runs get something done', { tags: 'slow' }, () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
@@ -37,7 +37,7 @@ test('no law breaks, nothing throws, and most runs get something done', { tags: 
   expect(seen.get('Answered')).toBeGreaterThan(RUNS * 0.6);
 });
 
-test('no law breaks where elections never rest', { tags: 'slow' }, () => {
+test('no property breaks where elections never rest', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
       const randomTest = frequentElections(seed);
@@ -148,7 +148,7 @@ test('every fifth random test resets connections, between servers and with clien
   expect([...resets(41), ...resets(5, ['truncate'])]).toEqual([]);
 });
 
-test('each law stands in the list once', () => {
+test('each property stands in the list once', () => {
   expect(new Set(ZAB_PROPERTIES.map(({ name }) => name)).size).toBe(ZAB_PROPERTIES.length);
 });
 

@@ -100,7 +100,7 @@ export function randomZab(
   const mix = {
     faults,
     every: rng.pick([60, 200, 500]),
-    // In half of the random tests the second half has no faults, so that liveness can be judged.
+    // In half of the random tests the second half has no faults, so that liveness can be checked.
     until: rng.once(2) ? 4_000 : 8_000,
     commands: ['append x 1', 'put y 2', 'get x', 'get x sync', 'cas x 1 2', 'delete y'],
   };

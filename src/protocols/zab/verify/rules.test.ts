@@ -1,4 +1,4 @@
-/** Without a rule a law is broken: shown by random faults, or by a plan that breaks nothing while the rule is on. */
+/** Without a rule a property is violated: shown by random faults, or by a plan that breaks nothing while the rule is on. */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
 import { parsePlan } from '#model/text.ts';
@@ -206,7 +206,7 @@ function checkUntil([scenario, until, scheduler]: Run, property: ZabProperty): C
 
 const RULES = ZAB_RULES.map(({ id }) => id);
 
-describe('without the rule a law is broken', () => {
+describe('without the rule a property is violated', () => {
   sweep(RULES)('%s', (rule) => {
     const proof = PROOFS[rule];
     expect(zab.rules.find(({ id }) => id === rule)!.guards).toContain(proof.property);

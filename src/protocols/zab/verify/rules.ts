@@ -1,8 +1,8 @@
-/** The safety rules that a scenario can switch off: the source of each, and the laws that guard it. */
+/** The safety rules that a scenario can switch off: the source of each, and the properties that guard it. */
 import { guarded, rulesIn, type RuleTable } from '#protocols/kit/verify/rules.ts';
 import type { ZabProperty } from './properties.ts';
 
-/** In the order of the screen; the most significant law comes first. */
+/** In the order of the screen; the most significant property comes first. */
 const RULES = {
   'vote-from-log': guarded(
     'ZOOKEEPER-2845; QuorumPeer.java, getInitLastLoggedZxid',

@@ -18,7 +18,7 @@ import { zxidOf } from '#protocols/zab/node/zxid.ts';
 
 const view = zab.views.en;
 
-/** The last moment of a lesson up to a time that satisfies the condition, with its panels. */
+/** The last moment of a scenario up to a time that satisfies the condition, with its panels. */
 function shown(id: string, until: number, when: (moment: Moment) => boolean = () => true) {
   const { scenario: usual } = presetOf(zab, id);
   const scenario = { ...usual, config: { sessions: true, ...usual.config } };
@@ -271,7 +271,7 @@ test.each<[Message, string, string, number | null]>([
   expect(view.message(message)).toMatchObject({ type: message.type, kind, label, epoch });
 });
 
-test('every note of every lesson is said in full, and so is what is sent', () => {
+test('every note of every scenario is said in full, and so is what is sent', () => {
   const texts = new Set<string>();
   const seen = new Map<string, number>();
   for (const { scenario, until } of zab.scenarios) {

@@ -1,4 +1,4 @@
-/** How ZAB wants to be seen: roles, votes, badges and values of a server. Words come from a catalogue. */
+/** How ZAB wants to be seen: roles, votes, badges and values of a server. Words come from a string table. */
 import type { Field } from '#model/panels.ts';
 import type { NodeView, View, Vote as Pip } from '#model/view.ts';
 import { downNode, titled, viewOf, votesOf } from '#protocols/kit/view/view.ts';

@@ -29,7 +29,7 @@ export function endOfSession(world: World, { env, local }: ServerState, session:
   return next + Math.ceil(((ticks - 1) * tickOf(env)) / world.nodes[env.self]!.clock.rate);
 }
 
-/** A client whose connection is gone will notice that, and set its watch again or not: it is judged then. */
+/** A client whose connection is gone will notice that, and set its watch again or not: it is checked then. */
 function willWake(world: World, client: NodeId): boolean {
   const { pending, watch } = clientOf(world.nodes[client])!.library;
   const connection = connectionOf(world, client);

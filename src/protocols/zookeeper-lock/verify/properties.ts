@@ -1,4 +1,4 @@
-/** The laws of ZooKeeper itself, on which the recipes rely, and those of its elections and revocable locks. */
+/** The properties of ZooKeeper itself, on which the recipes rely, and those of its elections and revocable locks. */
 import { firstViolation, propertiesFromTable, type PropertyParamsOf } from '#protocols/kit/verify/properties.ts';
 import { MOST_LATENCY } from '#protocols/locks/verify/disturbances.ts';
 import { servicePropertyMakers } from '#protocols/locks/verify/properties.ts';

@@ -1,4 +1,4 @@
-/** What a step of a server must make of its watches, judged by the messages alone: those set, without those that fired. */
+/** What a step of a server must make of its watches, checked by the messages alone: those set, without those that fired. */
 import type { NodeId } from '#model/protocol.ts';
 import { firstViolation } from '#protocols/kit/verify/properties.ts';
 import type { LockMoment } from '#protocols/locks/verify/records.ts';

@@ -79,7 +79,7 @@ export interface ExplorePageStrings {
   readonly sofar: (bounds: string, states: number) => string;
   readonly within: (servers: number, bounds: Bounds, epoch: string) => string;
   readonly randomTests: (runs: number, events: number) => string;
-  /** `untried`: laws that had nothing to judge. */
+  /** `untried`: properties that had nothing to check. */
   readonly allHold: (properties: number, untried: number) => string;
   /** What “every schedule” leaves out. */
   readonly uncovered: {
@@ -99,7 +99,7 @@ export interface ExplorePageStrings {
   readonly copyLink: string;
   readonly copied: string;
   readonly properties: string;
-  /** `cases`: in how many situations it had something to judge; true: in some. */
+  /** `cases`: in how many situations it had something to check; true: in some. */
   readonly holds: (cases: number | true) => string;
   /** Within the bounds, of a search that is complete. */
   readonly proven: (cases: number | true) => string;
@@ -107,7 +107,7 @@ export interface ExplorePageStrings {
   readonly broken: string;
   readonly seen: string;
   readonly unseen: string;
-  /** Of a law of time, in an exhaustive search. */
+  /** Of a property of time, in an exhaustive search. */
   readonly notTried: string;
   readonly coverage: string;
   readonly coverageText: string;
@@ -134,7 +134,7 @@ export interface ExplorePageStrings {
     readonly drawing: string;
     readonly failed: (why: string) => string;
   };
-  /** `goal`: titles of laws, one of which is enough. */
+  /** `goal`: titles of properties, one of which is enough. */
   readonly forever: {
     readonly ask: string;
     readonly asking: string;

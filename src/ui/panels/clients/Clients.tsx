@@ -29,7 +29,7 @@ export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLE
   const lost = lostAt(branch, cursor);
   const list = useMemo(() => itemsOf(clients, history), [clients, history]);
   if (clients.length === 0) return <p className={styles.none}>{strings.none}</p>;
-  // Most workloads of attached programs have laws in the place of a specification.
+  // Most workloads of attached programs have properties in the place of a specification.
   const isCheckedByProperties = isAttached(branch) && guaranteeOf(branch) === null;
   return (
     <div className={styles.list}>

@@ -1,4 +1,4 @@
-/** Ways to operations: of a law that speaks of them, and to writes that are lost. */
+/** Ways to operations: of a property that speaks of them, and to writes that are lost. */
 import type { OpId, Params } from '#model/protocol.ts';
 import type { History } from '#ui/panels/now.ts';
 import { useLab, useLabState, useStrings } from '#ui/use-lab.ts';

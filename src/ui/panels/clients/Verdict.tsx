@@ -31,7 +31,7 @@ export function Verdict() {
   );
   const shows = useTimeline(({ order }) => order);
   const bad = verdict.violated !== null;
-  // There the laws of the workload judge what clients saw.
+  // There the properties of the workload check what clients saw.
   if (verdict.state === 'unjudged' && branch.plugin.protocol.attached !== undefined) return null;
   return (
     <section className={styles.verdict} data-state={bad ? 'broken' : verdict.state} aria-label={strings.name}>
@@ -128,7 +128,7 @@ function titleOf({ state, returned }: Known, strings: VerdictStrings): string {
   }
 }
 
-/** What this run promises; a weaker promise is judged where the stronger one does not hold. */
+/** What this run promises; a weaker promise is checked where the stronger one does not hold. */
 function Promised({
   branch,
   cursor,
@@ -153,7 +153,7 @@ function Promised({
   return <p className={styles.soft}>{strings.promised}</p>;
 }
 
-/** A law judges whether copies become equal. */
+/** A property checks whether copies become equal. */
 function Converges({ branch, cursor }: { readonly branch: Branch; readonly cursor: number }) {
   const lab = useLab();
   const {

@@ -1,4 +1,4 @@
-/** What each mark of the log grid means, in the words of the exhibit. */
+/** What each mark of the log grid means, in the words of the plugin. */
 import type { LogRow } from '#model/panels.ts';
 import type { LegendEntry } from '#model/view.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';

@@ -1,4 +1,4 @@
-/** Every law of the paper, judged at the moment on screen: tick or cross, what exactly went wrong, and the way there. */
+/** Every property of the paper, checked at the moment on screen: tick or cross, what exactly went wrong, and the way there. */
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/references/Citation.tsx';

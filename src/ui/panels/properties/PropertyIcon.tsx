@@ -1,4 +1,4 @@
-/** How a law stands, as a mark. */
+/** How a property stands, as a mark. */
 import { Check, Circle, CircleX, Eye, Minus } from 'lucide-react';
 import type { PropertyStatus } from './property-status.ts';
 import styles from './Properties.module.css';

@@ -1,10 +1,10 @@
-/** How every law stands at the moment on screen: what the tab of laws and the strip both show. */
+/** How every property stands at the moment on screen: what the tab of properties and the strip both show. */
 import type { Property } from '#model/plugin.ts';
 import type { Now, Verdict } from '#ui/panels/now.ts';
 
 export interface PropertyStatus {
   readonly property: Property;
-  /** broken: an `always` law no longer holds; excused: see `Law.excused`; sighted and unseen: a `sometimes` law. */
+  /** broken: an `always` property no longer holds; excused: see `Property.excused`; sighted and unseen: a `sometimes` property. */
   readonly state: 'holds' | 'excused' | 'broken' | 'sighted' | 'unseen';
   /** Where it was broken or seen, up to the moment on screen. */
   readonly verdict: Verdict | null;

@@ -1,4 +1,4 @@
-/** The ways from the run on screen to what judges more than one run. */
+/** The ways from the run on screen to what checks more than one run. */
 import { Radar, TableProperties } from 'lucide-react';
 import { exploration } from '#app/explore/explore.ts';
 import { panelStrings } from '#ui/panels/strings/strings.ts';

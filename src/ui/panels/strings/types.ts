@@ -8,7 +8,7 @@ export interface PanelStrings {
   readonly tabs: {
     readonly tables: string;
     readonly terms: (epoch: string) => string;
-    /** The same tab, where the exhibit has one of that name. */
+    /** The same tab, where the plugin has one of that name. */
     readonly overTime: string;
     readonly clients: string;
     readonly selected: string;
@@ -34,7 +34,7 @@ export interface PanelStrings {
     readonly bytesPer: string;
   };
   readonly status: { readonly [status in NodeRecord['status']]: string };
-  /** 'term 3'; `value`: as the exhibit writes it. */
+  /** 'term 3'; `value`: as the plugin writes it. */
   readonly epochOf: (epoch: string, value: string) => string;
   readonly logs: LogStrings;
   readonly terms: TermStrings;

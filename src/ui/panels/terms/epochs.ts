@@ -3,7 +3,7 @@ import type { View } from '#model/view.ts';
 import type { World } from '#model/world.ts';
 import { lookOfNode } from '#ui/stage/looks.ts';
 
-/** Views of exhibits one of whose servers has had an epoch: they may have one again. */
+/** Views of plugins one of whose servers has had an epoch: they may have one again. */
 const seen = new WeakSet<View>();
 
 /** False once a server runs and none has ever had an epoch; before that it is unknown. Transactions do not count. */

@@ -18,7 +18,7 @@ import { describeMoment, headline } from './describe-moment.ts';
 const plain = await plugins[0]!.load();
 const { servers } = plain.scenarios[0]!.scenario;
 
-/** The first exhibit with connections between its servers, and a view that knows its own messages only. */
+/** The first plugin with connections between its servers, and a view that knows its own messages only. */
 const plugin: ProtocolPlugin = {
   ...plain,
   protocol: { ...plain.protocol, connections: { channel: () => 'connection', peers: () => servers } },

@@ -39,7 +39,7 @@ export interface MomentText {
   readonly by: 'hand' | 'plan' | null;
 }
 
-/** How the exhibit and the panels speak, in one language. */
+/** How the plugin and the panels speak, in one language. */
 interface Speech {
   readonly plugin: ProtocolPlugin;
   readonly view: View;

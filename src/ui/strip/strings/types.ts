@@ -1,4 +1,4 @@
-/** The words of the strip at the bottom: laws, the clients' history, what waits, what it cost. */
+/** The words of the strip at the bottom: properties, the clients' history, what waits, what it cost. */
 import type { NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 

@@ -22,7 +22,7 @@ export interface TimelineStrings {
   /** A tick of the ruler; `step`: ms between ticks. */
   readonly tick: (ms: number, step: number) => string;
   readonly ms: (ms: number) => string;
-  /** `epoch`: as the exhibit writes it. */
+  /** `epoch`: as the plugin writes it. */
   readonly epoch: (word: string, epoch: string) => string;
   /** As short as can be: 't2', '3:n2'. */
   readonly epochShort: (word: string, epoch: string) => string;
@@ -80,7 +80,7 @@ export interface TimelineStrings {
     readonly goTo: (event: number) => string;
   };
   readonly whys: { readonly [why in Loss['why']]: string };
-  /** `said`: what the exhibit itself says of a mark. */
+  /** `said`: what the plugin itself says of a mark. */
   readonly legends: (
     epoch: string,
     said: (mark: LegendMark) => string | null,

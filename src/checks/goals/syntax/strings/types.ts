@@ -22,7 +22,7 @@ export interface SyntaxStrings {
   readonly malformed: (condition: string, examples: readonly string[]) => string;
   readonly misspelt: (kind: NameKind, typed: string, meant: string) => string;
   readonly unknown: (kind: NameKind, typed: string, known: readonly string[]) => string;
-  /** `seen` of a law that can only be broken, or the other way round. */
+  /** `seen` of a property that can only be broken, or the other way round. */
   readonly otherVerb: (typed: string, meant: string) => string;
   readonly tooManyServers: (condition: string, servers: number) => string;
   readonly onlyPlacement: string;

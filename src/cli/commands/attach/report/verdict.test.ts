@@ -123,7 +123,7 @@ test(
   },
 );
 
-test('where the monitor gives up, the whole run is judged', { tags: 'slow', timeout: 60_000 }, async () => {
+test('where the monitor gives up, the whole run is checked', { tags: 'slow', timeout: 60_000 }, async () => {
   const wrongAt = (key: number | null) =>
     serverOf((server) => {
       const pass = (body: never) => server.call('lin-kv', body).then(({ in_reply_to: _, ...reply }) => reply);
@@ -164,7 +164,7 @@ test('a write is not called lost because the lab cannot see a program’s memory
   expect(JSON.parse(out)).toMatchObject({ operations: [{ outcome: 'ok' }], lostWrites: [] });
 });
 
-test('a saved run has only the laws of its workload', async () => {
+test('a saved run has only the properties of its workload', async () => {
   const propertiesOf = async (code: ProgramCode, flags: string) => {
     const { out } = await labOn((await testRun(code, `${CALM} ${flags}`)).branch, 'replay run.lab.json --json');
     const { properties, nothingToJudge } = JSON.parse(out) as { properties: object; nothingToJudge: string[] };
@@ -194,7 +194,7 @@ test('a live run stops at an anomaly, which is written down at its event', async
   expect((await verdictOf(live.branch)).lines.filter((line) => line.startsWith('FAIL'))).toHaveLength(1);
 });
 
-test('transactions that write a value twice cannot be judged, and that is said', async () => {
+test('transactions that write a value twice cannot be checked, and that is said', async () => {
   const session = await startedSession(programs.localTransactions(), '-w', 'txn-rw-register');
   await commands(session, 'request c1>n0 txn w 1 5', 'request c2>n0 txn w 1 5');
   await onTestClock(session.live.wait(10));

@@ -18,7 +18,7 @@ import { attachedStrings } from '#protocols/attached/strings/strings.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 export interface RunVerdict {
-  /** undecided: too little was answered to judge by, or a limit was reached first. */
+  /** undecided: too little was answered to check by, or a limit was reached first. */
   readonly state: 'pass' | 'fail' | 'undecided';
   /** What broke first, and in which event. */
   readonly violated: { readonly property: string; readonly seq: number } | null;
@@ -113,7 +113,7 @@ function textOf({ plugin }: Branch, { property, params }: Verdict): string {
     : violationText(plugin, LANGUAGE, property, params);
 }
 
-/** By the monitor, or by the judge of whole runs where that has given up. */
+/** By the monitor, or by the checker of whole runs where that has given up. */
 function linearizabilityOf(branch: Branch): { readonly violated?: Verdict; readonly unknown?: string } {
   const { plugin, scenario, monitors, moments } = branch;
   const { wrong = null, lost = null } = monitors.at(-1) ?? {};
@@ -140,7 +140,7 @@ function notLinearizable({ plugin }: Branch, { op, seq, command, result, refused
   return { property: PROMISES.linearizable, seq, params: { op, text } };
 }
 
-/** Laws that hold say nothing about a program that has not done its work. */
+/** Properties that hold say nothing about a program that has not done its work. */
 function whyUndecided({ histories }: Branch, observed: Observed): string | null {
   const { tally, malformed, availability } = observed;
   const operations = items(histories.at(-1)!.operations);

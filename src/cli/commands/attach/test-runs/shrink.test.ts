@@ -35,7 +35,7 @@ test('two faults that are needed together stay, though one run in five passes', 
   expect(result).toEqual(['drop n0>n1 tell#4; drop n0>n1 tell#23', 16]);
 });
 
-test('another law is another failure', async () => {
+test('another property is another failure', async () => {
   expect(await shrunk((dropped) => (dropped.includes(9) ? 'lost' : 'other'))).toEqual(['drop n0>n1 tell#9', 20]);
 });
 

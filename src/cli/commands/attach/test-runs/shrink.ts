@@ -1,5 +1,5 @@
 /**
- * Fewer faults that still break the same law. A real run is never the same twice, so each candidate is run several times,
+ * Fewer faults that still break the same property. A real run is never the same twice, so each candidate is run several times,
  * and the result says how often it fails.
  */
 import type { Branch } from '#app/run/branch.ts';

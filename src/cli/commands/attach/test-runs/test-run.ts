@@ -1,4 +1,4 @@
-/** One run without a person: the programs start, clients ask under faults, the faults end, and the run is judged. */
+/** One run without a person: the programs start, clients ask under faults, the faults end, and the run is checked. */
 import { violatesAt, type Branch } from '#app/run/branch.ts';
 import type { Fault } from '#cli/commands/attach/faults/fault.ts';
 import { Injector } from '#cli/commands/attach/faults/injector.ts';

@@ -48,7 +48,7 @@ export async function runClients(live: LiveRun, { rate, timeLimit }: Load, signa
 
 /**
  * Ends all faults and waits for open operations. Where the workload promises something for the end, probes follow until all
- * servers show all that was acknowledged; if they have not after `settle`, final reads do, which the laws judge.
+ * servers show all that was acknowledged; if they have not after `settle`, final reads do, which the properties check.
  */
 export async function finishWorkload(live: LiveRun, { settle }: Load, signal?: AbortSignal): Promise<void> {
   const asking = new Asking(live, signal);
@@ -58,7 +58,7 @@ export async function finishWorkload(live: LiveRun, { settle }: Load, signal?: A
   await asking.until(() => scenario.clients.every((client) => asking.isIdle(client)));
   const { checker, availability } = observedIn(live);
   if (checker?.isRead === undefined) {
-    // A share of operations is judged at the first request that comes after the workload.
+    // A share of operations is checked at the first request that comes after the workload.
     if (availability > 0 && availability < 100) await closingRequest(asking);
     return;
   }

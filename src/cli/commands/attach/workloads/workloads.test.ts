@@ -118,12 +118,16 @@ const MISTAKES: readonly (readonly [
   ['CommittedOffsets', 'lists the end of the log', programs.kafka('lists-the-end'), `-w kafka ${CALM} --time-limit 3`],
 ];
 
-test('each planted mistake breaks its law, and the verdict says how', { tags: 'slow', timeout: 60_000 }, async () => {
-  let text = '';
-  for (const [property, name, code, flags, faults] of MISTAKES) {
-    const { verdict } = await testRun(code, flags, faults);
-    expect.soft(verdict.violated?.property, name).toBe(property);
-    text += `${name}: ${flags}${faults === undefined ? '' : ` --faults '${faults}'`}\n----\n${verdict.lines.join('\n')}\n\n`;
-  }
-  await expect(text).toMatchFileSnapshot('./mistakes.txt');
-});
+test(
+  'each planted mistake violates its property, and the verdict says how',
+  { tags: 'slow', timeout: 60_000 },
+  async () => {
+    let text = '';
+    for (const [property, name, code, flags, faults] of MISTAKES) {
+      const { verdict } = await testRun(code, flags, faults);
+      expect.soft(verdict.violated?.property, name).toBe(property);
+      text += `${name}: ${flags}${faults === undefined ? '' : ` --faults '${faults}'`}\n----\n${verdict.lines.join('\n')}\n\n`;
+    }
+    await expect(text).toMatchFileSnapshot('./mistakes.txt');
+  },
+);

@@ -25,7 +25,7 @@ export const INVARIANTS = {
 
   /**
    * The earliest warning of all: nobody could win an election with the disks as they are now, unless it has everything
-   * that is committed. What a power failure of all servers at this moment would leave is judged.
+   * that is committed. What a power failure of all servers at this moment would leave is checked.
    */
   Electable: always('Raft §3.6.1 with §3.6.3', 'disks', (moment, was, observed) => {
     const { node: acting, world } = moment;

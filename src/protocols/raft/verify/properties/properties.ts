@@ -22,7 +22,7 @@ export const PROPERTIES = {
 
   /**
    * Said locally: where two logs have an entry of the same term, the entries are equal and so are the terms before them.
-   * For all indices together that is the law; and a moment can break it only where it wrote.
+   * For all indices together that is the property; and a moment can break it only where it wrote.
    */
   LogMatching: always('Raft §3.5, Log Matching', 'states', (moment, was) => {
     const change = changedServer(moment, was);

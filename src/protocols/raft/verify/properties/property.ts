@@ -1,4 +1,4 @@
-/** How laws are written down, and what several of them ask. */
+/** How properties are written down, and what several of them ask. */
 import { propertiesOnClaims, claimsOf } from '#protocols/kit/verify/claims.ts';
 import { propertyMakers } from '#protocols/kit/verify/properties.ts';
 import { timedProperties } from '#protocols/kit/verify/liveness.ts';

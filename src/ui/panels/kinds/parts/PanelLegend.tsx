@@ -1,4 +1,4 @@
-/** What each mark of a panel means, in the words of the exhibit. */
+/** What each mark of a panel means, in the words of the plugin. */
 import type { ReactNode } from 'react';
 import type { LegendMark } from '#model/view.ts';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
@@ -8,7 +8,7 @@ import { useView, useStrings } from '#ui/use-lab.ts';
 import styles from './parts.module.css';
 
 /**
- * `samples`: how this kind of panel draws each of its marks. The exhibit's legend says which of them it uses. `epochs`: what
+ * `samples`: how this kind of panel draws each of its marks. The plugin's legend says which of them it uses. `epochs`: what
  * gives the marks of this panel their colours, if epochs do.
  */
 export function PanelLegend({

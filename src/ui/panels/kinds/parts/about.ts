@@ -1,4 +1,4 @@
-/** Sentences that an exhibit writes name the node that they are about, or leave it to the place where they stand. */
+/** Sentences that a plugin writes name the node that they are about, or leave it to the place where they stand. */
 
 export function namesNode(text: string, node: string): boolean {
   return text.startsWith(node) && /^(?:$|[^\w])/.test(text.slice(node.length));

@@ -42,7 +42,7 @@ export interface MatrixStrings {
   readonly nothing: (node: NodeId, corner: string, label: string) => string;
   readonly states: { readonly [state in MatrixCell['state']]: string };
   readonly promised: (node: NodeId, text: string) => string;
-  /** In the bar, where the exhibit gives the bare epoch. */
+  /** In the bar, where the plugin gives the bare epoch. */
   readonly promisedLabel: (epoch: string) => string;
   readonly snapshot: (node: NodeId, text: string) => string;
   readonly snapshotLabel: (upTo: number) => string;

@@ -1,4 +1,4 @@
-/** A panel that is a table: votes, reads in waiting, sessions; whatever an exhibit wants seen in rows. */
+/** A panel that is a table: votes, reads in waiting, sessions; whatever a plugin wants seen in rows. */
 import type { TableCell, TablePanel } from '#model/panels.ts';
 import { GlossaryLabel } from '#ui/glossary/GlossaryLabel.tsx';
 import { epochColour, epochInk } from '#ui/theme/epochs.ts';
