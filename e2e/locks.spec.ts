@@ -1,6 +1,6 @@
 // The picture of locks, on the simplest service: a holder that is paused, and the question that must not be given away.
 import { encodeLink } from '#app/share/codec.ts';
-import { presetNamed } from '#model/plugin.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
 import chubby from '#protocols/chubby/index.ts';
 import rowLock from '#protocols/row-lock/index.ts';
 import { findingsLightAndDark } from './axe.ts';

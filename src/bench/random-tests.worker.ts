@@ -1,7 +1,8 @@
 /** Runs random tests in their own thread, so that V8 optimizes the kernel for a single protocol. */
 import { Run } from '#checks/fuzz/run.ts';
 import { withTornSteps } from '#checks/fuzz/torn.ts';
-import type { ProtocolPlugin, RandomTests } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { RandomTests } from '#model/random-test.ts';
 import { loadProtocol } from './cluster.ts';
 import { median } from './figures.ts';
 

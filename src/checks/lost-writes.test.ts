@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { play } from '#kernel/replay.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
-import { presetNamed, type ProtocolPlugin } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
 import type { OpId } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 import raft from '#protocols/raft/index.ts';

@@ -5,7 +5,7 @@
  * are left out.
  */
 import { getOwn } from '#base/own.ts';
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 

@@ -4,7 +4,7 @@
  * return keeps those that explain it, and the first that none explains is the first wrong operation.
  */
 import { canonical } from '#base/fingerprint.ts';
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';

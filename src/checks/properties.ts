@@ -1,5 +1,7 @@
 /** Every property, checked at every moment: a fold, so that any moment of any branch can be checked from the one before it. */
-import type { ProtocolPlugin, Guarantee, Property } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
+import type { Guarantee } from '#model/spec.ts';
 import type { Params } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';

@@ -3,7 +3,7 @@
  * possible, and gives up where there are too many; this one looks for one order, and knows what came later.
  */
 import type { HistoryEvent } from '#checks/histories/event.ts';
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';

@@ -18,7 +18,8 @@ import {
 import { lostWrites, NO_WRITES, written, type Writes } from '#checks/lost-writes.ts';
 import { NO_COSTS, addCosts, type Costs } from '#checks/tally.ts';
 import { checkingIsolation } from '#checks/transactions/run.ts';
-import { pluginFor, type ProtocolPlugin, type Property } from '#model/plugin.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { explainRefusal } from '#model/strings/strings.ts';

@@ -1,11 +1,7 @@
 /** Gossip as a plugin: settings, a rule, a property that can be broken by hand, words. For tests of what shows, shares and exports. */
-import {
-  definePlugin,
-  type ProtocolStrings,
-  type ProtocolPlugin,
-  type PluginSource,
-  type RandomTests,
-} from '#model/plugin.ts';
+import { definePlugin, type ProtocolPlugin, type PluginSource } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
+import type { RandomTests } from '#model/random-test.ts';
 import { inEachLanguage } from '#model/language.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { View } from '#model/view.ts';

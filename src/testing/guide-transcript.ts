@@ -3,7 +3,8 @@ import type { Forecast } from '#app/guide/look-ahead.ts';
 import { withNames } from '#app/guide/names.ts';
 import { stopsAhead, advance, namedStops, STOP_TIMEOUT, solveTask, withoutPlan } from '#app/guide/solved.ts';
 import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
-import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Guide, Stop, Task } from '#model/guide.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 

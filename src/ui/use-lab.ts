@@ -6,7 +6,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
-import type { ProtocolStrings } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { View } from '#model/view.ts';
 
 export const LabContext = createContext<Lab | null>(null);

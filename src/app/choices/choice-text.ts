@@ -1,6 +1,7 @@
 /** What the choice of a moment did, in words: for the why card, and for guides. */
 import type { Choice } from '#model/choice.ts';
-import { timerText, type ProtocolPlugin } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
 import type { Moment, World } from '#model/world.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';

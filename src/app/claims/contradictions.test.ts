@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstBranch } from '#app/run/branch.ts';
 import { playOn } from '#app/exercises/play-on.ts';
-import { presetNamed } from '#model/plugin.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
 import type { Scenario } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import { claimsContradictedAt } from './contradictions.ts';

@@ -1,5 +1,6 @@
 /** The scenario of a claim's run. */
-import { presetNamed, presetUnderName, type ProtocolPlugin } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { presetNamed, presetUnderName } from '#model/scenario-preset.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import type { RunEvidence } from './claim.ts';

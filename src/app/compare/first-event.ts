@@ -4,7 +4,7 @@ import { choiceText } from '#app/choices/choice-text.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { notesOf } from '#app/guide/plain-moments.ts';
 import { propertyTitle } from '#app/explore/property-strings.ts';
-import { timerText } from '#model/plugin.ts';
+import { timerText } from '#model/protocol-strings.ts';
 import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Field } from '#model/panels.ts';
 import { isSameChoice } from './counterpart.ts';

@@ -1,6 +1,7 @@
 /** A lesson with its scenario and its guide, and what its run answers. Needs no page. */
 import { assert } from '#base/assert.ts';
-import { presetNamed, type ProtocolPlugin, type PluginSource } from '#model/plugin.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
 import type { Guide, Question } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';

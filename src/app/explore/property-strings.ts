@@ -1,6 +1,7 @@
 /** Which properties a search tries, and the words for what it found broken: a plugin's own property, or one that all share. */
 import { appStrings } from '#app/strings/strings.ts';
-import type { ProtocolPlugin, Property } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import type { Language } from '#model/language.ts';
 import type { Params } from '#model/protocol.ts';
 import type { SearchRequest } from './job.ts';

@@ -1,6 +1,7 @@
 /** The shape of random tests as people say it, checked before any is played. */
 import { shaped, settingsError, type FaultKind, type Shape } from '#checks/fuzz/shape.ts';
-import type { ProtocolPlugin, RandomTests } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { RandomTests } from '#model/random-test.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
 import { parsePlanned } from '#model/text.ts';

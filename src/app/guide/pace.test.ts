@@ -3,7 +3,8 @@
  * the others, whose pace follows one rule; all with `ALL_SCENARIOS=1`, which also prints their seconds.
  */
 import { expect, test } from 'vitest';
-import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { firstBranch } from '#app/run/branch.ts';
 import { lookAhead } from './look-ahead.ts';

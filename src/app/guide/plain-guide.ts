@@ -2,7 +2,8 @@
  * The guide of a run for which none was written: what is to be seen, the key events that lead to the point, and the property that
  * breaks there. If a rule is off: where that matters, what happens with it on, and the same run again to see it.
  */
-import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Guide, Stop, Task } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { RuleId } from '#model/protocol.ts';

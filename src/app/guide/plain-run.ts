@@ -1,7 +1,8 @@
 /** Runs without a written guide, computed to their point; and the same choices with a rule on. */
 import { apply } from '#kernel/kernel.ts';
 import { permittedScript, scriptScheduler, clockScheduler, type Scheduler } from '#kernel/schedule.ts';
-import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';

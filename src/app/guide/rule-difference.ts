@@ -1,5 +1,5 @@
 /** What a node does where a rule is off, beside what it does at the same moment with the rule on: a sentence for each. */
-import { timerText } from '#model/plugin.ts';
+import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
 import type { Field } from '#model/panels.ts';
 import type { Effect } from '#model/protocol.ts';

@@ -1,5 +1,6 @@
 /** From a run that has just been opened to its guide: the one that was written for it, or one that is made from the run. */
-import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Guide } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 import type { Lab } from '#app/lab.ts';

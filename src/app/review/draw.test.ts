@@ -6,7 +6,7 @@ import { playOn } from '#app/exercises/play-on.ts';
 import { firstEvent } from '#app/run/first-event.ts';
 import { lookAhead } from '#app/guide/look-ahead.ts';
 import { runToEnd } from '#base/run-to-end.ts';
-import { presetNamed } from '#model/plugin.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import { sweep } from '#testing/sweep.ts';
 import { drawQuestion, type DrawnQuestion, type QuestionSource } from './draw.ts';

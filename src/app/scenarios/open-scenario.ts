@@ -1,5 +1,6 @@
 /** From a protocol's name to a run of it that plays. */
-import { presetNamed, type ProtocolPlugin, type PluginSource, type ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
+import { presetNamed, type ScenarioPreset } from '#model/scenario-preset.ts';
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';

@@ -1,7 +1,7 @@
 /** The small clusters of the list of protocols: real runs, and cheap ones. */
 import { expect, test } from 'vitest';
 import { replay } from '#kernel/replay.ts';
-import type { ScenarioPreset } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import raft from '#protocols/raft/index.ts';
 import { gossipPlugin } from '#testing/gossip-plugin.ts';
 import { Thumbnail } from './thumbnail.ts';

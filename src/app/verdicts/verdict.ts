@@ -7,7 +7,7 @@ import { items } from '#base/sequence.ts';
 import { PROMISES } from '#checks/properties.ts';
 import { lostWrites } from '#checks/lost-writes.ts';
 import type { Monitored } from '#checks/monitor.ts';
-import type { Guarantee } from '#model/plugin.ts';
+import type { Guarantee } from '#model/spec.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId, Plain } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';

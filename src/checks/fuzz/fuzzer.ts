@@ -4,7 +4,8 @@
  */
 import type { Verdict } from '#checks/properties.ts';
 import { permittedScript } from '#kernel/schedule.ts';
-import type { ProtocolPlugin, RandomTest, RandomTests } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { traceUntil, type Scripted, type Trace } from '#model/trace.ts';
 import { Run, type Outcome } from './run.ts';

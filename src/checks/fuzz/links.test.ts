@@ -5,7 +5,8 @@
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { play } from '#kernel/replay.ts';
-import type { ProtocolPlugin, RandomTests } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { RandomTests } from '#model/random-test.ts';
 import type { Scripted, Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import { describe, expect, test } from 'vitest';

@@ -4,7 +4,8 @@
  */
 import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
-import type { ProtocolPlugin, RandomTest } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { LinkId } from '#model/ids.ts';

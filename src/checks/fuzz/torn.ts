@@ -1,7 +1,7 @@
 /** A random test's scheduler: the clock, but every so often a step is torn and its node goes down; the plan's restarts bring it back. */
 import { Rng } from '#base/rng.ts';
 import { clockScheduler, type Scheduler } from '#kernel/schedule.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { Scripted } from '#model/trace.ts';
 import { endsOf } from '#model/world.ts';
 

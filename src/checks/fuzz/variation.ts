@@ -5,7 +5,9 @@
 import { Rng } from '#base/rng.ts';
 import { renameNodes } from '#model/choice-nodes.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
-import type { ProtocolPlugin, ScenarioPreset, RandomTest } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { NodeId, Plain, RuleId, Setting } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import type { LinkId } from '#model/ids.ts';

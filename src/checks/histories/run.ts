@@ -3,7 +3,8 @@
  * and what broke stands in lines of the nemesis.
  */
 import { concerns } from '#checks/monitor.ts';
-import type { ProtocolPlugin, Spec } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';

@@ -1,6 +1,6 @@
 /** The promise of a plugin as a model: what its nodes replicate is what its clients are checked by. */
 import { getOwn } from '#base/own.ts';
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { IMPOSSIBLE, sameValue, type Call, type Model } from './model.ts';
 import { keyValue } from './models/key-value.ts';

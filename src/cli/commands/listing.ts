@@ -1,5 +1,6 @@
 /** The listings `scenarios`, `rules` and `settings`: what there is to choose from, of all protocols or of one. */
-import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Setting } from '#model/protocol.ts';
 import { parseFlags } from '#cli/arguments.ts';
 import { BadInput, pluginsOf, EXIT, table, writeJson, type Command } from '#cli/command.ts';

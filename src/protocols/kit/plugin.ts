@@ -2,15 +2,12 @@
  * Makes a plugin of what is particular about a protocol. Whatever is not given has a default: its looks, what is
  * searched, random tests, the report, what clients are promised, and most words.
  */
-import {
-  definePlugin,
-  type ProtocolStrings,
-  type CommandLanguage,
-  type ProtocolPlugin,
-  type ScenarioPreset,
-  type Rule,
-  type RandomTests,
-} from '#model/plugin.ts';
+import { definePlugin, type ProtocolPlugin } from '#model/plugin.ts';
+import type { Rule } from '#model/property.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
+import type { RandomTests } from '#model/random-test.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
 import type { Protocol } from '#model/protocol.ts';
 import type { SearchConfig } from '#model/search-config.ts';

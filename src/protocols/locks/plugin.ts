@@ -1,11 +1,7 @@
 /** Makes a plugin of a lock service: its own parts, those that all services share, and those of its log. */
-import {
-  definePlugin,
-  type ProtocolStrings,
-  type ProtocolPlugin,
-  type GlossaryEntry,
-  type Rule,
-} from '#model/plugin.ts';
+import { definePlugin, type ProtocolPlugin } from '#model/plugin.ts';
+import type { Rule } from '#model/property.ts';
+import type { ProtocolStrings, GlossaryEntry } from '#model/protocol-strings.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
 import { propertiesOfGroup } from '#protocols/kit/verify/group.ts';
 import { lockProperties, type ServiceProperty } from './verify/properties.ts';

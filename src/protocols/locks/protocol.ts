@@ -1,5 +1,5 @@
 /** Makes a protocol of a lock service: its servers, the resource, and clients that use its library. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Connections, Protocol } from '#model/protocol.ts';
 import { lockClient } from './node/client.ts';
 import { resourceOf } from './node/cluster.ts';

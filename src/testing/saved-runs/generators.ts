@@ -4,7 +4,8 @@
  */
 import { randomVariant } from '#checks/fuzz/random-variant.ts';
 import { variation } from '#checks/fuzz/variation.ts';
-import type { ProtocolPlugin, RandomTest } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { textOf } from './saved.ts';

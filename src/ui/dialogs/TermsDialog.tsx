@@ -1,6 +1,6 @@
 /** All words that labels take for granted, on one page: those of the protocol on screen, then the lab's own. */
 import { use } from 'react';
-import type { GlossaryEntry } from '#model/plugin.ts';
+import type { GlossaryEntry } from '#model/protocol-strings.ts';
 import { glossaryOf } from '#ui/glossary/glossary.ts';
 import { glossaryStrings } from '#ui/glossary/strings/strings.ts';
 import { LazyPart } from '#ui/lazy.tsx';

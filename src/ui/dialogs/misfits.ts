@@ -1,7 +1,8 @@
 /** The lines of a plan that one protocol has no use for, though they may stand in a plan for another. */
 import { checkedPlan } from '#app/share/scenario.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
-import { timerText, type ProtocolPlugin } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
 import { parsePlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

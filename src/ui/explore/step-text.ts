@@ -1,7 +1,8 @@
 /** A step of a search as the table of events would say it, and the fields of its message. */
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { stepOf } from '#app/explore/graph.ts';
-import { timerText, type ProtocolPlugin } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
 import type { ExplorePageStrings } from './strings/types.ts';

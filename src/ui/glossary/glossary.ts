@@ -1,5 +1,6 @@
 /** What the words on the screen mean: those of the protocol that runs and the lab's own, fetched once there is a label to explain. */
-import type { ProtocolPlugin, GlossaryEntry } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { GlossaryEntry } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
 import { awaited } from '#ui/lazy.tsx';
 

@@ -4,7 +4,8 @@
  */
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { Thumbnail } from '#app/scenarios/thumbnail.ts';
-import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Packet, World } from '#model/world.ts';
 import { along } from '#ui/stage/lane.ts';

@@ -4,7 +4,7 @@ import { useId } from 'react';
 import { DEBATE, QUESTIONS } from '#app/lock-services/debate.ts';
 import { lockServiceStrings } from '#app/lock-services/strings/strings.ts';
 import { beginScenario } from '#app/scenarios/open-scenario.ts';
-import { presetNamed } from '#model/plugin.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
 import { Citation } from '#ui/references/Citation.tsx';
 import type { LoadedPlugin } from '#ui/shell/plugins.ts';
 import controls from '#ui/theme/controls.module.css';

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { play } from '#kernel/replay.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { ProtocolPlugin, ScenarioPreset } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Moment } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';

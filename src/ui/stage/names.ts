@@ -1,5 +1,5 @@
 /** What a screen reader says of what stands on the stage: role, state and term, always in this order. */
-import type { ProtocolStrings } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeView } from '#model/view.ts';
 import type { Link, NodeRecord } from '#model/world.ts';
 import type { StageStrings } from './strings/types.ts';

@@ -1,6 +1,6 @@
 /** One event in words: what the table shows of a moment, and whether it fits the search. */
 import type { Branch } from '#app/run/branch.ts';
-import { timerText, type ProtocolStrings } from '#model/plugin.ts';
+import { timerText, type ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { MessageView, View } from '#model/view.ts';

@@ -1,5 +1,5 @@
 /** What lies under the pointer, and its description. */
-import type { ProtocolStrings } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { Millis } from '#model/protocol.ts';
 import { lostAt } from '#app/verdicts/verdict.ts';
 import { laneAt, laneUnder } from './layout.ts';

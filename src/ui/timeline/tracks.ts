@@ -4,7 +4,7 @@
  */
 import { isAttached, type Branch } from '#app/run/branch.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Tone } from '#model/panels.ts';
 import type { MessageView, View } from '#model/view.ts';

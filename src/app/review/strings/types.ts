@@ -2,7 +2,7 @@
 import type { Decisions } from '#app/review/decisions.ts';
 import type { RunQuestion } from '#app/review/question.ts';
 import type { Problem } from '#app/state.ts';
-import type { ProtocolStrings } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 /** The terms that all notes of a decision have. */

@@ -5,7 +5,8 @@
  * fires when nothing else is left to happen; or early, and fires at any moment, as in a system without any bounds on time.
  */
 import type { Successors } from '#checks/explore/space.ts';
-import type { ProtocolPlugin, Property } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import { kindOfTimer } from '#model/protocol.ts';
 import type { Setup } from '#model/search-config.ts';
 import { PluginSpace } from './space.ts';

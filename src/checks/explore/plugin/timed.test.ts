@@ -1,7 +1,8 @@
 /** A search asks no property that speaks of time, and every other: which those are, is seen by whether they ever look at a clock. */
 import { play } from '#kernel/replay.ts';
 import { scriptScheduler, clockScheduler } from '#kernel/schedule.ts';
-import type { ProtocolPlugin, Property } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';

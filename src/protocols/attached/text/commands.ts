@@ -1,6 +1,6 @@
 /** Requests as people type them: `broadcast 5`, `cas 1 2 3`, `txn r 1, append 1 5`, `final read`, or a whole body as JSON. */
 import { canonical } from '#base/fingerprint.ts';
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isRecord, parseJson, printJson, type Body } from '#protocols/attached/node/json.ts';
 import {

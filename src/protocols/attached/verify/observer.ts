@@ -1,6 +1,6 @@
 /** What is remembered of a run of attached programs. The checker of its workload finds violations; the properties report them. */
 import { withKey, withoutKey, type Table } from '#base/table.ts';
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { isProgram } from '#protocols/attached/node/names.ts';

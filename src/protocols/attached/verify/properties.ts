@@ -1,5 +1,5 @@
 /** The properties of all workloads, and which of them a run has. */
-import type { Property } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import type { Moment } from '#model/world.ts';
 import { isRead, type Request } from '#protocols/attached/node/requests.ts';
 import type { Durable, Message, State, WorkloadName } from '#protocols/attached/node/state.ts';

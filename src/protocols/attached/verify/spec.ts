@@ -1,7 +1,7 @@
 /** lin-kv as the monitor checks it, and the operations of all workloads in an exported history. */
 import { canonical } from '#base/fingerprint.ts';
 import { getOwn } from '#base/own.ts';
-import type { ExportedOperation, Spec } from '#model/plugin.ts';
+import type { ExportedOperation, Spec } from '#model/spec.ts';
 import type { Outcome, Plain } from '#model/protocol.ts';
 import type { Body } from '#protocols/attached/node/json.ts';
 import { addedBy, formOf, isRead, type Request } from '#protocols/attached/node/requests.ts';

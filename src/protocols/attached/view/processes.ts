@@ -1,5 +1,5 @@
 /** What is remembered of the processes for the picture: it outlasts a crash, which a node's state does not. */
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Cluster } from '#model/view.ts';
 import { linkId } from '#model/world.ts';

@@ -1,5 +1,5 @@
 /** What Chubby's clients understand beyond locks, `get` and `set`: calls on handles and sequencers, and options of a lock. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import { millisIn } from '#model/time-text.ts';
 import { DIRECTORY } from '#protocols/chubby/node/files.ts';
 import { RIGHTS } from '#protocols/chubby/node/messages.ts';

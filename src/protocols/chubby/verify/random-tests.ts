@@ -1,6 +1,6 @@
 /** Random tests of Chubby: beside the competition for locks, clients read and write a file, and in every other run use handles. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTests } from '#model/plugin.ts';
+import type { RandomTests } from '#model/random-test.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import { RIGHTS } from '#protocols/chubby/node/messages.ts';

@@ -1,5 +1,5 @@
 /** What clients may ask of a cluster: its words, what asking twice would do, and a steady load. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Env, Millis, NodeId, Plain } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { opOf } from '#protocols/kit/node/command.ts';

@@ -1,5 +1,5 @@
 /** The commands of the key-value store as people type them. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { KeyValueCommand, ReadMode } from '#protocols/client/node/key-value.ts';
 import { KEY_VALUE_OPS, keyValueText, READ_MODES } from '#protocols/client/node/key-value.ts';
 import type { Argument } from '#protocols/client/strings/en-errors.ts';

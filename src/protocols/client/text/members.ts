@@ -1,5 +1,5 @@
 /** The words of a replicated store together with those of its administrator. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
 import { KEY_VALUE_OPS } from '#protocols/client/node/key-value.ts';

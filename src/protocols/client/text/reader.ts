@@ -1,5 +1,5 @@
 /** Reads the words of a language for clients. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { CommandReader } from '#protocols/client/node/service.ts';
 import { clientError } from '#protocols/client/strings/errors.ts';
 

@@ -1,5 +1,5 @@
 /** The words that start and stop a client's steady load. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import { millisIn } from '#model/time-text.ts';
 import { isWorkload, type WorkloadCommand } from '#protocols/client/node/service.ts';
 import { clientError } from '#protocols/client/strings/errors.ts';

@@ -1,5 +1,5 @@
 /** What the clients of a replicated key-value store may count on. */
-import type { Guarantee } from '#model/plugin.ts';
+import type { Guarantee } from '#model/spec.ts';
 import type { Scenario } from '#model/trace.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** How clients, and what they and servers say to each other, want to be seen: the same with every protocol. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { resultText } from '#model/result.ts';
 import type { Field } from '#model/panels.ts';

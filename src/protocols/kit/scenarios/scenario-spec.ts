@@ -1,5 +1,5 @@
 /** How a scenario is written: a plan as text, and whatever differs from the cluster that the plugin usually shows. */
-import type { ScenarioPreset } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';

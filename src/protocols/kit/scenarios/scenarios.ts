@@ -1,5 +1,5 @@
 /** Scenarios from a table of specs: its keys are their names, its order is that of the picker. */
-import type { ScenarioPreset } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { RuleId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { presetMaker, type PresetSpec } from './scenario-spec.ts';

@@ -1,5 +1,5 @@
 /** Terms that several protocols use, explained for newcomers, and how a glossary is written. */
-import type { GlossaryEntry } from '#model/plugin.ts';
+import type { GlossaryEntry } from '#model/protocol-strings.ts';
 
 /**
  * By the forms in which a word is written, the first of them its title: `'term, terms': 'A period …'`. A form in brackets

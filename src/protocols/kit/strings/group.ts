@@ -1,5 +1,5 @@
 /** The words of a log inside another protocol: the part of its string table that is about a group. */
-import type { ProtocolStrings } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
 import type { Setting } from '#model/protocol.ts';
 import type { ClientStrings } from '#protocols/client/strings/en.ts';

@@ -2,7 +2,8 @@
  * All that must be said about a plugin, in every language. The keys are unions taken from its code, so a rule, property, note,
  * scenario or setting without words does not compile, and neither do words that ask a note for a term that it has not.
  */
-import type { ProtocolStrings, ProtocolPlugin, Explanation } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ProtocolStrings, Explanation } from '#model/protocol-strings.ts';
 import { inEachLanguage, type Language } from '#model/language.ts';
 import type { RuleId, Setting, Params } from '#model/protocol.ts';
 import type { ClientStrings } from '#protocols/client/strings/en.ts';

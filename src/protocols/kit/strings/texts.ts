@@ -2,7 +2,7 @@
  * Words as people write them, line by line: a title, below it what there is to say, and on the third line of a note, if
  * there is one, what comes of it.
  */
-import type { Explanation } from '#model/plugin.ts';
+import type { Explanation } from '#model/protocol-strings.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 
 type Texts<K extends string> = { readonly [name in K]: string };

@@ -4,7 +4,7 @@
  */
 import { Rng } from '#base/rng.ts';
 import type { Choice } from '#model/choice.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { parse, print } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';

@@ -2,7 +2,8 @@
  * A log inside another protocol, for observers: its notes, timers and safety properties, and the projection that shows them a run
  * of the embedder as if the group ran alone. `G`, `GM`, `GD`: the group's state, messages and disk; `O`: what is observed of it.
  */
-import type { ProtocolPlugin, Property } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import type { Effect, NodeId } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
 

@@ -5,7 +5,7 @@
  *     export const LAWS = { ElectionSafety: always('Raft §3.4', (moment) => …terms of the violation, or null…) };
  *     export type LawTerms = LawTermsOf<typeof LAWS>;
  */
-import type { Property } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import type { Params } from '#model/protocol.ts';
 import type { Moment, World } from '#model/world.ts';
 

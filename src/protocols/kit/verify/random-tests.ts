@@ -3,7 +3,7 @@
  * times: what a seed makes depends on it.
  */
 import type { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import type { Network } from '#model/world.ts';

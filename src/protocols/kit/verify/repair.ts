@@ -1,5 +1,5 @@
 /** The end of random tests, so that liveness can be checked: everything is repaired, and then clients stop. */
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
 import { withFaults, type FaultMix } from './faults.ts';

@@ -1,5 +1,5 @@
 /** The safety rules that a scenario can switch off: the source of each, and the properties that guard it. */
-import type { Rule } from '#model/plugin.ts';
+import type { Rule } from '#model/property.ts';
 
 /** `L`: the names of the properties, the most significant first. */
 export type RuleTable<R extends string, L extends string> = {

@@ -1,5 +1,5 @@
 /** Messages as marks, from one table of a protocol's messages: those of clients look the same everywhere. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { MessageView } from '#model/view.ts';
 import { isClientAnswer, isClientCall, type ClientMessage } from '#protocols/client/node/wire.ts';
 import { clientMessageView } from '#protocols/client/view/view.ts';

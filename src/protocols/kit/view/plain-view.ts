@@ -1,5 +1,5 @@
 /** How a protocol looks that says nothing about it: the fields of its states and messages as they are. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain, Protocol } from '#model/protocol.ts';
 import type { MessageView, View } from '#model/view.ts';
 import type { World } from '#model/world.ts';

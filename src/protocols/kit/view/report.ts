@@ -1,5 +1,5 @@
 /** What the command line and exports say of clients. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
 import type { ClientState } from '#protocols/client/node/client.ts';

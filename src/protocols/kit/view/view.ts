@@ -1,5 +1,5 @@
 /** What all plugins show alike: clients, servers that are down, legends, and fields under their titles. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Field } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark, NodeView, View, Vote } from '#model/view.ts';

@@ -1,5 +1,5 @@
 /** A lock service as it runs: its servers and its client library. Clients and resource are the same for all. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Connections, Env, Input, Millis, Setting, Step } from '#model/protocol.ts';
 import type { ClientDisk, ClientLibrary, ClientState } from './client-turn.ts';
 import type { OperatorCommand } from './commands.ts';

@@ -1,5 +1,5 @@
 /** The words that every lock service understands: `cycle x`, `lock x`, `rlock x`, `unlock x`, and those of operators. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { commandReader } from '#protocols/client/text/reader.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';

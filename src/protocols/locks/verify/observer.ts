@@ -1,5 +1,5 @@
 /** The observer of a lock service: the ledger, the clients' beliefs, the disturbances, and what follows from them. */
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import { shallowEqual, type Draft, type Setting } from '#model/protocol.ts';
 import { logProjection, type ServiceLog } from '#protocols/locks/log.ts';
 import { lockServers } from '#protocols/locks/node/cluster.ts';

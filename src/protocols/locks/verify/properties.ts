@@ -1,5 +1,5 @@
 /** The properties of locks. A property that a service promises only without some disturbance is not broken after one. */
-import type { Property } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import type { NodeId, Params } from '#model/protocol.ts';
 import { firstViolation, propertyMakers } from '#protocols/kit/verify/properties.ts';
 import { KLEPPMANN } from '#protocols/locks/node/notes.ts';

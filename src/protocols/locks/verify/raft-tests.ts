@@ -1,6 +1,6 @@
 /** What the random tests of lock services on Raft have alike. */
 import type { Rng } from '#base/rng.ts';
-import type { RandomTests } from '#model/plugin.ts';
+import type { RandomTests } from '#model/random-test.ts';
 import type { Fault } from './random-tests.ts';
 
 export function raftCluster(rng: Rng) {

@@ -3,7 +3,7 @@
  * some properties are promised only until the first fault of some kind.
  */
 import { Rng } from '#base/rng.ts';
-import type { RandomTests } from '#model/plugin.ts';
+import type { RandomTests } from '#model/random-test.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

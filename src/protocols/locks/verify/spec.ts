@@ -1,5 +1,5 @@
 /** What clients are promised: a cycle appends its name to a list and returns what the list was, all at one moment. */
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { LockCommand } from '#protocols/locks/node/commands.ts';
 
 type Lists = { readonly [lock: string]: string };

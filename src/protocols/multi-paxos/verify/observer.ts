@@ -4,7 +4,7 @@
  */
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
 import { withoutKey } from '#base/table.ts';
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import { shallowEqual, type Draft, type NodeId, type OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Ballot } from '#protocols/ballots/node/ballot.ts';

@@ -1,6 +1,6 @@
 /** Multi-Paxos under random faults: clusters of all sizes and variants, busy clients, and changes of members. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { stopLoads } from '#protocols/kit/verify/repair.ts';

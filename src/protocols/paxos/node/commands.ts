@@ -2,7 +2,7 @@
  * What clients can ask: `propose x` proposes a value and returns the chosen one; `read` returns the chosen value, if
  * any.
  */
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { CommandSemantics } from '#protocols/client/node/service.ts';
 import { opOf } from '#protocols/kit/node/command.ts';

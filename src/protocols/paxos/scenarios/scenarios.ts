@@ -1,5 +1,5 @@
 /** The scenarios, in the order of the picker. A test replays each to its end and checks what its texts claim. */
-import type { ScenarioPreset } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { without } from '#protocols/kit/scenarios/scenarios.ts';
 import { FIXED_LATENCY, servers, presetMaker, type PresetSpec } from '#protocols/kit/scenarios/scenario-spec.ts';

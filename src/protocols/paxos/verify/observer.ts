@@ -5,7 +5,7 @@
 import { append, at, items, replace, sequence } from '#base/sequence.ts';
 import { withoutKey } from '#base/table.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import { ruleOn, shallowEqual, type Draft, type Fact, type Millis, type NodeId, type OpId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment, World } from '#model/world.ts';

@@ -1,6 +1,6 @@
 /** Paxos under random faults, with all variants of roles, quorums, learning and timeouts, and busy clients. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { roughNetwork, someClients, randomTestOf } from '#protocols/kit/verify/random-tests.ts';

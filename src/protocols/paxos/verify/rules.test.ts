@@ -22,7 +22,7 @@
  */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import { runAndCheck } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import paxos from '#protocols/paxos/index.ts';

@@ -1,5 +1,5 @@
 /** Terms on Raft's labels, explained. */
-import type { GlossaryEntry } from '#model/plugin.ts';
+import type { GlossaryEntry } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
 import { commonEnglish as common, glossary } from '#protocols/kit/strings/glossary.ts';
 

@@ -4,7 +4,7 @@
  */
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
 import { withoutKey } from '#base/table.ts';
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import { readMode } from '#protocols/client/node/key-value.ts';
 import type { Claims, Configuration, Durable, Message, State } from '#protocols/raft/node/state.ts';

@@ -1,6 +1,6 @@
 /** Raft under random faults: clusters of all sizes and settings, busy clients, and people who change its members. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { FAULT_NAMES, testsInTurn, withFaults, type TestsByRule } from '#protocols/kit/verify/faults.ts';

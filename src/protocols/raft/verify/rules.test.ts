@@ -4,7 +4,7 @@
  */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import { parsePlan } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
 import { runAndCheck } from '#testing/run-and-check.ts';

@@ -1,6 +1,6 @@
 /** Runs of a few faults at the moment that matters, which a long random test hardly ever comes to. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { LinkId } from '#model/ids.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';

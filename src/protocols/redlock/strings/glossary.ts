@@ -1,5 +1,5 @@
 /** Terms on the labels of Redlock, explained. */
-import type { GlossaryEntry } from '#model/plugin.ts';
+import type { GlossaryEntry } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 import { redisGlossaryEnglish } from '#protocols/redis/strings/glossary.ts';

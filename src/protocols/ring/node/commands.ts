@@ -1,6 +1,6 @@
 /** What clients and administrators ask of the ring: keys and values, with or without what the client has seen, and servers. */
 import { getOwn } from '#base/own.ts';
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { NodeId, Plain } from '#model/protocol.ts';
 import type { CommandSemantics } from '#protocols/client/node/service.ts';
 import { opOf } from '#protocols/kit/node/command.ts';

@@ -5,7 +5,7 @@
  */
 import { getOwn } from '#base/own.ts';
 import { canonical } from '#base/fingerprint.ts';
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import { withKey, withoutKey } from '#base/table.ts';
 import { shallowEqual, type Draft, type Effect, type NodeId, type OpId, type Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';

@@ -1,6 +1,6 @@
 /** The ring under random faults: clusters of all sizes and quorums, clients that get into each other's way, and servers that come and go. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { Millis, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned } from '#model/trace.ts';
 import { randomTestWithRepair } from '#protocols/kit/verify/repair.ts';

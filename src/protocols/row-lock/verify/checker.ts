@@ -1,5 +1,5 @@
 /** What the observer must know of a lock row: when its lease ends, and what it promises. */
-import type { Guarantee } from '#model/plugin.ts';
+import type { Guarantee } from '#model/spec.ts';
 import type { Scenario } from '#model/trace.ts';
 import { MOST_DRIFT, MOST_LATENCY, type DisturbanceKind } from '#protocols/locks/verify/disturbances.ts';
 import { grantNamed, isInForce } from '#protocols/locks/verify/ledger.ts';

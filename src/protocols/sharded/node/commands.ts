@@ -1,5 +1,5 @@
 /** What the sharded store is asked: keys and values, transactions, and what its administrator wants. */
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { isKeyValue, KEY_VALUE_OPS, keyValueText, spec as keyValueSpec } from '#protocols/client/node/key-value.ts';
 import { opOf } from '#protocols/kit/node/command.ts';

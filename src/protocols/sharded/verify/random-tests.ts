@@ -1,6 +1,6 @@
 /** The sharded store under random faults: clusters and placements of all kinds, busy clients, and groups that come and go. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { repairAll, stopLoads } from '#protocols/kit/verify/repair.ts';

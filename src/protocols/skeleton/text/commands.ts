@@ -1,5 +1,5 @@
 /** What clients may ask: `say tea`. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import { skeletonError } from '#protocols/skeleton/strings/strings.ts';
 
 export const skeletonCommands: CommandLanguage = {

@@ -5,7 +5,7 @@
 import { withLast } from '#base/copies.ts';
 import { append, at, replace, sequence } from '#base/sequence.ts';
 import { nodeOf } from '#model/choice-nodes.ts';
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import { shallowEqual, type Draft, type Env, type Millis, type NodeId } from '#model/protocol.ts';
 import { firesEarly, isInterference } from '#protocols/kit/interference.ts';
 import type { RecordChange } from '#protocols/kit/verify/records.ts';

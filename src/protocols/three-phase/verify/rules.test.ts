@@ -4,7 +4,7 @@
  */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { clockScheduler } from '#kernel/schedule.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import { runAndCheck } from '#testing/run-and-check.ts';
 import { describe, expect, test } from 'vitest';
 import threePhase from '#protocols/three-phase/index.ts';

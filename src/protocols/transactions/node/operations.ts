@@ -4,7 +4,7 @@
  */
 import { getOwn, setOwn } from '#base/own.ts';
 import { isEmpty } from '#base/table.ts';
-import type { Spec } from '#model/plugin.ts';
+import type { Spec } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { opOf } from '#protocols/kit/node/command.ts';
 

@@ -2,7 +2,7 @@
  * Transactions as text: operations with `;` between them, `put x 1; add y 5; get z`, and the two that everybody knows by
  * one name, `transfer x y 5`, which takes 5 from x and gives it to y.
  */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
 import { add, isTransaction, type Operation, type Transaction } from '#protocols/transactions/node/operations.ts';

@@ -1,5 +1,5 @@
 /** The commands of the cluster: transactions, and an operator's decision for a participant that is blocked. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
 import { errorSentence } from '#model/sentence.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';

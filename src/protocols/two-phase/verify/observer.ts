@@ -5,7 +5,7 @@
  */
 import { withField, withLast } from '#base/copies.ts';
 import { getOwn } from '#base/own.ts';
-import type { Observer } from '#model/plugin.ts';
+import type { Observer } from '#model/property.ts';
 import type { Scenario } from '#model/trace.ts';
 import { shallowEqual, type Draft, type Millis, type NodeId } from '#model/protocol.ts';
 import { observeFaultFree, type FaultFreeSince } from '#protocols/kit/verify/liveness.ts';

@@ -2,7 +2,7 @@
  * Two-phase commit under random faults: clusters of all sizes and variants, and clients with conflicting transactions.
  */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { randomTestWithRepair } from '#protocols/kit/verify/repair.ts';

@@ -1,7 +1,7 @@
 /** The answers to clients, checked by the store alone: one history in the order of zxids explains every answer. */
 import { withTornSteps } from '#checks/fuzz/torn.ts';
 import { play } from '#kernel/replay.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { OpId, Plain } from '#model/protocol.ts';
 import { execute, isKeyValue, mutates, type Store } from '#protocols/client/node/key-value.ts';
 import fc from 'fast-check';

@@ -1,5 +1,5 @@
 /** The words that a ZAB cluster understands: those of the store. */
-import type { CommandLanguage } from '#model/plugin.ts';
+import type { CommandLanguage } from '#model/spec.ts';
 import { keyValueLanguage } from '#protocols/client/text/key-value.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { ZAB_READ_MODES } from '#protocols/zab/node/settings.ts';

@@ -1,6 +1,6 @@
 /** ZAB under random faults: ensembles of all sizes and settings, observers, small windows and counters, busy clients. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTest } from '#model/plugin.ts';
+import type { RandomTest } from '#model/random-test.ts';
 import type { Millis, NodeId, RuleId } from '#model/protocol.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { linkId } from '#model/world.ts';

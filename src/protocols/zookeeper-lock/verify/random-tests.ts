@@ -1,6 +1,6 @@
 /** Random tests of a ZooKeeper lock. */
 import { Rng } from '#base/rng.ts';
-import type { RandomTests } from '#model/plugin.ts';
+import type { RandomTests } from '#model/random-test.ts';
 import type { RuleId } from '#model/protocol.ts';
 import { parsePlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';

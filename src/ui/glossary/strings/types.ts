@@ -1,5 +1,5 @@
 /** The words of the glossary. A language is one more file here; a missing key is a compile error. */
-import type { GlossaryEntry } from '#model/plugin.ts';
+import type { GlossaryEntry } from '#model/protocol-strings.ts';
 
 export interface GlossaryStrings {
   readonly title: string;

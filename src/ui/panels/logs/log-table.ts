@@ -1,5 +1,5 @@
 /** The newest entries of all logs as plain rows, for where the grid's scrolling and tooltips are of no use. */
-import type { ProtocolStrings } from '#model/plugin.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { LogCell, LogPanel, Panel } from '#model/panels.ts';
 import { cellAt, columnsOf } from './columns.ts';
 

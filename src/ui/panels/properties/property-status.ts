@@ -1,5 +1,5 @@
 /** How every property stands at the moment on screen: what the tab of properties and the strip both show. */
-import type { Property } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
 import type { Now, Verdict } from '#ui/panels/now.ts';
 
 export interface PropertyStatus {

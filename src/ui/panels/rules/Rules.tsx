@@ -1,6 +1,6 @@
 /** The protocol's safety rules, each with its switch: the quickest way to learn what a rule is for is to run without it. */
 import { useId } from 'react';
-import type { Rule } from '#model/plugin.ts';
+import type { Rule } from '#model/property.ts';
 import { openPartOf } from '#ui/open-part.ts';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/use-lab.ts';
 import { GlossaryText } from '#ui/glossary/GlossaryText.tsx';

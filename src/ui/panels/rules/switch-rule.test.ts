@@ -4,7 +4,7 @@ import { challengeNamed } from '#app/exercises/link.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { placeIn } from '#app/guide/place.ts';
 import { startGuide } from '#app/guide/start.ts';
-import { presetNamed } from '#model/plugin.ts';
+import { presetNamed } from '#model/scenario-preset.ts';
 import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { goTo, idleLab } from '#testing/idle-lab.ts';

@@ -1,6 +1,6 @@
 /** A node, opened: what it has on disk and in memory, what changed, what it waits for, what its clock says. */
 import { useMemo } from 'react';
-import { timerText } from '#model/plugin.ts';
+import { timerText } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { attachedStrings } from '#ui/attach/strings/strings.ts';

@@ -3,7 +3,8 @@
  * the live region and the tests say the same.
  */
 import { isAttached } from '#app/run/branch.ts';
-import { timerText, type ProtocolStrings, type ProtocolPlugin } from '#model/plugin.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { timerText, type ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId, RuleId } from '#model/protocol.ts';
 import type { View, Why } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';

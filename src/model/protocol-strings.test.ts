@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { timerText } from './plugin.ts';
+import { timerText } from './protocol-strings.ts';
 
 test('a timer is written in words; of many of a kind, with what it is about', () => {
   const protocolStrings = { timers: { election: 'election timeout', votes: 'wait for votes' } };
