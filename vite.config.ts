@@ -111,16 +111,16 @@ const site: UserConfig = {
             // What the opening shares with the lab, and the rest of the lab's first picture.
             {
               name: 'figures',
-              test: /ui[\\/](stage[\\/](flight|glyphs|lane|longest|motion|use-size)|shell[\\/](use-media|use-root-attributes|plugins)|lazy|deferred|glossary[\\/]LaterWordTips|theme[\\/]epochs)\./,
+              test: /ui[\\/](run[\\/]stage[\\/](messages[\\/]flight|glyphs|geometry[\\/]lane|nodes[\\/]longest|motion)|shared[\\/](hooks[\\/]use-(media|size|root-attributes)|loading[\\/](plugins|lazy|deferred)|glossary[\\/]LaterWordTips|theme[\\/]epochs))\./,
             },
-            { name: 'App', test: /ui[\\/]shell[\\/]App\.tsx/ },
+            { name: 'App', test: /ui[\\/]root[\\/]App\.tsx/ },
             // What follows the first picture on every visit, in one file instead of forty.
-            { name: 'focus', test: /ui[\\/]shell[\\/]focus\.ts|ui[\\/]guide[\\/]strings[\\/]/ },
+            { name: 'focus', test: /ui[\\/]shared[\\/]keyboard[\\/]focus\.ts|ui[\\/]run[\\/]guide[\\/]strings[\\/]/ },
             // The opening needs it without the rest.
-            { name: 'WordTips', test: /ui[\\/]glossary[\\/]WordTips\.tsx/ },
+            { name: 'WordTips', test: /ui[\\/]shared[\\/]glossary[\\/]WordTips\.tsx/ },
             {
               name: 'Desktop',
-              test: /ui[\\/](shell[\\/](Desktop|Phone|Tools|ProtocolMenu|ScenarioPicker)|strip[\\/]SummaryPopover|stage[\\/](Legend|MessageActions))\.tsx/,
+              test: /ui[\\/](root[\\/](layout[\\/](Desktop|Phone)|top-bar[\\/](Tools|ProtocolMenu|ScenarioPicker))|run[\\/](strip[\\/]SummaryPopover|stage[\\/](Legend|messages[\\/]MessageActions)))\.tsx/,
             },
           ],
         },

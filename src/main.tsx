@@ -7,18 +7,18 @@ import { keepPreferences, languageFor, storedPreferences } from '#app/screen/pre
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import { openHost } from '#hosts/nodes/open-host.ts';
 import { attachedSource, plugins as released } from '#protocols/index.ts';
-import { providePlugins } from '#ui/shell/plugins.ts';
-import { LabContext } from '#ui/use-lab.ts';
-import '#ui/theme/tokens.css';
-import '#ui/theme/page.css';
+import { providePlugins } from '#ui/shared/loading/plugins.ts';
+import { LabContext } from '#ui/shared/use-lab.ts';
+import '#ui/shared/theme/tokens.css';
+import '#ui/shared/theme/page.css';
 
-const app = () => import('#ui/shell/App.tsx');
+const app = () => import('#ui/root/App.tsx');
 
 /** Not at the top level of the module: parts that are fetched later import from this one, and would wait for its end. */
 async function begin(): Promise<void> {
   const query = new URLSearchParams(location.search);
   const element = document.getElementById('root')!;
-  if (query.has('live')) return (await import('#ui/attach/live-page.tsx')).showLive(attachedSource, element);
+  if (query.has('live')) return (await import('#ui/root/live-page.tsx')).showLive(attachedSource, element);
   const development = import.meta.env.DEV ? (await import('#protocols/development.ts')).development : [];
   const plugins = [...released, ...development, attachedSource];
   const embedded = query.get('embed') === '1';
@@ -41,7 +41,7 @@ async function begin(): Promise<void> {
   Object.assign(globalThis, { lab });
   const root = createRoot(element);
   if (first) {
-    const { firstVisit } = await import('#ui/opening/first-visit.tsx');
+    const { firstVisit } = await import('#ui/root/first-visit.tsx');
     return firstVisit(lab, plugins, root);
   }
   const { App } = await app();

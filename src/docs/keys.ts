@@ -1,12 +1,12 @@
 /** The page on keys, from the lists that the keys are bound from. */
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { FAULT_KEYS, sampleNodes } from '#ui/dialogs/fault-keys.ts';
-import { dialogStrings } from '#ui/dialogs/strings/strings.ts';
-import { faultStrings } from '#ui/faults/strings/strings.ts';
-import { PRESENTER_KEYS } from '#ui/presentation/presenter-keys.ts';
-import { commands } from '#ui/shell/commands.ts';
-import { shownKey } from '#ui/shell/time-commands.ts';
-import { shellStrings } from '#ui/shell/strings/strings.ts';
+import { FAULT_KEYS, sampleNodes } from '#ui/root/help/fault-keys.ts';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+import { faultStrings } from '#ui/run/faults/strings/strings.ts';
+import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
+import { commands } from '#ui/root/commands/commands.ts';
+import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { shellStrings } from '#ui/root/strings/strings.ts';
 import { code, page, table } from './markdown.ts';
 
 export function keysPage(): string {

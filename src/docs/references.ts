@@ -1,7 +1,7 @@
 /** The page of all works that are cited, and the way to it from a citation. */
 import { partsOf, REFERENCES, type Reference } from '#app/references/references.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { referenceStrings } from '#ui/references/strings/strings.ts';
+import { referenceStrings } from '#ui/shared/references/strings/strings.ts';
 import { anchorOf, page } from './markdown.ts';
 
 /** Each work that the citation names is a link to its entry. */

@@ -1,4 +1,4 @@
-/** A plan and two files whose contents need no translation, for the walk in `ui/translated.browser.test.ts`. */
+/** A plan and two files whose contents need no translation, for the walk in `ui/root/translated.browser.test.ts`. */
 
 /** Something of every kind, some of it impossible. */
 export const EVERYTHING = `

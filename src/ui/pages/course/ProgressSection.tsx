@@ -1,0 +1,91 @@
+/** Export, import and forget what the reader has done. */
+import { useRef, useState } from 'react';
+import { progressOf } from '#app/course/progress.ts';
+import { admitFile, textOfFile } from '#app/files/file-text.ts';
+import { TextError } from '#model/sentence.ts';
+import { download } from '#ui/shared/files.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './learn.module.css';
+import { LearnSection } from './LearnSection.tsx';
+import { learnStrings } from './strings/strings.ts';
+
+type Report = (text: string, failed?: boolean) => void;
+
+export function ProgressSection() {
+  const progress = progressOf(useLab());
+  const strings = useStrings(learnStrings).progress;
+  const [{ text, failed }, setStatus] = useState({ text: '', failed: false });
+  const report: Report = (news, bad = false) => setStatus({ text: news, failed: bad });
+  const toggle = useRef<HTMLButtonElement>(null);
+  const confirming = text === strings.confirm;
+  const forget = (): void => {
+    progress.forget();
+    report(strings.forgotten);
+    toggle.current?.focus();
+  };
+  return (
+    <LearnSection title={strings.title} text={progress.lasts ? strings.text : strings.notStored}>
+      <div className={styles.tools}>
+        <button
+          type="button"
+          className={controls.button}
+          onClick={() => download(progress.export(), 'consensus-lab-progress.json', 'application/json')}
+        >
+          {strings.export}
+        </button>
+        <ImportButton report={report} />
+        <button
+          ref={toggle}
+          type="button"
+          className={controls.button}
+          onClick={() => report(confirming ? '' : strings.confirm)}
+        >
+          {confirming ? strings.keep : strings.forget}
+        </button>
+        {confirming && (
+          <button type="button" className={controls.primary} onClick={forget}>
+            {strings.forgetAll}
+          </button>
+        )}
+      </div>
+      <p role="status" className={styles.status} data-failed={failed}>
+        {text}
+      </p>
+    </LearnSection>
+  );
+}
+
+function ImportButton({ report }: { readonly report: Report }) {
+  const lab = useLab();
+  const strings = useStrings(learnStrings).progress;
+  const input = useRef<HTMLInputElement>(null);
+  const read = async (file: File): Promise<void> => {
+    try {
+      admitFile(file.size);
+      const { lessons, challenges } = progressOf(lab).import(textOfFile(new Uint8Array(await file.arrayBuffer())));
+      report(strings.imported(Object.keys(lessons).length, Object.keys(challenges).length));
+    } catch (error) {
+      if (!(error instanceof TextError)) throw error;
+      report(strings.notImported(file.name, error.said[lab.store.getState().language]), true);
+    }
+  };
+  return (
+    <>
+      <button type="button" className={controls.button} onClick={() => input.current?.click()}>
+        {strings.import}
+      </button>
+      <input
+        ref={input}
+        type="file"
+        accept=".json,application/json"
+        hidden
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          if (file !== undefined) void read(file);
+          target.value = ''; // The same file may be chosen again.
+        }}
+      />
+    </>
+  );
+}

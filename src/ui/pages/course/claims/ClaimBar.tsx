@@ -1,0 +1,61 @@
+/** Above a run that was opened from a card: the claim, what the run shows, and the card's other runs. */
+import { X } from 'lucide-react';
+import { useState } from 'react';
+import type { Scenario } from '#model/trace.ts';
+import { claimStrings } from '#app/claims/strings/strings.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { showClaimCard } from '#ui/shared/claim-address.ts';
+import styles from './claims.module.css';
+import { RunButton } from './RunButton.tsx';
+import type { ShownClaim } from './shown-claims.ts';
+import { claimCardStrings } from './strings/strings.ts';
+
+export function ClaimBar({ shown: { id, run, seq } }: { readonly shown: ShownClaim }) {
+  const lab = useLab();
+  const strings = useStrings(claimCardStrings);
+  const { claim, runs } = useStrings(claimStrings)[id];
+  const { opened, changed } = useLabState(({ branch, branches: [first] }) => ({
+    opened: first!.scenario,
+    changed: branch.script.length > 0 || branch.scenario !== first!.scenario,
+  }));
+  const [closed, setClosed] = useState<Scenario | null>(null);
+  if (closed === opened) return null;
+  return (
+    <section className={styles.bar} aria-label={strings.claim}>
+      <dl aria-live="polite">
+        <div>
+          <dt>{strings.claim}</dt>
+          <dd>
+            <q>{claim}</q>
+          </dd>
+        </div>
+        <div>
+          <dt>{changed ? strings.showed : strings.showsAt(seq)}</dt>
+          <dd>
+            <strong>
+              <GlossaryText text={runs[run]!.shows} />
+            </strong>
+          </dd>
+        </div>
+      </dl>
+      <div className={styles.buttons}>
+        {Object.keys(runs).map((name) => (
+          <RunButton key={name} id={id} run={name} current={name === run} />
+        ))}
+        <button type="button" className={controls.button} onClick={() => showClaimCard(lab, id)}>
+          {strings.back}
+        </button>
+      </div>
+      <button
+        type="button"
+        className={`${controls.icon} ${styles.close}`}
+        aria-label={strings.close}
+        onClick={() => setClosed(opened)}
+      >
+        <X size={16} aria-hidden />
+      </button>
+    </section>
+  );
+}

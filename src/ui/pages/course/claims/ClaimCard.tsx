@@ -1,0 +1,87 @@
+/** A claim that unfolds into its runs and what holds instead. */
+import { Link } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { CLAIMS, type ClaimId } from '#app/claims/claims.ts';
+import { claimStrings } from '#app/claims/strings/strings.ts';
+import { pluginNamed } from '#app/plugins/plugins.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import { plugins } from '#ui/shared/loading/plugins.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { claimAddress, writeClaimAddress } from '#ui/shared/claim-address.ts';
+import styles from './claims.module.css';
+import { reveal } from './reveal.ts';
+import { RunButton } from './RunButton.tsx';
+import { claimCardStrings } from './strings/strings.ts';
+
+export function ClaimCard({ id, addressed }: { readonly id: ClaimId; readonly addressed: boolean }) {
+  const strings = useStrings(claimCardStrings);
+  const { claim } = useStrings(claimStrings)[id];
+  const [open, setOpen] = useState(addressed);
+  return (
+    <details
+      className={styles.card}
+      open={addressed}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+      onClickCapture={() => writeClaimAddress(id)}
+    >
+      <summary ref={addressed ? reveal : undefined}>
+        <span className={styles.label}>{strings.claim}</span> <q>{claim}</q>
+      </summary>
+      {open && <Body id={id} />}
+    </details>
+  );
+}
+
+function Body({ id }: { readonly id: ClaimId }) {
+  const strings = useStrings(claimCardStrings);
+  const { runs, holds } = useStrings(claimStrings)[id];
+  const plugin = usePlugin(CLAIMS[id].glossary);
+  const explained = (text: string) => (plugin === null ? text : <GlossaryText text={text} plugin={plugin} />);
+  return (
+    <div className={styles.body}>
+      <h4 className={styles.label}>{strings.shows}</h4>
+      {Object.entries(runs).map(([run, { shows }]) => (
+        <div key={run}>
+          <p>{explained(shows)}</p>
+          <RunButton id={id} run={run} />
+        </div>
+      ))}
+      <h4 className={styles.label}>{strings.holds}</h4>
+      <p>{explained(holds)}</p>
+      <CopyLink id={id} />
+    </div>
+  );
+}
+
+/** null until its code is there. A card can be read without it. */
+function usePlugin(name: string): ProtocolPlugin | null {
+  const [plugin, setPlugin] = useState<ProtocolPlugin | null>(null);
+  useEffect(() => {
+    void pluginNamed(plugins(), name).then((found) => setPlugin('kind' in found ? null : found));
+  }, [name]);
+  return plugin;
+}
+
+function CopyLink({ id }: { readonly id: ClaimId }) {
+  const strings = useStrings(claimCardStrings);
+  const [result, setResult] = useState<'copied' | 'notCopied' | null>(null);
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(new URL(claimAddress(id), location.href).href);
+      setResult('copied');
+    } catch {
+      setResult('notCopied');
+    }
+  };
+  return (
+    <div className={styles.buttons}>
+      <button type="button" className={controls.button} onClick={() => void copy()}>
+        <Link size={13} aria-hidden />
+        {strings.copy}
+      </button>
+      <span aria-live="polite">{result !== null && strings[result]}</span>
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+/** The section "Common claims" of the view `#learn`. */
+import { useEffect, useState } from 'react';
+import { TOPICS } from '#app/claims/claim.ts';
+import { CLAIM_IDS, CLAIMS } from '#app/claims/claims.ts';
+import learn from '#ui/pages/course/learn.module.css';
+import { LearnSection } from '#ui/pages/course/LearnSection.tsx';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { claimInAddress } from '#ui/shared/claim-address.ts';
+import { ClaimCard } from './ClaimCard.tsx';
+import styles from './claims.module.css';
+import { reveal } from './reveal.ts';
+import { claimCardStrings } from './strings/strings.ts';
+
+/** Of a name that an address holds. */
+const LONGEST_NAME = 60;
+
+export function Claims() {
+  const strings = useStrings(claimCardStrings);
+  const { name, visit } = useAddressedClaim();
+  return (
+    <LearnSection title={strings.title} text={strings.text}>
+      {name !== null && CLAIM_IDS.every((id) => id !== name) && (
+        <p key={name} ref={reveal} tabIndex={-1} className={styles.failed} role="alert">
+          {strings.unknown(name.slice(0, LONGEST_NAME))}
+        </p>
+      )}
+      <div key={visit} className={styles.topics}>
+        {TOPICS.map((topic) => (
+          <div key={topic} className={learn.card}>
+            <h3>{strings.topics[topic]}</h3>
+            {CLAIM_IDS.filter((id) => CLAIMS[id].topic === topic).map((id) => (
+              <ClaimCard key={id} id={id} addressed={id === name} />
+            ))}
+          </div>
+        ))}
+      </div>
+    </LearnSection>
+  );
+}
+
+/** `visit` grows with each address that is entered while the view is open. */
+function useAddressedClaim() {
+  const [addressed, setAddressed] = useState(() => ({ name: claimInAddress(), visit: 0 }));
+  useEffect(() => {
+    const read = (): void => setAddressed(({ visit }) => ({ name: claimInAddress(), visit: visit + 1 }));
+    window.addEventListener('hashchange', read);
+    return () => window.removeEventListener('hashchange', read);
+  }, []);
+  return addressed;
+}

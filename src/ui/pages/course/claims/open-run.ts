@@ -1,0 +1,42 @@
+/** Opens a run of a claim at the event that shows the point. */
+import type { RunEvidence } from '#app/claims/claim.ts';
+import { runsOf, type ClaimId } from '#app/claims/claims.ts';
+import { planOf, playEvidence } from '#app/claims/evidence.ts';
+import { claimStrings } from '#app/claims/strings/strings.ts';
+import { guideOf } from '#app/guide/guide-status.ts';
+import { resultInSlices } from '#app/guide/in-slices.ts';
+import type { Lab } from '#app/lab.ts';
+import { traceUntil } from '#model/trace.ts';
+import { plugins } from '#ui/shared/loading/plugins.ts';
+import { shownClaims } from './shown-claims.ts';
+import { claimCardStrings } from './strings/strings.ts';
+
+/** Rejects if its code cannot be fetched; then what is on screen stays. */
+export async function openClaimRun(lab: Lab, id: ClaimId, run: string): Promise<void> {
+  const [, evidence] = runsOf(id).find(([name]) => name === run)!;
+  if ('protocol' in evidence) return openRun(lab, id, run, evidence);
+  const { openPlan } = await import('#app/placement/placement-store.ts');
+  openPlan(planOf(evidence));
+  lab.openDialog({ type: 'placement' });
+}
+
+async function openRun(lab: Lab, id: ClaimId, run: string, evidence: RunEvidence): Promise<void> {
+  const source = plugins().find(({ name }) => name === evidence.protocol)!;
+  const coming = source.load().then((plugin) => resultInSlices(playEvidence(plugin, evidence)));
+  // Settled, so that the notice of loading goes after a failure too.
+  if ((await lab.fetched(source.name, Promise.allSettled([coming]))) === null) return;
+  const branch = await coming;
+  const { language } = lab.store.getState();
+  const { claim, runs } = claimStrings[language][id];
+  // A copy: the same scenario may be opened from the picker, without the claim.
+  const scenario = { ...branch.scenario };
+  const seq = branch.moments.length - 1;
+  shownClaims.set(scenario, { id, run, seq });
+  const about = claimCardStrings[language].about(claim, runs[run]!.shows);
+  await lab.openShared(
+    branch.plugin,
+    { trace: traceUntil(scenario, [], seq), position: seq, checksum: null, about },
+    null,
+  );
+  guideOf(lab).setState(null, true);
+}

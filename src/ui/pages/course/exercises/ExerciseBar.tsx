@@ -1,0 +1,89 @@
+/** An exercise or a challenge, in the place and with the looks of the guide bar. */
+import { CircleCheck, X } from 'lucide-react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import type { ExercisePlayer } from '#app/exercises/exercise-player.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import bar from '#ui/run/guide/GuideBar.module.css';
+import { useHiddenAnswers } from '#ui/run/guide/GuideBar.tsx';
+import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { barTexts } from './bar-texts.ts';
+import { ExerciseButtons } from './ExerciseButtons.tsx';
+import styles from './exercises.module.css';
+import { exercisePageStrings } from './strings/strings.ts';
+
+export function ExerciseBar({ player }: { readonly player: ExercisePlayer }) {
+  const strings = useStrings(exercisePageStrings).bar;
+  const language = useLabState((lab) => lab.language);
+  const hasSelection = useLabState(({ selection }) => selection !== null);
+  const presenting = useLabState((lab) => lab.presenting);
+  const [asked, state] = [useStore(player.store), useStore(player.state)];
+  const reduced = useReducedMotion();
+  useEffect(() => player.setReduced(reduced), [player, reduced]);
+  useHiddenAnswers({ ...asked, answer: null, question: state.part === 'question' ? asked.question : null });
+  const keepsFocus = useKeptFocus();
+  const { title, challenge, best } = player.exercise;
+  const name = challenge === null ? strings.exercise : strings.challenge(challenge.number);
+  const leave = challenge === null ? strings.leave : strings.leaveChallenge;
+  const isTask = state.part === 'task';
+  const isSolved = isTask && state.reached !== null;
+  const isOffCourse = isTask && (state.changed ?? state.obstacle) !== null;
+  const [say, more] = barTexts(player.exercise, state, asked.answer, language);
+  const advice = presenting && more === strings.how ? strings.howPresented : more;
+  return (
+    <section
+      className={`${bar.bar} ${styles.bar}`}
+      aria-label={name}
+      data-phase={isSolved ? 'ended' : state.part}
+      data-presented={presenting}
+      data-compact={hasSelection && isTask && !isSolved}
+    >
+      <div className={bar.text}>
+        <p className={styles.figures}>
+          <strong>{title === '' ? name : `${name} · ${title}`}</strong>{' '}
+          {isTask && <span aria-live="polite">{strings.actions(state.actions)}</span>}{' '}
+          {isTask && best !== null && <span>{strings.best(best)}</span>}
+        </p>
+        <div aria-live="polite">
+          <p className={bar.say}>
+            {isSolved && <CircleCheck size="1em" className={styles.solved} aria-hidden />}
+            {isTask && challenge !== null ? <GlossaryText text={say} /> : say}
+          </p>
+          <p className={bar.hint} data-warning={isOffCourse} data-general={more === strings.how}>
+            {isSolved && challenge !== null ? <GlossaryText text={more} /> : advice}
+          </p>
+        </div>
+      </div>
+      <div className={`${bar.controls} ${styles.buttons}`} {...keepsFocus}>
+        <ExerciseButtons player={player} state={state} />
+      </div>
+      <button
+        type="button"
+        className={`${controls.icon} ${bar.close}`}
+        aria-label={leave}
+        title={leave}
+        onClick={() => player.end()}
+      >
+        <X size={16} aria-hidden />
+      </button>
+    </section>
+  );
+}
+
+/** A button that has done its job goes away; the focus then moves to the last one of the row, not to the top of the page. */
+function useKeptFocus() {
+  const ref = useRef<HTMLDivElement>(null);
+  const focused = useRef<Element | null>(null);
+  useLayoutEffect(() => {
+    if (focused.current?.isConnected !== false) return;
+    focused.current = null;
+    if (document.activeElement === document.body)
+      ref.current?.querySelector<HTMLElement>('button:last-of-type')?.focus();
+  });
+  const onFocus = ({ target }: React.FocusEvent): void => {
+    focused.current = target;
+  };
+  return { ref, onFocus };
+}

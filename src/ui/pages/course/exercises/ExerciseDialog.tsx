@@ -1,0 +1,74 @@
+/** A teacher turns the run on screen into an exercise. Every condition is checked against the run as it is typed. */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { cutAfter } from '#app/run/branch.ts';
+import { checkForm } from '#app/exercises/check-form.ts';
+import { draftOf, possibleStarts, trimmed, type StartKind } from '#app/exercises/draft.ts';
+import { FORM_LIMITS } from '#app/exercises/exercise.ts';
+import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import dialog from '#ui/shared/dialog/dialogs.module.css';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { ExerciseLink } from './ExerciseLink.tsx';
+import { CheckedField, OptionFields } from './fields.tsx';
+import { GoalReference } from './GoalReference.tsx';
+import { exercisePageStrings } from './strings/strings.ts';
+
+const GOAL_EXAMPLE = 'leads n3 and hand <= 2';
+
+export function ExerciseDialog() {
+  const lab = useLab();
+  const strings = useStrings(exercisePageStrings).form;
+  const branch = useLabState((state) => state.branch);
+  const store = draftOf(lab);
+  const draft = useStore(store);
+  const starts = useLabState(() => possibleStarts(lab));
+  const startsAt = starts.has(draft.startsAt) ? draft.startsAt : 'screen';
+  const from = starts.get(startsAt)!;
+  const start = useMemo(() => cutAfter(branch, from), [branch, from]);
+  const form = useMemo(() => trimmed(draft), [draft]);
+  const checked = useMemo(() => checkForm(form, start, branch), [form, start, branch]);
+  const field = (name: 'title' | 'question' | 'task' | 'goal' | 'hint') => ({
+    label: strings[name],
+    value: draft[name],
+    change: (value: string) => store.setState({ [name]: value }),
+  });
+  return (
+    <DialogFrame title={strings.heading} text={strings.text} wide>
+      <div className={dialog.row}>
+        <CheckedField {...field('title')} most={FORM_LIMITS.title} />
+        <Field label={strings.start}>
+          <select
+            className={controls.field}
+            value={startsAt}
+            onChange={({ target }) => store.setState({ startsAt: target.value as StartKind })}
+          >
+            {[...starts].map(([kind, seq]) => (
+              <option key={kind} value={kind}>
+                {strings.starts[kind](branch.moments[seq]!.world.now)}
+              </option>
+            ))}
+          </select>
+        </Field>
+      </div>
+      <h3 className={dialog.sub}>{strings.predict}</h3>
+      <CheckedField
+        {...field('question')}
+        most={FORM_LIMITS.text}
+        example={strings.questionExample}
+        remark={checked.question}
+      />
+      <OptionFields
+        options={draft.options}
+        remarks={checked.options}
+        change={(options) => store.setState({ options })}
+      />
+      <h3 className={dialog.sub}>{strings.solve}</h3>
+      <CheckedField {...field('task')} most={FORM_LIMITS.text} example={strings.taskExample} />
+      <CheckedField {...field('goal')} isGoal example={GOAL_EXAMPLE} remark={checked.goal} />
+      <CheckedField {...field('hint')} most={FORM_LIMITS.text} />
+      <GoalReference start={start} whole={branch} />
+      <ExerciseLink form={form} start={start} checked={checked} />
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,87 @@
+/** The link to the exercise as it is written now, or what is still missing. */
+import { useEffect, useState } from 'react';
+import type { Branch } from '#app/run/branch.ts';
+import type { CheckedForm } from '#app/exercises/check-form.ts';
+import type { ExerciseForm } from '#app/exercises/exercise.ts';
+import { encodeExercise } from '#app/exercises/link.ts';
+import { LINK_LIMITS } from '#app/share/codec.ts';
+import { appStrings } from '#app/strings/strings.ts';
+import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import dialog from '#ui/shared/dialog/dialogs.module.css';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './exercises.module.css';
+import { WorksheetButton } from '#ui/pages/course/worksheet/WorksheetButton.tsx';
+import { exercisePageStrings } from './strings/strings.ts';
+
+interface Props {
+  readonly form: ExerciseForm;
+  readonly start: Branch;
+  readonly checked: CheckedForm;
+}
+
+/** A student's link holds the exercise and a run that is at least as long as its start. */
+const LONGEST = LINK_LIMITS.long / 2;
+
+export function ExerciseLink(props: Props) {
+  const strings = useStrings(exercisePageStrings).form;
+  const { share } = useStrings(dialogStrings);
+  const language = useLabState((state) => state.language);
+  const fragment = useFragment(props);
+  const [copy, setCopy] = useState<{ readonly url: string; readonly done: boolean } | null>(null);
+  const isTooLong = fragment.length > LONGEST;
+  const url = fragment === '' || isTooLong ? '' : `${location.origin}${location.pathname}#${fragment}`;
+  const copied = copy?.url === url ? copy.done : null;
+  const failure = isTooLong ? strings.tooLong : copied === false ? strings.notCopied : null;
+  const { problem } = props.checked;
+  const copyLink = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(url);
+      setCopy({ url, done: true });
+    } catch {
+      setCopy({ url, done: false });
+    }
+  };
+  return (
+    <div className={styles.footer}>
+      <Field
+        label={strings.link}
+        wrong={failure !== null}
+        hint={failure ?? (problem === null ? strings.grading : appStrings[language].sentence(problem[language]))}
+      >
+        <input className={controls.field} readOnly value={url} onFocus={({ target }) => target.select()} />
+      </Field>
+      <div className={dialog.actions}>
+        <WorksheetButton exercise={url === '' ? null : url} />
+        <button
+          type="button"
+          className={controls.button}
+          disabled={url === ''}
+          onClick={() => window.open(url, '_blank', 'noopener')}
+        >
+          {strings.tryIt}
+        </button>
+        <button type="button" className={controls.primary} disabled={url === ''} onClick={() => void copyLink()}>
+          {copied === true ? share.copied : share.copy}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** '' until that of this very form is made: the link to an earlier one is never shown. */
+function useFragment({ form, start, checked }: Props): string {
+  const [made, setMade] = useState<{ readonly checked: CheckedForm; readonly fragment: string } | null>(null);
+  useEffect(() => {
+    let current = true;
+    if (checked.problem === null)
+      void encodeExercise(form, start, checked.best).then((fragment) => {
+        if (current) setMade({ checked, fragment });
+      });
+    return () => {
+      current = false;
+    };
+  }, [form, start, checked]);
+  return made?.checked === checked ? made.fragment : '';
+}

@@ -1,0 +1,31 @@
+/** A number of a search; until it is possible it stands as typed, and the form is not sent. */
+import { useState } from 'react';
+import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
+import styles from './explore.module.css';
+
+export function CountField({
+  label,
+  value,
+  min,
+  max,
+  change,
+}: {
+  readonly label: string;
+  readonly value: number;
+  readonly min: number;
+  readonly max: number;
+  readonly change: (value: number) => void;
+}) {
+  const [typed, setTyped] = useState<number | null>(null);
+  const accept = (number: number): void => {
+    const possible = Number.isInteger(number) && number >= min && number <= max;
+    setTyped(possible ? null : number);
+    if (possible) change(number);
+  };
+  return (
+    <label className={styles.field}>
+      {label}
+      <NumberInput value={typed ?? value} min={min} max={max} required onChange={accept} />
+    </label>
+  );
+}

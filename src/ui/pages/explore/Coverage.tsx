@@ -1,0 +1,64 @@
+/** Which notes nodes wrote while they were searched, and which never came; at the end the most frequent first. */
+import { memo, useDeferredValue } from 'react';
+import type { Job } from '#app/explore/job.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import styles from './explore.module.css';
+import type { ExplorePageStrings } from './strings/types.ts';
+import { exploreStrings } from './strings/strings.ts';
+
+export function Coverage({
+  job: { request, status, coverage },
+  plugin,
+}: {
+  readonly job: Job;
+  readonly plugin: ProtocolPlugin;
+}) {
+  const strings = useStrings(exploreStrings);
+  // Rows that change places several times a second cannot be read, and are costly to lay out.
+  const sorted = useDeferredValue(status !== 'running' && status !== 'paused');
+  const notes = Object.entries(plugin.notes).map(([note, { source }]) => ({
+    note,
+    source,
+    times: coverage[note] ?? 0,
+  }));
+  if (sorted) notes.sort((a, b) => b.times - a.times);
+  const fired = notes.filter(({ times }) => times > 0);
+  return (
+    <section className={styles.coverage}>
+      <h3 className={styles.heading}>
+        {strings.coverage}
+        <span className={styles.soft}>{strings.fired(fired.length, notes.length)}</span>
+      </h3>
+      <p className={styles.soft}>{strings.coverageText}</p>
+      <ul className={styles.notes} style={{ '--rows': Math.ceil(notes.length / 2) } as React.CSSProperties}>
+        {notes.map((note) => (
+          <Note key={note.note} {...note} counted={request.kind === 'explore'} strings={strings} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface NoteProps {
+  readonly note: string;
+  readonly source: string | undefined;
+  readonly times: number;
+  /** Otherwise it is only known whether it was written. */
+  readonly counted: boolean;
+  readonly strings: ExplorePageStrings;
+}
+
+const Note = memo(function Note({ note, source, times, counted, strings }: NoteProps) {
+  return (
+    <li title={source} data-silent={times === 0 || undefined}>
+      <code>{spaced(note)}</code>
+      <span>{times === 0 ? strings.never : counted ? strings.times(times) : strings.seen}</span>
+    </li>
+  );
+});
+
+/** The names of notes are English words, joined for programs; they are the same in all languages. */
+function spaced(note: string): string {
+  return note.replaceAll('-', ' ');
+}

@@ -1,0 +1,57 @@
+/** Searches over the whole page: what to search on one side, how far it is and what it found on the other. */
+import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { exploration } from '#app/explore/explore.ts';
+import { usePlugins, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { Progress } from './Progress.tsx';
+import { ExploreForm } from './ExploreForm.tsx';
+import styles from './explore.module.css';
+import { exploreStrings } from './strings/strings.ts';
+
+export function Explore() {
+  const lab = useLab();
+  const strings = useStrings(exploreStrings);
+  const { known } = usePlugins();
+  const draft = useStore(exploration.store, (state) => state.draft);
+  useEffect(() => {
+    if (exploration.store.getState().draft.protocol !== '') return;
+    const { plugin, branch } = lab.store.getState();
+    exploration.turnTo(plugin.protocol.name, branch.scenario.off);
+  }, [lab]);
+  const chosen = known.find(({ name }) => name === draft.protocol)?.plugin ?? null;
+  return (
+    <ViewFrame title={strings.title} text={strings.text} close={strings.close} fill>
+      <div className={styles.search}>
+        <ExploreForm draft={draft} plugin={chosen} known={known} />
+        <Results known={known} />
+      </div>
+    </ViewFrame>
+  );
+}
+
+/** The only part that is drawn again as the search goes on. */
+function Results({ known }: { readonly known: readonly LoadedPlugin[] }) {
+  const strings = useStrings(exploreStrings);
+  const job = useStore(exploration.store, (state) => state.job);
+  const side = useRef<HTMLDivElement>(null);
+  // Where the form stands above it, what was begun would be out of sight.
+  const request = job?.request ?? null;
+  useEffect(() => {
+    if (request === null) return undefined;
+    // At once, it would force a layout in the task of the click.
+    const frame = requestAnimationFrame(() => side.current?.scrollIntoView({ block: 'start' }));
+    return () => cancelAnimationFrame(frame);
+  }, [request]);
+  const searched = known.find(({ name }) => name === request?.protocol)?.plugin ?? null;
+  return (
+    <div ref={side} className={styles.side}>
+      {job === null || searched === null ? (
+        <p className={styles.idle}>{strings.idle}</p>
+      ) : (
+        <Progress job={job} plugin={searched} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,199 @@
+/** The bounds of an exhaustive search: the cluster, what its clients ask, how much may happen, and in which order it goes. */
+import { useId } from 'react';
+import { symmetricNodes } from '#app/explore/fits.ts';
+import { ORDERS } from '#app/explore/job.ts';
+import { exploration, setupOf, type ExploreDraft } from '#app/explore/explore.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Bounds, Setup } from '#model/search-config.ts';
+import { LIMITS } from '#model/world.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { CountField } from './CountField.tsx';
+import styles from './explore.module.css';
+import { exploreStrings } from './strings/strings.ts';
+import { WorkersField } from './WorkersField.tsx';
+
+const BOUNDS = [
+  'epochs',
+  'timeouts',
+  'crashes',
+  'tears',
+  'drops',
+  'duplicates',
+  'partitions',
+  'inflight',
+] as const satisfies readonly (keyof Bounds)[];
+/** Of each bound alone; `fits` says whether all of them together are possible. */
+const MOST = 99;
+
+interface Props {
+  readonly draft: ExploreDraft;
+  readonly plugin: ProtocolPlugin;
+  /** What is wrong with a command. */
+  readonly error: string | null;
+}
+
+export function ExploreFields({ draft, plugin, error }: Props) {
+  const strings = useStrings(exploreStrings);
+  const setup = setupOf(plugin, draft);
+  if (setup === null) return <p className={styles.soft}>{strings.notSearchable}</p>;
+  return (
+    <>
+      <VariantField draft={draft} plugin={plugin} />
+      <div className={styles.pairs}>
+        <CountField
+          label={strings.servers}
+          value={setup.scenario.servers.length}
+          min={1}
+          max={LIMITS.servers}
+          change={(servers) => exploration.change({ servers })}
+        />
+        <CountField
+          label={strings.clients}
+          value={setup.scenario.clients.length}
+          min={0}
+          max={LIMITS.clients}
+          change={(clients) => exploration.change({ clients })}
+        />
+      </div>
+      <CommandsField
+        key={`${draft.protocol} ${draft.off.join()} ${draft.variant}`}
+        commands={setup.commands}
+        error={error}
+      />
+      <BoundFields draft={draft} plugin={plugin} bounds={setup.bounds} />
+      <div className={styles.pairs}>
+        <OrderField order={draft.order} />
+        <WorkersField workers={draft.workers} />
+      </div>
+      <SymmetryField draft={draft} plugin={plugin} setup={setup} />
+    </>
+  );
+}
+
+/** Settings that deserve a search of their own, by what they set. */
+function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
+  const strings = useStrings(exploreStrings);
+  const settings = useLabState(({ language }) => plugin.strings[language].settings);
+  const { variants = [] } = plugin.search ?? {};
+  if (variants.length === 0) return null;
+  return (
+    <label className={styles.field}>
+      {strings.variant}
+      <select
+        className={controls.field}
+        value={draft.variant ?? ''}
+        onChange={({ target: { value } }) => {
+          // Their cluster, bounds and commands are their own.
+          const variant = value === '' ? null : Number(value);
+          exploration.change({ variant, servers: null, clients: null, bounds: {}, commands: null });
+        }}
+      >
+        <option value="">{strings.usualVariant}</option>
+        {variants.map((config, place) => {
+          const name = Object.entries(config)
+            .map(([key, value]) => `${settings[key]!.title}: ${String(value)}`)
+            .join(', ');
+          return (
+            <option key={name} value={place}>
+              {name}
+            </option>
+          );
+        })}
+      </select>
+    </label>
+  );
+}
+
+function CommandsField({ commands, error }: { readonly commands: readonly string[]; readonly error: string | null }) {
+  const strings = useStrings(exploreStrings);
+  const hint = useId();
+  return (
+    <label className={styles.field}>
+      {strings.commands}
+      <textarea
+        className={controls.field}
+        rows={Math.max(2, commands.length)}
+        defaultValue={commands.join('\n')}
+        aria-invalid={error !== null}
+        aria-describedby={hint}
+        onChange={(event) => {
+          const lines = event.target.value.split('\n').map((line) => line.trim());
+          exploration.change({ commands: lines.filter((line) => line !== '') });
+        }}
+      />
+      <small id={hint} className={error === null ? undefined : styles.error}>
+        {error ?? strings.commandsText}
+      </small>
+    </label>
+  );
+}
+
+function BoundFields({ draft, plugin, bounds }: Omit<Props, 'error'> & { readonly bounds: Bounds }) {
+  const strings = useStrings(exploreStrings);
+  const epoch = useLabState(({ language }) => plugin.strings[language].epoch);
+  return (
+    <fieldset className={styles.bounds}>
+      <legend>{strings.bounds}</legend>
+      <div className={styles.pairs}>
+        {BOUNDS.map((bound) => (
+          <CountField
+            key={bound}
+            label={strings.bound[bound](epoch)}
+            value={bounds[bound]}
+            min={bound === 'epochs' || bound === 'inflight' ? 1 : 0}
+            max={bound === 'inflight' ? 1_000 : MOST}
+            change={(value) => exploration.change({ bounds: { ...draft.bounds, [bound]: value } })}
+          />
+        ))}
+      </div>
+      <small>{strings.boundsText}</small>
+    </fieldset>
+  );
+}
+
+function OrderField({ order }: Pick<ExploreDraft, 'order'>) {
+  const strings = useStrings(exploreStrings);
+  return (
+    <label className={styles.field}>
+      {strings.order}
+      <select
+        className={controls.field}
+        value={order}
+        onChange={(event) => exploration.change({ order: event.target.value as ExploreDraft['order'] })}
+      >
+        {ORDERS.map((one) => (
+          <option key={one} value={one}>
+            {strings.orders[one]}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Whether servers that differ in names alone count as one. */
+function SymmetryField({ draft, plugin, setup }: Omit<Props, 'error'> & { readonly setup: Setup }) {
+  const strings = useStrings(exploreStrings);
+  const hint = useId();
+  const { tooMany } = symmetricNodes(plugin, setup);
+  return (
+    <>
+      <label className={styles.check} title={strings.symmetryText}>
+        <input
+          type="checkbox"
+          checked={draft.symmetry && tooMany === 0}
+          disabled={tooMany > 0}
+          aria-describedby={tooMany > 0 ? hint : undefined}
+          onChange={(event) => exploration.change({ symmetry: event.target.checked })}
+        />
+        {strings.symmetry}
+      </label>
+      {tooMany > 0 && (
+        <small id={hint} className={styles.soft}>
+          {strings.toldApart(tooMany)}
+        </small>
+      )}
+    </>
+  );
+}

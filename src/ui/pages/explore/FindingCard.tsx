@@ -1,0 +1,60 @@
+/** The property that broke, and the run that shows it. */
+import { CircleX, Link2, LogIn, Play } from 'lucide-react';
+import { useState } from 'react';
+import type { Finding, Job } from '#app/explore/job.ts';
+import { propertyTitle, violationText } from '#app/explore/property-strings.ts';
+import { linkOf, openAtEnd, watchFinding } from '#app/explore/watch.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './explore.module.css';
+import { exploreStrings } from './strings/strings.ts';
+
+export function FindingCard({
+  finding,
+  job,
+  plugin,
+}: {
+  readonly finding: Finding;
+  readonly job: Job;
+  readonly plugin: ProtocolPlugin;
+}) {
+  const lab = useLab();
+  const strings = useStrings(exploreStrings);
+  const language = useLabState((state) => state.language);
+  const [copied, setCopied] = useState(false);
+  const shortest = job.request.kind === 'explore' && job.request.order === 'breadth';
+  const copy = async (): Promise<void> => {
+    await navigator.clipboard.writeText(await linkOf(plugin, finding));
+    setCopied(true);
+  };
+  return (
+    <section className={styles.finding}>
+      <CircleX size={20} aria-hidden />
+      <div>
+        <div role="alert">
+          <h3>{strings.found(propertyTitle(plugin, language, finding.property))}</h3>
+          <p>{violationText(plugin, language, finding.property, finding.params)}</p>
+        </div>
+        <p className={styles.soft}>
+          {strings.length(finding.events, finding.choices)}
+          {finding.shrinking ? ` · ${strings.shrinking}` : shortest ? ` · ${strings.shortest}` : ''}
+        </p>
+      </div>
+      <div className={styles.findingActions}>
+        <button type="button" className={controls.primary} onClick={() => void watchFinding(lab, plugin, finding)}>
+          <Play size={14} aria-hidden />
+          {strings.watch}
+        </button>
+        <button type="button" className={controls.button} onClick={() => void openAtEnd(lab, plugin, finding)}>
+          <LogIn size={14} aria-hidden />
+          {strings.openAt}
+        </button>
+        <button type="button" className={controls.button} onClick={() => void copy()}>
+          <Link2 size={14} aria-hidden />
+          {copied ? strings.copied : strings.copyLink}
+        </button>
+      </div>
+    </section>
+  );
+}

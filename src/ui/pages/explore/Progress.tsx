@@ -1,0 +1,218 @@
+/** How far a search is: its figures, its result so far, which properties hold, and which rules were used. */
+import { ChevronDown, Pause, Play, Share2, Square } from 'lucide-react';
+import { useDeferredValue } from 'react';
+import { DRAWABLE } from '#app/explore/graph.ts';
+import type { Job } from '#app/explore/job.ts';
+import { symmetricNodes } from '#app/explore/fits.ts';
+import { isTried } from '#app/explore/property-strings.ts';
+import { exploration } from '#app/explore/explore.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { StateGraph } from './StateGraph.tsx';
+import { Coverage } from './Coverage.tsx';
+import { FindingCard } from './FindingCard.tsx';
+import { Liveness } from './Liveness.tsx';
+import { PropertyList } from './PropertyList.tsx';
+import styles from './explore.module.css';
+import type { ExplorePageStrings } from './strings/types.ts';
+import { exploreStrings } from './strings/strings.ts';
+
+interface Props {
+  readonly job: Job;
+  /** What is searched. */
+  readonly plugin: ProtocolPlugin;
+}
+
+export function Progress({ job, plugin }: Props) {
+  const strings = useStrings(exploreStrings);
+  // The long lists are first drawn in tasks of their own, after that of the click.
+  const listed = useDeferredValue(true, false);
+  return (
+    <>
+      <div className={styles.bar}>
+        <span className={styles.status} data-status={job.status} role="status">
+          {strings.status[job.status]}
+        </span>
+        <strong>{useLabState(({ language }) => plugin.strings[language].name)}</strong>
+        <Off job={job} plugin={plugin} />
+        <span className={styles.controls}>
+          {job.status === 'running' && (
+            <button type="button" className={controls.button} onClick={() => exploration.pause()}>
+              <Pause size={14} aria-hidden />
+              {strings.pause}
+            </button>
+          )}
+          {job.status === 'paused' && (
+            <button type="button" className={controls.button} onClick={() => exploration.resume()}>
+              <Play size={14} aria-hidden />
+              {strings.resume}
+            </button>
+          )}
+          {(job.status === 'running' || job.status === 'paused') && (
+            <button type="button" className={controls.button} onClick={() => exploration.stop()}>
+              <Square size={14} aria-hidden />
+              {strings.stop}
+            </button>
+          )}
+        </span>
+      </div>
+      <dl className={styles.tiles}>
+        {tilesOf(job, strings).map(([name, value, more]) => (
+          <div key={name} className={styles.tile}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+            {more !== undefined && <dd className={styles.more}>{more}</dd>}
+          </div>
+        ))}
+      </dl>
+      {job.why !== null && (
+        <p className={styles.error} role="alert">
+          {strings.failed(job.why)}
+        </p>
+      )}
+      {job.full && <p className={styles.answer}>{strings.full}</p>}
+      {job.finding === null ? (
+        <Answer job={job} plugin={plugin} />
+      ) : (
+        <FindingCard finding={job.finding} job={job} plugin={plugin} />
+      )}
+      <Picture job={job} plugin={plugin} />
+      <Liveness job={job} plugin={plugin} />
+      {listed && (
+        <div className={styles.columns}>
+          <PropertyList job={job} plugin={plugin} />
+          <Coverage job={job} plugin={plugin} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** The picture of all states, or the way to it where there are few. */
+function Picture({ job: { status, figures, graph }, plugin }: Props) {
+  const { graph: strings } = useStrings(exploreStrings);
+  if (figures.kind === 'fuzz' || status !== 'done' || !figures.complete || figures.distinct > DRAWABLE) return null;
+  if (graph === null)
+    return (
+      <div>
+        <button type="button" className={controls.button} onClick={() => void exploration.draw()}>
+          <Share2 size={14} aria-hidden />
+          {strings.draw}
+        </button>
+      </div>
+    );
+  if (graph === 'drawing') return <p role="status">{strings.drawing}</p>;
+  return 'why' in graph ? (
+    <p className={styles.error} role="alert">
+      {strings.failed(graph.why)}
+    </p>
+  ) : (
+    <StateGraph graph={graph} plugin={plugin} />
+  );
+}
+
+function Off({ job: { request }, plugin }: Props) {
+  const said = useLabState(({ language }) => plugin.strings[language].rules);
+  const off = request.kind === 'fuzz' ? request.off : request.setup.scenario.off;
+  return (
+    <>
+      {off.map((rule) => (
+        <span key={rule} className={styles.offRule}>
+          {said[rule]?.title ?? rule}
+        </span>
+      ))}
+    </>
+  );
+}
+
+/** Of so few states the tables beside them take most of the memory. */
+const ENOUGH = 10_000;
+
+function tilesOf(
+  { figures, perSecond, seconds }: Job,
+  strings: ExplorePageStrings,
+): readonly (readonly [name: string, value: string, more?: string])[] {
+  const { figures: names, count } = strings;
+  if (figures.kind === 'fuzz') {
+    return [
+      [names.runs, count(figures.runs)],
+      [names.events, count(figures.events)],
+      [names.simulated, strings.hours(figures.simulated)],
+      [names.eventsPerSecond, count(Math.round(perSecond))],
+      [names.time, strings.seconds(seconds)],
+    ];
+  }
+  return [
+    [names.distinct, count(figures.distinct), strings.generated(figures.generated)],
+    [names.perSecond, count(Math.round(perSecond))],
+    [names.depth, count(figures.depth)],
+    [names.frontier, count(figures.frontier)],
+    figures.distinct < ENOUGH
+      ? [names.memory, strings.bytes(figures.bytes)]
+      : [names.memory, strings.bytes(figures.bytes), strings.perState(figures.bytes / figures.distinct)],
+    [names.time, strings.seconds(seconds)],
+  ];
+}
+
+/** Folded: what “every schedule” leaves out. */
+function Uncovered({
+  request: { setup, symmetry },
+  plugin,
+}: {
+  readonly request: Extract<Job['request'], { readonly kind: 'explore' }>;
+  readonly plugin: ProtocolPlugin;
+}) {
+  const { uncovered: strings } = useStrings(exploreStrings);
+  const { timers, freeTimers, bounds } = setup;
+  const absent = (['crashes', 'tears', 'drops', 'duplicates', 'partitions'] as const).filter(
+    (bound) => bounds[bound] === 0,
+  );
+  return (
+    <details className={styles.fold}>
+      <summary>
+        <ChevronDown size={14} aria-hidden />
+        {strings.title}
+      </summary>
+      <ul className={styles.uncovered}>
+        <li>{strings.time}</li>
+        <li>{strings.timers([...timers, ...freeTimers])}</li>
+        <li>{strings.bounds(absent)}</li>
+        {symmetry && symmetricNodes(plugin, setup).sets.length > 0 && <li>{strings.symmetry}</li>}
+      </ul>
+    </details>
+  );
+}
+
+/** What the search says while nothing is broken. */
+function Answer({ job: { request, figures, cases }, plugin }: Props) {
+  const strings = useStrings(exploreStrings);
+  const epoch = useLabState(({ language }) => plugin.strings[language].epoch);
+  const properties = plugin.properties.filter(
+    (property) => property.kind === 'always' && isTried(property, request.kind),
+  );
+  const tried = properties.filter(({ name }) => cases[name] !== undefined);
+  if (figures.kind === 'fuzz' || request.kind === 'fuzz') {
+    return figures.kind === 'fuzz' && figures.runs > 0 ? (
+      <p className={styles.answer}>
+        {strings.randomTests(figures.runs, figures.events)}{' '}
+        {strings.allHold(tried.length, properties.length - tried.length)}
+      </p>
+    ) : null;
+  }
+  if (figures.distinct === 0) return null;
+  const {
+    scenario: { servers },
+    bounds,
+  } = request.setup;
+  const within = strings.within(servers.length, bounds, epoch);
+  return (
+    <div className={styles.answer} data-complete={figures.complete || undefined}>
+      <p>
+        {figures.complete ? strings.covered(within, figures.distinct) : strings.sofar(within, figures.distinct)}{' '}
+        {strings.allHold(tried.length, properties.length - tried.length)}
+      </p>
+      {figures.complete && <Uncovered request={request} plugin={plugin} />}
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+/** Every property of what is searched: broken or not, and what a search should come across, seen or not. */
+import { CircleDashed, TimerOff } from 'lucide-react';
+import { memo } from 'react';
+import type { Job } from '#app/explore/job.ts';
+import { isTried } from '#app/explore/property-strings.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Property } from '#model/property.ts';
+import type { PropertyStatus } from '#ui/run/panels/properties/property-status.ts';
+import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './explore.module.css';
+import { exploreStrings } from './strings/strings.ts';
+
+export function PropertyList({
+  job: { request, finding, sighted, figures, cases },
+  plugin,
+}: {
+  readonly job: Job;
+  readonly plugin: ProtocolPlugin;
+}) {
+  const strings = useStrings(exploreStrings);
+  const said = useLabState(({ language }) => plugin.strings[language].properties);
+  const holds = figures.kind === 'explore' && figures.complete ? strings.proven : strings.holds;
+  /** null: it is not known whether it holds. */
+  const standingOf = (property: Property): readonly [state: PropertyStatus['state'] | null, text: string] => {
+    const { name, kind } = property;
+    if (!isTried(property, request.kind)) return [null, strings.notTried];
+    if (kind === 'sometimes') return sighted.includes(name) ? ['sighted', strings.seen] : ['unseen', strings.unseen];
+    if (finding?.property === name) return ['broken', strings.broken];
+    const tried = cases[name];
+    return tried === undefined ? [null, strings.nothingToJudge] : ['holds', holds(tried)];
+  };
+  return (
+    <section>
+      <h3 className={styles.heading}>{strings.properties}</h3>
+      <ul className={styles.properties}>
+        {plugin.properties.map((property) => {
+          const [state, text] = standingOf(property);
+          return (
+            <PropertyRow key={property.name} property={property} said={said[property.name]} state={state} text={text} />
+          );
+        })}
+      </ul>
+    </section>
+  );
+}
+
+interface RowProps {
+  readonly property: Property;
+  readonly said: { readonly title: string; readonly text: string } | undefined;
+  readonly state: PropertyStatus['state'] | null;
+  readonly text: string;
+}
+
+const PropertyRow = memo(function PropertyRow({ property, said, state, text }: RowProps) {
+  const Untried = property.timed === true ? TimerOff : CircleDashed;
+  return (
+    <li data-state={state} title={said?.text}>
+      {state === null ? <Untried size={15} className={styles.untried} aria-hidden /> : <PropertyIcon state={state} />}
+      <span>{said?.title ?? property.name}</span>
+      <span className={styles.soft}>{text}</span>
+    </li>
+  );
+});

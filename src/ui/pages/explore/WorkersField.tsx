@@ -1,0 +1,19 @@
+import { exploration, type ExploreDraft } from '#app/explore/explore.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { CountField } from './CountField.tsx';
+import { exploreStrings } from './strings/strings.ts';
+
+const MOST = 16;
+
+export function WorkersField({ workers }: Pick<ExploreDraft, 'workers'>) {
+  const strings = useStrings(exploreStrings);
+  return (
+    <CountField
+      label={strings.workers}
+      value={workers}
+      min={1}
+      max={MOST}
+      change={(count) => exploration.change({ workers: count })}
+    />
+  );
+}

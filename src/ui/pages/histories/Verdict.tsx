@@ -1,0 +1,122 @@
+/** The verdict in a sentence, what it means, and what can be asked instead. */
+import { CircleHelp, CircleX, ShieldCheck } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { checkAgain, stopChecking, weakerVerdicts, type HistoryState } from '#app/histories/history-store.ts';
+import type { OpenedHistory } from '#app/histories/open-history.ts';
+import { Citation } from '#ui/shared/references/Citation.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './histories.module.css';
+import { verdictStringsOf } from './verdict-strings.ts';
+import { operationText, valueText } from './operation-text.ts';
+import type { HistoryStrings } from './strings/types.ts';
+import { historyStrings } from './strings/strings.ts';
+
+/** How much more patience is offered where it ended. */
+const TIMES = 10;
+/** States that are named. */
+const NAMED = 4;
+
+export function Verdict({
+  opened,
+  progress,
+}: {
+  readonly opened: OpenedHistory;
+  readonly progress: HistoryState['progress'];
+}) {
+  const lab = useLab();
+  const strings = useStrings(historyStrings);
+  const {
+    checkResult: { verdict, steps },
+    consistency,
+  } = opened;
+  const said = verdictStringsOf(strings, consistency);
+  const Icon = verdict === true ? ShieldCheck : verdict === false ? CircleX : CircleHelp;
+  return (
+    <section className={styles.verdict} data-verdict={String(verdict)} aria-live="polite">
+      <Icon size={22} aria-hidden />
+      <div className={styles.sentence}>
+        <h3>{verdict === true ? said.holds : verdict === false ? said.broken : said.unknown}</h3>
+        <p>{textOf(opened, strings)}</p>
+        <p className={styles.means}>
+          <Citation text={said.means} />
+        </p>
+        <Weaker key={opened.model} opened={opened} />
+      </div>
+      {progress !== null && <CheckingProgress progress={progress} />}
+      {progress === null && verdict === 'unknown' && consistency === 'linearizable' && (
+        <button
+          type="button"
+          className={controls.button}
+          onClick={() => void checkAgain(lab, { configurations: Math.max(1, steps) * TIMES })}
+        >
+          {strings.continue(TIMES)}
+        </button>
+      )}
+    </section>
+  );
+}
+
+/** What does hold where linearizability does not; each the way to its own verdict. */
+function Weaker({ opened }: { readonly opened: OpenedHistory }) {
+  const lab = useLab();
+  const strings = useStrings(historyStrings);
+  const [known, setKnown] = useState<Awaited<ReturnType<typeof weakerVerdicts>>>([]);
+  useEffect(() => {
+    const wanted = new AbortController();
+    weakerVerdicts(opened, wanted.signal).then(setKnown, () => undefined);
+    return () => wanted.abort();
+  }, [opened]);
+  if (known.length === 0) return null;
+  return (
+    <ul className={styles.weaker} aria-label={strings.weaker}>
+      {known.map(([promise, verdict]) => (
+        <li key={promise} data-verdict={String(verdict)}>
+          <button type="button" onClick={() => void checkAgain(lab, { consistency: promise })}>
+            {strings.verdicts[promise].name}: {verdict ? strings.holds : strings.violated}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function CheckingProgress({ progress }: { readonly progress: NonNullable<HistoryState['progress']> }) {
+  const lab = useLab();
+  const strings = useStrings(historyStrings);
+  return (
+    <div className={styles.working} role="status">
+      <progress
+        className={styles.progress}
+        aria-label={strings.progress(progress)}
+        {...(progress.part === 'reading' ? { value: progress.share } : {})}
+      />
+      <span>{strings.progress(progress)}</span>
+      <button type="button" className={controls.button} onClick={() => stopChecking(lab)}>
+        {strings.stop}
+      </button>
+    </div>
+  );
+}
+
+function textOf(opened: OpenedHistory, strings: HistoryStrings): string {
+  const { checkResult, consistency, milliseconds, transactions } = opened;
+  const { verdict, firstBad, operations, steps } = checkResult;
+  if (transactions !== null) {
+    const { not, unknown } = transactions;
+    if (not.length > 0) return strings.transactions.ruledOut(not);
+    return unknown === null
+      ? strings.transactions.clean(operations.length, milliseconds)
+      : strings.transactions.unknown[unknown];
+  }
+  if (verdict === true) return strings.holdsText(operations.length, steps, milliseconds);
+  if (verdict === 'unknown') return consistency === 'linearizable' ? strings.unknownText(steps) : strings.weakUnknown;
+  if (firstBad === null) return strings.weakViolated;
+  const operation = operations[firstBad.operation]!;
+  return strings.violatedText(
+    String(operation.process),
+    operationText(operation, true),
+    operation.return ?? operation.call,
+    firstBad.states.slice(0, NAMED).map(valueText),
+  );
+}

@@ -1,0 +1,179 @@
+/** A checked history as a picture: a row for each process, a bar from each call to its return, bands of faults, and the order as a line. */
+import { FIXED_LANGUAGE } from '#model/language.ts';
+import type { HistoryState } from '#app/histories/history-store.ts';
+import type { OpenedHistory } from '#app/histories/open-history.ts';
+import { operationText, type CheckedOperation } from '#ui/pages/histories/operation-text.ts';
+import { pointsOf } from '#ui/shared/drawing/order-line.ts';
+
+type Fault = HistoryState['bands'][number];
+
+/** order: every event takes the same room; time: as the clock says, ms. */
+export type Axis = 'order' | 'time';
+
+export interface ChartBar {
+  /** Place in the model's operations. */
+  readonly id: number;
+  readonly row: number;
+  readonly from: number;
+  /** null: it may take effect at any later time. */
+  readonly to: number | null;
+  readonly reads: boolean;
+  /** Its client was told that it failed. */
+  readonly failed: boolean;
+}
+
+export interface ChartBand {
+  readonly name: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Stop {
+  readonly id: number;
+  readonly row: number;
+  readonly at: number;
+}
+
+export interface ChartModel {
+  readonly axis: Axis;
+  /** Operations name the object that they are about. */
+  readonly keyed: boolean;
+  readonly rows: readonly string[];
+  /** Those that were checked, then those that failed and so were not. */
+  readonly operations: readonly CheckedOperation[];
+  /** In the order of their calls. */
+  readonly bars: readonly ChartBar[];
+  readonly bands: readonly ChartBand[];
+  /** Where each operation of the order takes effect; empty: no order is known. */
+  readonly stops: readonly Stop[];
+  readonly wrong: number | null;
+  readonly end: number;
+}
+
+const READS = new Set(['read', 'get', 'r']);
+
+/** `key`: only operations on that object; null: all. Of tens of thousands this is one task of the page, so each is touched a few times only. */
+export function chartOf(
+  { events, checkResult }: Pick<OpenedHistory, 'events' | 'checkResult'>,
+  bands: readonly Fault[],
+  axis: Axis,
+  key: string | null,
+): ChartModel {
+  const places = placesOf(events, axis);
+  const { order, firstBad } = checkResult;
+  const { operations, failed } = withFailures(checkResult.operations, failuresIn(events));
+  const shown = [...operations.keys()].filter((id) => key === null || keyText(operations[id]!.key) === key);
+  const processes = new Map<string, number | string>();
+  for (const id of shown) processes.set(String(operations[id]!.process), operations[id]!.process);
+  const rows = [...processes.values()].toSorted(byProcess).map(String);
+  const rowOf = new Map(rows.map((row, index) => [row, index]));
+  const bars = shown
+    .map((id): ChartBar => {
+      const { process, call, return: end, f } = operations[id]!;
+      return {
+        id,
+        row: rowOf.get(String(process))!,
+        from: places.at(call),
+        to: end === null ? null : places.at(end),
+        reads: READS.has(f),
+        failed: failed.has(call),
+      };
+    })
+    .sort((a, b) => a.from - b.from);
+  const byId: ChartBar[] = [];
+  for (const bar of bars) byId[bar.id] = bar;
+  const ordered = (order ?? []).flatMap((id) => byId[id] ?? []);
+  const points = pointsOf(ordered);
+  return {
+    axis,
+    keyed: key === null,
+    rows,
+    operations,
+    bars,
+    end: places.end,
+    bands: bands.map(({ f, from, to }) => ({
+      name: f,
+      from: places.at(from),
+      to: to === null ? places.end : places.at(to),
+    })),
+    stops: ordered.map(({ id, row }, index) => ({ id, row, at: points[index]! })),
+    wrong: firstBad !== null && byId[firstBad.operation] !== undefined ? firstBad.operation : null,
+  };
+}
+
+/** What was done, as people read it. */
+export function textOf(
+  { operations, keyed }: Pick<ChartModel, 'operations' | 'keyed'>,
+  { id, failed }: Pick<ChartBar, 'id' | 'failed'>,
+): string {
+  const operation = operations[id]!;
+  return operationText(failed ? { ...operation, return: null } : operation, keyed);
+}
+
+/** Those that failed, by their calls, may have been checked, too. */
+function withFailures(
+  checked: readonly CheckedOperation[],
+  failures: readonly CheckedOperation[],
+): { readonly operations: readonly CheckedOperation[]; readonly failed: ReadonlySet<number> } {
+  const failed = new Set(failures.map(({ call }) => call));
+  if (failures.length === 0) return { operations: checked, failed };
+  const known = new Set(checked.map(({ call }) => call));
+  return { operations: [...checked, ...failures.filter(({ call }) => !known.has(call))], failed };
+}
+
+/** What failed, as it was asked. */
+function failuresIn(events: OpenedHistory['events']): readonly CheckedOperation[] {
+  const open = new Map<number | string, OpenedHistory['events'][number]>();
+  return events.flatMap(({ process, type, index }, place): CheckedOperation[] => {
+    const asked = open.get(process);
+    if (type === 'invoke') open.set(process, events[place]!);
+    return type !== 'fail' || asked === undefined
+      ? []
+      : [
+          {
+            process,
+            f: asked.f,
+            value: asked.value,
+            ...(asked.key === undefined ? {} : { key: asked.key }),
+            call: asked.index,
+            return: index,
+          },
+        ];
+  });
+}
+
+interface Places {
+  readonly at: (index: number) => number;
+  readonly end: number;
+}
+
+/** Where events stand on an axis; an event without a time stands with the one before it. */
+function placesOf(events: OpenedHistory['events'], axis: Axis): Places {
+  const byIndex: number[] = [];
+  let [time, begin] = [0, 0];
+  events.forEach((event, place) => {
+    time = Math.max(time, (event.time ?? 0) / 1_000_000);
+    if (place === 0 && axis === 'time') begin = time;
+    byIndex[event.index] = axis === 'order' ? place : time;
+  });
+  const last = axis === 'order' ? events.length : time;
+  return { at: (index) => (byIndex[index] ?? last) - begin, end: last - begin };
+}
+
+export function hasTimes(events: OpenedHistory['events']): boolean {
+  return events.some(({ time }) => time !== undefined && time > 0);
+}
+
+/** The objects that a history is about, as text, in the order in which they come; empty: there is only one. */
+export function keysOf({ operations }: OpenedHistory['checkResult']): readonly string[] {
+  return [...new Set(operations.flatMap(({ key }) => (key === undefined ? [] : [keyText(key)])))];
+}
+
+function keyText(key: unknown): string {
+  return typeof key === 'string' ? key : JSON.stringify(key);
+}
+
+function byProcess(a: number | string, b: number | string): number {
+  if (typeof a === 'number' && typeof b === 'number') return a - b;
+  return String(a).localeCompare(String(b), FIXED_LANGUAGE, { numeric: true });
+}

@@ -1,0 +1,133 @@
+/**
+ * A small running cluster: nodes by tone and epoch, messages on their way. React draws when the moment changes; what only
+ * moves with time moves without it. A picture that nobody sees, or that should not move, stands still.
+ */
+import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
+import { Thumbnail } from '#app/scenarios/thumbnail.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { Packet, World } from '#model/world.ts';
+import { along } from '#ui/run/stage/geometry/lane.ts';
+import { lookOfMessage, lookOfNode } from '#ui/run/looks.ts';
+import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import { useLabState } from '#ui/shared/use-lab.ts';
+import { placesFor, SIZE, type Places } from './places.ts';
+import styles from './home.module.css';
+import { Client, Message, Server, Wires } from './marks.tsx';
+import { shareFrames } from './turns.ts';
+
+/** However busy the cluster, a small picture has no room for more messages. */
+const SEEN = 40;
+
+export const Picture = memo(function Picture({
+  plugin,
+  preset,
+  paused,
+  label,
+}: {
+  readonly plugin: ProtocolPlugin;
+  readonly preset: ScenarioPreset;
+  readonly paused: boolean;
+  readonly label: string;
+}) {
+  const view = useLabState(({ language }) => plugin.views[language]);
+  const { servers, clients } = preset.scenario;
+  const places = useMemo(() => placesFor(servers, clients), [servers, clients]);
+  const frame = useRef<SVGSVGElement>(null);
+  const [marks] = useState(() => new Map<string, SVGGElement>());
+  const { world, packets, runs } = useCluster(plugin, preset, { paused, frame, places, marks });
+  return (
+    <svg
+      ref={frame}
+      className={styles.picture}
+      viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
+      role="img"
+      aria-label={label}
+      data-runs={runs}
+    >
+      <Wires servers={places.servers} />
+      {places.servers.map((place) => (
+        <Server
+          key={place.id}
+          place={place}
+          record={world.nodes[place.id]!}
+          look={lookOfNode(view, world.nodes[place.id]!, place.id)}
+        />
+      ))}
+      {places.clients.map((place) => (
+        <Client key={place.id} place={place} record={world.nodes[place.id]!} />
+      ))}
+      {packets.map((packet) => (
+        <Message
+          key={packet.id}
+          id={packet.id}
+          look={lookOfMessage(view, packet)}
+          fromServer={servers.includes(packet.from)}
+          marks={marks}
+        />
+      ))}
+    </svg>
+  );
+});
+
+interface Drawn {
+  readonly paused: boolean;
+  readonly frame: RefObject<Element | null>;
+  readonly places: Places;
+  readonly marks: ReadonlyMap<string, SVGGElement>;
+}
+
+/** The cluster as it is now. It runs while it is seen; where nothing should move, it stands at a moment that says something. */
+function useCluster(plugin: ProtocolPlugin, preset: ScenarioPreset, { paused, frame, places, marks }: Drawn) {
+  const [thumbnail] = useState(() => new Thumbnail(plugin, preset));
+  const [world, setWorld] = useState<World>(thumbnail.world);
+  const seen = useSeen(frame);
+  const still = useReducedMotion();
+  const runs = seen && !paused && !still;
+  const packets = useMemo(() => world.packets.filter(({ from, to }) => from !== to).slice(0, SEEN), [world]);
+  useLayoutEffect(() => put(packets, places, thumbnail.time, marks), [packets, places, thumbnail, marks]);
+  useEffect(() => {
+    if (!runs) return undefined;
+    return shareFrames((elapsed) => {
+      const was = thumbnail.world;
+      thumbnail.pass(elapsed);
+      if (thumbnail.world === was) put(was.packets, places, thumbnail.time, marks);
+      else setWorld(thumbnail.world);
+    });
+  }, [runs, places, thumbnail, marks]);
+  useEffect(() => {
+    if (!seen || !still) return undefined;
+    const end = shareFrames(() => {
+      end();
+      thumbnail.pose();
+      setWorld(thumbnail.world);
+    });
+    return end;
+  }, [seen, still, thumbnail]);
+  return { world, packets, runs };
+}
+
+/** Puts the marks of messages where they are at a virtual time. */
+function put(packets: readonly Packet[], places: Places, time: Millis, marks: ReadonlyMap<string, SVGGElement>): void {
+  for (const { id, from, to, sent, due } of packets) {
+    const mark = marks.get(id);
+    if (mark === undefined) continue;
+    const { x, y } = along(
+      places.lane(from, to),
+      due <= sent ? 1 : Math.max(0, Math.min(1, (time - sent) / (due - sent))),
+    );
+    mark.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+  }
+}
+
+/** Whether any of it is on the screen. */
+function useSeen(element: RefObject<Element | null>): boolean {
+  const [seen, setSeen] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => setSeen(entries.at(-1)!.isIntersecting));
+    observer.observe(element.current!);
+    return () => observer.disconnect();
+  }, [element]);
+  return seen;
+}

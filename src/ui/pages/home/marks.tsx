@@ -1,0 +1,91 @@
+/** What a small picture is made of. */
+import { memo } from 'react';
+import type { MessageView, NodeView } from '#model/view.ts';
+import type { NodeRecord } from '#model/world.ts';
+import { Cylinder, Crown, Cross, PauseBars } from '#ui/run/stage/glyphs.tsx';
+import type { Place } from '#ui/run/stage/geometry/lane.ts';
+import { epochColour } from '#ui/shared/theme/epochs.ts';
+import styles from './home.module.css';
+
+/** Everybody can talk to everybody. */
+export const Wires = memo(function Wires({ servers }: { readonly servers: readonly Place[] }) {
+  const lines = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => `M${a.x} ${a.y}L${b.x} ${b.y}`));
+  return <path className={styles.wires} d={lines.join('')} />;
+});
+
+export const Server = memo(function Server({
+  place: { id, x, y, halfWidth: radius },
+  record,
+  look,
+}: {
+  readonly place: Place;
+  readonly record: NodeRecord;
+  readonly look: NodeView;
+}) {
+  const down = record.status === 'down';
+  return (
+    <g
+      className={styles.server}
+      transform={`translate(${x} ${y})`}
+      style={{ color: epochColour(look.epoch) }}
+      data-tone={look.tone}
+      data-status={record.status}
+    >
+      {look.store === true ? <Cylinder radius={radius * 1.1} /> : <circle r={radius} />}
+      <text y={look.store === true ? 8 : 4}>{id}</text>
+      {look.tone === 'leading' && !down && <Crown y={-radius - 6} size={6} />}
+      {down && record.boots > 0 && <Cross x={radius * 0.75} y={-radius * 0.75} size={6} />}
+      {record.status === 'paused' && <PauseBars x={radius * 0.75} y={-radius * 0.75} size={6} />}
+    </g>
+  );
+});
+
+export const Client = memo(function Client({
+  place: { id, x, y, halfWidth, halfHeight },
+  record,
+}: {
+  readonly place: Place;
+  readonly record: NodeRecord;
+}) {
+  return (
+    <g className={styles.client} transform={`translate(${x} ${y})`} data-status={record.status}>
+      <rect x={-halfWidth} y={-halfHeight} width={2 * halfWidth} height={2 * halfHeight} rx={6} />
+      <text y={4}>{id}</text>
+    </g>
+  );
+});
+
+export const Message = memo(function Message({
+  id,
+  look,
+  fromServer,
+  marks,
+}: {
+  readonly id: string;
+  readonly look: MessageView;
+  readonly fromServer: boolean;
+  readonly marks: Map<string, SVGGElement>;
+}) {
+  const client = look.kind === 'client';
+  const thin = look.kind === 'heartbeat' || look.kind === 'heartbeatReply';
+  const hollow = look.kind === 'reply' || look.kind === 'heartbeatReply' || (client && fromServer);
+  const size = thin ? 3 : 5;
+  const set = (element: SVGGElement): (() => void) => {
+    marks.set(id, element);
+    return () => void marks.delete(id);
+  };
+  return (
+    <g
+      ref={set}
+      className={styles.message}
+      style={{ color: client ? 'var(--ink-soft)' : epochColour(look.epoch) }}
+      data-hollow={hollow}
+    >
+      {client || look.kind === 'snapshot' ? (
+        <rect x={-size} y={-size} width={2 * size} height={2 * size} rx={2} />
+      ) : (
+        <circle r={size} />
+      )}
+    </g>
+  );
+});

@@ -1,0 +1,87 @@
+/** What every lesson has around it: its name, the ways out of it, and a focus that follows its steps. */
+import { X } from 'lucide-react';
+import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
+import { useStore } from 'zustand';
+import { COURSE, type Lesson } from '#app/course/course.ts';
+import { openLesson } from '#app/course/open.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
+import { plugins } from '#ui/shared/loading/plugins.ts';
+import { focusOn, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './lesson.module.css';
+import { shortCourse } from './short-course.ts';
+import { learnStrings } from '#ui/pages/course/strings/strings.ts';
+
+export type ShownLesson = Lesson & { readonly hideWhy: boolean };
+export type LessonStep = 'before' | 'run' | 'question' | 'task' | 'elsewhere' | 'result';
+
+interface Props {
+  readonly lesson: ShownLesson;
+  readonly step: LessonStep;
+  /** Beside the title. */
+  readonly status?: ReactNode;
+  readonly close: () => void;
+  readonly children: ReactNode;
+}
+
+export function LessonFrame({ lesson, step, status, close, children }: Props) {
+  const lab = useLab();
+  const strings = useStrings(learnStrings).lesson;
+  const { title } = useStrings(courseStrings).lessons[lesson.id];
+  const embedded = useLabState((state) => state.embedded);
+  const next = useNextLesson(lesson);
+  return (
+    <section ref={useStepFocus(step)} className={styles.bar} aria-label={strings.name} data-step={step}>
+      <div className={styles.head}>
+        <h2>{strings.heading(lesson.number, title)}</h2>
+        <div className={styles.status}>{status}</div>
+        {next !== null && step !== 'result' && (
+          <button type="button" className={controls.plain} title={strings.skipHint} onClick={next}>
+            {strings.skip}
+          </button>
+        )}
+        {!embedded && (
+          <button type="button" className={controls.plain} onClick={() => lab.openDialog({ type: 'learn' })}>
+            {strings.all}
+          </button>
+        )}
+        <button
+          type="button"
+          className={controls.icon}
+          aria-label={strings.close}
+          title={strings.close}
+          onClick={close}
+        >
+          <X size={16} aria-hidden />
+        </button>
+      </div>
+      {children}
+    </section>
+  );
+}
+
+/** Opens the next one, of the short course if the reader has chosen that. null: there is none, or a frame shows only this one. */
+export function useNextLesson({ number, hideWhy }: ShownLesson): (() => void) | null {
+  const lab = useLab();
+  const short = useStore(shortCourse);
+  const next = COURSE.slice(number).find(({ core }) => core === true || !short);
+  if (next === undefined || lab.store.getState().embedded) return null;
+  return () => void openLesson(lab, plugins(), next, { hideWhy });
+}
+
+/** Each step has other controls. The one marked `data-first` gets the focus, unless the reader is busy elsewhere. */
+function useStepFocus(step: LessonStep): RefObject<HTMLElement | null> {
+  const bar = useRef<HTMLElement>(null);
+  const embedded = useLabState((state) => state.embedded);
+  const isNew = useRef(true);
+  useLayoutEffect(() => {
+    const first = bar.current!.querySelector<HTMLElement>('[data-first]');
+    const free = isNew.current || (document.activeElement?.matches('body, main, [role=dialog], [aria-live]') ?? true);
+    isNew.current = false;
+    bar.current!.scrollTop = 0;
+    if (first !== null && free && (!embedded || document.hasFocus()))
+      focusOn(first, step !== 'question' && reachedByPointer());
+  }, [step, embedded]);
+  return bar;
+}

@@ -1,0 +1,90 @@
+/** After the run: which option came true, why, and where to go from here. */
+import { Check, X } from 'lucide-react';
+import { useId, type MouseEvent } from 'react';
+import type { AnsweredQuestion } from '#app/course/prepare.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import styles from './lesson.module.css';
+import { useNextLesson, type ShownLesson } from './LessonFrame.tsx';
+import { learnStrings } from '#ui/pages/course/strings/strings.ts';
+
+interface Props {
+  readonly lesson: ShownLesson;
+  readonly question: AnsweredQuestion;
+  readonly answer: number | null;
+  /** By option: shows the run in which it is right, if there is one. */
+  readonly alternatives: readonly ((() => void) | undefined)[];
+  readonly again: () => void;
+  readonly close: () => void;
+}
+
+export function LessonResult(props: Props) {
+  const { lesson, question, answer, again, close } = props;
+  const strings = useStrings(learnStrings).lesson;
+  const { why } = useStrings(courseStrings).lessons[lesson.id];
+  const next = useNextLesson(lesson);
+  const id = useId();
+  return (
+    <div className={styles.result} onClickCapture={ignoreRepeated}>
+      <div>
+        <h3 className={styles.say} tabIndex={-1} aria-describedby={id} data-first>
+          {(answer === question.right ? strings.right : strings.outcome)(question.options[question.right]!)}
+        </h3>
+        <p className={styles.hint}>{question.ask}</p>
+        <Outcomes {...props} />
+      </div>
+      <p id={id} className={styles.why}>
+        {lesson.hideWhy ? strings.explainYourself : lesson.opens === null ? why : <GlossaryText text={why} />}
+      </p>
+      <div className={styles.buttons}>
+        {next !== null && (
+          <button type="button" className={controls.primary} onClick={next}>
+            {strings.next}
+          </button>
+        )}
+        <button type="button" className={controls.button} onClick={again}>
+          {strings.again}
+        </button>
+        <button type="button" className={controls.button} onClick={close}>
+          {strings.explore}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** Whoever clicks Next quickly must not leave the explanation by a button that has taken its place. */
+function ignoreRepeated(event: MouseEvent): void {
+  if (event.detail > 1) event.stopPropagation();
+}
+
+function Outcomes({ question: { options, right }, answer, alternatives }: Props) {
+  const strings = useStrings(learnStrings).lesson;
+  return (
+    <ul className={styles.outcomes}>
+      {options.map((option, i) => (
+        <li key={option} data-right={i === right}>
+          {i === right ? (
+            <Check size={16} role="img" aria-label={strings.cameTrue} />
+          ) : (
+            <X size={16} role="img" aria-label={strings.cameNot} />
+          )}
+          {option}
+          {i === answer && <span className={styles.chip}>{strings.yours}</span>}
+          {i !== right && alternatives[i] !== undefined && (
+            <button
+              type="button"
+              className={styles.link}
+              aria-label={strings.alternativeOf(option)}
+              onClick={alternatives[i]}
+            >
+              {strings.alternative}
+            </button>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,116 @@
+/** The lesson in the placement lab: the same question and result as the others, around a plan instead of a run. */
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { tinykeys } from 'tinykeys';
+import { useStore } from 'zustand';
+import { LESSON_PLAN, movedOnScreen, PLACEMENT_OPTIONS, placementKey } from '#app/course/placement-lesson.ts';
+import { placementLesson, type PlacementLessonState } from '#app/course/placement-status.ts';
+import type { AnsweredQuestion } from '#app/course/prepare.ts';
+import { recordProgress } from '#app/course/progress.ts';
+import { courseStrings } from '#app/course/strings/strings.ts';
+import { INITIAL_STATE } from '#app/guide/guide-state.ts';
+import { openPlan, placement } from '#app/placement/placement-store.ts';
+import { useHiddenAnswers } from '#ui/run/guide/GuideBar.tsx';
+import { NEXT_STEP_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
+import { TYPING } from '#ui/root/commands/keys.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './lesson.module.css';
+import { LessonFrame } from './LessonFrame.tsx';
+import { LessonResult } from './LessonResult.tsx';
+import { QuestionForm } from './QuestionForm.tsx';
+
+const BEFORE_JOINING = { ...LESSON_PLAN, changes: [] };
+
+const close = (): void => placementLesson.setState(null, true);
+
+export function PlacementLesson({ lesson, step, answer }: PlacementLessonState) {
+  const lab = useLab();
+  const strings = useStrings(courseStrings).placement;
+  const language = useLabState((state) => state.language);
+  const question = useMemo(() => placementKey(language), [language]);
+  const measured = movedOnScreen(useStore(placement, (state) => state.answer));
+  // A link may open it at any step.
+  useEffect(() => openPlan(placementLesson.getState()?.step === 'result' ? LESSON_PLAN : BEFORE_JOINING), [lesson]);
+  const again = (): void => {
+    openPlan(BEFORE_JOINING);
+    placementLesson.setState({ step: 'question' });
+  };
+  const joined = useStore(placement, (state) => !state.working) && measured?.nodes === LESSON_PLAN.members.length;
+  useEffect(() => {
+    // The effect above may just have replaced the plan.
+    if (step !== 'task' || !joined || placement.getState().working) return;
+    recordProgress(lab)?.ended(lesson.id);
+    placementLesson.setState({ step: 'result' });
+  }, [lab, lesson, step, joined]);
+  const answered = (option: number | null): void => {
+    recordProgress(lab)?.answered(lesson.id, option);
+    placementLesson.setState({ step: 'task', answer: option });
+  };
+  return (
+    <LessonFrame lesson={lesson} step={step} close={close}>
+      {step === 'question' && <Question question={question} answered={answered} />}
+      {step === 'task' && <Task />}
+      <p className={styles.ask} aria-live="polite">
+        {step === 'result' && measured !== null && strings.moved(measured.nodes, ...measured.moved)}
+      </p>
+      {step === 'result' && (
+        <LessonResult
+          lesson={lesson}
+          question={question}
+          answer={answer}
+          alternatives={PLACEMENT_OPTIONS.map(({ rightWith }) => rightWith && (() => openPlan(rightWith)))}
+          again={again}
+          close={close}
+        />
+      )}
+    </LessonFrame>
+  );
+}
+
+/** The lab's own keys rest while a view covers the run. */
+function usePresenterKeys(next: () => void): void {
+  const active = useLabState(({ presenting, preferences }) => presenting && preferences.keys);
+  const press = useEffectEvent((event: KeyboardEvent): void => {
+    if ((event.target as Element).closest(`select, ${TYPING}`) !== null) return;
+    event.preventDefault();
+    next();
+  });
+  useEffect(() => {
+    if (!active) return;
+    return tinykeys(window, Object.fromEntries(NEXT_STEP_KEYS.map((key) => [key, (event) => press(event)])));
+  }, [active]);
+}
+
+function Question({
+  question: { before, ask, options },
+  answered,
+}: {
+  readonly question: AnsweredQuestion;
+  readonly answered: (option: number | null) => void;
+}) {
+  const [chosen, choose] = useState<number | null>(null);
+  usePresenterKeys(() => answered(chosen));
+  useHiddenAnswers({ ...INITIAL_STATE, phase: 'standing', question: { ask, options } });
+  return (
+    <div className={styles.row}>
+      <div className={styles.text}>
+        <p className={styles.say}>{before}</p>
+        <p className={styles.ask}>{ask}</p>
+      </div>
+      <QuestionForm ask={ask} options={options} chosen={chosen} choose={choose} answer={answered} />
+    </div>
+  );
+}
+
+function Task() {
+  usePresenterKeys(() => openPlan(LESSON_PLAN));
+  const strings = useStrings(courseStrings).placement;
+  return (
+    <div className={styles.row}>
+      <p className={`${styles.text} ${styles.say}`}>{strings.task}</p>
+      <button type="button" className={controls.primary} data-first onClick={() => openPlan(LESSON_PLAN)}>
+        {strings.action}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,146 @@
+/** The picture of one scheme, and what the member under the pointer carries. */
+import { useEffect, useRef, useState, type RefObject } from 'react';
+import { useStore } from 'zustand';
+import { placement, select } from '#app/placement/placement-store.ts';
+import { rosterOf } from '#placement/lab/plan.ts';
+import type { Answer, PlacementStats } from '#placement/lab/stats.ts';
+import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { PlacementChart } from './chart.ts';
+import type { Spot } from './geometry.ts';
+import styles from './placement.module.css';
+import type { PlacementViewStrings } from './strings/types.ts';
+import { placementViewStrings } from './strings/strings.ts';
+
+export function ChartView({
+  name,
+  stats,
+  answer,
+  index,
+}: {
+  readonly name: string;
+  readonly stats: PlacementStats;
+  readonly answer: Answer;
+  readonly index: number;
+}) {
+  const strings = useStrings(placementViewStrings);
+  const root = useRef<HTMLDivElement>(null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const roster = rosterOf(answer.question.plan);
+  const pointed = useChart({ root, canvas }, { stats, answer, index, roster });
+  return (
+    <div ref={root} className={styles.chart}>
+      <canvas
+        ref={canvas}
+        className={styles.canvas}
+        role="img"
+        aria-label={strings.picture(name, shapeText(stats, strings), stats.members.length, stats.owners.length)}
+      />
+      {pointed !== null && <Tip stats={stats} place={pointed.place} spot={pointed.spot} id={roster[pointed.place]!} />}
+    </div>
+  );
+}
+
+interface Shown {
+  readonly stats: PlacementStats;
+  readonly answer: Answer;
+  readonly index: number;
+  readonly roster: readonly string[];
+}
+
+interface Elements {
+  readonly root: RefObject<HTMLElement | null>;
+  readonly canvas: RefObject<HTMLCanvasElement | null>;
+}
+
+interface Pointed {
+  readonly place: number;
+  readonly spot: Spot;
+}
+
+/** Draws the survey on the canvas, and each that follows; returns the member under the pointer. */
+function useChart({ root, canvas }: Elements, { stats, answer, index, roster }: Shown): Pointed | null {
+  const strings = useStrings(placementViewStrings);
+  const still = useReducedMotion();
+  const selected = useStore(placement, (state) => state.selected);
+  const lit = useStore(placement, (state) => state.lit);
+  const chart = useRef<PlacementChart | null>(null);
+  const before = useRef<Answer | null>(null);
+  const [pointed, setPointed] = useState<Pointed | null>(null);
+  const known = useRef(roster);
+  useEffect(() => {
+    known.current = roster;
+  });
+  useEffect(() => {
+    chart.current = new PlacementChart(root.current!, canvas.current!, {
+      tapped: (place) => select(known.current[place] ?? null),
+      pointed: (at) => setPointed(at !== null && at.place >= 0 ? at : null),
+    });
+    return () => {
+      chart.current?.end();
+      chart.current = null;
+      before.current = null;
+    };
+  }, [root, canvas]);
+  useEffect(() => {
+    const travels = before.current !== null && follows(before.current, answer, index);
+    chart.current?.show(
+      stats,
+      {
+        selected: selected === null ? -1 : roster.indexOf(selected),
+        lit: lit && stats.before !== null,
+        moving: !still,
+        share: [stats.moves === null ? '' : strings.percent(stats.moves.share), strings.inRing],
+      },
+      travels,
+    );
+    before.current = answer;
+  });
+  return pointed;
+}
+
+function shapeText({ figure }: PlacementStats, { shapes }: PlacementViewStrings): string {
+  switch (figure.shape) {
+    case 'ring':
+      return shapes.ring(figure.positions.length);
+    case 'slots':
+      return shapes.slots(figure.owners.length);
+    case 'ranges':
+      return shapes.ranges(figure.owners.length);
+    case 'scores':
+      return shapes.scores;
+  }
+}
+
+/** The same plan, one change further: then moving keys are shown. */
+function follows(was: Answer, is: Answer, index: number): boolean {
+  const [a, b] = [was.question, is.question];
+  return (
+    b.at === a.at + 1 &&
+    a.plan.members === b.plan.members &&
+    a.plan.keys === b.plan.keys &&
+    a.plan.panes[index] === b.plan.panes[index]
+  );
+}
+
+function Tip({
+  stats,
+  place,
+  spot,
+  id,
+}: {
+  readonly stats: PlacementStats;
+  readonly place: number;
+  readonly spot: Spot;
+  readonly id: string;
+}) {
+  const strings = useStrings(placementViewStrings);
+  const index = stats.places.indexOf(place);
+  if (index < 0) return null;
+  const { loads, targets } = stats.balance;
+  return (
+    <div className={styles.tip} style={{ left: spot.x, top: spot.y }}>
+      {strings.tip(id, loads[index]!, targets[index]! > 0 ? strings.decimal(loads[index]! / targets[index]!, 2) : '–')}
+    </div>
+  );
+}

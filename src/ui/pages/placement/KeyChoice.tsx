@@ -1,0 +1,123 @@
+/** Which keys are placed: generated, or pasted. */
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { changePlan, placement } from '#app/placement/placement-store.ts';
+import type { KeyPlan } from '#placement/lab/keys.ts';
+import { PLAN_LIMITS } from '#placement/lab/plan.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { NumberField } from './NumberField.tsx';
+import styles from './placement.module.css';
+import { placementViewStrings } from './strings/strings.ts';
+
+const KINDS = ['uniform', 'sequential', 'zipf', 'pasted'] as const satisfies readonly KeyPlan['kind'][];
+
+export function KeyChoice() {
+  const strings = useStrings(placementViewStrings).keys;
+  const keys = useStore(placement, ({ plan }) => plan.keys);
+  const turn = (kind: KeyPlan['kind']): void => changePlan({ keys: ofKind(kind, keys) });
+  return (
+    <div className={styles.choice}>
+      <label className={styles.field}>
+        {strings.title}
+        <select
+          className={controls.field}
+          value={keys.kind}
+          onChange={({ target }) => turn(KINDS.find((kind) => kind === target.value)!)}
+        >
+          {KINDS.map((kind) => (
+            <option key={kind} value={kind}>
+              {strings.kinds[kind]}
+            </option>
+          ))}
+        </select>
+      </label>
+      {keys.kind === 'pasted' ? <Pasted keys={keys.keys} /> : <GeneratedKeys keys={keys} />}
+    </div>
+  );
+}
+
+/** Keys of this kind, about as many as there are. */
+function ofKind(kind: KeyPlan['kind'], keys: KeyPlan): KeyPlan {
+  if (kind === 'pasted') return { kind, keys: ['user:1', 'user:2', 'user:3'] };
+  const count = Math.max(keys.kind === 'pasted' ? keys.keys.length : keys.count, 1_000);
+  const seed = keys.kind === 'pasted' ? 1 : keys.seed;
+  if (kind !== 'zipf') return { kind, count, seed };
+  return { kind, count, seed, distinct: Math.max(2, Math.round(count / 4)), exponent: 1.1 };
+}
+
+function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly kind: 'pasted' }> }) {
+  const strings = useStrings(placementViewStrings).keys;
+  return (
+    <div className={styles.pairs}>
+      <label className={styles.field}>
+        {strings.count}
+        <NumberField
+          value={keys.count}
+          min={1}
+          max={PLAN_LIMITS.keys}
+          set={(next) => changePlan({ keys: { ...keys, count: next } })}
+        />
+      </label>
+      {keys.kind !== 'sequential' && (
+        <label className={styles.field}>
+          {strings.seed}
+          <NumberField
+            value={keys.seed}
+            min={0}
+            max={1_000_000_000}
+            set={(next) => changePlan({ keys: { ...keys, seed: next } })}
+          />
+        </label>
+      )}
+      {keys.kind === 'zipf' && (
+        <>
+          <label className={styles.field}>
+            {strings.distinct}
+            <NumberField
+              value={keys.distinct}
+              min={1}
+              max={PLAN_LIMITS.keys}
+              set={(distinct) => changePlan({ keys: { ...keys, distinct } })}
+            />
+          </label>
+          <label className={styles.field}>
+            {strings.exponent}
+            <NumberField
+              value={keys.exponent}
+              min={0}
+              max={4}
+              step={0.1}
+              set={(exponent) => changePlan({ keys: { ...keys, exponent } })}
+            />
+          </label>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Pasted({ keys }: { readonly keys: readonly string[] }) {
+  const strings = useStrings(placementViewStrings).keys;
+  const [typed, setTyped] = useState(() => keys.join('\n'));
+  return (
+    <label className={styles.field}>
+      {strings.pasted}
+      <textarea
+        className={controls.field}
+        rows={5}
+        spellCheck={false}
+        placeholder={strings.pastedHint}
+        value={typed}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          const lines = target.value
+            .split('\n')
+            .filter((line) => line !== '')
+            .slice(0, PLAN_LIMITS.keys);
+          if (lines.length > 0) changePlan({ keys: { kind: 'pasted', keys: lines } });
+        }}
+      />
+    </label>
+  );
+}

@@ -1,0 +1,100 @@
+/** One key, followed: every step of its lookup, its owner and its copies, for each scheme on screen. */
+import { X } from 'lucide-react';
+import { useStore } from 'zustand';
+import { followKey, placement } from '#app/placement/placement-store.ts';
+import { rosterOf } from '#placement/lab/plan.ts';
+import type { Followed } from '#placement/lab/stats.ts';
+import { schemeNamed } from '#placement/schemes/schemes.ts';
+import { placementStrings, stepText } from '#placement/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { memberColour } from '#ui/shared/theme/placement-colours.ts';
+import styles from './placement.module.css';
+import { placementViewStrings } from './strings/strings.ts';
+
+export function KeyLookup() {
+  const strings = useStrings(placementViewStrings).follow;
+  const schemes = useStrings(placementStrings).schemes;
+  const { follow, answer } = useStore(placement);
+  const panes = answer?.question.plan.panes ?? [];
+  return (
+    <section className={styles.block} aria-label={strings.title}>
+      <h3>{strings.title}</h3>
+      <div className={styles.line}>
+        <input
+          type="text"
+          className={controls.field}
+          aria-label={strings.label}
+          placeholder={strings.hint}
+          value={follow ?? ''}
+          maxLength={200}
+          spellCheck={false}
+          onChange={({ target }) => followKey(target.value)}
+        />
+        {follow !== null && (
+          <button
+            type="button"
+            className={controls.icon}
+            aria-label={strings.stop}
+            title={strings.stop}
+            onClick={() => followKey('')}
+          >
+            <X size={15} aria-hidden />
+          </button>
+        )}
+      </div>
+      {follow === null ? (
+        <p className={styles.soft}>{strings.none}</p>
+      ) : (
+        <div aria-live="polite">
+          {answer?.paneStats.map(
+            (stats, index) =>
+              !('id' in stats) &&
+              stats.followed !== null && (
+                <Steps
+                  key={index}
+                  scheme={panes[index]!.scheme}
+                  title={panes.length > 1 ? schemes[panes[index]!.scheme]!.name : null}
+                  followed={stats.followed}
+                  roster={rosterOf(answer.question.plan)}
+                />
+              ),
+          )}
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Steps({
+  scheme,
+  title,
+  followed: { steps, replicas },
+  roster,
+}: {
+  readonly scheme: string;
+  readonly title: string | null;
+  readonly followed: Followed;
+  readonly roster: readonly string[];
+}) {
+  const strings = useStrings(placementViewStrings).follow;
+  const language = useLabState((state) => state.language);
+  return (
+    <>
+      {title !== null && <h4>{title}</h4>}
+      <ol className={styles.steps}>
+        {steps.map((step, i) => (
+          <li key={i} data-step={step.step}>
+            {stepText(schemeNamed(scheme)!, step, language)}
+          </li>
+        ))}
+      </ol>
+      <p className={styles.copies}>
+        {strings.copies(replicas.map((place) => roster[place]!))}
+        {replicas.map((place) => (
+          <i key={place} style={{ background: memberColour(place) }} aria-hidden />
+        ))}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+/** One scheme: its picture, and the numbers by which schemes are compared. */
+import { appStrings } from '#app/strings/strings.ts';
+import type { Pane } from '#placement/lab/plan.ts';
+import type { Answer, PlacementStats, StatsError } from '#placement/lab/stats.ts';
+import { placementStrings } from '#placement/strings/strings.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { ChartView } from './ChartView.tsx';
+import { SchemeFigures } from './SchemeFigures.tsx';
+import styles from './placement.module.css';
+import { placementViewStrings } from './strings/strings.ts';
+
+export function PaneView({
+  pane,
+  index,
+  answer,
+}: {
+  /** The one that the answer is about, once there is an answer. */
+  readonly pane: Pane;
+  readonly index: number;
+  readonly answer: Answer | null;
+}) {
+  const schemes = useStrings(placementStrings);
+  const { name, text } = schemes.schemes[pane.scheme]!;
+  const stats: PlacementStats | StatsError | undefined = answer?.paneStats[index];
+  return (
+    <section className={styles.pane} aria-label={name}>
+      <header className={styles.paneHead}>
+        <h3>{name}</h3>
+        <p>{text}</p>
+      </header>
+      <Drawn name={name} stats={stats} answer={answer} index={index} />
+    </section>
+  );
+}
+
+/** A short text while it is computed for the first time; or why it cannot be. */
+function Drawn({
+  name,
+  stats,
+  answer,
+  index,
+}: {
+  readonly name: string;
+  readonly stats: PlacementStats | StatsError | undefined;
+  readonly answer: Answer | null;
+  readonly index: number;
+}) {
+  const { errors } = useStrings(placementStrings);
+  const { sentence } = useStrings(appStrings);
+  const strings = useStrings(placementViewStrings);
+  if (stats === undefined || answer === null)
+    return (
+      <p className={styles.soft} role="status">
+        {strings.working}
+      </p>
+    );
+  if ('id' in stats)
+    return (
+      <p className={styles.problem} role="alert">
+        {sentence(errors[stats.id]!(stats.params))}
+      </p>
+    );
+  return (
+    <>
+      <ChartView name={name} stats={stats} answer={answer} index={index} />
+      <SchemeFigures stats={stats} />
+    </>
+  );
+}

@@ -1,0 +1,149 @@
+/** The placement lab: any scheme with any nodes and keys, what a change moves, and one key followed to its copies. */
+import { Check, Link2 } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { placementLesson, placementLessonLink } from '#app/course/placement-status.ts';
+import { placementLink, followPlacement } from '#app/placement/placement-address.ts';
+import { startPlacementStats, openPlan, placement } from '#app/placement/placement-store.ts';
+import { EXAMPLES } from '#app/placement/examples.ts';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { SelectedNode } from './SelectedNode.tsx';
+import { KeyLookup } from './KeyLookup.tsx';
+import { Members } from './Members.tsx';
+import { PaneView } from './PaneView.tsx';
+import styles from './placement.module.css';
+import { PlanForm } from './PlanForm.tsx';
+import { ChangeHistory } from './ChangeHistory.tsx';
+import { placementViewStrings } from './strings/strings.ts';
+
+const PlacementLesson = lazyPart(async () => (await import('#ui/pages/lesson/PlacementLesson.tsx')).PlacementLesson);
+
+export function Placement() {
+  const strings = useStrings(placementViewStrings);
+  const language = useLabState((state) => state.language);
+  useEffect(() => startPlacementStats(), []);
+  useEffect(() => followPlacement(language), [language]);
+  return (
+    <ViewFrame title={strings.title} text={strings.text} close={strings.close} fill actions={<CopyLink />}>
+      <Lesson />
+      <div className={styles.body}>
+        <div className={styles.left}>
+          <PlanForm />
+          <Members />
+        </div>
+        <div className={styles.middle}>
+          <div className={styles.top}>
+            <Examples />
+            <Watch />
+          </div>
+          <ChangeHistory />
+          <SelectedNode />
+          <Panes />
+        </div>
+        <div className={styles.right}>
+          <KeyLookup />
+        </div>
+      </div>
+    </ViewFrame>
+  );
+}
+
+/** The lesson of the course that is taken here; it ends with the view. */
+function Lesson() {
+  const state = useStore(placementLesson);
+  useEffect(() => () => placementLesson.setState(null, true), []);
+  return <LazyPart>{state !== null && <PlacementLesson {...state} />}</LazyPart>;
+}
+
+/** What to look for in the example that is open, as long as it is as it was. */
+function Watch() {
+  const strings = useStrings(placementViewStrings);
+  const { plan: wanted, answer, failed, problem } = useStore(placement);
+  const plan = answer?.question.plan ?? wanted;
+  const example = EXAMPLES.find((one) => one.plan.panes === plan.panes && one.plan.members === plan.members);
+  if (failed !== null)
+    return (
+      <p className={styles.problem} role="alert">
+        {strings.failed(failed)}
+      </p>
+    );
+  if (problem !== null)
+    return (
+      <p className={styles.problem} role="alert">
+        {strings.badLink(problem)}
+      </p>
+    );
+  if (example === undefined) return null;
+  return (
+    <p className={styles.watch}>
+      <strong>{strings.exampleTitle(strings.example[example.id].title)}</strong> {strings.example[example.id].watch}
+    </p>
+  );
+}
+
+function Examples() {
+  const strings = useStrings(placementViewStrings);
+  return (
+    <select
+      className={`${controls.field} ${styles.stories}`}
+      aria-label={strings.examples}
+      value=""
+      onChange={({ target }) => {
+        const example = EXAMPLES.find(({ id }) => id === target.value);
+        if (example !== undefined) openPlan(example.plan);
+      }}
+    >
+      <option value="" disabled>
+        {strings.examples}
+      </option>
+      {EXAMPLES.map(({ id }) => (
+        <option key={id} value={id}>
+          {strings.example[id].title}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** During the lesson its link, which a student hands in. */
+function CopyLink() {
+  const strings = useStrings(placementViewStrings);
+  const lesson = useStore(placementLesson);
+  const label = lesson === null ? strings.copy : strings.copyLesson;
+  const [copied, setCopied] = useState(false);
+  const copy = async (): Promise<void> => {
+    await navigator.clipboard.writeText(
+      lesson === null ? await placementLink() : new URL(`#${placementLessonLink(lesson)}`, location.href).href,
+    );
+    setCopied(true);
+    setTimeout(() => setCopied(false), 2_000);
+  };
+  return (
+    <button
+      type="button"
+      className={controls.button}
+      aria-label={copied ? strings.copied : label}
+      title={label}
+      onClick={() => void copy()}
+    >
+      {copied ? <Check size={16} aria-hidden /> : <Link2 size={16} aria-hidden />}
+      <span className={styles.wide}>{copied ? strings.copied : label}</span>
+    </button>
+  );
+}
+
+/** While another plan is computed, the answer to the one before stays whole: names, pictures and numbers. */
+function Panes() {
+  const { plan, answer, working } = useStore(placement);
+  const { panes } = answer?.question.plan ?? plan;
+  return (
+    <div className={styles.panes} data-two={panes[1] !== undefined || undefined} aria-busy={working}>
+      {panes.map((pane, index) => (
+        <PaneView key={index} pane={pane!} index={index} answer={answer} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+/** What is placed and how: one scheme or two with their settings, the keys, the copies. */
+import { useStore } from 'zustand';
+import { changePlan, placement, setPane } from '#app/placement/placement-store.ts';
+import { PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { KeyChoice } from './KeyChoice.tsx';
+import { NumberField } from './NumberField.tsx';
+import styles from './placement.module.css';
+import { SchemeChoice } from './SchemeChoice.tsx';
+import { placementViewStrings } from './strings/strings.ts';
+
+export function PlanForm() {
+  const strings = useStrings(placementViewStrings);
+  const { panes } = useStore(placement, ({ plan }) => plan);
+  return (
+    <section className={styles.block} aria-label={strings.form}>
+      <SchemeChoice label={strings.first} pane={panes[0]} choose={(pane) => setPane(0, pane)} />
+      <SchemeChoice
+        label={strings.second}
+        pane={panes[1] ?? null}
+        choose={(pane) => setPane(1, pane)}
+        none={strings.nobody}
+      />
+      <KeyChoice />
+      <Copies />
+    </section>
+  );
+}
+
+const APARTS = ['nothing', 'rack', 'zone', 'hdfs'] as const satisfies readonly Plan['apart'][];
+
+function Copies() {
+  const strings = useStrings(placementViewStrings);
+  const { replicas, apart } = useStore(placement, ({ plan }) => plan);
+  return (
+    <div className={styles.pairs}>
+      <label className={styles.field}>
+        {strings.replicas}
+        <NumberField
+          value={replicas}
+          min={1}
+          max={PLAN_LIMITS.replicas}
+          set={(next) => changePlan({ replicas: next })}
+        />
+      </label>
+      <label className={styles.field}>
+        {strings.apart}
+        <select
+          className={controls.field}
+          value={apart}
+          onChange={({ target }) => changePlan({ apart: APARTS.find((one) => one === target.value)! })}
+        >
+          {APARTS.map((one) => (
+            <option key={one} value={one}>
+              {strings.aparts[one]}
+            </option>
+          ))}
+        </select>
+      </label>
+    </div>
+  );
+}

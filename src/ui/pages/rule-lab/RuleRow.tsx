@@ -1,0 +1,80 @@
+/** One switch: the rule, the property that breaks without it, the shortest run known that shows it. */
+import { Play, Radar } from 'lucide-react';
+import { useId } from 'react';
+import { watchViolation } from '#app/rule-lab/watch.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { Citation } from '#ui/shared/references/Citation.tsx';
+import { plugins } from '#ui/shared/loading/plugins.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { searchFor } from './search-for.ts';
+import type { Row } from './rows.ts';
+import styles from './rule-lab.module.css';
+import { ruleLabStrings } from './strings/strings.ts';
+
+export function RuleRow({ row, plugin }: { readonly row: Row; readonly plugin: ProtocolPlugin }) {
+  const lab = useLab();
+  const strings = useStrings(ruleLabStrings);
+  const title = useId();
+  const { violation, violated } = row;
+  const others = row.guards.filter((property) => property !== violated);
+  return (
+    <li className={styles.row} aria-labelledby={title}>
+      <div>
+        <h4 id={title} className={styles.title}>
+          {row.title}
+        </h4>
+        <p className={styles.text}>{row.text}</p>
+        <p className={styles.source}>
+          <Citation text={row.source} />
+        </p>
+      </div>
+      <div className={styles.properties}>
+        <span className={styles.label}>{strings.columns.property}</span>
+        <span>{violated}</span>
+        {others.length > 0 && (
+          <span className={styles.soft}>
+            {strings.also} {others.join(', ')}
+          </span>
+        )}
+      </div>
+      <div className={styles.violation}>
+        <span className={styles.label}>{strings.columns.violation}</span>
+        {violation === null ? (
+          <span className={styles.soft}>{strings.unknown}</span>
+        ) : (
+          <>
+            <strong>{strings.events(violation.events)}</strong>
+            <span className={styles.soft}>{strings.choices(violation.choices)}</span>
+            <span className={styles.soft} title={strings.foundText[violation.found]}>
+              {strings.found[violation.found]}, {strings.seconds(violation.seconds)}
+              {violation.seed !== null && `, ${strings.seed(violation.seed)}`}
+            </span>
+          </>
+        )}
+      </div>
+      <div className={styles.actions}>
+        {violation !== null && (
+          <button
+            type="button"
+            className={controls.primary}
+            aria-label={strings.watchNamed(row.title)}
+            onClick={() => void watchViolation(lab, plugins(), violation)}
+          >
+            <Play size={14} aria-hidden />
+            {strings.watch}
+          </button>
+        )}
+        <button
+          type="button"
+          className={controls.button}
+          aria-label={strings.searchNamed(row.title)}
+          onClick={() => searchFor(lab, plugin, row)}
+        >
+          <Radar size={14} aria-hidden />
+          {strings.searchNow}
+        </button>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,130 @@
+/** Above the diagram: which execution, what is looked for, folding, and the window. */
+import { ChevronDown, ChevronUp, Regex, Search, UnfoldHorizontal } from 'lucide-react';
+import type { RefObject } from 'react';
+import type { ForeignTrace } from '#app/traces/trace.ts';
+import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { IconButton } from '#ui/shared/theme/IconButton.tsx';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import type { PictureHandle } from './Picture.tsx';
+import styles from './traces.module.css';
+import { traceViewStrings } from './strings/strings.ts';
+
+export interface ToolsProps {
+  readonly trace: ForeignTrace;
+  /** The execution on screen. */
+  readonly number: number;
+  readonly choose: (number: number) => void;
+  readonly field: RefObject<HTMLInputElement | null>;
+  readonly query: string;
+  readonly setQuery: (query: string) => void;
+  /** How many fit; null: nothing is looked for. */
+  readonly found: number | null;
+  readonly of: number;
+  readonly toFound: (direction: 1 | -1) => void;
+  /** null: without arrows all would be one quiet run. */
+  readonly folds: boolean | null;
+  readonly setFolds: (folds: boolean) => void;
+  readonly picture: RefObject<PictureHandle | null>;
+  readonly ask: (() => void) | null;
+}
+
+export function Tools({ trace, number, choose, folds, setFolds, picture, ask, ...search }: ToolsProps) {
+  const strings = useStrings(traceViewStrings);
+  return (
+    <div className={styles.tools}>
+      {trace.executions.length > 1 && (
+        <label className={styles.picker}>
+          <span>{strings.execution}</span>
+          <select className={controls.field} value={number} onChange={(event) => choose(Number(event.target.value))}>
+            {trace.executions.map(({ name }, index) => (
+              <option key={index} value={index}>
+                {name === '' ? strings.unnamed(index + 1) : name}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <SearchField {...search} />
+      {folds !== null && (
+        <button
+          type="button"
+          className={`${controls.button} ${styles.toggle}`}
+          aria-label={strings.collapse}
+          title={strings.collapse}
+          aria-pressed={folds}
+          onClick={() => setFolds(!folds)}
+        >
+          <UnfoldHorizontal size={15} aria-hidden />
+          <span className={styles.label}>{strings.collapse}</span>
+        </button>
+      )}
+      {ask !== null && (
+        <button
+          type="button"
+          className={controls.button}
+          aria-label={strings.expression}
+          title={strings.expression}
+          onClick={ask}
+        >
+          <Regex size={15} aria-hidden />
+          <span className={styles.label}>{strings.expression}</span>
+        </button>
+      )}
+      <span className={styles.spring} />
+      <ZoomButtons
+        strings={strings}
+        factor={1.5}
+        zoom={(factor) => picture.current?.zoom(factor)}
+        fit={() => picture.current?.fit()}
+        size={16}
+      />
+    </div>
+  );
+}
+
+function SearchField({
+  field,
+  query,
+  setQuery,
+  found,
+  of,
+  toFound,
+}: Pick<ToolsProps, 'field' | 'query' | 'setQuery' | 'found' | 'of' | 'toFound'>) {
+  const strings = useStrings(traceViewStrings);
+  return (
+    <span className={styles.search} role="search">
+      <Search size={15} aria-hidden />
+      <input
+        ref={field}
+        type="text"
+        value={query}
+        placeholder={strings.searchHint}
+        aria-label={strings.search}
+        title={strings.search}
+        spellCheck={false}
+        onChange={(event) => setQuery(event.target.value)}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') toFound(event.shiftKey ? -1 : 1);
+          else if (event.key === 'Escape' && query !== '') {
+            event.stopPropagation();
+            setQuery('');
+          }
+        }}
+      />
+      {found !== null && (
+        <>
+          <span className={styles.found} role="status">
+            {strings.found(found, of)}
+          </span>
+          <IconButton label={strings.previousFound} onClick={() => toFound(-1)}>
+            <ChevronUp size={16} aria-hidden />
+          </IconButton>
+          <IconButton label={strings.nextFound} onClick={() => toFound(1)}>
+            <ChevronDown size={16} aria-hidden />
+          </IconButton>
+        </>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,112 @@
+/** A trace that could be read: its diagram, what is looked for in it, and all that the file says of an event. */
+import { useCallback, useMemo, useRef, useState } from 'react';
+import type { Execution, ForeignTrace } from '#app/traces/trace.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { Details, MissingFeatures } from './Details.tsx';
+import { folded, type Fold } from './fold.ts';
+import { Picture, type PictureHandle } from './Picture.tsx';
+import { matching } from './search.ts';
+import { Tools } from './Tools.tsx';
+import styles from './traces.module.css';
+import { nextFound } from './navigation.ts';
+import { traceViewStrings } from './strings/strings.ts';
+
+const NONE: ReadonlySet<number> = new Set();
+
+interface Props {
+  readonly name: string;
+  readonly trace: ForeignTrace;
+  readonly ask: (() => void) | null;
+}
+
+export function TraceDiagram({ name, trace, ask }: Props) {
+  const [number, setNumber] = useState(0);
+  const [query, setQuery] = useState('');
+  const [folds, setFolds] = useState(false);
+  const [open, setOpen] = useState(NONE);
+  /** An event. */
+  const [selected, setSelected] = useState<number | null>(null);
+  const picture = useRef<PictureHandle>(null);
+  const search = useRef<HTMLInputElement>(null);
+  const execution = trace.executions[number]!;
+  const fold = useMemo(() => folded(execution, folds, open), [execution, folds, open]);
+  const found = useMemo(() => matching(execution, query), [execution, query]);
+  const reveal = useCallback((event: number) => {
+    setSelected(event);
+    picture.current?.reveal(event);
+  }, []);
+  const toFound = (direction: 1 | -1): void => {
+    const next = found === null ? null : nextFound(found, selected, direction);
+    if (next !== null) reveal(next);
+  };
+  const choose = (index: number): void => {
+    setNumber(index);
+    setSelected(null);
+    setOpen(NONE);
+  };
+  const unfold = (): void => setOpen(withRunOf(selected, fold, open));
+  return (
+    <div className={styles.opened}>
+      <About name={name} format={trace.format} execution={execution} />
+      <Tools
+        trace={trace}
+        number={number}
+        choose={choose}
+        field={search}
+        query={query}
+        setQuery={setQuery}
+        found={found?.size ?? null}
+        of={execution.events.length}
+        toFound={toFound}
+        folds={execution.arrows.length === 0 ? null : folds}
+        setFolds={setFolds}
+        picture={picture}
+        ask={ask}
+      />
+      <div className={styles.body}>
+        <Picture
+          handle={picture}
+          execution={execution}
+          fold={fold}
+          selected={selected}
+          found={found}
+          select={setSelected}
+          search={() => search.current?.focus()}
+          toFound={toFound}
+          toggle={() => {
+            if (execution.arrows.length > 0) setFolds(!folds);
+          }}
+          apart={unfold}
+        />
+        <div className={styles.side}>
+          <Details execution={execution} fold={fold} selected={selected} reveal={reveal} apart={unfold} />
+          <MissingFeatures format={trace.format} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function About({
+  name,
+  format,
+  execution: { events, lanes, arrows, loop },
+}: Pick<ForeignTrace, 'format'> & { readonly name: string; readonly execution: Execution }) {
+  const strings = useStrings(traceViewStrings);
+  return (
+    <div className={styles.about}>
+      <h3>{name}</h3>
+      <span className={styles.chip}>{strings.formats[format]}</span>
+      <p>
+        {strings.size(events.length, lanes.length, arrows.length)}
+        {loop !== undefined && ` ${strings.loop(loop)}`}
+      </p>
+    </div>
+  );
+}
+
+/** `open` and the folded run of the selected event, which is then shown event by event. */
+function withRunOf(selected: number | null, fold: Fold, open: ReadonlySet<number>): ReadonlySet<number> {
+  const mark = selected === null ? undefined : fold.marks[fold.markOf[selected]!];
+  return mark === undefined || mark.events.length === 1 ? open : new Set([...open, mark.events[0]!]);
+}

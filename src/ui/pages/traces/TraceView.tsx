@@ -1,0 +1,97 @@
+/** A trace that another tool has written, over the whole page: what it shows, and what it cannot. */
+import { FolderOpen } from 'lucide-react';
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { readAgain, traceOf } from '#app/traces/trace-store.ts';
+import { traceStrings } from '#app/traces/strings/strings.ts';
+import { openFile } from '#ui/shared/files.ts';
+import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { ExpressionForm } from './ExpressionForm.tsx';
+import { TraceDiagram } from './TraceDiagram.tsx';
+import styles from './traces.module.css';
+import { traceViewStrings } from './strings/strings.ts';
+
+export function TraceView() {
+  const lab = useLab();
+  const strings = useStrings(traceViewStrings);
+  const { name, text, reading, working } = useStore(traceOf(lab));
+  return (
+    <ViewFrame
+      title={strings.title}
+      text={strings.text}
+      close={strings.close}
+      fill
+      actions={
+        <button type="button" className={controls.button} aria-label={strings.open} onClick={() => openFile(lab)}>
+          <FolderOpen size={16} aria-hidden />
+          <span className={styles.label}>{strings.open}</span>
+        </button>
+      }
+    >
+      {reading === null && working && (
+        <p className={styles.empty} role="status">
+          {strings.reading}
+        </p>
+      )}
+      {reading === null ? !working && <Empty /> : <Opened key={`${name} ${text.length}`} />}
+    </ViewFrame>
+  );
+}
+
+function Empty() {
+  const strings = useStrings(traceViewStrings).empty;
+  return (
+    <div className={styles.empty}>
+      <h3>{strings.title}</h3>
+      <p>{strings.text}</p>
+    </div>
+  );
+}
+
+/** What was read; or the question how to read it, if it is a log. */
+function Opened() {
+  const lab = useLab();
+  const strings = useStrings(traceStrings);
+  const { name, text, reading, working, aside } = useStore(traceOf(lab));
+  const [asking, setAsking] = useState(false);
+  if (reading === null) return null;
+  const wrong = 'wrong' in reading ? strings.wrong(reading.wrong) : null;
+  if (reading.expressions !== null && (asking || wrong !== null)) {
+    const read = (expressions: typeof reading.expressions & object): void =>
+      void readAgain(lab, expressions).then(() => setAsking(false));
+    const cancel = wrong === null ? () => setAsking(false) : null;
+    return (
+      <div className={styles.opened}>
+        <ExpressionForm
+          name={name}
+          text={text}
+          given={reading.expressions}
+          wrong={wrong}
+          working={working}
+          aside={aside}
+          read={read}
+          cancel={cancel}
+        />
+      </div>
+    );
+  }
+  if ('wrong' in reading)
+    return (
+      <div className={styles.opened}>
+        <h3>{name}</h3>
+        <p className={styles.problem} role="alert">
+          {wrong}
+        </p>
+      </div>
+    );
+  return (
+    <TraceDiagram
+      key={JSON.stringify(reading.expressions)}
+      name={name}
+      trace={reading.trace}
+      ask={reading.expressions === null ? null : () => setAsking(true)}
+    />
+  );
+}

@@ -1,0 +1,76 @@
+/** The dialog that is open, if one is. Loaded when first wanted: the first second does without them. */
+import { lazyPart } from '#ui/shared/loading/lazy.tsx';
+import { activeLab } from '#app/compare/comparison-status.ts';
+import { CompareDialog } from '#ui/run/compare/CompareDialog.tsx';
+import { Palette } from './palette/Palette.tsx';
+import { References } from '#ui/shared/references/References.tsx';
+import { LabContext, useLab, useLabState } from '#ui/shared/use-lab.ts';
+import { BranchesDialog } from '#ui/run/dialogs/BranchesDialog.tsx';
+import { ClockDialog } from '#ui/run/dialogs/faults/ClockDialog.tsx';
+import { DelayDialog } from '#ui/run/dialogs/faults/DelayDialog.tsx';
+import { HelpDialog } from './help/HelpDialog.tsx';
+import { LinkDialog } from '#ui/run/dialogs/faults/LinkDialog.tsx';
+import { NetworkDialog } from '#ui/run/dialogs/faults/NetworkDialog.tsx';
+import { PartitionDialog } from '#ui/run/dialogs/faults/PartitionDialog.tsx';
+import { RequestDialog } from '#ui/run/dialogs/RequestDialog.tsx';
+import { ScenarioDialog } from '#ui/run/dialogs/scenario/ScenarioDialog.tsx';
+import { ShareDialog } from '#ui/run/dialogs/share/ShareDialog.tsx';
+import { TermsDialog } from './help/TermsDialog.tsx';
+
+const PictureDialog = lazyPart(async () => (await import('#ui/run/pictures/PictureDialog.tsx')).PictureDialog);
+const ExerciseDialog = lazyPart(
+  async () => (await import('#ui/pages/course/exercises/ExerciseDialog.tsx')).ExerciseDialog,
+);
+
+/** Of two runs these are about the active one. */
+const ABOUT_ONE_RUN = new Set(['request', 'clock', 'delay', 'link', 'partition', 'network', 'terms', 'references']);
+
+export function Dialogs() {
+  const lab = useLab();
+  const type = useLabState(({ dialog }) => dialog?.type ?? '');
+  return (
+    <LabContext value={ABOUT_ONE_RUN.has(type) ? activeLab(lab) : lab}>
+      <OpenDialog />
+    </LabContext>
+  );
+}
+
+function OpenDialog() {
+  const dialog = useLabState((state) => state.dialog);
+  switch (dialog?.type) {
+    case 'request':
+      return <RequestDialog client={dialog.client} to={dialog.to} />;
+    case 'clock':
+      return <ClockDialog node={dialog.node} />;
+    case 'delay':
+      return <DelayDialog packet={dialog.packet} />;
+    case 'link':
+      return <LinkDialog link={dialog.link} />;
+    case 'partition':
+      return <PartitionDialog />;
+    case 'network':
+      return <NetworkDialog />;
+    case 'scenario':
+      return <ScenarioDialog key={dialog.plan} plan={dialog.plan} />;
+    case 'exercise':
+      return <ExerciseDialog />;
+    case 'share':
+      return <ShareDialog />;
+    case 'compare':
+      return <CompareDialog rule={dialog.rule} />;
+    case 'picture':
+      return <PictureDialog />;
+    case 'branches':
+      return <BranchesDialog />;
+    case 'help':
+      return <HelpDialog />;
+    case 'terms':
+      return <TermsDialog />;
+    case 'references':
+      return <References cited={dialog.cited} />;
+    case 'palette':
+      return <Palette />;
+    default:
+      return null;
+  }
+}

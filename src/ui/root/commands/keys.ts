@@ -1,0 +1,131 @@
+/**
+ * The keyboard: commands everywhere, 1 to 9 select a node, and the selected thing answers to the keys of its faults.
+ * A control that was reached by keyboard has its keys first (Space presses it); one that was clicked leaves them to the
+ * lab, so that Space plays or pauses whatever was clicked before. Single keys rest while somebody types or a menu is
+ * open, and can be switched off (WCAG 2.1.4).
+ */
+import { useEffect, useRef, type RefObject } from 'react';
+import { createKeybindingsHandler } from 'tinykeys';
+import { activeLab } from '#app/compare/comparison-status.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import type { Lab } from '#app/lab.ts';
+import type { LabState } from '#app/state.ts';
+import { perform } from '#ui/run/faults/perform.ts';
+import { faultsOf, targetOf } from '#ui/run/faults/target.ts';
+import { useLab } from '#ui/shared/use-lab.ts';
+import { commands } from './commands.ts';
+import { focusSelection } from '#ui/run/stage/interaction/focus-selection.ts';
+import { hasKeyboard, joinKeyboard } from '#ui/shared/keyboard/keyboard-owner.ts';
+import { followFocus, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
+import { timeCommands, type Command } from './time-commands.ts';
+import { keptForDialog } from '#ui/shared/keyboard/typed-ahead.ts';
+
+/** Keys of one layout alone; they go before the lab's commands. */
+export type OwnKeys = readonly (Omit<Command, 'id'> & { readonly id?: never })[];
+
+/** For as long as the component is there; what it returns belongs to its `main`, which can have the focus. */
+export function useKeys(own?: OwnKeys): RefObject<HTMLElement | null> {
+  const lab = useLab();
+  const main = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const ends = [focusSelection(lab, main.current!), bindKeys(lab, own)];
+    return () => ends.forEach((end) => end());
+  }, [lab, own]);
+  return main;
+}
+
+/** Returns how to unbind them. */
+function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
+  const bindings: { [key: string]: (event: KeyboardEvent) => void } = {};
+  for (const command of [...commands, ...ownKeys]) {
+    const { id, keys, run, available } = command;
+    // Keys may come faster than the run moves: whether there is a step back shows when its turn has come.
+    const canTry = timeCommands.some((other) => other.id === id) ? undefined : available;
+    for (const key of keys) {
+      const reach = !key.includes('$mod') ? 'single' : id === 'undo' || id === 'redo' ? 'edits' : 'everywhere';
+      bindings[key] = (event) => {
+        const state = activeLab(lab).store.getState();
+        if (rests(lab, event, reach) || (canTry !== undefined && !canTry(state))) return;
+        event.preventDefault();
+        run(lab);
+      };
+    }
+  }
+  const obeyCommand = createKeybindingsHandler(bindings);
+  const obey = (event: KeyboardEvent): void => {
+    if (hasKeyboard(lab) && keptForDialog(lab, event)) return event.preventDefault();
+    const active = activeLab(lab);
+    const state = active.store.getState();
+    // First: a selected thing's key (Q: a request to it) goes before the command of the same key.
+    if (!event.ctrlKey && !event.metaKey && !event.altKey && !rests(lab, event, 'single'))
+      if (selectByDigit(active, event.key) || performByKey(active, state, event.key)) event.preventDefault();
+    if (event.key === 'Escape' && state.selection !== null && !rests(lab, event, 'edits')) {
+      event.preventDefault();
+      active.select(null);
+    }
+    obeyCommand(event);
+  };
+  const obeyFirst = (event: KeyboardEvent): void => {
+    // Letters and Shift do something to a mark that has the focus, selected or not: a server crashes, a flag moves.
+    const own = event.shiftKey || (event.key !== ' ' && event.key.length === 1);
+    const marks = own && (event.target as Element).closest?.('[data-key]');
+    if (!reachedByPointer() || marks) return;
+    obey(event);
+    if (!event.defaultPrevented) return;
+    event.stopPropagation();
+    // Firefox presses a button when Space is released, whatever became of its being pressed.
+    if (event.key === ' ') window.addEventListener('keyup', (up) => up.preventDefault(), { capture: true, once: true });
+  };
+  const forget = followFocus();
+  window.addEventListener('keydown', obeyFirst, true);
+  window.addEventListener('keydown', obey);
+  const leave = joinKeyboard(lab);
+  return () => {
+    leave();
+    forget();
+    window.removeEventListener('keydown', obeyFirst, true);
+    window.removeEventListener('keydown', obey);
+  };
+}
+
+/** `edits`: what a text field does by itself with the same keys. */
+function rests(lab: Lab, event: KeyboardEvent, reach: 'single' | 'edits' | 'everywhere'): boolean {
+  if (event.defaultPrevented || !hasKeyboard(lab)) return true;
+  const { dialog, preferences, presenting } = lab.store.getState();
+  const target = event.target instanceof Element ? event.target : null;
+  const within = (selector: string): boolean => target?.closest(selector) != null;
+  const clicked = reachedByPointer();
+  if (within('[role="menu"], [role="listbox"]') || (within('[role="dialog"]') && (dialog !== null || !clicked)))
+    return true;
+  if (within(TYPING)) return reach !== 'everywhere';
+  if (reach !== 'single') return false;
+  if (!preferences.keys) return true;
+  if (clicked) return false;
+  const presses = event.key === ' ' || event.key === 'Enter';
+  // A presenter goes on while an option of the question has the focus.
+  if (presenting && !presses && !event.key.startsWith('Arrow')) return false;
+  return within('input, select') || (presses && within('button, a, [role="button"], [role="tab"], [role="switch"]'));
+}
+
+/** Where keys make text; the other kinds of input are controls. */
+export const TYPING = `textarea, [contenteditable], input:not(${['checkbox', 'radio', 'range', 'button']
+  .map((type) => `[type=${type}]`)
+  .join()})`;
+
+function selectByDigit(lab: Lab, key: string): boolean {
+  const node = clusterOf(lab.store.getState().branch).servers[Number(key) - 1];
+  if (!/^[1-9]$/.test(key) || node === undefined) return false;
+  lab.select({ type: 'node', node });
+  return true;
+}
+
+function performByKey(lab: Lab, state: LabState, key: string): boolean {
+  const wanted = key.toLowerCase();
+  const target = targetOf(state.selection);
+  const fault = (target === null ? [] : faultsOf(state, target)).find(
+    (candidate) => candidate.key?.toLowerCase() === wanted,
+  );
+  if (fault === undefined) return false;
+  perform(lab, fault);
+  return true;
+}

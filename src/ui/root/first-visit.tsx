@@ -1,0 +1,43 @@
+/** The first scenario, large and with nothing around it; then the lab around the same run, part by part or at once. */
+import type { Root } from 'react-dom/client';
+import { guideOf } from '#app/guide/guide-status.ts';
+import { startGuide } from '#app/guide/start.ts';
+import type { Lab } from '#app/lab.ts';
+import { rememberVisit } from '#app/address/opening.ts';
+import { keepPreferences } from '#app/screen/preferences.ts';
+import type { PluginSource } from '#model/plugin.ts';
+import { openNext } from '#ui/run/guide/open-next.ts';
+import { LabContext } from '#ui/shared/use-lab.ts';
+import { Opening } from './opening/Opening.tsx';
+
+export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], root: Root): Promise<void> {
+  const { plugin, branch, scenarioId } = lab.store.getState();
+  await lab.open(plugin, branch.scenario, scenarioId);
+  const player = await startGuide(lab, { goesOn: true });
+  const leave = async (to: string | null): Promise<void> => {
+    rememberVisit();
+    player?.end();
+    if (to === null) guideOf(lab).setState(null, true); // Who skips it is still to read what to watch for.
+    lab.pause();
+    const [{ App }, { syncAddress }, tour] = await Promise.all([
+      import('./App.tsx'),
+      import('#app/address/sync-address.ts'),
+      to === 'tour' ? import('./opening/tour.ts') : null,
+    ]);
+    tour?.beginTour(lab);
+    root.render(
+      <LabContext value={lab}>
+        <App />
+      </LabContext>,
+    );
+    keepPreferences(lab);
+    syncAddress(lab, plugins);
+    if (to !== null && tour === null) openNext(lab, to);
+  };
+  if (player === null) return leave(null);
+  root.render(
+    <LabContext value={lab}>
+      <Opening player={player} leave={(to) => void leave(to)} />
+    </LabContext>,
+  );
+}

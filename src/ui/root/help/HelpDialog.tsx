@@ -1,0 +1,79 @@
+/** Every key, and what mouse and touch do. Made from the same lists that the keys are bound from. */
+import { isAttached } from '#app/run/branch.ts';
+import { attachedStrings } from '#ui/run/attach/strings/strings.ts';
+import { faultStrings } from '#ui/run/faults/strings/strings.ts';
+import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
+import { commands, isOffered } from '#ui/root/commands/commands.ts';
+import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
+import { FAULT_KEYS, sampleNodes } from './fault-keys.ts';
+import styles from '#ui/shared/dialog/dialogs.module.css';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+
+export function HelpDialog() {
+  const lab = useLab();
+  const strings = useStrings(dialogStrings).help;
+  const shell = useStrings(shellStrings);
+  const faults = useStrings(faultStrings);
+  const own = useStrings(attachedStrings).help;
+  const attached = isAttached(lab.store.getState());
+  return (
+    <DialogFrame title={strings.title} text={attached ? own.text : strings.text} wide>
+      <button
+        type="button"
+        className={`${controls.button} ${styles.first}`}
+        onClick={() => lab.openDialog({ type: 'terms' })}
+      >
+        {shell.commands.terms}
+      </button>
+      <h3 className={styles.sub}>{strings.mouse}</h3>
+      <ul className={styles.lines}>
+        {[...strings.mouseLines, ...(attached ? [own.travel] : strings.timelineLines)].map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+      <h3 className={styles.sub}>{strings.keys}</h3>
+      <ul className={styles.keys}>
+        {commands
+          .filter(({ id, keys }) => keys.length > 0 && isOffered(id, lab.store.getState()))
+          .map(({ id, keys }) => (
+            <li key={id}>
+              <span>{shell.commands[id]}</span>
+              <span>
+                {keys.slice(0, 2).map((key) => (
+                  <kbd key={key} className={styles.kbd}>
+                    {shownKey(shell, key)}
+                  </kbd>
+                ))}
+              </span>
+            </li>
+          ))}
+        <li>
+          <span>{strings.selectKeys}</span>
+          <kbd className={styles.kbd}>1–9</kbd>
+        </li>
+      </ul>
+      <h3 className={styles.sub}>{strings.things}</h3>
+      <ul className={styles.keys}>
+        {FAULT_KEYS.map(([id, key]) => (
+          <li key={id}>
+            <span>{faults.labels[id](sampleNodes(id))}</span>
+            <kbd className={styles.kbd}>{shownKey(shell, key)}</kbd>
+          </li>
+        ))}
+      </ul>
+      <h3 className={styles.sub}>{strings.presenting}</h3>
+      <ul className={styles.keys}>
+        {Object.entries(PRESENTER_KEYS).map(([id, key]) => (
+          <li key={id}>
+            <span>{strings.presenterKeys[id as keyof typeof PRESENTER_KEYS]}</span>
+            <kbd className={styles.kbd}>{shownKey(shell, key)}</kbd>
+          </li>
+        ))}
+      </ul>
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,70 @@
+/** Two runs on a phone: their stages, or their timelines, are two pages of one swipe. */
+import { useLayoutEffect, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { LETTERS, SIDES, type Side } from '#app/compare/pair.ts';
+import type { OpenPart } from '#ui/run/open-part.ts';
+import { InspectorSheet } from '#ui/run/panels/InspectorSheet.tsx';
+import { interaction } from '#ui/run/stage/interaction/interaction.ts';
+import { Stage } from '#ui/run/stage/Stage.tsx';
+import { Timeline } from '#ui/run/timeline/Timeline.tsx';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import styles from '#ui/run/compare/compare.module.css';
+import { ComparisonBar } from '#ui/run/compare/ComparisonBar.tsx';
+import { ComparisonPanels } from '#ui/run/compare/ComparisonPanels.tsx';
+import { RunFrame } from '#ui/run/compare/RunFrame.tsx';
+import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
+import { compareStrings } from '#ui/run/compare/strings/strings.ts';
+
+export function PhonePair({ comparison, part }: ComparisonProps & Pick<OpenPart, 'part'>) {
+  return (
+    <div className={styles.column}>
+      <ComparisonBar comparison={comparison} />
+      {part === 'panels' ? (
+        <ComparisonPanels comparison={comparison} />
+      ) : (
+        <Pages comparison={comparison}>
+          <div className={styles.stage}>{part === 'stage' ? <Stage interaction={interaction} /> : <Timeline />}</div>
+          <InspectorSheet />
+        </Pages>
+      )}
+    </div>
+  );
+}
+
+/** `children` are shown once for each run. The page in view is the active run. */
+function Pages({ comparison, children }: ComparisonProps & { readonly children: ReactNode }) {
+  const strings = useStrings(compareStrings);
+  const active = useStore(comparison.store, (state) => state.active);
+  const pages = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = pages.current!;
+    // During a swipe it is in view already, and stays under the finger.
+    if (pageInView(element) !== active) element.scrollLeft = active * element.clientWidth;
+  }, [active]);
+  return (
+    <>
+      <div
+        ref={pages}
+        className={styles.pages}
+        onScroll={(event) => comparison.activate(pageInView(event.currentTarget))}
+      >
+        {SIDES.map((side) => (
+          <RunFrame key={side} comparison={comparison} side={side}>
+            {children}
+          </RunFrame>
+        ))}
+      </div>
+      <div className={styles.pager}>
+        {SIDES.map((side) => (
+          <button key={side} type="button" aria-pressed={side === active} onClick={() => comparison.activate(side)}>
+            {strings.run(LETTERS[side])}
+          </button>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function pageInView({ scrollLeft, clientWidth }: HTMLElement): Side {
+  return scrollLeft > clientWidth / 2 ? 1 : 0;
+}

@@ -1,0 +1,72 @@
+/** The page with `?live`: the lab on the run of the `lab attach` that serves it. */
+import { createRoot } from 'react-dom/client';
+import { Connection } from '#app/attach/live/connection.ts';
+import type { Follower } from '#app/attach/live/follower.ts';
+import { openLive } from '#app/attach/live/open-live.ts';
+import { placeOf, returnTo, type Place } from '#app/attach/live/place.ts';
+import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
+import type { PluginSource } from '#model/plugin.ts';
+import { providePlugins } from '#ui/shared/loading/plugins.ts';
+import { LabContext } from '#ui/shared/use-lab.ts';
+import styles from '#ui/run/attach/attached.module.css';
+import { attachedStrings } from '#ui/run/attach/strings/strings.ts';
+
+/** The first pictures go first, ms. */
+const CACHE_AFTER = 1_000;
+
+export async function showLive(source: PluginSource, element: HTMLElement): Promise<void> {
+  const preferences = storedPreferences();
+  const language = languageFor(preferences, navigator.languages);
+  const strings = attachedStrings[language];
+  const root = createRoot(element);
+  const say = (text: string) =>
+    root.render(
+      <main className={styles.alone}>
+        <p role="status">{text}</p>
+      </main>,
+    );
+  say(strings.connecting);
+  providePlugins([source]);
+  // Clients begin when a page connects, so all that draws them is fetched first; and what saves a run.
+  const [{ App }] = await Promise.all([
+    import('./App.tsx'),
+    import('./layout/Desktop.tsx'),
+    source.load(),
+    import('#app/share/file.ts'),
+  ]);
+  const connection = new Connection((path, options) => fetch(path, options));
+  const follower = await openLive(connection, source, { preferences, language });
+  if (follower === null) return say(strings.noRun);
+  const { lab } = follower;
+  Object.assign(globalThis, { lab });
+  keepPreferences(lab);
+  keepPlace(follower);
+  root.render(
+    <LabContext value={lab}>
+      <App />
+    </LabContext>,
+  );
+  setTimeout(() => void cacheParts(), CACHE_AFTER);
+}
+
+/** Parts of the page are fetched when they are first needed, and by then the lab may have exited: the browser keeps them all. */
+async function cacheParts(): Promise<void> {
+  try {
+    const parts = (await (await fetch('parts')).json()) as readonly string[];
+    await Promise.all(parts.map(async (part) => (await fetch(part, { priority: 'low' })).arrayBuffer()));
+    document.documentElement.toggleAttribute('data-cached', true);
+  } catch {
+    // A part that is missing says so when it is needed.
+  }
+}
+
+function keepPlace(follower: Follower): void {
+  const key = `consensus-lab.live ${location.pathname}`;
+  try {
+    const kept = sessionStorage.getItem(key);
+    if (kept !== null) returnTo(follower, JSON.parse(kept) as Place);
+    addEventListener('pagehide', () => sessionStorage.setItem(key, JSON.stringify(placeOf(follower))));
+  } catch {
+    // Without storage a reloaded page shows the present.
+  }
+}

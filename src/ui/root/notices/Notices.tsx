@@ -1,0 +1,129 @@
+/** What must be said and must not take anything away: problems, the moment's state of rest, long work. */
+import { CircleAlert, X } from 'lucide-react';
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { isAttached } from '#app/run/branch.ts';
+import { isExercisePlayer } from '#app/exercises/exercise-status.ts';
+import { isLessonPlayer } from '#app/course/lesson-status.ts';
+import { guideOf } from '#app/guide/guide-status.ts';
+import { appStrings } from '#app/strings/strings.ts';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import styles from './Notices.module.css';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+
+export function Notices() {
+  const lab = useLab();
+  const strings = useStrings(shellStrings);
+  const { problem, progress, fetching, status, reason, language } = useLabState(
+    ({ problem, progress, fetching, status, host, language }) => ({
+      problem,
+      progress,
+      fetching,
+      status,
+      reason: host.reason,
+      language,
+    }),
+  );
+  const [seen, setSeen] = useState(false);
+  const state = status === 'stuck' && lab.paired === null ? strings.stuck : null;
+  return (
+    <div className={styles.notices}>
+      <Leading />
+      {problem !== null && (
+        <div className={`${styles.notice} ${styles.problem}`} role="alert">
+          <CircleAlert size={16} aria-hidden />
+          <div className={styles.text}>
+            <strong>{problem.title}</strong> {problem.detail}
+          </div>
+          {status === 'broken' && (
+            <button type="button" className={controls.button} onClick={() => lab.recover()}>
+              {strings.goOn}
+            </button>
+          )}
+          <button
+            type="button"
+            className={controls.icon}
+            aria-label={strings.dismiss}
+            onClick={() => lab.showProblem(null)}
+          >
+            <X size={16} aria-hidden />
+          </button>
+        </div>
+      )}
+      {reason !== null && !seen && problem === null && (
+        <div className={`${styles.notice} ${styles.state}`} role="status">
+          <div className={styles.text}>{strings.inPlaceWhy(appStrings[language].problems.hostWhy[reason])}</div>
+          <button type="button" className={controls.icon} aria-label={strings.dismiss} onClick={() => setSeen(true)}>
+            <X size={16} aria-hidden />
+          </button>
+        </div>
+      )}
+      {state !== null && (
+        <div className={`${styles.notice} ${styles.state} ${styles.rest}`} role="status">
+          {state}
+        </div>
+      )}
+      {fetching !== null && (
+        <div className={`${styles.notice} ${styles.fetching}`} role="status">
+          {strings.fetching(fetching.name)}
+        </div>
+      )}
+      {progress !== null && (
+        <div className={styles.notice} role="status">
+          {strings.loading(Math.floor(progress * 100))}
+          <progress
+            className={styles.progress}
+            value={progress}
+            aria-label={strings.loading(Math.floor(progress * 100))}
+          />
+        </div>
+      )}
+    </div>
+  );
+}
+
+const AttachedBar = lazyPart(async () => (await import('#ui/run/attach/AttachedBar.tsx')).AttachedBar);
+const ScenarioLine = lazyPart(async () => (await import('./ScenarioLine.tsx')).ScenarioLine);
+const ExerciseBar = lazyPart(async () => (await import('#ui/pages/course/exercises/ExerciseBar.tsx')).ExerciseBar);
+const LessonBar = lazyPart(async () => (await import('#ui/pages/lesson/LessonBar.tsx')).LessonBar);
+const GuideBar = lazyPart(async () => (await import('#ui/run/guide/GuideBar.tsx')).GuideBar);
+
+/** Who leads through the scenario; without a guide, what to watch for; of attached programs, how they are. */
+function Leading() {
+  const guide = useStore(guideOf(useLab()));
+  // After closing a guide the reader knows what the scenario is about.
+  const says = useLabState(({ scenarioId, about }) => about !== '' || (scenarioId !== null && guide === null));
+  const attached = useLabState(isAttached);
+  if (attached)
+    return (
+      <LazyPart>
+        <AttachedBar />
+      </LazyPart>
+    );
+  if (guide === null || guide === 'closed')
+    return says ? (
+      <LazyPart fallback={<div className={styles.scenarioLine} />}>
+        <ScenarioLine />
+      </LazyPart>
+    ) : null;
+  const room = <div className={styles.guide} />;
+  if (isLessonPlayer(guide))
+    return (
+      <LazyPart fallback={room}>
+        <LessonBar player={guide} />
+      </LazyPart>
+    );
+  return guide === 'coming' ? (
+    <div className={styles.guide}>
+      <LazyPart>
+        <ScenarioLine />
+      </LazyPart>
+    </div>
+  ) : (
+    <LazyPart fallback={room}>
+      {isExercisePlayer(guide) ? <ExerciseBar player={guide} /> : <GuideBar player={guide} />}
+    </LazyPart>
+  );
+}

@@ -1,0 +1,42 @@
+/** What to watch for in the scenario that is on, or what a file says of its run, until the reader has read it. */
+import { Eye, X } from 'lucide-react';
+import { useState } from 'react';
+import { shownClaims } from '#ui/pages/course/claims/shown-claims.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import { lazyPart } from '#ui/shared/loading/lazy.tsx';
+import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import styles from './Notices.module.css';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+
+const ClaimBar = lazyPart(async () => (await import('#ui/pages/course/claims/ClaimBar.tsx')).ClaimBar);
+
+export function ScenarioLine() {
+  const claim = useLabState(({ branches }) => shownClaims.get(branches[0]!.scenario));
+  return claim === undefined ? <WatchLine /> : <ClaimBar shown={claim} />;
+}
+
+function WatchLine() {
+  const strings = useStrings(shellStrings);
+  const protocolStrings = useProtocolStrings();
+  const { scenarioId, about } = useLabState(({ scenarioId, about }) => ({ scenarioId, about }));
+  const [read, setRead] = useState('');
+  const watch = about || protocolStrings.scenarios[scenarioId ?? '']?.watch || '';
+  if (watch === read) return null;
+  return (
+    <div className={styles.scenarioLine} data-result>
+      <Eye size={15} aria-hidden />
+      <p className={styles.watch}>
+        <GlossaryText text={watch} />
+      </p>
+      <button
+        type="button"
+        className={`${controls.icon} ${styles.close}`}
+        aria-label={strings.dismiss}
+        onClick={() => setRead(watch)}
+      >
+        <X size={14} aria-hidden />
+      </button>
+    </div>
+  );
+}

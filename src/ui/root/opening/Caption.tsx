@@ -1,0 +1,120 @@
+/**
+ * The text of the opening, in a row of its own: two lines are always kept free, so that nothing jumps and Next stays
+ * under the pointer.
+ */
+import { useRef } from 'react';
+import { useStore } from 'zustand';
+import type { GuidePlayer } from '#app/guide/guide-player.ts';
+import { Steps } from '#ui/run/guide/Steps.tsx';
+import { verdictOf } from '#ui/run/guide/verdict.ts';
+import { guideStrings } from '#ui/run/guide/strings/strings.ts';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './Opening.module.css';
+import { openingStrings } from './strings/strings.ts';
+
+/** "Pause" takes the place of "Show me": the second half of a double click is not meant for it. Real ms. */
+const DOUBLE_CLICK = 600;
+
+export function Caption({ player }: { readonly player: GuidePlayer }) {
+  const strings = useStrings(guideStrings);
+  const state = useStore(player.store);
+  const paused = useLabState(({ status }) => status !== 'playing');
+  const { phase, stands, manual, step, question, answer } = state;
+  const { say, hint } = useCaption(player);
+  const asks = question !== null && answer === null;
+  const shown = useRef(-Infinity);
+  const press = (at: number): void => {
+    if (phase === 'task') {
+      shown.current = at;
+      void player.showHow();
+    } else if (at - shown.current > DOUBLE_CLICK) player.toggle();
+  };
+  return (
+    <section className={styles.caption}>
+      <div className={styles.text} aria-live="polite" data-sentences tabIndex={asks ? undefined : 0}>
+        <p key={say} className={styles.say}>
+          {kept(say)}
+        </p>
+        <p className={styles.hint}>{kept(hint)}</p>
+      </div>
+      <div className={styles.controls}>
+        <Steps player={player} step={Math.max(1, step)} />
+        <button
+          key={phase === 'task' ? 'show' : 'pause'} // The focus on one option does not choose it.
+          type="button"
+          className={styles.quiet}
+          onClick={(event) => press(event.timeStamp)}
+        >
+          {phase === 'task' ? strings.showMe : manual && paused ? strings.goOn : strings.pause}
+        </button>
+        <button
+          type="button"
+          className={styles.next}
+          data-next
+          // Its place stays: a quick second press must not hit what comes after it.
+          data-hidden={phase === 'task' || asks}
+          disabled={phase === 'task'}
+          onClick={() => player.goOn()}
+        >
+          {strings.next}
+          {stands !== null && <i key={say} style={{ animationDuration: `${stands}ms` }} />}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+/** The sentence, and under it what helps: how to answer, what the answer was, where to click. */
+function useCaption(player: GuidePlayer): { readonly say: string; readonly hint: string } {
+  const strings = useStrings(guideStrings);
+  const { howToAnswer } = useStrings(openingStrings);
+  const touch = useMedia('(pointer: coarse)');
+  const state = useStore(player.store);
+  const { say, hint, question, answer } = state;
+  if (question !== null) {
+    const how = touch ? howToAnswer.tap : howToAnswer.click;
+    return {
+      say: say === '' ? question.ask : `${say} ${question.ask}`,
+      hint: answer === null ? how : strings.youSaid(question.options[answer]!),
+    };
+  }
+  const under = hint === '' ? verdictOf(strings, player.guide, state) : hint;
+  return touch ? { say: strings.forTouch(say), hint: strings.forTouch(under) } : { say, hint: under };
+}
+
+/** "x = 1" stays on one line. */
+function kept(text: string): string {
+  return text.replaceAll(' = ', '\u00a0=\u00a0');
+}
+
+/** To the lab around the same run: part by part (`tour`), or whole (null); or to something else in it. */
+export type LeaveOpening = (to: string | null) => void;
+
+export function OpeningEnd({ player, leave }: { readonly player: GuidePlayer; readonly leave: LeaveOpening }) {
+  const strings = useStrings(guideStrings);
+  const { openRun } = useStrings(openingStrings);
+  const { saw, next } = player.guide.end;
+  return (
+    <section className={styles.caption} data-end>
+      <h2 className={styles.say}>{strings.saw}</h2>
+      <ul className={styles.saw}>
+        {saw.map((line) => (
+          <li key={line} data-sentences tabIndex={0}>
+            {line}
+          </li>
+        ))}
+      </ul>
+      <div className={styles.controls}>
+        <button type="button" className={styles.next} data-next onClick={() => leave('tour')}>
+          {openRun}
+        </button>
+        {next.map(({ text, opens }) => (
+          <button key={opens} type="button" className={styles.quiet} onClick={() => leave(opens)}>
+            {text}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+/** A message as the words that it carries; a heartbeat is a dot. It begins and ends beside a server, never under it. */
+import { memo, useMemo, useRef } from 'react';
+import type { MessageView } from '#model/view.ts';
+import { fractionAt, fractionWithoutMotion, opacityAt, type Flight } from '#ui/run/stage/messages/flight.ts';
+import { along, laneBetween, type Place } from '#ui/run/stage/geometry/lane.ts';
+import { useMoving, useReducedMotion } from '#ui/run/stage/motion.ts';
+import { epochColour } from '#ui/shared/theme/epochs.ts';
+import type { Layout } from './layout.ts';
+import styles from './OpeningStage.module.css';
+
+interface Props {
+  readonly flight: Flight;
+  readonly look: MessageView;
+  /** null: a dot. */
+  readonly strings: string | null;
+  readonly layout: Layout;
+}
+
+export const Message = memo(function Message({ flight, look, strings, layout }: Props) {
+  const mark = useRef<SVGGElement>(null);
+  const reduced = useReducedMotion();
+  const { places, text, radius } = layout;
+  const width = (strings?.length ?? 0) * text * 0.56 + text;
+  const lane = useMemo(() => {
+    const clear = (place: Place): Place => ({
+      ...place,
+      shape: 'circle',
+      halfWidth: place.halfWidth + (strings === null ? 0 : text * 1.3),
+    });
+    return laneBetween(clear(places[flight.packet.from]!), clear(places[flight.packet.to]!));
+  }, [places, flight, strings, text]);
+  useMoving((time) => {
+    const { x, y } = along(lane, (reduced ? fractionWithoutMotion : fractionAt)(flight, time));
+    mark.current?.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+    mark.current?.setAttribute('opacity', opacityAt(flight, time).toFixed(2));
+  });
+  return (
+    <g
+      ref={mark}
+      className={styles.message}
+      data-answer={look.answer}
+      style={{ color: look.epoch === null ? 'var(--ink-soft)' : epochColour(look.epoch) }}
+    >
+      {strings === null ? (
+        <circle r={Math.max(3, radius * 0.06)} opacity={0.45} />
+      ) : (
+        <>
+          <rect x={-width / 2} y={-text * 0.85} width={width} height={text * 1.7} rx={text * 0.85} />
+          <text fontSize={text}>{strings}</text>
+        </>
+      )}
+    </g>
+  );
+});

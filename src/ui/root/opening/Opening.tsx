@@ -1,0 +1,95 @@
+/** The first minutes of a new visitor. The lab is one press away at any moment. */
+import { useCallback, useEffect, useRef, useState, type RefObject } from 'react';
+import { useStore } from 'zustand';
+import type { GuidePlayer } from '#app/guide/guide-player.ts';
+import { LaterWordTips } from '#ui/shared/glossary/LaterWordTips.tsx';
+import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import { keepFocus } from '#ui/shared/keyboard/focus.ts';
+import { followFocus, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
+import { useRootAttributes } from '#ui/shared/hooks/use-root-attributes.ts';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { Caption, OpeningEnd, type LeaveOpening } from './Caption.tsx';
+import styles from './Opening.module.css';
+import { OpeningStage } from './OpeningStage.tsx';
+import { pressServer } from './press.ts';
+import { openingStrings } from './strings/strings.ts';
+
+const SENTENCES = '[data-sentences]';
+
+export function Opening({ player, leave }: { readonly player: GuidePlayer; readonly leave: LeaveOpening }) {
+  const strings = useStrings(openingStrings);
+  useRootAttributes(useLab());
+  const ended = useStore(player.store, ({ phase }) => phase === 'ended');
+  const reduced = useReducedMotion();
+  useEffect(() => player.setReduced(reduced), [player, reduced]);
+  useEffect(() => bindKeys(player, leave), [player, leave]);
+  const main = useRef<HTMLElement>(null);
+  useEffect(() => keepFocusOnNext(main.current!), []);
+  // The glossary is fetched for those who may ask for it. A finger gives no sign before its tap.
+  const touch = useMedia('(pointer: coarse)');
+  const [used, setUsed] = useState(false);
+  const noteUse = () => setUsed(true);
+  return (
+    <div className={styles.opening} onPointerMove={noteUse} onPointerDown={noteUse} onFocus={noteUse}>
+      <header className={styles.top}>
+        <h1>{strings.brand}</h1>
+        <p>{strings.real}</p>
+        <button type="button" className={styles.quiet} onClick={() => leave(null)}>
+          {strings.skip}
+        </button>
+      </header>
+      <main ref={main} className={styles.main} tabIndex={-1}>
+        <OpeningStage player={player} />
+        {ended ? <OpeningEnd player={player} leave={leave} /> : <Caption player={player} />}
+      </main>
+      {(used || touch) && <Meanings player={player} area={main} />}
+    </div>
+  );
+}
+
+/** Words have no dotted line here, and explain themselves as on the stage of the lab. */
+function Meanings({ player, area }: { readonly player: GuidePlayer; readonly area: RefObject<Element | null> }) {
+  const { say, question, answer } = useStore(player.store);
+  const keepSentence = useCallback(
+    (mark: Element) => {
+      if (mark.closest(SENTENCES) !== null && player.store.getState().stands !== null) player.restFor(null);
+    },
+    [player],
+  );
+  // The meaning of a word may be the answer.
+  if (question !== null && answer === null) return null;
+  // A tip goes with its sentence.
+  return <LaterWordTips key={say} area={area} focusable={SENTENCES} onShown={keepSentence} />;
+}
+
+/** For keyboard users the focus moves from one thing to press to the next. Returns how to end it. */
+function keepFocusOnNext(main: HTMLElement): () => void {
+  const ends = [
+    followFocus(),
+    keepFocus(main, {
+      owns: () => !reachedByPointer(),
+      successorOf: () => main.querySelector<HTMLElement>('[data-next]:not(:disabled, [data-hidden="true"])'),
+    }),
+  ];
+  return () => ends.forEach((end) => end());
+}
+
+/** 1 to 9 press a server; a presenter's remote control sends Page Down. Returns how to unbind them. */
+function bindKeys(player: GuidePlayer, leave: LeaveOpening): () => void {
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const { target, key } = event;
+    // What was reached by keyboard is pressed by it; after a click Space pauses all the same.
+    const pressed = target instanceof Element && target.matches('button:focus-visible');
+    if (pressed && (key === ' ' || key === 'Enter')) return;
+    if (key === ' ') player.toggle();
+    else if (['ArrowRight', 'PageDown', 'Enter'].includes(key)) player.goOn();
+    else if (key === 'Escape') leave(null);
+    else if (/^[1-9]$/.test(key)) pressServer(player, `n${key}`);
+    else return;
+    event.preventDefault();
+  };
+  window.addEventListener('keydown', onKey);
+  return () => window.removeEventListener('keydown', onKey);
+}

@@ -1,0 +1,135 @@
+/** A server, large: its name and role, its ring, its crown, and what is on its disk. */
+import { useRef } from 'react';
+import type { LogRow } from '#model/panels.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { NodeView } from '#model/view.ts';
+import type { NodeRecord } from '#model/world.ts';
+import { Crown } from '#ui/run/stage/glyphs.tsx';
+import { useMoving, useReducedMotion } from '#ui/run/stage/motion.ts';
+import { epochColour } from '#ui/shared/theme/epochs.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import type { Layout } from './layout.ts';
+import styles from './OpeningStage.module.css';
+import { openingStrings } from './strings/strings.ts';
+
+interface Props {
+  readonly id: string;
+  readonly record: NodeRecord;
+  readonly look: NodeView;
+  /** What a full ring stands for. */
+  readonly longest: Millis;
+  readonly layout: Layout;
+  readonly stored: readonly LogRow['cells'][number][];
+  /** The reader's answer to a question. */
+  readonly chosen: boolean;
+  /** null: there is nothing to press. */
+  readonly press: (() => void) | null;
+  /** A button stands on it. */
+  readonly covered: boolean;
+}
+
+/** Width of the ring, px. */
+const RING = 12;
+
+export function Server({ id, record, look, longest, layout, stored, chosen, press, covered }: Props) {
+  const strings = useStrings(openingStrings);
+  const { radius: r, places } = layout;
+  const { x, y } = places[id]!;
+  const down = record.status === 'down' && record.boots > 0;
+  const leads = look.tone === 'leading' && !down;
+  const have = look.votes.filter(({ vote }) => vote === 'have').length;
+  const role = down
+    ? strings.crashed
+    : leads
+      ? strings.leader
+      : look.tone === 'seeking'
+        ? strings.votes(have, look.votes.length)
+        : '';
+  // Who asks for votes waits as well, with a new timeout: its ring has run out all the same.
+  const waits = look.timer !== null && !down && !leads && look.tone !== 'seeking';
+  const timer = waits ? record.timers[look.timer!] : undefined;
+  return (
+    <g
+      className={styles.server}
+      transform={`translate(${x} ${y})`}
+      style={{ color: look.epoch === null || look.epoch === 0 ? 'var(--accent)' : epochColour(look.epoch) }}
+      data-tone={down ? 'down' : look.tone}
+      data-press={press !== null}
+      data-chosen={chosen}
+      {...(press === null || covered
+        ? { role: 'img' }
+        : {
+            role: 'button',
+            tabIndex: 0,
+            'data-next': true,
+            onKeyDown(event: React.KeyboardEvent) {
+              if (event.key !== 'Enter') return;
+              event.preventDefault();
+              event.stopPropagation();
+              press();
+            },
+          })}
+      aria-label={role === '' ? id : `${id}, ${role}`}
+      onClick={() => press?.()}
+    >
+      <circle className={styles.hit} r={r + 9} />
+      <circle className={styles.track} r={r - RING / 2} strokeWidth={RING} />
+      {timer !== undefined && <Ring due={timer.due} longest={longest} radius={r - RING / 2} />}
+      {leads && <circle className={styles.ring} r={r - RING / 2} strokeWidth={RING} />}
+      <circle className={styles.body} r={r - RING - 5} />
+      <text className={styles.name} y={covered ? -r * 0.4 : role === '' ? 0 : -r * 0.1} fontSize={r * 0.42}>
+        {id}
+      </text>
+      {role !== '' && !covered && (
+        <text className={styles.role} y={r * 0.27} fontSize={Math.max(12, r * (role.length > 7 ? 0.2 : 0.23))}>
+          {role}
+        </text>
+      )}
+      {leads && <Crown y={-r - 18} size={r * 0.24} />}
+      <Stored cells={stored} at={layout.stored[id]!} r={r} />
+    </g>
+  );
+}
+
+/** What remains of the time that it waits. */
+function Ring({ due, longest, radius }: { readonly due: Millis; readonly longest: Millis; readonly radius: number }) {
+  const ring = useRef<SVGCircleElement>(null);
+  const reduced = useReducedMotion();
+  useMoving((time) => {
+    const exact = Math.max(0, Math.min(1, (due - time) / longest));
+    const around = 2 * Math.PI * radius;
+    const filled = around * (reduced ? Math.ceil(exact * 16) / 16 : exact);
+    ring.current?.setAttribute('stroke-dasharray', `${filled.toFixed(1)} ${around.toFixed(1)}`);
+  });
+  return <circle ref={ring} className={styles.ring} r={radius} strokeWidth={RING} transform="rotate(-90)" />;
+}
+
+/** Dashed: a copy that does not count yet; filled: this server knows that a majority has it. */
+function Stored({
+  cells,
+  at,
+  r,
+}: {
+  readonly cells: Props['stored'];
+  readonly at: Layout['stored'][string];
+  readonly r: number;
+}) {
+  const [width, height] = [r * 0.86, r * 0.42];
+  return cells.map(({ index, epoch, label, state }, i) => {
+    const x = at.beside
+      ? at.x - width / 2 - (cells.length - 1 - i) * (width + 6)
+      : at.x + (i - (cells.length - 1) / 2) * (width + 6);
+    return (
+      <g
+        key={`${index} ${epoch}`}
+        className={styles.stored}
+        data-safe={state === 'committed' || state === 'applied'}
+        style={{ color: epochColour(epoch) }}
+        transform={`translate(${x} ${at.y})`}
+      >
+        <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={6} />
+        <text fontSize={Math.max(13, r * 0.26)}>{label.replace('←', ' = ')}</text>
+      </g>
+    );
+  });
+}

@@ -1,0 +1,167 @@
+/**
+ * The way from the opening to the lab: its parts appear one after another around a run that the reader knows, each with
+ * a sentence and something to do. It uses the bar of the guides, and ends as soon as the reader wants.
+ */
+import { createStore } from 'zustand/vanilla';
+import { EMPTY_DISPLAY, type GuideState } from '#app/guide/guide-state.ts';
+import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';
+import { solvedRun } from '#app/guide/solved.ts';
+import { guideFor } from '#app/guide/start.ts';
+import type { Lab } from '#app/lab.ts';
+import type { LabState } from '#app/state.ts';
+import { FIRST_SCALE } from '#app/screen/timeline.ts';
+import type { Trace } from '#model/trace.ts';
+import { openPartOf } from '#ui/run/open-part.ts';
+import { plugins } from '#ui/shared/loading/plugins.ts';
+import { timelineCommands } from '#ui/run/timeline/commands.ts';
+import { following } from '#ui/shared/drawing/viewport.ts';
+import { stepsOf, type Step } from './tour-steps.ts';
+import './tour.css';
+import { openingStrings } from './strings/strings.ts';
+
+/** Around the run on screen, which is that of an opening. */
+export function beginTour(lab: Lab): void {
+  new Tour(lab).begin();
+}
+
+/** Around a similar run that is made automatically: for a tour without the opening. */
+export async function openTour(lab: Lab): Promise<void> {
+  const plugin = await plugins()[0]!.load();
+  const preset = plugin.scenarios[0]!;
+  const guide = await guideFor(plugin, preset, lab.store.getState().language);
+  const trace = solvedRun(plugin, preset, guide);
+  await lab.openShared(plugin, { trace, position: trace.length, checksum: null }, preset.id);
+  beginTour(lab);
+}
+
+class Tour implements GuideControls {
+  readonly store = createStore<GuideState>(() => ({
+    ...EMPTY_DISPLAY,
+    stands: null,
+    answer: null,
+    offers: [],
+    manual: true,
+  }));
+  readonly guide: GuideControls['guide'];
+  readonly skip: string;
+  private readonly lab: Lab;
+  private readonly steps: readonly Step[];
+  private readonly before: { readonly trace: Trace; readonly scenarioId: string | null };
+  private at = 0;
+  private stopListening: () => void = () => undefined;
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+    const state = lab.store.getState();
+    this.before = { trace: lab.trace(), scenarioId: state.scenarioId };
+    const { tour } = openingStrings[state.language];
+    this.steps = stepsOf(state, tour);
+    this.guide = { stops: [], tasks: this.steps, end: tour.end };
+    this.skip = tour.skip;
+  }
+
+  begin(): void {
+    const leader = guideOf(this.lab);
+    leader.setState(this, true);
+    this.give(0);
+    this.showWholeRun();
+    const { seed } = this.lab.store.getState().branch.scenario;
+    const stops = [
+      this.lab.timeline.subscribe(({ viewport }, before) => {
+        if (this.at === 0 && viewport.extent !== before.viewport.extent) this.showWholeRun();
+      }),
+      this.lab.store.subscribe((state) => {
+        if (state.branch.scenario.seed !== seed) this.end(); // Another run was opened.
+        else this.changed(state);
+      }),
+      leader.subscribe(() => this.leave()),
+    ];
+    this.stopListening = () => stops.forEach((stop) => stop());
+  }
+
+  asksForSwitch(): boolean {
+    return this.at < this.steps.length;
+  }
+
+  /** Once the timeline has its size, and again if that changes. */
+  private showWholeRun(): void {
+    timelineCommands.fit(this.lab);
+  }
+
+  /** At the usual scale, which follows the moment on screen. */
+  private showMoment(): void {
+    const { time } = this.lab.store.getState();
+    this.lab.timeline.setState(({ viewport }) => ({
+      viewport: following({ ...viewport, start: 0, scale: FIRST_SCALE }, time, true),
+      follow: true,
+    }));
+  }
+
+  private give(at: number): void {
+    this.at = at;
+    const step = this.steps[at];
+    if (at === 1) this.showMoment();
+    if (step === undefined) {
+      delete document.documentElement.dataset['later'];
+      this.store.setState({ ...EMPTY_DISPLAY, phase: 'ended', step: at });
+      this.restore();
+      return;
+    }
+    const { ask, hint = '', later, opens, from, button } = step;
+    document.documentElement.dataset['later'] = later;
+    openPartOf(this.lab).setState(opens);
+    this.lab.select(null);
+    if (from !== undefined) this.lab.seek(from);
+    this.store.setState({
+      ...EMPTY_DISPLAY,
+      phase: 'task',
+      say: ask,
+      hint,
+      step: at + 1,
+      offers: button === undefined ? [] : [{ action: 0, node: null, text: button }],
+    });
+  }
+
+  private changed(state: LabState): void {
+    const step = this.steps[this.at];
+    if (this.store.getState().phase !== 'task' || step === undefined || !step.done(state)) return;
+    this.store.setState({ phase: 'standing', say: step.now, hint: '', offers: [] });
+  }
+
+  goOn(): void {
+    if (this.store.getState().phase === 'standing') this.give(this.at + 1);
+  }
+
+  act(): Promise<void> {
+    return this.showHow();
+  }
+
+  async showHow(): Promise<void> {
+    this.steps[this.at]?.show(this.lab);
+  }
+
+  end(): void {
+    guideOf(this.lab).setState('closed', true);
+  }
+
+  /** The whole lab is there. */
+  private leave(): void {
+    this.stopListening();
+    if (this.at === 0) this.showMoment();
+    delete document.documentElement.dataset['later'];
+    if (guideOf(this.lab).getState() === 'closed') this.restore();
+  }
+
+  /** The run as it was, with all rules on. */
+  private restore(): void {
+    const { plugin, branch } = this.lab.store.getState();
+    const { trace, scenarioId } = this.before;
+    if (branch.scenario.off.length === trace.scenario.off.length) return;
+    void this.lab.openShared(plugin, { trace, position: trace.length, checksum: null }, scenarioId);
+  }
+
+  // A tour asks no questions, and cannot be led elsewhere.
+  answer(): void {}
+  back(): void {}
+  setReduced(): void {}
+}

@@ -1,0 +1,83 @@
+/** One search over everything: what is found opens, also in another protocol; a typed line of a plan is an act. */
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import { openScenario } from '#app/scenarios/open-scenario.ts';
+import type { Lab } from '#app/lab.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { plugins } from '#protocols/index.ts';
+import { labOnPage } from '#ui/root/lab-on-page.ts';
+
+/** Code is fetched on the way, and the machine may be busy. */
+const PATIENT = { timeout: 20_000 };
+/** Of a whole test. */
+const LONG = { timeout: 120_000 };
+
+let lab: Lab;
+const state = () => lab.store.getState();
+
+beforeAll(async () => {
+  await page.viewport(1_440, 900);
+  lab = await labOnPage(plugins, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
+});
+afterAll(() => lab.dispose());
+beforeEach(async () => {
+  await openScenario(lab, plugins, 'raft');
+  lab.pause();
+  await vi.waitFor(() => expect(state().status).toBe('paused'), PATIENT);
+});
+
+/** Types, and presses Enter once that is offered first. */
+async function seek(typed: string, first: string): Promise<void> {
+  lab.openDialog({ type: 'palette' });
+  await userEvent.fill(page.getByRole('combobox', { name: 'Find anything' }), typed);
+  await expect.element(page.getByRole('option').first(), PATIENT).toHaveTextContent(first);
+  await userEvent.keyboard('{Enter}');
+  await vi.waitFor(() => expect(state().dialog).toBe(null), PATIENT);
+}
+
+test('what is typed before it has come is meant for it, and Enter for what is typed', LONG, async () => {
+  await expect.element(page.getByRole('separator').first(), PATIENT).toBeVisible(); // The keyboard comes with the panels.
+  await userEvent.keyboard('{Control>}k{/Control}cut n1>n');
+  const field = page.getByRole('combobox', { name: 'Find anything' });
+  await expect.element(field, PATIENT).toHaveValue('cut n1>n');
+  await expect.element(field, PATIENT).toHaveFocus();
+  await userEvent.keyboard('2{Enter}');
+  await vi.waitFor(() => expect(state().branch.moments.at(-1)!.world.links['n1>n2']?.cut).toBe(true), PATIENT);
+});
+
+test('a scenario of another protocol opens there', LONG, async () => {
+  await seek('split brain', 'Scenario: Split brain');
+  await vi.waitFor(() => expect(state()).toMatchObject({ scenarioId: 'split-brain' }), PATIENT);
+  expect(state().plugin.protocol.name).toBe('three-phase');
+});
+
+test.each([
+  ['force disk confirming', 'Rule: Force to disk before confirming', 'raft'],
+  ['wait acknowledgements rule', 'Rule: Wait for the acknowledgements', 'three-phase'],
+  ['law reads never stale', 'Law: Reads are never stale', 'raft'],
+  ['vote timeout', 'Setting: Vote timeout', 'two-phase'],
+])('%s: it is shown among its like, and has the focus', LONG, async (typed, first, protocol) => {
+  await seek(typed, first);
+  const title = first.slice(first.indexOf(': ') + 2);
+  await expect.poll(() => document.activeElement?.matches('li[data-found]'), PATIENT).toBe(true);
+  expect(document.activeElement!.querySelector('h3')!.textContent).toContain(title);
+  expect(state().plugin.protocol.name).toBe(protocol);
+});
+
+test('a line of a plan is done at once, or at its time', LONG, async () => {
+  await seek('cut n1>n2', 'Do now: cut n1>n2');
+  await vi.waitFor(() => expect(state().branch.moments.at(-1)!.world.links['n1>n2']?.cut).toBe(true), PATIENT);
+  expect(state().branch.moments.at(-1)!.world.links['n2>n1']?.cut ?? false).toBe(false);
+  await seek('500ms crash n1', 'Do at 500 ms: crash n1');
+  await vi.waitFor(() => expect(state().branch.moments.at(-1)!.world.nodes['n1']!.status).toBe('down'), PATIENT);
+  expect(state().time).toBe(500);
+});
+
+test('a line that cannot be carried out says why', LONG, async () => {
+  lab.openDialog({ type: 'palette' });
+  await userEvent.fill(page.getByRole('combobox', { name: 'Find anything' }), 'crash n9');
+  await userEvent.keyboard('{Enter}');
+  await expect.element(page.getByText('there is no node n9'), PATIENT).toBeVisible();
+  expect(state().dialog).not.toBe(null);
+  lab.openDialog(null);
+});

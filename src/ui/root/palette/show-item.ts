@@ -1,0 +1,13 @@
+/** Shows a rule, a property or a setting in the details, among the others of its protocol. */
+import { comparisonOf } from '#app/compare/comparison-status.ts';
+import type { Lab } from '#app/lab.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { openPartOf, type Item } from '#ui/run/open-part.ts';
+
+/** That of another protocol is shown beside its first scenario. */
+export async function showItem(lab: Lab, plugin: ProtocolPlugin, item: Item): Promise<void> {
+  const [first] = plugin.scenarios;
+  if (lab.store.getState().plugin !== plugin) await lab.open(plugin, first!.scenario, first!.id);
+  comparisonOf(lab).getState()?.showDetails(0);
+  openPartOf(lab).setState({ part: 'panels', tab: item.kind === 'law' ? 'laws' : 'rules', item });
+}

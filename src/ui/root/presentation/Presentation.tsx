@@ -1,0 +1,52 @@
+/** The lab for an audience: what a guide says, one large view of each run, and one row of controls. */
+import { useEffect, useRef, useState, type CSSProperties } from 'react';
+import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { useKeys } from '#ui/root/commands/keys.ts';
+import { Notices } from '#ui/root/notices/Notices.tsx';
+import { useSize } from '#ui/shared/hooks/use-size.ts';
+import { LargeView, useLocks, useLogs, type ViewName } from './LargeView.tsx';
+import styles from './presentation.module.css';
+import { PresenterBar } from './PresenterBar.tsx';
+import { Results } from './Results.tsx';
+import { LABEL, scaleFor } from './scale.ts';
+import { useResults } from './use-results.ts';
+
+const LargePair = lazyPart(async () => (await import('./LargePair.tsx')).LargePair);
+
+const RUN_VIEWS: readonly ViewName[] = ['locks', 'logs', 'stage', 'panels', 'timeline'];
+const PAIR_VIEWS: readonly ViewName[] = ['stage', 'panels', 'timeline', 'table'];
+
+export function Presentation({ onWhole }: { readonly onWhole: (() => void) | undefined }) {
+  const { shown, toggle, keys } = useResults();
+  const main = useKeys(keys);
+  useEffect(() => onWhole?.(), [onWhole]);
+  const frame = useRef<HTMLDivElement>(null);
+  const scale = scaleFor(useSize(frame) ?? { width: innerWidth, height: innerHeight });
+  const [chosen, choose] = useState<ViewName | null>(null);
+  const comparison = useComparison();
+  const has: { readonly [name in ViewName]?: boolean } = { logs: useLogs() !== null, locks: useLocks() !== undefined };
+  const views = comparison !== null ? PAIR_VIEWS : RUN_VIEWS.filter((name) => has[name] ?? true);
+  const view = chosen !== null && views.includes(chosen) ? chosen : views[0]!;
+  const sizes = { '--scale': scale, '--text': `max(15px, ${LABEL * scale}px)` } as CSSProperties;
+  return (
+    <div ref={frame} className={styles.presentation} style={sizes} data-results={shown}>
+      <PresenterBar views={views} view={view} choose={choose} results={shown} toggleResults={toggle} />
+      <div className={styles.notices}>
+        <Notices />
+      </div>
+      <main ref={main} className={styles.main} tabIndex={-1}>
+        {comparison === null ? (
+          <LargeView view={view} />
+        ) : (
+          <LazyPart key={comparison.id}>
+            <LargePair comparison={comparison} view={view} />
+          </LazyPart>
+        )}
+        <div className={styles.results} role="status" data-facts>
+          {shown && comparison === null && <Results />}
+        </div>
+      </main>
+    </div>
+  );
+}

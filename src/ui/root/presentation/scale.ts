@@ -1,0 +1,14 @@
+/** How much a presentation enlarges what the lab draws. */
+import type { Size } from '#ui/run/stage/geometry/layout.ts';
+
+/** The size of the stage's labels before they are enlarged, px. */
+export const LABEL = 11;
+/** Makes them 24 px. */
+const PROJECTOR = 2.2;
+
+/** In tenths. Grows with large screens; below 990 × 594, as on a phone, it is what fits. */
+export function scaleFor({ width, height }: Size): number {
+  const fitting = Math.min(width / 450, height / 270);
+  const proportional = Math.min(width / 720, height / 405);
+  return Math.round(10 * Math.max(1.2, Math.min(PROJECTOR, fitting), proportional)) / 10;
+}

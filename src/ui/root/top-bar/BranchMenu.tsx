@@ -1,0 +1,49 @@
+/** The futures that were kept: each can be opened again. */
+import { Menu } from '@base-ui/react/menu';
+import type { ReactNode } from 'react';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
+import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+
+export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
+  const lab = useLab();
+  const strings = useStrings(shellStrings);
+  const { branches, branchId } = useLabState(({ branches, branchId }) => ({ branches, branchId }));
+  const compares = useLabState((state) => isOffered('compare', state));
+  return (
+    <Menu.Root>
+      <Menu.Trigger className={controls.button} aria-label={strings.branches} title={strings.branches}>
+        {icon}
+        {branchId}/{branches.length}
+      </Menu.Trigger>
+      <Menu.Portal>
+        <Menu.Positioner sideOffset={4} align="end" style={{ zIndex: 30 }}>
+          <Menu.Popup className={controls.popup}>
+            <Menu.RadioGroup value={branchId} onValueChange={(id: number) => lab.openBranch(id)}>
+              {branches.map(({ id, name }) => (
+                <Menu.RadioItem key={id} value={id} className={controls.item} closeOnClick>
+                  <span>{id === branchId ? '●' : '○'}</span>
+                  {strings.branch(id, name === '' ? strings.firstBranch : name)}
+                </Menu.RadioItem>
+              ))}
+            </Menu.RadioGroup>
+            <div className={controls.separator} />
+            {compares && (
+              <Menu.Item className={controls.item} onClick={() => commandOf('compare').run(lab)}>
+                {strings.commands.compare}
+                <span className={controls.key}>
+                  {commandOf('compare').keys.map((key) => shownKey(strings, key))[0]}
+                </span>
+              </Menu.Item>
+            )}
+            <Menu.Item className={controls.item} onClick={() => lab.openDialog({ type: 'branches' })}>
+              {strings.rename}…
+            </Menu.Item>
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.Root>
+  );
+}

@@ -1,0 +1,145 @@
+/** What is needed now and then: undo, files, the cluster's faults, how the lab looks and behaves. */
+import { Menu } from '@base-ui/react/menu';
+import { Ellipsis } from 'lucide-react';
+import { isAttached } from '#app/run/branch.ts';
+import type { Preferences } from '#app/state.ts';
+import { inEachLanguage, LANGUAGES, type Language } from '#model/language.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
+import { shownKey, type CommandId } from '#ui/root/commands/time-commands.ts';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+
+const SECTIONS: readonly (readonly CommandId[])[] = [
+  ['undo', 'redo'],
+  ['request', 'partition', 'heal', 'network'],
+  ['learn', 'search', 'rules', 'placement', 'locks'],
+  ['home', 'scenario', 'restart', 'compare', 'share', 'save', 'open'],
+  ['present', 'picture'],
+  ['palette', 'help', 'terms', 'references', 'opening', 'tour'],
+];
+const TOGGLES = ['guides', 'skipQuiet', 'foldHeartbeats', 'stopAtViolation', 'keys'] as const;
+
+export function MainMenu() {
+  const lab = useLab();
+  const strings = useStrings(shellStrings);
+  const { preferences, host, language } = useLabState(({ preferences, host, language }) => ({
+    preferences,
+    host,
+    language,
+  }));
+  const attached = useLabState(isAttached);
+  return (
+    <Menu.Root>
+      <Menu.Trigger className={controls.icon} aria-label={strings.more} title={strings.more}>
+        <Ellipsis size={18} aria-hidden />
+      </Menu.Trigger>
+      <Menu.Portal>
+        <Menu.Positioner sideOffset={4} align="end" style={{ zIndex: 30 }}>
+          <Menu.Popup className={controls.popup}>
+            <Sections />
+            {(attached ? (['keys'] as const) : TOGGLES).map((key) => (
+              <Menu.CheckboxItem
+                key={key}
+                className={controls.item}
+                checked={preferences[key]}
+                onCheckedChange={(on) => lab.setPreferences({ [key]: on })}
+                closeOnClick={false}
+              >
+                <span aria-hidden>{preferences[key] ? '☑' : '☐'}</span>
+                {strings.toggles[key]}
+              </Menu.CheckboxItem>
+            ))}
+            <div className={controls.separator} />
+            {LANGUAGES.length > 1 && (
+              <Choices
+                title={strings.language}
+                options={inEachLanguage(nameOf)}
+                value={language}
+                choose={(chosen) => lab.setPreferences({ language: chosen })}
+              />
+            )}
+            <Choices
+              title={strings.theme}
+              options={strings.themes}
+              value={preferences.theme}
+              choose={(theme) => lab.setPreferences({ theme })}
+            />
+            <Choices
+              title={strings.motion}
+              options={strings.motions}
+              value={preferences.motion}
+              choose={(motion) => lab.setPreferences({ motion })}
+            />
+            {!attached && (
+              <>
+                <div className={controls.separator} />
+                <div className={controls.label}>
+                  {host.kind === 'workers' ? strings.workers(host.living.length) : strings.inPlace}
+                </div>
+              </>
+            )}
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.Root>
+  );
+}
+
+function Sections() {
+  const offered = useLabState((state) => SECTIONS.flat().filter((id) => isOffered(id, state)));
+  const sections = SECTIONS.map((ids) => ids.filter((id) => offered.includes(id))).filter((ids) => ids.length > 0);
+  return sections.map((section) => (
+    <div key={section[0]}>
+      {section.map((id) => (
+        <CommandItem key={id} id={id} />
+      ))}
+      <div className={controls.separator} />
+    </div>
+  ));
+}
+
+/** What a language calls itself. */
+function nameOf(language: Language): string {
+  return new Intl.DisplayNames([language], { type: 'language' }).of(language) ?? language;
+}
+
+function CommandItem({ id }: { readonly id: CommandId }) {
+  const lab = useLab();
+  const strings = useStrings(shellStrings);
+  const command = commandOf(id);
+  const available = useLabState((state) => command.available?.(state) ?? true);
+  const key = command.keys[0];
+  return (
+    <Menu.Item className={controls.item} disabled={!available} onClick={() => command.run(lab)}>
+      {strings.commands[id]}
+      {key !== undefined && <span className={controls.key}>{shownKey(strings, key)}</span>}
+    </Menu.Item>
+  );
+}
+
+function Choices<T extends Preferences['theme'] | Preferences['motion'] | Language>({
+  title,
+  options,
+  value,
+  choose,
+}: {
+  readonly title: string;
+  readonly options: { readonly [option in T]: string };
+  readonly value: T;
+  readonly choose: (option: T) => void;
+}) {
+  return (
+    <Menu.Group>
+      <Menu.GroupLabel className={controls.label}>{title}</Menu.GroupLabel>
+      <Menu.RadioGroup value={value} onValueChange={(option: T) => choose(option)}>
+        {(Object.keys(options) as T[]).map((option) => (
+          <Menu.RadioItem key={option} value={option} className={controls.item} closeOnClick={false}>
+            <span aria-hidden>{option === value ? '●' : '○'}</span>
+            {options[option]}
+          </Menu.RadioItem>
+        ))}
+      </Menu.RadioGroup>
+    </Menu.Group>
+  );
+}

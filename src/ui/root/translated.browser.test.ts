@@ -1,0 +1,389 @@
+/**
+ * Every text comes from a string table: the lab speaks a made-up language in which each is marked, and what is seen without
+ * marks is named. The walk need not be complete, but it opens whatever opens.
+ */
+import { MARKED } from '#testing/pseudo-language.ts';
+import { createElement } from 'react';
+import { createRoot } from 'react-dom/client';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import { comparisonOf } from '#app/compare/comparison-status.ts';
+import { compareWith } from '#app/compare/start.ts';
+import { openFileText, openFragment } from '#app/address/address.ts';
+import { mermaid } from '#app/exports/mermaid.ts';
+import { runOf } from '#app/exports/events.ts';
+import { text } from '#app/exports/text.ts';
+import { Lab } from '#app/lab.ts';
+import type { OpenHost } from '#app/run/run.ts';
+import { followKey, openPlan, placement, select } from '#app/placement/placement-store.ts';
+import { lessonNamed } from '#app/course/course.ts';
+import { openLesson } from '#app/course/open.ts';
+import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';
+import { EXAMPLES } from '#app/placement/examples.ts';
+import { exploration } from '#app/explore/explore.ts';
+import { languageFor } from '#app/screen/preferences.ts';
+import { DEFAULT_PREFERENCES, type Dialog } from '#app/state.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { parse, parsePlan } from '#model/text.ts';
+import { linkId } from '#model/world.ts';
+import { plugins } from '#protocols/index.ts';
+import { all, button, clickAll, drawn, seen, until } from '#testing/page-walk.ts';
+import { EVERYTHING, HISTORY, LOG, PAUSED_HOLDER } from '#testing/translation-inputs.ts';
+import { learnNames, allowTexts } from '#testing/untranslated.ts';
+import { exercisePageStrings } from '#ui/pages/course/exercises/strings/strings.ts';
+import { nowOf } from '#ui/run/now.ts';
+import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
+import { presentationStrings } from './presentation/strings/strings.ts';
+import { exploreStrings } from '#ui/pages/explore/strings/strings.ts';
+import { App } from './App.tsx';
+import { shellStrings } from './strings/strings.ts';
+import { providePlugins } from '#ui/shared/loading/plugins.ts';
+import { LabContext } from '#ui/shared/use-lab.ts';
+import { worksheetStrings } from '#ui/pages/course/worksheet/strings/strings.ts';
+import '#ui/shared/theme/tokens.css';
+import '#ui/shared/theme/page.css';
+
+/** A walk takes as long as the pages take to draw. */
+const LONG = 180_000;
+vi.setConfig({ testTimeout: LONG });
+
+const openHost: OpenHost = async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null });
+let lab: Lab;
+let remove: () => void;
+
+beforeEach(async () => {
+  await page.viewport(1_600, 1_000);
+  providePlugins(plugins);
+  const plugin = await plugins[0]!.load();
+  const { scenario, id } = plugin.scenarios[0]!;
+  lab = new Lab(openHost, plugin, scenario, { scenarioId: id, language: MARKED });
+  const element = document.createElement('div');
+  document.body.append(element);
+  const root = createRoot(element);
+  root.render(createElement(LabContext, { value: lab }, createElement(App)));
+  remove = () => {
+    root.unmount();
+    lab.dispose();
+    element.remove();
+  };
+  await run(plugins[0]!.name, 150);
+  await expect.element(page.getByRole('separator').first()).toBeVisible();
+});
+
+afterEach(() => {
+  remove();
+  seen.untranslated(); // What one test saw is not the next one's.
+});
+
+/** So many events of a protocol's first lesson, or of a plan on its cluster. */
+async function run(protocol: string, length: number, plan?: string): Promise<void> {
+  const plugin = await plugins.find(({ name }) => name === protocol)!.load();
+  const { id, scenario: first } = plugin.scenarios[0]!;
+  const scenario = plan === undefined ? first : { ...first, plan: parsePlan(plan) };
+  const trace = { version: 1, scenario, script: [], length } as const;
+  await lab.openShared(plugin, { trace, position: length, checksum: null }, id);
+  learnNames(plugin, lab.store.getState().branch.moments);
+  await drawn();
+}
+
+test('a text that is in no string table is named, wherever it stands', async () => {
+  seen.untranslated();
+  seen.place = 'here';
+  const button = document.createElement('button');
+  button.textContent = 'Press this';
+  button.title = `⟦Press⟧ twice`;
+  document.body.append(button);
+  document.createElement('canvas').getContext('2d')!.fillText('Drawn', 0, 0);
+  expect(seen.untranslated()).toEqual(['here, canvas: Drawn', 'here, title: twice', 'here, button: Press this']);
+  button.remove();
+});
+
+test('the page speaks what the reader chose, else the first of the browser’s languages that there is', async () => {
+  const browser = (...languages: readonly string[]) => languageFor(DEFAULT_PREFERENCES, languages);
+  expect([browser('de', MARKED, 'en'), browser('de', 'en-GB'), browser()]).toEqual([MARKED, 'en', 'en']);
+  expect(languageFor({ ...DEFAULT_PREFERENCES, language: MARKED }, ['en'])).toBe(MARKED);
+  expect(document.documentElement.lang).toBe(MARKED);
+  await button(shellStrings[MARKED].more).click();
+  await page.getByRole('menuitemradio', { name: 'English', exact: true }).click();
+  await until(() => expect(document.documentElement.lang).toBe('en'));
+  expect(lab.store.getState().preferences.language).toBe('en');
+  await expect.element(button(shellStrings.en.share)).toBeVisible();
+});
+
+test('the panels of every protocol, and whatever can be selected', async () => {
+  for (const { name } of plugins) {
+    seen.place = name;
+    await run(name, 150);
+    await clickAll('[role=tab]');
+    const { scenario, moments } = lab.store.getState().branch;
+    const [first, second] = scenario.servers;
+    const sent = moments.findLast(({ world }) => world.packets.length > 0)!.world;
+    const called = moments.flatMap(({ effects }) => effects).find((effect) => effect.type === 'invoke');
+    lab.select({ type: 'node', node: first! });
+    await drawn();
+    all('[role=tab]').at(-3)!.click(); // The selected thing in full.
+    for (const choose of [
+      () => lab.select({ type: 'node', node: scenario.clients[0]! }),
+      () => lab.select({ type: 'link', link: linkId(first!, second!) }),
+      () => lab.select(called === undefined ? null : { type: 'operation', op: called.op }),
+      () => lab.seek(sent.seq),
+      () => lab.select({ type: 'packet', packet: sent.packets[0]!.id, seq: sent.packets[0]!.seq }),
+    ]) {
+      choose();
+      await drawn();
+    }
+  }
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('the picture of locks, with two clients that believe and a write that is refused', async () => {
+  seen.place = 'locks';
+  for (const length of [34, 53]) {
+    await run('row-lock', length, PAUSED_HOLDER);
+    await until(() => expect(all('[data-kind=stale][role=img]')).toHaveLength(1));
+    await clickAll('[role=tabpanel] summary');
+  }
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('what happened and why, event by event; as text and as a diagram', async () => {
+  for (const { name } of plugins) {
+    seen.place = name;
+    await run(name, 400, name === 'raft' ? EVERYTHING : undefined);
+    const { plugin, branch } = lab.store.getState();
+    for (const { world } of branch.moments) {
+      const { said, notes, sent, lost, changes } = describeMoment(nowOf(branch, world.seq), MARKED);
+      for (const one of [said, ...notes]) seen.see(`${one.title} ${one.text ?? ''}`, 'why');
+      for (const line of [...sent, ...lost, ...(changes ?? [])]) seen.see(line, 'why');
+    }
+    const exported = runOf(plugin, branch.scenario, branch.moments, MARKED);
+    for (const line of text(exported)) seen.see(line, 'line');
+    for (const line of mermaid(exported))
+      seen.see(line.replace('-x', ' ').replace(/^sequence.*|^ *(?:actor|participant|Note over) /, ''), 'line');
+  }
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('menus, on a desk and on a phone', async () => {
+  const close = (): Promise<void> => userEvent.keyboard('{Escape}');
+  seen.place = 'desk';
+  lab.select({ type: 'node', node: 'n1' });
+  await drawn();
+  await clickAll('[aria-haspopup]', close);
+  for (const element of all('main svg [role=button]').slice(0, 3)) {
+    element.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX: 300, clientY: 300 }));
+    await drawn();
+    await close();
+  }
+  seen.place = 'phone';
+  await page.viewport(390, 800);
+  await drawn(10);
+  await clickAll('nav button, nav [role=tab]');
+  await clickAll('[aria-haspopup]', close);
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('dialogs', async () => {
+  await lab.choose(parse('crash n2'));
+  lab.seek(120);
+  await drawn();
+  await lab.choose(parse('pause n3'));
+  const { packets } = lab.store.getState().branch.moments.findLast(({ world }) => world.packets.length > 0)!.world;
+  const dialogs: readonly Dialog[] = [
+    { type: 'request', client: 'c1', to: null },
+    { type: 'clock', node: 'n1' },
+    { type: 'delay', packet: packets[0]!.id },
+    { type: 'link', link: linkId('n1', 'n2') },
+    { type: 'exercise' },
+    { type: 'references', cited: 'Raft' },
+    ...(['partition', 'network', 'scenario', 'share', 'compare', 'help', 'terms', 'palette', 'branches'] as const).map(
+      (type) => ({ type }),
+    ),
+  ];
+  for (const dialog of dialogs) {
+    seen.place = dialog.type;
+    lab.openDialog(dialog);
+    await expect.element(page.getByRole('dialog')).toBeVisible();
+    await drawn(6);
+    await clickAll('[role=dialog] summary');
+    for (const field of all('[role=dialog] :is(input:not([type]), input[type=text], input[type=number], textarea)')) {
+      if (field.matches('[readonly]')) continue;
+      await userEvent.fill(field, field.matches('[type=number]') ? '-1' : '?');
+      await drawn(1);
+    }
+    lab.openDialog(null);
+    await drawn();
+  }
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('two runs side by side', async () => {
+  seen.place = 'comparison';
+  await lab.choose(parse('crash n2'), 100);
+  await compareWith(lab, lab.store.getState().branches[0]!);
+  await expect.poll(() => all('[data-run] canvas').length, { timeout: LONG }).toBe(2);
+  await comparisonOf(lab).getState()!.toFirstDifference();
+  await drawn();
+  await comparisonOf(lab).getState()!.keep(0);
+  await drawn();
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('searches: every schedule, a violation, random faults', async () => {
+  const strings = exploreStrings[MARKED];
+  const job = () => exploration.store.getState().job;
+  seen.place = 'every schedule';
+  lab.openDialog({ type: 'search' });
+  await expect.element(button(strings.start)).toBeVisible();
+  exploration.change({ bounds: { timeouts: 1, crashes: 0 }, commands: [] });
+  await drawn();
+  await button(strings.start).click();
+  await until(() => expect(job()?.status).toBe('done'));
+  await drawn();
+  await clickAll('[role=dialog] summary');
+  await button(strings.graph.draw).click();
+  await until(() => expect(all('[role=application] circle').length).toBeGreaterThan(5));
+  for (const state of document.querySelectorAll('[role=application] circle:nth-child(9n)')) {
+    state.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    await drawn(1);
+  }
+  await button(strings.forever.ask).click();
+  await until(() => expect(job()?.forever).toBeTypeOf('object'));
+  for (const kind of ['explore', 'fuzz'] as const) {
+    seen.place = kind;
+    exploration.turnTo('raft', ['vote-once']);
+    exploration.change({ kind });
+    await drawn();
+    await exploration.start(lab.store.getState().plugin);
+    await until(() => expect(job()?.finding ?? null).not.toBe(null));
+    await drawn();
+  }
+  exploration.stop();
+  exploration.change({ kind: 'explore', commands: ['nonsense'] });
+  await drawn();
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('the placement lab: each of its stories', async () => {
+  seen.place = 'placement';
+  lab.openDialog({ type: 'placement' });
+  for (const { id, plan } of EXAMPLES) {
+    seen.place = id;
+    openPlan({ ...plan, keys: { kind: 'sequential', count: 200, seed: 1 } });
+    followKey('key-1');
+    select(plan.members[0]!.id);
+    await until(() => expect(placement.getState()).toMatchObject({ working: false, answer: expect.anything() }));
+    await drawn();
+  }
+  await clickAll('[role=dialog] summary');
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('the list of lessons, and the question of one', async () => {
+  seen.place = 'lessons';
+  lab.openDialog({ type: 'learn' });
+  await until(() => expect(document.querySelector('a[href^="#lesson="]')).not.toBeNull());
+  await drawn();
+  await openLesson(lab, plugins, lessonNamed('no-vote')!, { atQuestion: true });
+  await until(() => expect(document.querySelector('[data-step=question]')).not.toBeNull());
+  await drawn();
+  (guideOf(lab).getState() as GuideControls).end();
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('pictures, worksheets and the presentation', async () => {
+  const readPictures = async (count: number): Promise<void> => {
+    const pictures = () => all('[role=dialog] img[src^="data:image/svg"]') as HTMLImageElement[];
+    await until(() => expect(pictures().length).toBeGreaterThanOrEqual(count));
+    for (const picture of pictures()) seen.seePicture(picture);
+  };
+  const choose = async (select: string, value: string): Promise<void> => {
+    await userEvent.selectOptions(document.querySelector(`${select}:has(option[value="${value}"])`)!, value);
+    await drawn();
+  };
+  seen.place = 'picture';
+  lab.openDialog({ type: 'picture' });
+  await readPictures(1);
+  await choose('[role=dialog] select', 'gif');
+  seen.place = 'worksheet';
+  lab.openDialog({ type: 'learn' });
+  await button(worksheetStrings[MARKED].button).click();
+  await readPictures(3);
+  for (const id of ['figure-7', 'adding-a-node']) {
+    await choose('[role=dialog] select', id);
+    await readPictures(3);
+  }
+  seen.place = 'presentation';
+  lab.openDialog(null);
+  lab.screen.store.setState({ presenting: true });
+  await button(presentationStrings[MARKED].results).click();
+  for (const view of ['stage', 'panels', 'timeline']) await choose('select', view);
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('a link to a lesson may name a language; an unknown one is ignored', async () => {
+  for (const [asked, used] of [
+    ['xx', MARKED],
+    ['en', 'en'],
+    [MARKED, MARKED],
+  ]) {
+    await openFragment(lab, plugins, `#lesson=no-vote&lang=${asked}`);
+    expect(lab.store.getState()).toMatchObject({ language: used, problem: null, preferences: { language: null } });
+    const { guide } = guideOf(lab).getState() as GuideControls;
+    expect(guide.question!.ask.startsWith('⟦')).toBe(used === MARKED);
+  }
+});
+
+test('the bar of a challenge', async () => {
+  seen.place = 'challenge';
+  await openFragment(lab, plugins, '#challenge=first-leader');
+  await until(() => expect(all('[data-phase=task]')).toHaveLength(1));
+  await button(exercisePageStrings[MARKED].bar.hint).click();
+  await lab.choose(parse('fire n3 election'));
+  await lab.run.reach(100);
+  await until(() => expect(all('[data-phase=ended]')).toHaveLength(1));
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('files of others, good and bad', async () => {
+  const open = async (place: string, content: string): Promise<void> => {
+    seen.place = place;
+    await openFileText(lab, plugins, content, '1');
+    await expect.element(page.getByRole('dialog')).toBeVisible();
+    await drawn(12);
+  };
+  allowTexts('read', 'write');
+  await open('history', HISTORY);
+  await clickAll('[role=dialog] li button, [role=dialog] button[aria-pressed]');
+  await open('bad history', HISTORY.replace(':ok', ':strange'));
+  await open('trace', LOG);
+  await userEvent.keyboard('{ArrowRight}{ArrowRight}');
+  await clickAll('[role=dialog] section button, [role=dialog] form button');
+  await open('bad trace', LOG.replace('{"n1":2}', '{"n1":7}'));
+  expect(seen.untranslated()).toEqual([]);
+});
+
+test('the list of protocols, the rule lab, the lock services, the timeline as a table, and what went wrong', async () => {
+  for (const type of ['home', 'rules', 'locks'] as const) {
+    seen.place = type;
+    lab.openDialog({ type });
+    await expect.element(page.getByRole('dialog')).toBeVisible();
+    if (type === 'locks') await until(() => expect(document.querySelector('table[aria-busy=false]')).not.toBeNull());
+    await drawn(20);
+  }
+  lab.openDialog(null);
+  seen.place = 'table';
+  lab.timeline.setState({ shows: 'table' });
+  await drawn(10);
+  for (const [place, wrong] of [
+    ['choice', () => lab.choose(parse('crash n9'))],
+    ['link', () => openFragment(lab, plugins, '#s=1.xyz')],
+    ['file', () => openFileText(lab, plugins, '{"consensusLab": 1}', '1')],
+  ] as const) {
+    seen.place = place;
+    lab.showProblem(null);
+    await wrong();
+    await expect.element(page.getByRole('alert').first()).toBeVisible();
+  }
+  expect(seen.untranslated()).toEqual([]);
+});

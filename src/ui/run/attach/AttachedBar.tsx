@@ -1,0 +1,36 @@
+/** The line above a run of attached programs: whether they run, and what can be done about that. */
+import { useLayoutEffect } from 'react';
+import { showInRealTime } from '#app/attach/live/real-time.ts';
+import { isRecording } from '#app/state.ts';
+import { lazyPart } from '#ui/shared/loading/lazy.tsx';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './attached.module.css';
+import { State } from './State.tsx';
+import { attachedStrings } from './strings/strings.ts';
+
+export { Subject } from './Subject.tsx';
+
+const LiveBar = lazyPart(async () => (await import('./LiveBar.tsx')).LiveBar);
+
+export function AttachedBar() {
+  return useLabState(isRecording) ? <RecordingBar /> : <LiveBar />;
+}
+
+function RecordingBar() {
+  const lab = useLab();
+  const strings = useStrings(attachedStrings);
+  const scenario = useLabState(({ branch }) => branch.scenario);
+  const program = scenario.config['program'] as string;
+  useLayoutEffect(() => {
+    const { speed } = lab.store.getState();
+    showInRealTime(lab);
+    return () => lab.setSpeed(speed);
+  }, [lab, scenario]);
+  return (
+    <section className={`${styles.bar} ${styles.recording}`} aria-label={strings.bar}>
+      <State tone="past" text={strings.states.recording}>
+        <code>{strings.rerunCommand(/^\S+$/.test(program) ? `./${program}` : program)}</code>
+      </State>
+    </section>
+  );
+}

@@ -1,0 +1,68 @@
+/** What the card of an event adds for attached programs. */
+import { useMemo } from 'react';
+import { valueTrail } from '#app/attach/value-trail.ts';
+import type { Branch } from '#app/run/branch.ts';
+import { choiceText } from '#app/choices/choice-text.ts';
+import { useNow } from '#ui/run/now.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './attached.module.css';
+import { attachedStrings } from './strings/strings.ts';
+
+type Verdict = Parameters<typeof valueTrail>[1];
+
+/** So many events back. */
+const LOOK_BACK = 500;
+
+/** Where a lost value went, if the violation is about one. */
+export function LostValue({ verdict }: { readonly verdict: Verdict }) {
+  const lab = useLab();
+  const { branch } = useNow();
+  const language = useLabState((state) => state.language);
+  const trail = useMemo(() => valueTrail(branch, verdict, language), [branch, verdict, language]);
+  if (trail === null) return null;
+  return (
+    <div className={styles.trail}>
+      <b>{trail.title}</b>
+      <ul>
+        {trail.lines.map(({ text, seq }, index) => (
+          <li key={index}>
+            {seq === null ? (
+              text
+            ) : (
+              <button type="button" onClick={() => lab.seek(seq)}>
+                {text}
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** A program does not say why it writes a line; what it was last sent is the best guess that a reader can be given. */
+export function LatestInput() {
+  const lab = useLab();
+  const strings = useStrings(attachedStrings);
+  const { branch, cursor, moment } = useNow();
+  const language = useLabState((state) => state.language);
+  const seq = useMemo(() => latestInput(branch, cursor), [branch, cursor]);
+  if (seq === null) return null;
+  const { title } = choiceText(branch.plugin, language, branch.moments[seq]!, branch.moments[seq - 1]!.world);
+  return (
+    <p className={styles.input}>
+      <button type="button" onClick={() => lab.seek(seq)}>
+        {strings.latestInput(moment.node!, seq)}
+      </button>
+      : {title}
+    </p>
+  );
+}
+
+function latestInput({ moments }: Branch, cursor: number): number | null {
+  const { choice, node } = moments[cursor]!;
+  if (choice?.type !== 'say') return null;
+  for (let seq = cursor - 1; seq > Math.max(0, cursor - LOOK_BACK); seq--)
+    if (moments[seq]!.packet !== null && moments[seq]!.node === node) return seq;
+  return null;
+}

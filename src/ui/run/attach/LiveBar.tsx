@@ -1,0 +1,129 @@
+/** Above a live run: where the picture stands in relation to the programs, the clients, and faults that go on. */
+import { X } from 'lucide-react';
+import { violatedAt } from '#app/run/branch.ts';
+import { isSteerable } from '#app/attach/live/live-state.ts';
+import { saveFile } from '#ui/shared/files.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './attached.module.css';
+import { Divergence } from './Divergence.tsx';
+import { RerunDialog } from './RerunDialog.tsx';
+import { State, type StateProps } from './State.tsx';
+import { useLive } from '#ui/shared/hooks/use-live.ts';
+import { attachedStrings } from './strings/strings.ts';
+
+export function LiveBar() {
+  const strings = useStrings(attachedStrings);
+  const { live } = useLive();
+  const canAct = isSteerable(live) && live.end === null;
+  return (
+    <>
+      <section className={styles.bar} aria-label={strings.bar}>
+        <State {...useStateText()} />
+        {live.rerun !== null && (
+          <progress value={live.rerun.reached} max={live.rerun.until} aria-label={strings.rerunHere} />
+        )}
+        <Ways />
+        {canAct && <Standing />}
+        {canAct && <Clients />}
+      </section>
+      {live.divergence !== null && <Divergence key={live.generation} divergence={live.divergence} />}
+      {live.offer !== null && <RerunDialog offer={live.offer} />}
+    </>
+  );
+}
+
+function useStateText(): StateProps {
+  const { states } = useStrings(attachedStrings);
+  const { follower, live } = useLive();
+  const { run } = follower;
+  const { branchId, isViolation, behind } = useLabState(({ branch, branchId, cursor, time }) => ({
+    branchId,
+    isViolation: cursor > 0 && violatedAt(branch, cursor) && !violatedAt(branch, cursor - 1),
+    behind: live.isFollowing ? 0 : Math.round((run.present() - time) / 100) / 10,
+  }));
+  if (live.end === 'closed') return { tone: 'bad', text: states.ended(live.end) };
+  if (!live.isConnected) return { tone: 'bad', text: states.lost };
+  if (live.rerun !== null) return { tone: 'busy', text: states.rerun(live.rerun.reached, live.rerun.until) };
+  if (branchId !== live.branchId) return { tone: 'past', text: states.earlierBranch };
+  if (live.end !== null) return { tone: 'bad', text: states.ended(live.end) };
+  if (!live.isFollowing) return { tone: 'past', text: states.past(run.isGoing, behind) };
+  if (run.isGoing) return { tone: 'live', text: states.live };
+  return isViolation ? { tone: 'bad', text: states.violated } : { tone: 'stopped', text: states.stopped };
+}
+
+/** From the past to the present, or the programs to the past. */
+function Ways() {
+  const strings = useStrings(attachedStrings);
+  const { follower, live } = useLive();
+  const { lab, run } = follower;
+  const isCurrent = useLabState(({ branchId }) => branchId === live.branchId);
+  if (live.rerun !== null) return null;
+  const isAway = !live.isFollowing;
+  const isOver = !live.isConnected || live.end !== null;
+  if (!isAway && !isOver) return null;
+  return (
+    <div className={styles.group}>
+      {isAway && isSteerable(live) && isCurrent && (
+        <Button title={strings.rerunHint} onClick={() => void follower.rerun(lab.store.getState().cursor)}>
+          {strings.rerunHere}
+        </Button>
+      )}
+      {isAway && run.isGoing && <Button onClick={() => void follower.command('stop')}>{strings.stop}</Button>}
+      {isAway && <Button onClick={() => follower.toPresent()}>{strings.toPresent}</Button>}
+      {isOver && <Button onClick={() => void saveFile(lab)}>{strings.save}</Button>}
+    </div>
+  );
+}
+
+function Standing() {
+  const { standing: strings } = useStrings(attachedStrings);
+  const { follower, live } = useLive();
+  if (live.standing.length === 0) return null;
+  return (
+    <div className={styles.group} role="group" aria-label={strings.label}>
+      {[...new Set(live.standing)].map((fault) => (
+        <button
+          key={fault}
+          type="button"
+          className={`${controls.button} ${styles.fault}`}
+          aria-label={strings.end(fault)}
+          title={strings.end(fault)}
+          onClick={() => void follower.command(`release ${/\w+>\w+ \S+/.exec(fault)![0]}`)}
+        >
+          <code>{fault}</code>
+          <X size={13} aria-hidden />
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Clients() {
+  const { clients: strings } = useStrings(attachedStrings);
+  const { follower, live } = useLive();
+  const isBusy = live.clients === 'running' || live.clients === 'finishing';
+  const finish = async () => {
+    // It takes time of the run, which must pass for anything to come of it.
+    if (!(await follower.command('finish'))) return;
+    follower.toPresent();
+    follower.lab.play();
+  };
+  return (
+    <div className={styles.group} role="group" aria-label={strings.label}>
+      <span className={controls.soft} role="status">
+        {strings[live.clients]}
+      </span>
+      <Button onClick={() => void follower.command(isBusy ? 'clients off' : 'clients on')}>
+        {isBusy ? strings.off : strings.on}
+      </Button>
+      <Button title={strings.finishHint} aria-disabled={live.clients === 'finishing'} onClick={() => void finish()}>
+        {strings.finish}
+      </Button>
+    </div>
+  );
+}
+
+function Button(props: React.ComponentProps<'button'>) {
+  return <button type="button" className={controls.button} {...props} />;
+}

@@ -1,0 +1,200 @@
+/** The fields of *Compare with* for each kind of second run. */
+import { useLayoutEffect, useMemo, useState } from 'react';
+import type { Branch } from '#app/run/branch.ts';
+import type { Setup } from '#app/compare/counterpart.ts';
+import { forProtocol, startProblem } from '#app/compare/other-protocol.ts';
+import { LETTERS } from '#app/compare/pair.ts';
+import { comparisonStrings } from '#app/compare/strings/strings.ts';
+import { chosenSettings } from '#app/share/scenario.ts';
+import type { LoadError } from '#app/share/strings/load-error.ts';
+import { explain } from '#app/share/strings/strings.ts';
+import type { Plain, RuleId, Setting } from '#model/protocol.ts';
+import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import dialogs from '#ui/shared/dialog/dialogs.module.css';
+import { SettingField } from '#ui/run/dialogs/scenario/ScenarioFields.tsx';
+import { withRuleToggled, withSetting } from '#ui/run/panels/rules/rerun.ts';
+import { usePlugins } from '#ui/shared/loading/plugins.ts';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { valueText } from '#ui/shared/format/value-text.ts';
+import { compareStrings } from './strings/strings.ts';
+
+/** null: the fields name no run that could be compared. */
+export type Candidate = Setup | Branch | null;
+
+interface ChoiceProps {
+  /** The rule to begin with. */
+  readonly rule: RuleId | undefined;
+  readonly propose: (candidate: Candidate) => void;
+}
+
+export function RuleChoice({ rule, propose }: ChoiceProps) {
+  const strings = useStrings(compareStrings).dialog;
+  const { rules } = useProtocolStrings();
+  const { plugin, scenario } = useLabState(({ branch }) => branch);
+  const [id, setId] = useState(rule ?? scenario.off[0] ?? plugin.rules[0]?.id);
+  useLayoutEffect(
+    () => propose(id === undefined ? null : { plugin, scenario: { ...scenario, ...withRuleToggled(scenario, id) } }),
+    [propose, plugin, scenario, id],
+  );
+  if (id === undefined) return <Hint text={strings.noRules} />;
+  const options = plugin.rules.map((one) => [one.id, rules[one.id]?.title ?? one.id] as const);
+  return (
+    <>
+      <Select label={strings.kinds.rule} value={id} options={options} change={setId} />
+      <p>{strings.switched(!scenario.off.includes(id))}</p>
+      <Hint text={rules[id]?.text} />
+    </>
+  );
+}
+
+export function SettingChoice({ propose }: ChoiceProps) {
+  const strings = useStrings(compareStrings).dialog;
+  const said = useProtocolStrings().settings;
+  const settings = useLabState(({ plugin }) => plugin.protocol.settings);
+  const [chosen, choose] = useState('');
+  const setting = settings.find(({ key }) => key === chosen) ?? settings[0];
+  useLayoutEffect(() => {
+    if (setting === undefined) propose(null);
+  }, [propose, setting]);
+  if (setting === undefined) return <Hint text={strings.noSettings} />;
+  const options = settings.map(({ key }) => [key, said[key]?.title ?? key] as const);
+  return (
+    <>
+      <Select label={strings.kinds.setting} value={setting.key} options={options} change={choose} />
+      <Hint text={said[setting.key]?.text} />
+      <SettingValue key={setting.key} setting={setting} propose={propose} />
+    </>
+  );
+}
+
+function SettingValue({ setting, propose }: Pick<ChoiceProps, 'propose'> & { readonly setting: Setting }) {
+  const strings = useStrings(compareStrings).dialog;
+  const { problems, title } = useStrings(comparisonStrings);
+  const protocolStrings = useProtocolStrings();
+  const language = useLabState((state) => state.language);
+  const { plugin, scenario } = useLabState(({ branch }) => branch);
+  const current = scenario.config[setting.key] ?? setting.value;
+  const [value, setValue] = useState(() => anotherValue(setting, current));
+  const outcome = useMemo((): Setup | string => {
+    if (value === current || Number.isNaN(value)) return strings.sameValue;
+    const loadErrors: LoadError[] = [];
+    chosenSettings(loadErrors, [setting], { [setting.key]: value });
+    if (loadErrors[0] !== undefined) return explain(loadErrors[0], language);
+    const setup = { plugin, scenario: { ...scenario, config: withSetting(scenario.config, setting, value) } };
+    const why = startProblem(setup);
+    return why === null ? setup : problems.cannotStart(why);
+  }, [plugin, scenario, setting, value, current, language, strings, problems]);
+  useLayoutEffect(() => propose(typeof outcome === 'string' ? null : outcome), [propose, outcome]);
+  const inWords = (text: string) => valueText(protocolStrings, text);
+  const unit = setting.kind === 'number' ? inWords(setting.unit) : '';
+  return (
+    <>
+      <p>
+        {title.setting(strings.valueIn(LETTERS[0]), typeof current === 'string' ? inWords(current) : current, unit)}
+      </p>
+      <SettingField
+        setting={setting}
+        title={setting.kind === 'switch' ? strings.onIn(LETTERS[1]) : strings.valueIn(LETTERS[1])}
+        text={undefined}
+        inWords={inWords}
+        value={value}
+        change={setValue}
+      />
+      {typeof outcome === 'string' && <Wrong text={outcome} />}
+    </>
+  );
+}
+
+function anotherValue(setting: Setting, value: Plain): Plain {
+  switch (setting.kind) {
+    case 'switch':
+      return value !== true;
+    case 'choice':
+      return setting.options.find((option) => option !== value) ?? value;
+    case 'number':
+      if (value !== setting.value) return setting.value;
+      return value === setting.max ? setting.min : Math.min(setting.max, value < 10 ? value + 1 : 2 * value);
+    case 'text':
+      return setting.value;
+  }
+}
+
+export function ProtocolChoice({ propose }: ChoiceProps) {
+  const strings = useStrings(compareStrings).dialog;
+  const { problems } = useStrings(comparisonStrings);
+  const { fetching } = useStrings(shellStrings);
+  const { branch, language } = useLabState(({ branch, language }) => ({ branch, language }));
+  const others = usePlugins().known.filter(({ name }) => name !== branch.scenario.protocol);
+  const [chosen, choose] = useState('');
+  // At first one whose clients use the same commands.
+  const alike = others.find(({ plugin }) => plugin?.commands.examples[0] === branch.plugin.commands.examples[0]);
+  const loading = others.some(({ plugin, failed }) => plugin === null && !failed);
+  const other = others.find(({ name }) => name === chosen) ?? alike ?? others[0];
+  const plugin = loading ? null : (other?.plugin ?? null);
+  const setup = useTranslated(branch, plugin);
+  const why = setup === null ? null : startProblem(setup);
+  useLayoutEffect(() => propose(why === null ? setup : null), [propose, setup, why]);
+  if (loading) return <Hint text={fetching('')} />;
+  const options = others.map((one) => [one.name, one.plugin?.strings[language].name ?? one.name] as const);
+  return (
+    <>
+      <Select label={strings.kinds.protocol} value={other?.name ?? ''} options={options} change={choose} />
+      <Hint text={strings.sameScript} />
+      {Object.keys(branch.scenario.disks).length > 0 && <p>{problems.noDisks}</p>}
+      {setup !== null && setup.leftOut.length > 0 && <p>{problems.leftOut(LETTERS[1], setup.leftOut)}</p>}
+      {setup === null && <Wrong text={strings.notLoaded} />}
+      {why !== null && <Wrong text={problems.cannotStart(why)} />}
+    </>
+  );
+}
+
+function useTranslated(branch: Branch, plugin: Setup['plugin'] | null) {
+  return useMemo(() => (plugin === null ? null : forProtocol(branch, plugin)), [branch, plugin]);
+}
+
+export function BranchChoice({ propose }: ChoiceProps) {
+  const strings = useStrings(compareStrings).dialog;
+  const { branch: named, firstBranch } = useStrings(shellStrings);
+  const others = useLabState(({ branches, branchId }) => branches.filter(({ id }) => id !== branchId));
+  const [chosen, choose] = useState('');
+  const other = others.find(({ id }) => String(id) === chosen) ?? others.at(-1) ?? null;
+  useLayoutEffect(() => propose(other), [propose, other]);
+  if (other === null) return <Hint text={strings.noBranches} />;
+  const options = others.map(({ id, name }) => [String(id), named(id, name === '' ? firstBranch : name)] as const);
+  return <Select label={strings.kinds.branch} value={String(other.id)} options={options} change={choose} />;
+}
+
+interface SelectProps {
+  readonly label: string;
+  readonly value: string;
+  readonly options: readonly (readonly [value: string, text: string])[];
+  readonly change: (value: string) => void;
+}
+
+function Select({ label, value, options, change }: SelectProps) {
+  return (
+    <Field label={label}>
+      <select className={controls.field} value={value} onChange={(event) => change(event.target.value)}>
+        {options.map(([option, text]) => (
+          <option key={option} value={option}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </Field>
+  );
+}
+
+function Hint({ text }: { readonly text: string | undefined }) {
+  return <p className={dialogs.hint}>{text}</p>;
+}
+
+function Wrong({ text }: { readonly text: string }) {
+  return (
+    <p className={dialogs.wrong} role="alert">
+      {text}
+    </p>
+  );
+}

@@ -1,0 +1,65 @@
+/** *Compare with*: what is to be different in the second run. A rule's switch opens it with that rule. */
+import { useState } from 'react';
+import { comparisonOf } from '#app/compare/comparison-status.ts';
+import { compareWith } from '#app/compare/start.ts';
+import type { RuleId } from '#model/protocol.ts';
+import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
+import dialogs from '#ui/shared/dialog/dialogs.module.css';
+import { rerun } from '#ui/run/panels/rules/rerun.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './compare.module.css';
+import { BranchChoice, ProtocolChoice, RuleChoice, SettingChoice, type Candidate } from './Choices.tsx';
+import { compareStrings } from './strings/strings.ts';
+
+const CHOICES = { rule: RuleChoice, setting: SettingChoice, protocol: ProtocolChoice, branch: BranchChoice };
+const KINDS = ['rule', 'setting', 'protocol', 'branch'] as const;
+
+export function CompareDialog({ rule }: { readonly rule: RuleId | undefined }) {
+  const lab = useLab();
+  const strings = useStrings(compareStrings).dialog;
+  const branched = useLabState(({ branches }) => branches.length > 1);
+  const [kind, setKind] = useState<keyof typeof CHOICES>(rule === undefined && branched ? 'branch' : 'rule');
+  const [candidate, setCandidate] = useState<Candidate>(null);
+  const [started, setStarted] = useState(false);
+  const Choice = CHOICES[kind];
+  const compare = async (): Promise<void> => {
+    setStarted(true);
+    await compareWith(lab, candidate!);
+    lab.play();
+  };
+  const canReplace = (kind === 'rule' || kind === 'setting') && comparisonOf(lab).getState() === null;
+  return (
+    <DialogFrame
+      title={strings.title}
+      text={strings.text}
+      submit={() => void compare()}
+      submitLabel={strings.submit}
+      invalid={candidate === null || started}
+      alternative={
+        canReplace && (
+          <button
+            type="button"
+            className={controls.button}
+            disabled={candidate === null || started}
+            onClick={() => void rerun(lab, candidate!.scenario)}
+          >
+            {strings.replace}
+          </button>
+        )
+      }
+    >
+      <div className={styles.kinds} role="radiogroup" aria-label={strings.kind}>
+        {KINDS.map((one) => (
+          <label key={one} className={dialogs.check}>
+            <input type="radio" name="kind" checked={one === kind} onChange={() => setKind(one)} />
+            {strings.kinds[one]}
+          </label>
+        ))}
+      </div>
+      <div className={styles.choice}>
+        <Choice rule={rule} propose={setCandidate} />
+      </div>
+    </DialogFrame>
+  );
+}

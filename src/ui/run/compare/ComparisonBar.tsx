@@ -1,0 +1,59 @@
+/** Above both runs: the difference in one sentence, the way to the next, and whether faults go to both. */
+import { ChevronFirst, ChevronRight, Lock, LockOpen, X } from 'lucide-react';
+import { useStore } from 'zustand';
+import { comparisonStrings } from '#app/compare/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import styles from './compare.module.css';
+import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
+import { compareStrings } from './strings/strings.ts';
+
+export function ComparisonBar({ comparison }: ComparisonProps) {
+  const strings = useStrings(compareStrings);
+  const { noDifference } = useStrings(comparisonStrings);
+  const { finding, locked } = useStore(comparison.store);
+  return (
+    <section className={styles.bar} aria-label={strings.comparison}>
+      <p className={styles.sentence} role="status">
+        {finding?.difference != null && <strong>{finding.isFirst ? strings.isFirst : strings.isLater} </strong>}
+        {finding === null
+          ? strings.searching
+          : (finding.difference?.sentence ?? noDifference(finding.until, finding.isFirst))}
+      </p>
+      <div className={styles.tools}>
+        <button
+          type="button"
+          className={controls.button}
+          aria-label={strings.first}
+          onClick={() => void comparison.toFirstDifference()}
+        >
+          <ChevronFirst size={16} aria-hidden />
+          <span className={styles.long}>{strings.first}</span>
+        </button>
+        <button type="button" className={controls.button} onClick={() => void comparison.toNextDifference()}>
+          {strings.next}
+          <ChevronRight size={16} className={styles.long} aria-hidden />
+        </button>
+        <button
+          type="button"
+          className={`${controls.button} ${styles.lock}`}
+          aria-pressed={locked}
+          title={locked ? strings.lockedHint : strings.unlockedHint}
+          onClick={() => comparison.setLocked(!locked)}
+        >
+          {locked ? <Lock size={14} aria-hidden /> : <LockOpen size={14} aria-hidden />}
+          {strings.locked}
+        </button>
+        <button
+          type="button"
+          className={controls.icon}
+          aria-label={strings.close}
+          title={strings.close}
+          onClick={() => void comparison.keep(0)}
+        >
+          <X size={16} aria-hidden />
+        </button>
+      </div>
+    </section>
+  );
+}

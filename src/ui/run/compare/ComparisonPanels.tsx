@@ -1,0 +1,44 @@
+/** The table of both runs, or the usual details of one. */
+import { Tabs } from '@base-ui/react/tabs';
+import { useStore } from 'zustand';
+import { LETTERS, SIDES } from '#app/compare/pair.ts';
+import { InspectorSheet } from '#ui/run/panels/InspectorSheet.tsx';
+import panels from '#ui/run/panels/Panels.module.css';
+import { Panels } from '#ui/run/panels/Panels.tsx';
+import { LabContext, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './compare.module.css';
+import { ComparisonTable } from './ComparisonTable.tsx';
+import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
+import { compareStrings } from './strings/strings.ts';
+
+export function ComparisonPanels({ comparison }: ComparisonProps) {
+  const strings = useStrings(compareStrings);
+  const { active, details } = useStore(comparison.store);
+  return (
+    <Tabs.Root
+      className={styles.column}
+      value={details ? active : 'both'}
+      onValueChange={(value) => comparison.showDetails(SIDES.find((side) => side === value) ?? null)}
+    >
+      <Tabs.List className={panels.tabs} aria-label={strings.comparison}>
+        <Tabs.Tab value="both" className={panels.tab}>
+          {strings.both}
+        </Tabs.Tab>
+        {SIDES.map((side) => (
+          <Tabs.Tab key={side} value={side} className={panels.tab}>
+            {strings.details(LETTERS[side])}
+          </Tabs.Tab>
+        ))}
+      </Tabs.List>
+      <Tabs.Panel value={details ? active : 'both'} className={styles.scroller}>
+        <LabContext key={active} value={comparison.labs[active]}>
+          {details && <Panels />}
+        </LabContext>
+        {!details && <ComparisonTable comparison={comparison} />}
+      </Tabs.Panel>
+      <LabContext key={active} value={comparison.labs[active]}>
+        {!details && <InspectorSheet />}
+      </LabContext>
+    </Tabs.Root>
+  );
+}

@@ -1,0 +1,69 @@
+/** One of two runs: its title, and parts that show its lab. Using any of them makes it the active run. */
+import { CircleX, Maximize } from 'lucide-react';
+import { useEffect, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { violatedAt } from '#app/run/branch.ts';
+import { LETTERS, type Side } from '#app/compare/pair.ts';
+import { runTitles } from '#app/compare/titles.ts';
+import { followSelection } from '#ui/run/stage/interaction/focus-selection.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { LabContext, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './compare.module.css';
+import { useBoth } from './use-both.ts';
+import type { ComparisonProps } from '#ui/shared/hooks/use-comparison.ts';
+import { compareStrings } from './strings/strings.ts';
+
+interface RunProps extends ComparisonProps {
+  readonly side: Side;
+}
+
+export function RunFrame({ comparison, side, children }: RunProps & { readonly children: ReactNode }) {
+  const strings = useStrings(compareStrings);
+  const active = useStore(comparison.store, (state) => state.active === side);
+  const lab = comparison.labs[side];
+  const frame = useRef<HTMLElement>(null);
+  useEffect(() => followSelection(lab, frame.current!), [lab]);
+  return (
+    <section
+      ref={frame}
+      className={styles.run}
+      aria-label={strings.run(LETTERS[side])}
+      data-run={LETTERS[side]}
+      data-active={active || undefined}
+      onPointerDownCapture={() => comparison.activate(side)}
+      onFocusCapture={() => comparison.activate(side)}
+    >
+      <Heading comparison={comparison} side={side} />
+      <LabContext value={lab}>{children}</LabContext>
+    </section>
+  );
+}
+
+function Heading({ comparison, side }: RunProps) {
+  const strings = useStrings(compareStrings);
+  const language = useLabState((state) => state.language);
+  const { positions } = useBoth(comparison);
+  const title = runTitles([positions[0].branch, positions[1].branch], language)[side];
+  return (
+    <div className={styles.heading}>
+      <h2 title={title}>
+        <span className={styles.letter}>{LETTERS[side]}</span> <span className={styles.title}>{title}</span>
+      </h2>
+      {violatedAt(positions[side].branch, positions[side].cursor) && (
+        <span className={styles.violated} data-result role="alert">
+          <CircleX size={14} aria-hidden />
+          {strings.violated}
+        </span>
+      )}
+      <button
+        type="button"
+        className={controls.plain}
+        title={strings.keepHint(LETTERS[side])}
+        onClick={() => void comparison.keep(side)}
+      >
+        <Maximize size={14} aria-hidden />
+        {strings.keep(LETTERS[side])}
+      </button>
+    </div>
+  );
+}

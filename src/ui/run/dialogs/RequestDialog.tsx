@@ -1,0 +1,130 @@
+/** Any command, from any client, to any server. */
+import { useState } from 'react';
+import { isAttached } from '#app/run/branch.ts';
+import { momentOf } from '#app/state.ts';
+import type { Language } from '#model/language.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { errorSentence } from '#model/sentence.ts';
+import { attachedStrings } from '#ui/run/attach/strings/strings.ts';
+import { lookOfNode } from '#ui/run/looks.ts';
+import { useGroups, useServers } from '#ui/run/stage/use-servers.ts';
+import { useLab, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import styles from '#ui/shared/dialog/dialogs.module.css';
+import { dialogStrings } from './strings/strings.ts';
+
+export function RequestDialog({ client: first, to: preset }: { readonly client: NodeId; readonly to: NodeId | null }) {
+  const lab = useLab();
+  const strings = useRequestStrings();
+  const view = useView();
+  const { nodes } = useLabState(momentOf).world;
+  const { clients, commands, language, begun } = useLabState(({ branch, plugin, language, cursor }) => ({
+    clients: branch.scenario.clients,
+    commands: plugin.commands,
+    language,
+    begun: branch.histories[cursor]!.operations.length,
+  }));
+  const queued = clients.flatMap((id) => lookOfNode(view, nodes[id]!, id).queue ?? []);
+  const [client, setClient] = useState(first);
+  const [to, setTo] = useState(preset ?? '');
+  const [command, setCommand] = useState(() => commands.usual ?? suggestion(commands.examples, begun + queued.length));
+  const wrong = command.trim() === '' ? null : inputError(() => commands.parse(command.trim()), language);
+  const send = (): void => {
+    void lab.choose({ type: 'request', node: client, command: command.trim(), ...(to === '' ? {} : { to }) });
+    lab.openDialog(null);
+  };
+  return (
+    <DialogFrame
+      title={strings.title}
+      text={strings.text}
+      submit={send}
+      submitLabel={strings.send}
+      invalid={command.trim() === '' || wrong !== null}
+    >
+      <Field label={strings.command} hint={wrong ?? undefined} wrong={wrong !== null}>
+        <input
+          className={controls.field}
+          value={command}
+          onChange={(event) => setCommand(event.target.value)}
+          onFocus={(event) => event.target.select()}
+          autoFocus
+          autoComplete="off"
+          spellCheck={false}
+          aria-invalid={wrong !== null}
+        />
+      </Field>
+      <div className={styles.chips} role="group" aria-label={strings.examples}>
+        {commands.examples.map((example) => (
+          <button
+            key={example}
+            type="button"
+            className={`${controls.button} ${styles.chip}`}
+            onClick={() => setCommand(example)}
+          >
+            {example}
+          </button>
+        ))}
+      </div>
+      <div className={styles.row}>
+        <Field label={strings.client}>
+          <select className={controls.field} value={client} onChange={(event) => setClient(event.target.value)}>
+            {clients.map((id) => (
+              <option key={id}>{id}</option>
+            ))}
+          </select>
+        </Field>
+        <Field label={strings.server}>
+          <select className={controls.field} value={to} onChange={(event) => setTo(event.target.value)}>
+            <option value="">{strings.anyServer}</option>
+            <Servers />
+          </select>
+        </Field>
+      </div>
+    </DialogFrame>
+  );
+}
+
+function useRequestStrings() {
+  const [usual, attached] = [useStrings(dialogStrings).request, useStrings(attachedStrings).request];
+  return useLabState(isAttached) ? { ...usual, ...attached } : usual;
+}
+
+/** What each server is; of a cluster that is parted, side by side. */
+function Servers() {
+  const strings = useStrings(dialogStrings).request;
+  const servers = useServers().filter(({ store }) => !store);
+  const groups = useGroups();
+  const options = (ids: readonly NodeId[]) =>
+    servers
+      .filter(({ id }) => ids.includes(id))
+      .map(({ id, name }) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ));
+  if (groups.length === 1) return options(groups[0]!);
+  return groups
+    .filter((group) => options(group).length > 0)
+    .map((group) => (
+      <optgroup key={group.join()} label={strings.side(options(group).length, servers.length)}>
+        {options(group)}
+      </optgroup>
+    ));
+}
+
+/** A command that can be sent as it is: the first example, with a number that is new. */
+function suggestion(examples: readonly string[], asked: number): string {
+  const first = examples[0] ?? '';
+  return /\d$/.test(first) ? first.replace(/\d+$/, String(asked + 1)) : (examples[asked % examples.length] ?? '');
+}
+
+/** What a parser objects to; null: nothing. */
+function inputError(parse: () => unknown, language: Language): string | null {
+  try {
+    parse();
+    return null;
+  } catch (error) {
+    return errorSentence(error)[language];
+  }
+}

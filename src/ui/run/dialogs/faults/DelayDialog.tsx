@@ -1,0 +1,24 @@
+/** One message, later. */
+import { useState } from 'react';
+import type { PacketId } from '#model/ids.ts';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+
+export function DelayDialog({ packet }: { readonly packet: PacketId }) {
+  const lab = useLab();
+  const strings = useStrings(dialogStrings).delay;
+  const [by, setBy] = useState(100);
+  const apply = (): void => {
+    void lab.choose({ type: 'delay', packet, by: Math.round(by) });
+    lab.openDialog(null);
+  };
+  return (
+    <DialogFrame title={strings.title(packet)} submit={apply} invalid={!(by >= 1 && by <= 600_000)}>
+      <Field label={strings.by}>
+        <NumberInput value={by} onChange={setBy} min={1} max={600_000} step={10} />
+      </Field>
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,80 @@
+/** The cluster cut into groups, by hand or in a shape that Jepsen names: the way without dragging. */
+import { useState } from 'react';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { shapesOf } from '#app/faults/shapes.ts';
+import type { Choice } from '#model/choice.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
+import styles from '#ui/shared/dialog/dialogs.module.css';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+
+const LETTERS = ['A', 'B', 'C', 'D'];
+
+export function PartitionDialog() {
+  const lab = useLab();
+  const strings = useStrings(dialogStrings).partition;
+  const servers = useLabState((state) => clusterOf(state.branch).servers);
+  const shapes = shapesOf(lab.store.getState());
+  const middle = Math.floor(servers.length / 2);
+  const [group, setGroup] = useState<{ readonly [node: string]: number }>(() =>
+    Object.fromEntries(servers.map((id, i) => [id, i < middle ? 0 : 1])),
+  );
+  const groups = LETTERS.map((_, i) => servers.filter((id) => group[id] === i)).filter((members) => members.length > 0);
+  const make = (choice: Choice): void => {
+    void lab.choose(choice);
+    lab.openDialog(null);
+  };
+  return (
+    <DialogFrame
+      title={strings.title}
+      text={`${strings.text} ${strings.clientsNote}`}
+      submit={() => make({ type: 'partition', groups })}
+      submitLabel={strings.cut}
+      invalid={groups.length < 2}
+    >
+      <div className={styles.groups}>
+        {servers.map((id) => (
+          <div key={id} style={{ display: 'contents' }}>
+            <span>{id}</span>
+            <div className={styles.segments} role="radiogroup" aria-label={strings.assign(id)}>
+              {LETTERS.map((letter, i) => (
+                <label key={letter}>
+                  <input
+                    type="radio"
+                    name={`group-${id}`}
+                    checked={group[id] === i}
+                    onChange={() => setGroup({ ...group, [id]: i })}
+                    aria-label={strings.group(letter)}
+                  />
+                  {letter}
+                </label>
+              ))}
+            </div>
+          </div>
+        ))}
+      </div>
+      {groups.length < 2 && (
+        <span className={styles.wrong} role="alert">
+          {strings.oneGroup}
+        </span>
+      )}
+      <div className={styles.chips} role="group" aria-label={strings.shapes}>
+        <span className={styles.label}>{strings.shapes}</span>
+        {shapes.map(([shape, choice]) => (
+          <button
+            key={shape}
+            type="button"
+            className={controls.button}
+            disabled={choice === null}
+            onClick={() => {
+              if (choice !== null) make(choice);
+            }}
+          >
+            {strings.shape[shape]}
+          </button>
+        ))}
+      </div>
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,116 @@
+/**
+ * A run of one's own: protocol, sizes, seed, a plan, settings and rules. Checked as it is typed, by the same rules as files
+ * and the command line. Another protocol begins with what its first scenario has.
+ */
+import { explain } from '#app/share/strings/strings.ts';
+import { LIMITS } from '#model/world.ts';
+import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import styles from '#ui/shared/dialog/dialogs.module.css';
+import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
+import { PlanField } from './PlanField.tsx';
+import { RuleFields, SettingFields } from './ScenarioFields.tsx';
+import { useTypedScenario, type Shared } from './use-typed-scenario.ts';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+
+/** `given`: a plan from a file; the run on screen stays until the new one starts. */
+export function ScenarioDialog({ plan: given }: { readonly plan: string | undefined }) {
+  const lab = useLab();
+  const strings = useStrings(dialogStrings).scenario;
+  const language = useLabState((state) => state.language);
+  const { known, retry, protocol, typed, choose, edit, editOwn } = useTypedScenario(given);
+  const loadError = typed?.loadErrors[0];
+  const wrong = loadError === undefined ? undefined : `${strings.invalid}: ${explain(loadError, language)}`;
+  const start = (): void => {
+    if (typed === null || loadError !== undefined) return;
+    lab.openDialog(null);
+    void lab.open(typed.plugin, typed.scenario, null).then(() => lab.play());
+  };
+  return (
+    <DialogFrame
+      title={strings.title}
+      text={strings.text}
+      submit={start}
+      submitLabel={strings.start}
+      invalid={typed === null || loadError !== undefined}
+    >
+      <div className={styles.row}>
+        <ProtocolField protocol={protocol} known={known} choose={choose} />
+        {typed !== null && <SizeFields draft={typed.draft} edit={edit} />}
+      </div>
+      {typed === null ? (
+        <Coming failed={known.find(({ name }) => name === protocol)?.failed ?? false} retry={retry} />
+      ) : (
+        <>
+          <PlanField
+            plugin={typed.plugin}
+            scenario={typed.scenario}
+            plan={typed.draft.plan}
+            edit={edit}
+            wrong={loadError?.kind === 'bad-plan' ? wrong : undefined}
+          />
+          <SettingFields plugin={typed.plugin} config={typed.draft.config} change={(config) => editOwn({ config })} />
+          <RuleFields plugin={typed.plugin} off={typed.draft.off} change={(off) => editOwn({ off })} />
+        </>
+      )}
+      {loadError !== undefined && loadError.kind !== 'bad-plan' && (
+        <p className={styles.wrong} role="alert">
+          {wrong}
+        </p>
+      )}
+    </DialogFrame>
+  );
+}
+
+function ProtocolField({
+  protocol,
+  known,
+  choose,
+}: {
+  readonly protocol: string;
+  readonly known: readonly LoadedPlugin[];
+  readonly choose: (protocol: string) => void;
+}) {
+  const strings = useStrings(dialogStrings).scenario;
+  const language = useLabState((state) => state.language);
+  return (
+    <Field label={strings.protocol}>
+      <select className={controls.field} value={protocol} onChange={(event) => choose(event.target.value)}>
+        {known.map(({ name, plugin }) => (
+          <option key={name} value={name}>
+            {plugin?.strings[language].name ?? name}
+          </option>
+        ))}
+      </select>
+    </Field>
+  );
+}
+
+function SizeFields({ draft, edit }: { readonly draft: Shared; readonly edit: (change: Partial<Shared>) => void }) {
+  const strings = useStrings(dialogStrings).scenario;
+  const sizes = [
+    { key: 'servers', min: 1, max: LIMITS.servers },
+    { key: 'clients', min: 0, max: LIMITS.clients },
+    { key: 'seed', min: -0x8000_0000, max: 0xffff_ffff },
+  ] as const;
+  return sizes.map(({ key, min, max }) => (
+    <Field key={key} label={strings[key]}>
+      <NumberInput value={draft[key]} onChange={(value) => edit({ [key]: value })} min={min} max={max} />
+    </Field>
+  ));
+}
+
+function Coming({ failed, retry }: { readonly failed: boolean; readonly retry: () => void }) {
+  const strings = useStrings(dialogStrings).scenario;
+  if (!failed) return <p role="status">{strings.coming}</p>;
+  return (
+    <p role="alert">
+      {strings.failed}{' '}
+      <button type="button" className={controls.button} onClick={retry}>
+        {strings.again}
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,164 @@
+/** The settings and rules that a plugin has, as fields of the scenario dialog; folded, for most runs leave them alone. */
+import type { ReactNode } from 'react';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Plain, RuleId, Setting } from '#model/protocol.ts';
+import { valueText } from '#ui/shared/format/value-text.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import styles from '#ui/shared/dialog/dialogs.module.css';
+import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+
+type Config = { readonly [key: string]: Plain };
+
+export function SettingFields({
+  plugin,
+  config,
+  change,
+}: {
+  readonly plugin: ProtocolPlugin;
+  readonly config: Config;
+  readonly change: (config: Config) => void;
+}) {
+  const strings = useStrings(dialogStrings).scenario;
+  const protocolStrings = useLabState(({ language }) => plugin.strings[language]);
+  const said = protocolStrings.settings;
+  const { settings } = plugin.protocol;
+  if (settings.length === 0) return null;
+  const changed = settings.filter(({ key, value }) => (config[key] ?? value) !== value).length;
+  return (
+    <Fold title={strings.settings} state={strings.changed(changed)}>
+      <div className={styles.pairs}>
+        {settings.map((setting) => (
+          <SettingField
+            key={setting.key}
+            setting={setting}
+            title={said[setting.key]?.title ?? setting.key}
+            text={said[setting.key]?.text}
+            inWords={(value) => valueText(protocolStrings, value)}
+            value={config[setting.key] ?? setting.value}
+            change={(value) => change({ ...config, [setting.key]: value })}
+          />
+        ))}
+      </div>
+    </Fold>
+  );
+}
+
+export function SettingField({
+  setting,
+  title,
+  text,
+  inWords,
+  value,
+  change,
+}: {
+  readonly setting: Setting;
+  readonly title: string;
+  readonly text: string | undefined;
+  readonly inWords: (value: string) => string;
+  readonly value: Plain;
+  readonly change: (value: Plain) => void;
+}) {
+  switch (setting.kind) {
+    case 'switch':
+      return <Check title={title} text={text} on={value === true} change={change} />;
+    case 'number':
+      return (
+        <Field label={setting.unit === '' ? title : `${title} (${inWords(setting.unit)})`}>
+          <NumberInput
+            value={Number(value)}
+            onChange={change}
+            min={setting.min}
+            max={setting.max}
+            step={Number.isInteger(setting.value) ? 1 : 0.1}
+          />
+        </Field>
+      );
+    case 'choice':
+      return (
+        <Field label={title}>
+          <select className={controls.field} value={String(value)} onChange={(event) => change(event.target.value)}>
+            {setting.options.map((option) => (
+              <option key={option} value={option}>
+                {inWords(option)}
+              </option>
+            ))}
+          </select>
+        </Field>
+      );
+    case 'text':
+      return (
+        <Field label={title}>
+          <input className={controls.field} value={String(value)} onChange={(event) => change(event.target.value)} />
+        </Field>
+      );
+  }
+}
+
+export function RuleFields({
+  plugin,
+  off,
+  change,
+}: {
+  readonly plugin: ProtocolPlugin;
+  readonly off: readonly RuleId[];
+  readonly change: (off: readonly RuleId[]) => void;
+}) {
+  const strings = useStrings(dialogStrings).scenario;
+  const said = useLabState(({ language }) => plugin.strings[language].rules);
+  if (plugin.rules.length === 0) return null;
+  return (
+    <Fold title={strings.rules} state={strings.off(off.length)}>
+      {plugin.rules.map(({ id }) => (
+        <Check
+          key={id}
+          title={said[id]?.title ?? id}
+          text={said[id]?.text}
+          on={!off.includes(id)}
+          change={(on) => change(on ? off.filter((other) => other !== id) : [...off, id])}
+        />
+      ))}
+    </Fold>
+  );
+}
+
+function Check({
+  title,
+  text,
+  on,
+  change,
+}: {
+  readonly title: string;
+  readonly text: string | undefined;
+  readonly on: boolean;
+  readonly change: (on: boolean) => void;
+}) {
+  return (
+    <label className={styles.check} title={text}>
+      <input type="checkbox" checked={on} onChange={(event) => change(event.target.checked)} />
+      {title}
+    </label>
+  );
+}
+
+function Fold({
+  title,
+  state,
+  children,
+}: {
+  readonly title: string;
+  readonly state: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <details className={styles.fold}>
+      <summary>
+        {title}
+        <span className={styles.hint}>{state}</span>
+      </summary>
+      {children}
+    </details>
+  );
+}

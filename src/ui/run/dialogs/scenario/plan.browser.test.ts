@@ -1,0 +1,64 @@
+/** What is typed into a new scenario survives another protocol: lines that do not fit are named, and nothing is lost. */
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { page } from 'vitest/browser';
+import type { Lab } from '#app/lab.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { parsePlan, printPlan } from '#model/text.ts';
+import { plugins } from '#protocols/index.ts';
+import { labOnPage } from '#ui/root/lab-on-page.ts';
+
+/** Code is fetched on the way, and the machine may be busy. */
+const PATIENT = { timeout: 20_000 };
+/** A whole test, ms. */
+const LONG = 120_000;
+let lab: Lab;
+
+beforeAll(async () => {
+  await page.viewport(1_440, 900);
+  lab = await labOnPage(plugins, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
+}, LONG);
+afterAll(() => lab.dispose());
+
+const PLAN = '200ms request c1 put x 1\n300ms crash n2\n400ms fire n1 heartbeat\n500ms request c1 propose tea';
+const plan = page.getByRole('textbox', { name: 'Plan' });
+const protocol = page.getByRole('combobox', { name: 'Protocol' });
+const start = page.getByRole('button', { name: 'Start', exact: true });
+
+test(
+  'a typed plan goes with the protocol, and back',
+  async () => {
+    lab.openDialog({ type: 'scenario' });
+    await plan.fill(PLAN);
+    await expect.element(page.getByRole('alert'), PATIENT).toHaveTextContent(/line 4 of the plan/);
+    await protocol.selectOptions('paxos');
+    await expect.element(page.getByRole('alert'), PATIENT).toHaveTextContent(/line 1 of the plan/);
+    await expect.element(plan, PATIENT).toHaveValue(PLAN);
+    await protocol.selectOptions('two-phase');
+    await expect.element(page.getByText(/^Line 3: there is no timer heartbeat; one of: votes/), PATIENT).toBeVisible();
+    await expect.element(page.getByRole('alert'), PATIENT).toHaveTextContent(/line 4 of the plan/);
+    await protocol.selectOptions('raft');
+    await expect.element(plan, PATIENT).toHaveValue(PLAN);
+    await page.getByRole('button', { name: 'Turn this line into a comment' }).click();
+    await expect.element(plan, PATIENT).toHaveValue(PLAN.replace('500ms', '# 500ms'));
+    await expect.element(start, PATIENT).toBeEnabled();
+  },
+  LONG,
+);
+
+test(
+  'the plan of the run on screen, too',
+  async () => {
+    lab.openDialog({ type: 'scenario' });
+    await plan.fill('300ms crash n2');
+    await start.click();
+    await vi.waitFor(() => expect(lab.store.getState()).toMatchObject({ dialog: null, scenarioId: null }), PATIENT);
+    lab.openDialog({ type: 'scenario' });
+    await protocol.selectOptions('zab');
+    await expect.element(plan, PATIENT).toHaveValue('300ms crash n2');
+    await start.click();
+    await vi.waitFor(() => expect(lab.store.getState().plugin.protocol.name).toBe('zab'), PATIENT);
+    expect(lab.store.getState().branch.scenario.plan).toEqual(parsePlan('300ms crash n2'));
+    expect(printPlan(lab.store.getState().branch.scenario.plan)).toBe('300ms crash n2');
+  },
+  LONG,
+);

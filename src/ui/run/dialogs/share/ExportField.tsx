@@ -1,0 +1,137 @@
+/** The run for other programs, each in the format that it reads. */
+import { useEffect, useState } from 'react';
+import { LETTERS, type Side } from '#app/compare/pair.ts';
+import { runTitles } from '#app/compare/titles.ts';
+import type { Lab } from '#app/lab.ts';
+import { useComparison } from '#ui/shared/hooks/use-comparison.ts';
+import { plugins } from '#ui/shared/loading/plugins.ts';
+import { download } from '#ui/shared/files.ts';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import styles from '#ui/shared/dialog/dialogs.module.css';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+
+const exporting = () => import('#app/exports/export-run.ts');
+
+/** No format holds two runs: of a comparison, one is chosen. */
+export function ExportField() {
+  const lab = useLab();
+  const strings = useStrings(dialogStrings).share.exports;
+  const comparison = useComparison();
+  const [side, setSide] = useState<Side>(0);
+  if (comparison === null) return <Formats lab={lab} prefix="" />;
+  return (
+    <>
+      <Field label={strings.run} hint={strings.oneRun}>
+        <select
+          className={controls.field}
+          value={side}
+          onChange={({ target }) => setSide(Number(target.value) as Side)}
+        >
+          {runTitles(comparison.branches, lab.store.getState().language).map((title, index) => (
+            <option key={index} value={index}>
+              {strings.runNamed(LETTERS[index]!, title)}
+            </option>
+          ))}
+        </select>
+      </Field>
+      <Formats lab={comparison.labs[side]} prefix={`${LETTERS[side]}-`} />
+    </>
+  );
+}
+
+/** `prefix`: of the file's name. */
+function Formats({ lab, prefix }: { readonly lab: Lab; readonly prefix: string }) {
+  const strings = useStrings(dialogStrings).share.exports;
+  const [names, setNames] = useState<readonly string[]>([]);
+  const [chosen, setFormat] = useState('ndjson');
+  const format = names.includes(chosen) ? chosen : 'ndjson'; // The other run's protocol may lack it.
+  const [failed, setFailed] = useState(false);
+  const [expression, setExpression] = useState('');
+  const [lacks, setLacks] = useState<readonly string[]>([]);
+  useEffect(() => {
+    let current = true;
+    const { branch } = lab.store.getState();
+    exporting().then(
+      ({ exportNames, SHIVIZ_EXPRESSION }) => {
+        if (!current) return;
+        setNames(exportNames(plugins(), branch.scenario.protocol));
+        setExpression(SHIVIZ_EXPRESSION);
+        setLacks([]);
+      },
+      () => {
+        if (current) setFailed(true);
+      },
+    );
+    return () => {
+      current = false;
+    };
+  }, [lab]);
+  const save = async (): Promise<void> => {
+    try {
+      const { branch, language } = lab.store.getState();
+      const file = await (await exporting()).exportRun(plugins(), branch, format, language);
+      if (file !== null) download(file.text, prefix + file.name, 'text/plain');
+      setFailed(file === null);
+      setLacks(file?.lacks ?? []);
+    } catch {
+      setFailed(true);
+    }
+  };
+  return (
+    <div className={styles.export}>
+      <Field
+        label={strings.label}
+        hint={failed ? strings.failed : lacks.length > 0 ? lacks.join(' ') : undefined}
+        wrong={failed}
+      >
+        <select
+          className={controls.field}
+          value={format}
+          onChange={(event) => {
+            setFormat(event.target.value);
+            setLacks([]);
+          }}
+        >
+          {names.map((name) => (
+            <option key={name} value={name}>
+              {strings.formats[name] ?? name}
+            </option>
+          ))}
+        </select>
+      </Field>
+      <button type="button" className={controls.button} disabled={names.length === 0} onClick={() => void save()}>
+        {strings.save}
+      </button>
+      {format === 'shiviz' && <Expression text={expression} />}
+    </div>
+  );
+}
+
+/** Who pastes the log into ShiViz pastes this, too. */
+function Expression({ text }: { readonly text: string }) {
+  const { exports: strings, copy, copied } = useStrings(dialogStrings).share;
+  const [done, setDone] = useState(false);
+  return (
+    <>
+      <Field label={strings.expression}>
+        <input
+          type="text"
+          className={`${controls.field} ${styles.chip}`}
+          readOnly
+          value={text}
+          onFocus={(event) => event.target.select()}
+        />
+      </Field>
+      <button
+        type="button"
+        className={controls.button}
+        aria-label={done ? undefined : strings.copyExpression}
+        onClick={() => void navigator.clipboard.writeText(text).then(() => setDone(true))}
+      >
+        {done ? copied : copy}
+      </button>
+    </>
+  );
+}

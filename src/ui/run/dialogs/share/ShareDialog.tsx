@@ -1,0 +1,107 @@
+/** A link to this very moment, or a file if the run is too long for one. */
+import { useEffect, useState } from 'react';
+import { linkTo } from '#app/address/address.ts';
+import { isAttached } from '#app/run/branch.ts';
+import { exerciseOn } from '#app/exercises/exercise-status.ts';
+import type { Link } from '#app/share/codec.ts';
+import { attachedStrings } from '#ui/run/attach/strings/strings.ts';
+import { pageAddress } from '#ui/shared/page-address.ts';
+import { saveFile } from '#ui/shared/files.ts';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
+import { ExportField } from './ExportField.tsx';
+import styles from '#ui/shared/dialog/dialogs.module.css';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+
+export function ShareDialog() {
+  const lab = useLab();
+  const strings = useStrings(dialogStrings).share;
+  const [link, setLink] = useState<Link | null>(null);
+  const { brand } = useStrings(shellStrings);
+  const [copied, setCopied] = useState(false);
+  useEffect(() => {
+    let current = true;
+    void linkTo(lab).then((made) => {
+      if (current) setLink(made);
+    });
+    return () => {
+      current = false;
+    };
+  }, [lab]);
+  const page = useLabState(pageAddress);
+  const isLive = useLabState(({ live }) => live !== undefined);
+  const { linkHint } = useStrings(attachedStrings);
+  const url = link === null ? '' : `${page}#${link.fragment}`;
+  const embed =
+    link === null
+      ? ''
+      : `<iframe src="${page}?embed=1#${link.fragment}" width="800" height="600" title="${brand}"></iframe>`;
+  const copy = async (text: string): Promise<void> => {
+    await navigator.clipboard.writeText(text);
+    setCopied(true);
+  };
+  return (
+    <DialogFrame
+      title={strings.title}
+      text={isLive ? linkHint : exerciseOn(lab)?.challenge === null ? strings.handIn : strings.text}
+    >
+      {link?.size === 'too-long' ? (
+        <p className={styles.wrong} role="alert">
+          {strings.tooLong}
+        </p>
+      ) : (
+        <>
+          <Field
+            label={strings.link}
+            hint={
+              link === null
+                ? strings.working
+                : `${strings.length(url.length)}${link.size === 'long' ? `. ${strings.long}` : ''}`
+            }
+          >
+            <textarea
+              className={`${controls.field} ${styles.link}`}
+              readOnly
+              value={url}
+              onFocus={(event) => event.target.select()}
+            />
+          </Field>
+          <div className={styles.actions}>
+            <button type="button" className={controls.button} disabled={link === null} onClick={() => void copy(embed)}>
+              {strings.embed}
+            </button>
+            <button type="button" className={controls.primary} disabled={link === null} onClick={() => void copy(url)}>
+              {copied ? strings.copied : strings.copy}
+            </button>
+          </div>
+        </>
+      )}
+      <OtherWays />
+    </DialogFrame>
+  );
+}
+
+function OtherWays() {
+  const lab = useLab();
+  const strings = useStrings(dialogStrings).share;
+  const { commands } = useStrings(shellStrings);
+  const attached = useLabState(isAttached);
+  return (
+    <>
+      <button type="button" className={controls.button} onClick={() => void saveFile(lab)}>
+        {strings.save}
+      </button>
+      <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'picture' })}>
+        {commands.picture}
+      </button>
+      {!attached && (
+        <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'exercise' })}>
+          {strings.asExercise}
+        </button>
+      )}
+      <ExportField />
+    </>
+  );
+}

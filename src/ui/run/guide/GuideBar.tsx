@@ -1,0 +1,209 @@
+/**
+ * What a guide says, in a row of its own between the top bar and the stage: it covers nothing, and its height does not
+ * change between sentences, so that nothing jumps.
+ */
+import { ChevronDown, X } from 'lucide-react';
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { GuideState } from '#app/guide/guide-state.ts';
+import type { GuideControls } from '#app/guide/guide-status.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
+import { useReducedMotion } from '#ui/run/stage/motion.ts';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './GuideBar.module.css';
+import { openNext } from './open-next.ts';
+import { Steps } from './Steps.tsx';
+import { verdictOf } from './verdict.ts';
+import { guideStrings } from './strings/strings.ts';
+
+export function GuideBar({ player }: { readonly player: GuideControls }) {
+  const lab = useLab();
+  const strings = useStrings(guideStrings);
+  const state = useStore(player.store);
+  const reduced = useReducedMotion();
+  // What is selected hides a guide on a phone, but a tour speaks of it.
+  const folded = useLabState(({ selection }) => selection !== null) && player.skip === undefined;
+  // Questions that are made from a run were not written to fit the bar.
+  const grows = useLabState(({ scenarioId }) => scenarioId === null) && player.guide.question !== undefined;
+  useEffect(() => player.setReduced(reduced), [player, reduced]);
+  useHiddenAnswers(state);
+  return (
+    <section
+      className={styles.bar}
+      aria-label={strings.guide}
+      data-phase={state.phase}
+      data-folded={folded}
+      data-grows={grows}
+    >
+      <Steps player={player} step={state.step} />
+      <div className={styles.text} aria-live="polite">
+        <Sentence player={player} state={state} />
+      </div>
+      <div className={styles.controls}>
+        <Buttons player={player} state={state} />
+      </div>
+      {folded && (
+        <button
+          type="button"
+          className={`${controls.icon} ${styles.unfold}`}
+          aria-label={strings.unfold}
+          title={strings.unfold}
+          onClick={() => lab.select(null)}
+        >
+          <ChevronDown size={16} aria-hidden />
+        </button>
+      )}
+      <Leave player={player} ended={state.phase === 'ended'} />
+    </section>
+  );
+}
+
+function Leave({ player, ended }: { readonly player: GuideControls; readonly ended: boolean }) {
+  const strings = useStrings(guideStrings);
+  if (player.skip !== undefined && !ended)
+    return (
+      <button type="button" className={controls.button} onClick={() => player.end()}>
+        {player.skip}
+      </button>
+    );
+  return (
+    <button
+      type="button"
+      className={`${controls.icon} ${styles.close}`}
+      aria-label={strings.leave}
+      title={strings.leave}
+      onClick={() => player.end()}
+    >
+      <X size={16} aria-hidden />
+    </button>
+  );
+}
+
+/** While a question is open, the lab shows what happened and nothing that follows from it (see the end of GuideBar.module.css). */
+export function useHiddenAnswers({ phase, question, answer }: GuideState): void {
+  const { hidden } = useStrings(guideStrings);
+  const cameBack = useLabState(({ cursor, length }) => cursor < length - 1);
+  const asks = question !== null && answer === null && (phase === 'standing' || cameBack);
+  useEffect(() => {
+    const { documentElement: root } = document;
+    root.toggleAttribute('data-question', asks);
+    root.style.setProperty('--hidden', JSON.stringify(hidden));
+    return () => root.removeAttribute('data-question');
+  }, [asks, hidden]);
+}
+
+function Sentence({ player, state }: { readonly player: GuideControls; readonly state: GuideState }) {
+  const strings = useStrings(guideStrings);
+  const title = useTitle();
+  const forTouch = useMedia('(pointer: coarse)') ? strings.forTouch : (text: string) => text;
+  const { phase, say, hint, question, answer } = state;
+  if (phase === 'elsewhere') return <p className={styles.say}>{strings.elsewhere}</p>;
+  if (phase === 'ended') return <Saw lines={player.guide.end.saw} />;
+  const asks = question !== null && answer === null;
+  const chosen = question !== null && answer !== null ? strings.youSaid(question.options[answer]!) : '';
+  const more = [verdictOf(strings, player.guide, state), asks ? question.ask : chosen, hint].filter(Boolean).join(' ');
+  const said = say === '' ? title : forTouch(say);
+  // The meaning of a word may be the answer.
+  const explained = (text: string, beside = '') => (asks ? text : <GlossaryText text={text} beside={beside} />);
+  return (
+    <>
+      <p className={styles.say}>{explained(said)}</p>
+      {more !== '' && <p className={asks ? styles.question : styles.hint}>{explained(forTouch(more), said)}</p>}
+    </>
+  );
+}
+
+/** Until the first sentence the scenario's title stands there. */
+function useTitle(): string {
+  const { scenarios } = useProtocolStrings();
+  const scenarioId = useLabState((state) => state.scenarioId);
+  return scenarios[scenarioId ?? '']?.title ?? '';
+}
+
+/** What was seen. */
+function Saw({ lines }: { readonly lines: readonly string[] }) {
+  const strings = useStrings(guideStrings);
+  return (
+    <>
+      <h2 className={styles.heading}>{strings.saw}</h2>
+      <ul className={styles.saw}>
+        {lines.map((line, index) => (
+          <li key={line}>
+            <GlossaryText text={line} beside={lines.slice(0, index).join(' ')} />
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Buttons({ player, state }: { readonly player: GuideControls; readonly state: GuideState }) {
+  const lab = useLab();
+  const strings = useStrings(guideStrings);
+  const { phase, question, answer, offers } = state;
+  if (phase === 'elsewhere')
+    return (
+      <button type="button" className={controls.button} onClick={() => player.back()}>
+        {strings.back}
+      </button>
+    );
+  if (phase === 'ended')
+    return player.guide.end.next.map(({ text, opens }) => (
+      <button key={opens} type="button" className={controls.button} onClick={() => openNext(lab, opens)}>
+        {text}
+      </button>
+    ));
+  if (phase === 'task')
+    return (
+      <>
+        {offers.map((offer) => (
+          <button
+            key={`${offer.action} ${offer.node}`}
+            type="button"
+            className={controls.primary}
+            onClick={() => void player.act(offer)}
+          >
+            {offer.node === null ? offer.text : strings.on(offer.text, offer.node)}
+          </button>
+        ))}
+        {/* Not the same button as Next, which may have the focus. */}
+        <button key="show" type="button" className={controls.button} onClick={() => void player.showHow()}>
+          {strings.showMe}
+        </button>
+        {/* Whoever presses Next quickly must not press what comes after it. */}
+        <span className={`${controls.primary} ${styles.gap}`} aria-hidden>
+          {strings.next}
+        </span>
+      </>
+    );
+  return (
+    <>
+      {answer === null &&
+        question?.options.map((option, i) => (
+          <button key={option} type="button" className={controls.button} onClick={() => player.answer(i)}>
+            {option}
+          </button>
+        ))}
+      <NextButton player={player} state={state} />
+    </>
+  );
+}
+
+/** It fills while the guide waits to go on by itself. */
+export function NextButton({
+  player,
+  state: { say, stands },
+}: {
+  readonly player: GuideControls;
+  readonly state: GuideState;
+}) {
+  const strings = useStrings(guideStrings);
+  return (
+    <button type="button" className={`${controls.primary} ${styles.next}`} data-first onClick={() => player.goOn()}>
+      {strings.next}
+      {stands !== null && <i key={say} style={{ animationDuration: `${stands}ms` }} />}
+    </button>
+  );
+}

@@ -1,0 +1,18 @@
+/** One mark for each sentence and each task of a guide; those that have come are filled. */
+import type { GuideControls } from '#app/guide/guide-status.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import styles from './Steps.module.css';
+import { guideStrings } from './strings/strings.ts';
+
+export function Steps({ player, step }: { readonly player: GuideControls; readonly step: number }) {
+  const strings = useStrings(guideStrings);
+  const { stops, tasks } = player.guide;
+  const count = stops.length + tasks.length;
+  return (
+    <span className={styles.steps} role="img" aria-label={strings.step(Math.max(1, step), count)}>
+      {Array.from({ length: count }, (_, i) => (
+        <i key={i} data-done={i < step} data-task={i >= stops.length} />
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,129 @@
+/** While a guide's question is open, nothing on the page says what the run will answer: for every guide that asks one. */
+import { createElement } from 'react';
+import { createRoot } from 'react-dom/client';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { page } from 'vitest/browser';
+import { cutAfter, firstBranch, type Branch } from '#app/run/branch.ts';
+import { guideOf } from '#app/guide/guide-status.ts';
+import { lookAhead, type Forecast } from '#app/guide/look-ahead.ts';
+import { parsePlace } from '#app/guide/place.ts';
+import { startGuide } from '#app/guide/start.ts';
+import { Lab } from '#app/lab.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { ScenarioPreset } from '#model/scenario-preset.ts';
+import type { Guide, Question } from '#model/guide.ts';
+import { plugins } from '#protocols/index.ts';
+import { nowOf } from '#ui/run/now.ts';
+import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
+import { App } from '#ui/root/App.tsx';
+import { providePlugins } from '#ui/shared/loading/plugins.ts';
+import { LabContext } from '#ui/shared/use-lab.ts';
+import '#ui/shared/theme/tokens.css';
+import '#ui/shared/theme/page.css';
+
+let lab: Lab;
+
+beforeAll(async () => {
+  await page.viewport(1_440, 900);
+  providePlugins(plugins);
+  const plugin = await plugins[0]!.load();
+  lab = new Lab(
+    async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }),
+    plugin,
+    plugin.scenarios[0]!.scenario,
+    {},
+  );
+  const element = document.createElement('div');
+  document.body.append(element);
+  createRoot(element).render(createElement(LabContext, { value: lab }, createElement(App)));
+});
+afterAll(() => lab.dispose());
+
+/** Everything that can be read outside the guide itself; a canvas counts as the word "canvas". */
+function shown(): string {
+  const words: string[] = [];
+  for (const element of document.body.querySelectorAll('*')) {
+    if (
+      element.closest('[data-phase], script, style') !== null ||
+      !element.checkVisibility({ visibilityProperty: true })
+    )
+      continue;
+    words.push(...['aria-label', 'aria-description', 'title'].map((name) => element.getAttribute(name) ?? ''));
+    words.push(...[...element.childNodes].filter((node) => node instanceof Text).map(({ data }) => data));
+    if (element instanceof HTMLCanvasElement) words.push('canvas');
+  }
+  return words.filter(Boolean).join('\n').toLowerCase();
+}
+
+/**
+ * The parts of a text that reveal how the run will answer: the scenario's title, its events as the lab describes them,
+ * the properties that break, and the right option, unless another can be read, too.
+ */
+function givenAway(text: string, { options }: Question, { option, seq }: NonNullable<Forecast['answer']>, run: Branch) {
+  const { properties, scenarios, name } = run.plugin.strings.en;
+  const plain = (words: string) =>
+    ` ${words
+      .toLowerCase()
+      .replace(/[^\p{L}\d]+/gu, ' ')
+      .trim()} `;
+  const all = plain(text).replaceAll(plain(name), ' ');
+  const stands = (words: string) => all.includes(plain(words));
+  const { notes, said } = describeMoment(nowOf(run, seq), 'en');
+  const { violated } = run.checkStates[seq]!;
+  const events = [
+    scenarios[lab.store.getState().scenarioId!]!.title,
+    said.title,
+    ...notes.map(({ title }) => title),
+    ...violated.map(({ property }) => properties[property]!.title),
+  ];
+  const answers = options.map((one) =>
+    'say' in one && !/^(yes|no)$/i.test(one.say) && stands(one.say) ? one.say : '',
+  );
+  const named = answers[option] !== '' && answers.filter(Boolean).length === 1;
+  return [...events.filter(stands), ...(named ? [answers[option]!] : []), ...(stands('canvas') ? ['canvas'] : [])];
+}
+
+/** The run until it has answered, and where it is asked. */
+function answered(plugin: ProtocolPlugin, { scenario, until }: ScenarioPreset, { stops, question }: Guide) {
+  const start = firstBranch(plugin, scenario);
+  const looking = lookAhead(start, 0, { stops, next: 0, question: question! }, until + 6_000);
+  let step = looking.next();
+  while (step.done !== true) step = looking.next();
+  const { arrivals, answer } = step.value;
+  return { asked: arrivals.find(({ index }) => index === question!.before - 1)?.seq ?? 0, answer: answer! };
+}
+
+test.each(plugins.map((source) => [source.name, source] as const))(
+  'questions about %s',
+  { timeout: 120_000 },
+  async (_, { load }) => {
+    const plugin = await load();
+    const found: Record<string, readonly string[]> = {};
+    let otherwise = 0;
+    for (const [id, guide] of Object.entries((await plugin.guides!()).en)) {
+      if (guide.question === undefined) continue;
+      const preset = plugin.scenarios.find((other) => other.id === id)!;
+      const { asked, answer } = answered(plugin, preset, guide);
+      const trace = { version: 1, scenario: preset.scenario, script: [], length: answer.seq } as const;
+      // The reader has been further, and has come back.
+      await lab.openShared(plugin, { trace, position: asked, checksum: null }, id);
+      const { branch } = lab.store.getState();
+      const player = await startGuide(lab, {}, parsePlace(id));
+      await vi.waitFor(
+        () =>
+          expect(document.querySelector('[data-phase]')?.textContent).toContain(player!.store.getState().question!.ask),
+        { timeout: 20_000 },
+      );
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+      const run = cutAfter(branch, answer.seq);
+      const away = givenAway(shown(), guide.question, answer, run);
+      if (away.length > 0) found[id] = away;
+      document.documentElement.removeAttribute('data-question');
+      if (givenAway(shown(), guide.question, answer, run).length > 0) otherwise += 1;
+    }
+    expect(found).toEqual({});
+    expect(otherwise, 'the page as it is without a question').toBeGreaterThan(0);
+    expect(guideOf(lab).getState()).not.toBeNull();
+  },
+);

@@ -1,0 +1,71 @@
+/** One panel of a plugin, drawn as its kind wants. All but the logs are fetched when they are first shown. */
+import type { Panel } from '#model/panels.ts';
+import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { LogGrid } from './logs/LogGrid.tsx';
+import styles from './Panels.module.css';
+
+const Matrix = lazyPart(async () => (await import('./kinds/matrix/Matrix.tsx')).Matrix);
+const Ladder = lazyPart(async () => (await import('./kinds/ladder/Ladder.tsx')).Ladder);
+const Phases = lazyPart(async () => (await import('./kinds/phases/Phases.tsx')).Phases);
+const Lanes = lazyPart(async () => (await import('./kinds/lanes/Lanes.tsx')).Lanes);
+const QuorumGrid = lazyPart(async () => (await import('./kinds/grid/QuorumGrid.tsx')).QuorumGrid);
+const RingView = lazyPart(async () => (await import('./kinds/ring/RingView.tsx')).RingView);
+const Locks = lazyPart(async () => (await import('./kinds/locks/Locks.tsx')).Locks);
+const Ruler = lazyPart(async () => (await import('./kinds/ruler/Ruler.tsx')).Ruler);
+const Statements = lazyPart(async () => (await import('./kinds/statements/Statements.tsx')).Statements);
+const Output = lazyPart(async () => (await import('./kinds/output/Output.tsx')).Output);
+const TableView = lazyPart(async () => (await import('./kinds/table/TableView.tsx')).TableView);
+
+interface Props {
+  readonly panel: Panel;
+  /** It does not stand alone under a tab of its name. */
+  readonly titled: boolean;
+  /** With its legend: one is enough for all panels of a kind. */
+  readonly explained: boolean;
+}
+
+export function PluginPanel({ panel, titled, explained }: Props) {
+  if (panel.type === 'logs' && !titled) return <LogGrid panel={panel} />;
+  return (
+    <section>
+      {titled && (
+        <h2 className={styles.heading}>
+          <GlossaryLabel label={panel.title} />
+        </h2>
+      )}
+      <LazyPart fallback={<div className={styles.coming} />}>
+        <Kind panel={panel} explained={explained} />
+      </LazyPart>
+    </section>
+  );
+}
+
+function Kind({ panel, explained }: Omit<Props, 'titled'>) {
+  switch (panel.type) {
+    case 'logs':
+      return <LogGrid panel={panel} />;
+    case 'table':
+      return <TableView panel={panel} />;
+    case 'matrix':
+      return <Matrix panel={panel} explained={explained} />;
+    case 'ladder':
+      return <Ladder panel={panel} explained={explained} />;
+    case 'phases':
+      return <Phases panel={panel} />;
+    case 'lanes':
+      return <Lanes panel={panel} explained={explained} />;
+    case 'grid':
+      return <QuorumGrid panel={panel} explained={explained} />;
+    case 'statements':
+      return <Statements panel={panel} />;
+    case 'output':
+      return <Output panel={panel} />;
+    case 'locks':
+      return <Locks panel={panel} />;
+    case 'ruler':
+      return <Ruler panel={panel} />;
+    case 'ring':
+      return <RingView panel={panel} explained={explained} />;
+  }
+}

@@ -1,0 +1,177 @@
+/** Every client with what it is doing, what it has done, and a way to ask it for more. */
+import { Check, CircleHelp, Clock3, X } from 'lucide-react';
+import { memo, useMemo } from 'react';
+import { Virtualizer } from 'virtua';
+import { guaranteeOf, isAttached } from '#app/run/branch.ts';
+import { lostAt } from '#app/verdicts/verdict.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { resultText } from '#model/result.ts';
+import type { NodeRecord } from '#model/world.ts';
+import { useLab, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { measureStrings } from '#ui/shared/format/strings/strings.ts';
+import { useNow, type History, type Operation } from '#ui/run/now.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import styles from './Clients.module.css';
+import { operationsOf } from './operations.ts';
+import { Verdict } from './Verdict.tsx';
+
+/** What the list is made of; one list for all clients, so that one scroll bar serves them. */
+type Item = { readonly client: NodeId; readonly count: number } | Operation;
+
+/** `scroller`: the element that scrolls. */
+export function Clients({ scroller }: { readonly scroller: React.RefObject<HTMLElement | null> }) {
+  const { clients: strings } = useStrings(panelStrings);
+  const { branch, world, history, cursor } = useNow();
+  const selected = useLabState(({ selection }) => (selection?.type === 'operation' ? selection.op : null));
+  const { clients } = branch.scenario;
+  const wrong = branch.monitors[cursor]?.wrong?.op ?? null;
+  const lost = lostAt(branch, cursor);
+  const list = useMemo(() => itemsOf(clients, history), [clients, history]);
+  if (clients.length === 0) return <p className={styles.none}>{strings.none}</p>;
+  // Most workloads of attached programs have properties in the place of a specification.
+  const isCheckedByProperties = isAttached(branch) && guaranteeOf(branch) === null;
+  return (
+    <div className={styles.list}>
+      {!isCheckedByProperties && <Verdict />}
+      <Virtualizer scrollRef={scroller}>
+        {list.map((item) =>
+          'count' in item ? (
+            <ClientHeader key={item.client} client={item.client} count={item.count} record={world.nodes[item.client]} />
+          ) : (
+            <OperationRow
+              key={item.op}
+              operation={item}
+              now={item.returned === null ? world.now : 0}
+              selected={item.op === selected}
+              alarm={item.op === wrong ? 'firstWrong' : lost.includes(item.op) ? 'lostWrite' : null}
+            />
+          ),
+        )}
+      </Virtualizer>
+    </div>
+  );
+}
+
+function itemsOf(clients: readonly NodeId[], history: History): readonly Item[] {
+  return clients.flatMap((client): readonly Item[] => {
+    const operations = operationsOf(history, client);
+    return [{ client, count: operations.length }, ...operations];
+  });
+}
+
+function ClientHeader({
+  client,
+  count,
+  record,
+}: {
+  readonly client: NodeId;
+  readonly count: number;
+  readonly record: NodeRecord | undefined;
+}) {
+  const lab = useLab();
+  const strings = useStrings(panelStrings);
+  const view = useView();
+  const workloads = useLabState(({ plugin }) =>
+    plugin.commands.examples.filter((example) => example.startsWith('workload ')),
+  );
+  const fields = useMemo(() => (record === undefined ? [] : view.node(record, client).fields), [view, record, client]);
+  return (
+    <div className={styles.client}>
+      <div className={styles.who}>
+        <button type="button" className={styles.name} onClick={() => lab.select({ type: 'node', node: client })}>
+          {client}
+        </button>
+        <span className={styles.soft}>
+          {[
+            ...(record?.status === 'up' ? [] : [strings.status[record?.status ?? 'down']]),
+            strings.clients.operations(count),
+          ].join(' · ')}
+        </span>
+      </div>
+      <div className={styles.asks}>
+        <button
+          type="button"
+          className={controls.button}
+          aria-label={strings.clients.requestOf(client)}
+          onClick={() => lab.openDialog({ type: 'request', client, to: null })}
+        >
+          {strings.clients.request}
+        </button>
+        {workloads.map((command) => (
+          <button
+            key={command}
+            type="button"
+            className={controls.plain}
+            onClick={() => void lab.choose({ type: 'request', node: client, command })}
+          >
+            {command}
+          </button>
+        ))}
+      </div>
+      <p className={styles.fields}>
+        {fields.map(({ name, value }, index) => (
+          <span key={name}>
+            {index > 0 && ' · '}
+            {name} <b>{value}</b>
+          </span>
+        ))}
+      </p>
+      {count === 0 && <p className={styles.soft}>{strings.clients.noOperations}</p>}
+    </div>
+  );
+}
+
+/** `now`: the virtual time, for one that waits. */
+const OperationRow = memo(function OperationRow({
+  operation,
+  now,
+  selected,
+  alarm,
+}: {
+  readonly operation: Operation;
+  readonly now: number;
+  readonly selected: boolean;
+  /** What is wrong with it. */
+  readonly alarm: 'firstWrong' | 'lostWrite' | null;
+}) {
+  const lab = useLab();
+  const { clients: strings } = useStrings(panelStrings);
+  const commands = useLabState(({ plugin }) => plugin.commands);
+  const { duration } = useStrings(measureStrings);
+  const { returned, invoked } = operation;
+  const state = returned?.outcome ?? 'waiting';
+  const result =
+    returned === null || returned.outcome !== 'ok'
+      ? ''
+      : typeof returned.result === 'object'
+        ? resultText(returned.result)
+        : JSON.stringify(returned.result);
+  return (
+    <button
+      type="button"
+      className={styles.operation}
+      data-state={state}
+      data-wrong={alarm !== null || undefined}
+      aria-pressed={selected}
+      onClick={() => lab.select({ type: 'operation', op: operation.op })}
+    >
+      <Glyph state={state} />
+      <code className={styles.command}>
+        {commands.print(operation.command)}
+        {result !== '' && ` → ${result}`}
+      </code>
+      {alarm !== null && <span className={styles.wrong}>{strings.verdict[alarm]}</span>}
+      <span className={styles.outcome}>
+        {returned === null
+          ? strings.waiting(duration(now - invoked.at))
+          : `${strings.outcomes[returned.outcome]} · ${duration(returned.at - invoked.at)}`}
+      </span>
+    </button>
+  );
+});
+
+function Glyph({ state }: { readonly state: 'waiting' | 'ok' | 'fail' | 'unknown' }) {
+  const Icon = { waiting: Clock3, ok: Check, fail: X, unknown: CircleHelp }[state];
+  return <Icon size={14} className={styles.glyph} aria-hidden />;
+}

@@ -1,0 +1,51 @@
+/** What an operation brought about between its call and its return, an event a line, each a way to it. */
+import { useMemo } from 'react';
+import { eventsInside } from '#app/verdicts/verdict.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { measureStrings } from '#ui/shared/format/strings/strings.ts';
+import { nowOf, type Operation } from '#ui/run/now.ts';
+import { describeMoment, headline } from '#ui/run/panels/why/describe-moment.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import styles from './Verdict.module.css';
+
+/** As many as one reads; of a long wait the first and the very last. */
+const MOST = 40;
+
+export function OperationEvents({ operation: { client, invoked, returned } }: { readonly operation: Operation }) {
+  const lab = useLab();
+  const language = useLabState((state) => state.language);
+  const strings = useStrings(panelStrings);
+  const { duration } = useStrings(measureStrings);
+  const { branch, cursor } = useLabState((state) => ({ branch: state.branch, cursor: state.cursor }));
+  const to = Math.min(returned?.seq ?? Infinity, Math.max(cursor, invoked.seq));
+  const [lines, hidden] = useMemo(() => {
+    const all = eventsInside(branch, client, invoked.seq, to);
+    const seqs = all.length > MOST ? [...all.slice(0, MOST - 1), all.at(-1)!] : all;
+    const items = seqs.map((seq) => {
+      const now = nowOf(branch, seq);
+      const event = describeMoment(now, language);
+      return { seq, at: now.world.now, node: event.node ?? '', text: headline(event) };
+    });
+    return [items, all.length - seqs.length];
+  }, [branch, client, invoked.seq, to, language]);
+  return (
+    <ol className={styles.inside} aria-label={strings.clients.verdict.inside}>
+      {lines.map(({ seq, at, node, text }) => (
+        <li key={seq}>
+          <button
+            type="button"
+            className={styles.event}
+            aria-current={seq === cursor}
+            title={strings.toEvent(seq)}
+            onClick={() => lab.seek(seq)}
+          >
+            <span className={styles.when}>{duration(at)}</span>
+            <span className={styles.where}>{node}</span>
+            <span>{text}</span>
+          </button>
+        </li>
+      ))}
+      {hidden > 0 && <li className={styles.soft}>{strings.more(hidden)}</li>}
+    </ol>
+  );
+}

@@ -1,0 +1,37 @@
+/** Ways to operations: of a property that speaks of them, and to writes that are lost. */
+import type { OpId, Params } from '#model/protocol.ts';
+import type { History } from '#ui/run/now.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import { operationOf } from './operations.ts';
+import styles from './Verdict.module.css';
+
+export function ToOperations({ history, ops }: { readonly history: History; readonly ops: readonly OpId[] }) {
+  const lab = useLab();
+  const { properties: strings } = useStrings(panelStrings);
+  const commands = useLabState(({ plugin }) => plugin.commands);
+  return ops.map((op) => {
+    const operation = operationOf(history, op);
+    if (operation === null) return null;
+    const { client, command, invoked, returned } = operation;
+    return (
+      <button
+        key={op}
+        type="button"
+        className={styles.link}
+        onClick={() => {
+          lab.select({ type: 'operation', op });
+          lab.seek((returned ?? invoked).seq);
+        }}
+      >
+        {strings.toOperation(client, commands.print(command))}
+      </button>
+    );
+  });
+}
+
+/** Those that terms name: as such (`c1.3`), or as a version that one made (`c1.3@n2`). */
+export function operationsIn(params: Params, history: History): readonly OpId[] {
+  const names = Object.values(params).flatMap((value) => (typeof value === 'string' ? [value.split('@')[0]!] : []));
+  return [...new Set(names)].filter((name) => /\.\d+$/.test(name) && operationOf(history, name) !== null);
+}

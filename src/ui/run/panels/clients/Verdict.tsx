@@ -1,0 +1,203 @@
+/**
+ * What is known of the clients' history at the moment on screen, in a sentence, with links to the operations that it
+ * mentions.
+ */
+import { CircleHelp, CircleX, Route, ShieldCheck, TriangleAlert } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { Branch } from '#app/run/branch.ts';
+import { convergenceAt, lostAt, MOST_WAYS, verdictAt, type Verdict as Known } from '#app/verdicts/verdict.ts';
+import type { OpId } from '#model/protocol.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useTimeline, useStrings } from '#ui/shared/use-lab.ts';
+import { useNow } from '#ui/run/now.ts';
+import type { VerdictStrings } from '#ui/run/panels/strings/types.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import { goToFirstWrong } from './first-wrong.ts';
+import { OperationEvents } from './OperationEvents.tsx';
+import { operationOf } from './operations.ts';
+import { ToOperations } from './ToOperations.tsx';
+import styles from './Verdict.module.css';
+import { wrongText } from './wrong-text.ts';
+
+export function Verdict() {
+  const lab = useLab();
+  const {
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
+  const { branch, cursor } = useNow();
+  const verdict = verdictAt(branch, cursor);
+  const later = useLabState(({ length }) =>
+    verdict.wrong === null ? (branch.monitors[length - 1]?.wrong?.seq ?? null) : null,
+  );
+  const shows = useTimeline(({ order }) => order);
+  const bad = verdict.violated !== null;
+  // There the properties of the workload check what clients saw.
+  if (verdict.state === 'unjudged' && branch.plugin.protocol.attached !== undefined) return null;
+  return (
+    <section className={styles.verdict} data-state={bad ? 'broken' : verdict.state} aria-label={strings.name}>
+      <h3 className={styles.title}>
+        <Icon verdict={verdict} bad={bad} />
+        {titleOf(verdict, strings)}
+      </h3>
+      {verdict.wrong !== null && <p>{wrongText(verdict.wrong, strings)}</p>}
+      {verdict.state === 'asking' && <p>{strings.askingText(MOST_WAYS)}</p>}
+      {verdict.state === 'lost' && <p>{strings.lostText}</p>}
+      {verdict.unchecked !== null && <p>{strings.uncheckedText[verdict.unchecked]}</p>}
+      <Promised branch={branch} cursor={cursor} verdict={verdict} />
+      {verdict.wrong !== null && <InsideWrong op={verdict.wrong.op} />}
+      <Lost />
+      <div className={styles.tools}>
+        {verdict.wrong !== null && verdict.wrong.seq !== cursor && (
+          <button type="button" className={controls.button} onClick={() => goToFirstWrong(lab)}>
+            {strings.toWrong(verdict.wrong.seq)}
+          </button>
+        )}
+        {later !== null && (
+          <button type="button" className={styles.link} onClick={() => goToFirstWrong(lab)}>
+            {strings.wrongLater(later)}
+          </button>
+        )}
+        {verdict.state !== 'unjudged' && (
+          <button
+            type="button"
+            className={styles.toggle}
+            aria-pressed={shows}
+            title={strings.orderHint}
+            onClick={() => lab.timeline.setState({ order: !shows })}
+          >
+            <Route size={14} aria-hidden />
+            {strings.showOrder}
+          </button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** Acknowledged writes that are lost, each a way to it. */
+function Lost() {
+  const {
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
+  const { branch, cursor, history } = useNow();
+  const lost = lostAt(branch, cursor);
+  if (lost.length === 0) return null;
+  return (
+    <>
+      <p className={styles.weaker} data-state="false">
+        {strings.lostWrites(lost.length)}
+      </p>
+      <ToOperations history={history} ops={lost} />
+    </>
+  );
+}
+
+/** Folded: the way to the events inside the first wrong operation. */
+function InsideWrong({ op }: { readonly op: OpId }) {
+  const {
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
+  const { history } = useNow();
+  const operation = operationOf(history, op);
+  if (operation === null) return null;
+  return (
+    <details className={styles.fold}>
+      <summary>{strings.inside}</summary>
+      <OperationEvents operation={operation} />
+    </details>
+  );
+}
+
+function Icon({ verdict: { state }, bad }: { readonly verdict: Known; readonly bad: boolean }) {
+  const Glyph = state === 'wrong' ? (bad ? CircleX : TriangleAlert) : state === 'holds' ? ShieldCheck : CircleHelp;
+  return <Glyph size={16} aria-hidden />;
+}
+
+function titleOf({ state, returned }: Known, strings: VerdictStrings): string {
+  switch (state) {
+    case 'holds':
+      return strings.holds(returned);
+    case 'wrong':
+      return strings.wrong;
+    case 'asking':
+      return strings.asking;
+    case 'lost':
+      return strings.lost;
+    case 'unjudged':
+      return strings.unchecked;
+  }
+}
+
+/** What this run promises; a weaker promise is checked where the stronger one does not hold. */
+function Promised({
+  branch,
+  cursor,
+  verdict: { state, promise },
+}: {
+  readonly branch: Branch;
+  readonly cursor: number;
+  readonly verdict: Known;
+}) {
+  const {
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
+  if (promise === 'sequential')
+    return (
+      <>
+        <p className={styles.soft}>{strings.promisedLess}</p>
+        {state !== 'holds' && <Sequential key={`${branch.id}.${cursor}`} branch={branch} cursor={cursor} />}
+      </>
+    );
+  if (promise === 'convergent') return <Converges branch={branch} cursor={cursor} />;
+  if (promise === null) return state === 'wrong' ? <p className={styles.soft}>{strings.unpromised}</p> : null;
+  return <p className={styles.soft}>{strings.promised}</p>;
+}
+
+/** A property checks whether copies become equal. */
+function Converges({ branch, cursor }: { readonly branch: Branch; readonly cursor: number }) {
+  const lab = useLab();
+  const {
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
+  const { violated } = convergenceAt(branch, cursor);
+  return (
+    <>
+      <p className={styles.soft}>{strings.convergent}</p>
+      <p className={styles.weaker} data-state={violated === null}>
+        {strings.convergence[violated === null ? 'true' : 'false']}
+      </p>
+      {violated !== null && violated !== cursor && (
+        <button type="button" className={styles.link} onClick={() => lab.seek(violated)}>
+          {strings.toDifference(violated)}
+        </button>
+      )}
+    </>
+  );
+}
+
+/** Looked for once the moment stays on screen; its search is fetched with the first question. */
+function Sequential({ branch, cursor }: { readonly branch: Branch; readonly cursor: number }) {
+  const {
+    clients: { verdict: strings },
+  } = useStrings(panelStrings);
+  const [known, setKnown] = useState<boolean | 'unknown' | null>(null);
+  useEffect(() => {
+    let over = false;
+    const timer = setTimeout(
+      () =>
+        void import('#app/verdicts/sequential.ts').then(({ sequentialAt }) => {
+          if (!over) setKnown(sequentialAt(branch, cursor));
+        }),
+      250,
+    );
+    return () => {
+      over = true;
+      clearTimeout(timer);
+    };
+  }, [branch, cursor]);
+  return (
+    <p className={styles.weaker} data-state={String(known)}>
+      {strings.sequential[known === null ? 'asking' : known === 'unknown' ? 'unknown' : known ? 'true' : 'false']}
+    </p>
+  );
+}

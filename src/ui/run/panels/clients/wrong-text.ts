@@ -1,0 +1,13 @@
+/** What the first wrong operation did, and what it would have done. */
+import type { WrongOperation } from '#app/verdicts/verdict.ts';
+import { resultText } from '#model/result.ts';
+import type { VerdictStrings } from '#ui/run/panels/strings/types.ts';
+
+export function wrongText(
+  { client, command, result, refused, instead }: WrongOperation,
+  strings: VerdictStrings,
+): string {
+  return refused
+    ? strings.refused(client, command)
+    : strings.returned(client, command, resultText(result), instead.map(resultText));
+}

@@ -1,0 +1,119 @@
+/** Acceptors in rows and columns: what each did for the ballot on show, and the quorums of both phases around them. */
+import type { GridCell, GridPanel } from '#model/panels.ts';
+import { AnswerGlyph } from '#ui/run/panels/kinds/parts/AnswerGlyph.tsx';
+import { Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
+import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
+import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
+import { useTip } from '#ui/shared/tips/use-tip.ts';
+import { epochColour, epochInk } from '#ui/shared/theme/epochs.ts';
+import { useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
+import { GridLegend } from './GridLegend.tsx';
+import { outlinesOf, HEIGHT, WIDTH } from './outlines.ts';
+import styles from './QuorumGrid.module.css';
+
+/** `explained`: with its legend. */
+export function QuorumGrid({ panel, explained }: { readonly panel: GridPanel; readonly explained: boolean }) {
+  const { title, rows, columns, cells, quorums, lines } = panel;
+  const { grid: strings } = useStrings(kindStrings);
+  const tip = useTip();
+  return (
+    <div className={styles.panel} {...tip.handlers}>
+      <div className={styles.scroller}>
+        <div className={styles.canvas} style={{ width: columns * WIDTH, height: rows * HEIGHT }}>
+          <table className={styles.table} aria-label={title}>
+            <tbody>
+              {places(rows).map((row) => (
+                <tr key={row}>
+                  {places(columns).map((column) => (
+                    <Cell
+                      key={column}
+                      cell={cells.find((cell) => cell.row === row && cell.column === column) ?? null}
+                    />
+                  ))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+          <svg className={styles.outlines} width={columns * WIDTH} height={rows * HEIGHT} aria-hidden>
+            {outlinesOf(panel).map(({ key, x, y, width, height, phase, reached }) => (
+              <rect
+                key={key}
+                className={styles.outline}
+                data-phase={phase}
+                data-reached={reached}
+                x={x}
+                y={y}
+                width={width}
+                height={height}
+                rx={11}
+              />
+            ))}
+          </svg>
+        </div>
+      </div>
+      {quorums.length > 0 && (
+        <ul className={styles.quorums} aria-label={strings.quorums}>
+          {quorums.map(({ phase, nodes, reached, text }) => (
+            <li key={`${phase} ${nodes.join()}`} className={styles.quorum} data-reached={reached}>
+              <svg width={22} height={12} aria-hidden>
+                <rect
+                  className={styles.outline}
+                  data-phase={phase}
+                  data-reached={reached}
+                  x={2}
+                  y={2}
+                  width={18}
+                  height={8}
+                  rx={3}
+                />
+              </svg>
+              <span>
+                {text === '' ? strings.quorum(phase, nodes) : text}{' '}
+                <span className={styles.fate}>{reached ? `✓ ${strings.reached}` : strings.open}</span>
+              </span>
+            </li>
+          ))}
+        </ul>
+      )}
+      <Lines lines={lines} />
+      {explained && <GridLegend cells={cells} />}
+      <LaterTip tip={tip} />
+    </div>
+  );
+}
+
+function Cell({ cell }: { readonly cell: GridCell | null }) {
+  const protocolStrings = useProtocolStrings();
+  const { grid: strings } = useStrings(kindStrings);
+  if (cell === null) return <td className={styles.place} />;
+  const { node, tone, epoch, state, text } = cell;
+  const said = strings.cell(node, strings.states[state], text);
+  return (
+    <td className={styles.place}>
+      <div
+        className={styles.cell}
+        data-state={state}
+        data-tip={said}
+        style={{ '--epoch': epochColour(epoch) } as React.CSSProperties}
+      >
+        <NodeName node={node} tone={tone} epoch={epoch} />
+        <span className={styles.state}>
+          <svg width={14} height={14} viewBox="-7 -7 14 14" className={styles.glyph} aria-hidden>
+            <AnswerGlyph kind={state} />
+          </svg>
+          {strings.states[state]}
+        </span>
+        {epoch !== null && (
+          <span className={styles.epoch} style={{ color: epochInk(epoch) }}>
+            {protocolStrings.epochText(epoch)}
+          </span>
+        )}
+      </div>
+    </td>
+  );
+}
+
+function places(count: number): readonly number[] {
+  return Array.from({ length: count }, (_, index) => index);
+}

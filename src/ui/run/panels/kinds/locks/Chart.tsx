@@ -1,0 +1,171 @@
+/** The bars of locks over time. The only part of the panel that is drawn anew in each frame. */
+import { ticks } from 'd3';
+import { useRef, type CSSProperties } from 'react';
+import type { LockBar, LockLane, LockMark } from '#model/lock-chart.ts';
+import type { LockPanel } from '#model/panels.ts';
+import { useSize } from '#ui/shared/hooks/use-size.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { measureStrings } from '#ui/shared/format/strings/strings.ts';
+import styles from './Chart.module.css';
+import { KeepAlives, LineSample } from './KeepAlives.tsx';
+import { colourOf, Sign } from './marks.tsx';
+import { extentsOf, placeOf, shownAt, type Extent, type Shown } from './window.ts';
+
+/** px: between two figures of the ruler; for a letter of a label; for a mark with its label. */
+const [FIGURE, LETTER, MARK] = [80, 6.2, 34];
+
+/** `width`: of the bars' area, px. */
+type Frame = Shown & { readonly width: number };
+
+export function Chart({ panel: { title, window, lanes, conflicts } }: { readonly panel: LockPanel }) {
+  const { duration } = useStrings(measureStrings);
+  const area = useRef<HTMLDivElement>(null);
+  const frame = {
+    ...shownAt(
+      window,
+      useLabState(({ time }) => time),
+    ),
+    width: useSize(area)?.width ?? 300,
+  };
+  const now = placeOf(frame, frame.now);
+  return (
+    <figure className={styles.chart} aria-label={title}>
+      <div ref={area} className={styles.area} aria-hidden>
+        {ticks(frame.from, frame.to, Math.max(2, frame.width / FIGURE)).map((time) => {
+          const left = placeOf(frame, time);
+          return (
+            <span key={time} className={styles.tick} style={{ left: `${left}%` }}>
+              {((100 - left) * frame.width) / 100 > 20 && <span>{time === 0 ? 0 : duration(time)}</span>}
+            </span>
+          );
+        })}
+      </div>
+      <div className={styles.area}>
+        {conflicts.map((bar, index) => (
+          <Bar key={index} bar={bar} frame={frame} labelled={index === conflicts.length - 1} />
+        ))}
+      </div>
+      {lanes.map((lane, index) => (
+        <Lane key={index} lane={lane} frame={frame} />
+      ))}
+      <div className={styles.area}>{now <= 100 && <span className={styles.now} style={{ left: `${now}%` }} />}</div>
+    </figure>
+  );
+}
+
+function Lane({ lane: { node, rows, outages }, frame }: { readonly lane: LockLane; readonly frame: Frame }) {
+  const lab = useLab();
+  return (
+    <div
+      className={styles.lane}
+      style={{ '--rows': rows.length } as CSSProperties}
+      data-single={rows.length === 1}
+      data-outages={outages.length > 0}
+    >
+      <div className={styles.name}>
+        {node !== null && (
+          <button type="button" onClick={() => lab.select({ type: 'node', node })}>
+            {node}
+          </button>
+        )}
+      </div>
+      <div className={styles.outages}>
+        {outages.map((bar, index) => (
+          <Bar key={index} bar={bar} frame={frame} labelled />
+        ))}
+      </div>
+      {rows.map(({ label, bars, marks, lines }, row) => (
+        <div key={row} className={styles.row} style={{ gridRow: row + 1 }}>
+          <span className={styles.label}>{label}</span>
+          <div className={styles.track} data-lines={lines !== undefined}>
+            {lines !== undefined && <KeepAlives lines={lines} frame={frame} />}
+            {bars.map((bar, index) => (
+              <Bar key={index} bar={bar} frame={frame} labelled />
+            ))}
+            {marks.map((mark, index) => (
+              <Mark key={index} mark={mark} next={marks[index + 1]} frame={frame} />
+            ))}
+          </div>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function Bar({ bar, frame, labelled }: { readonly bar: LockBar; readonly frame: Frame; readonly labelled: boolean }) {
+  const { kind, client, label, short = label, text } = bar;
+  const [past, coming] = extentsOf(frame, bar);
+  const fits = (extent: Extent | null, said: string) =>
+    kind === 'conflict' || ((extent?.width ?? 0) * frame.width) / 100 >= said.length * LETTER + 6;
+  const [saying, said] =
+    [label, short]
+      .flatMap((one) => [[past, one] as const, [coming, one] as const])
+      .find(([extent, one]) => labelled && fits(extent, one)) ?? [];
+  return [past, coming].map(
+    (extent, index) =>
+      extent !== null && (
+        <span
+          key={index}
+          className={styles.bar}
+          style={{ ...colourOf(client), left: `${extent.left}%`, width: `${extent.width}%` }}
+          data-kind={kind}
+          data-coming={extent === coming || undefined}
+          data-conclusion={kind === 'stale' || kind === 'conflict' || undefined}
+          data-tip={text}
+          {...(extent === (past ?? coming) ? { role: 'img', 'aria-label': text } : { 'aria-hidden': true })}
+        >
+          {extent === saying && <span>{said}</span>}
+        </span>
+      ),
+  );
+}
+
+function Mark({
+  mark,
+  next,
+  frame,
+}: {
+  readonly mark: LockMark;
+  readonly next: LockMark | undefined;
+  readonly frame: Frame;
+}) {
+  const { kind, at, client, label, text } = mark;
+  const left = placeOf(frame, at);
+  if (left < 0 || left > 100) return null;
+  const room = (((next === undefined ? 100 : placeOf(frame, next.at)) - left) * frame.width) / 100;
+  return (
+    <span
+      className={styles.mark}
+      style={{ ...colourOf(client), left: `${left}%` }}
+      role="img"
+      aria-label={text}
+      data-tip={text}
+    >
+      <Sign kind={kind} />
+      {room >= MARK && label}
+    </span>
+  );
+}
+
+export function Legend({ legend, label }: Pick<LockPanel, 'legend'> & { readonly label: string }) {
+  return (
+    <ul className={styles.legend} aria-label={label} style={colourOf(0)}>
+      {legend.map(({ kind, text }) => (
+        <li key={kind} data-conclusion={kind === 'stale' || undefined}>
+          {kind === 'renewed' || kind === 'accepted' || kind === 'refused' || kind === 'harmful' ? (
+            <Sign kind={kind} />
+          ) : kind === 'keep-alive' || kind === 'reply' || kind === 'unanswered' || kind === 'undelivered' ? (
+            <LineSample kind={kind} />
+          ) : (
+            <span
+              className={styles.bar}
+              data-kind={kind === 'coming' ? 'granted' : kind}
+              data-coming={kind === 'coming' || undefined}
+            />
+          )}
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,133 @@
+/** The picture of locks: one sentence, the bars, and under them holders, queues, the protected lists and counts. */
+import { ChevronRight, Lock } from 'lucide-react';
+import type { CSSProperties } from 'react';
+import type { LockPanel } from '#model/panels.ts';
+import { Lines, SeverityIcon } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import parts from '#ui/run/panels/kinds/parts/parts.module.css';
+import { TableView } from '#ui/run/panels/kinds/table/TableView.tsx';
+import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
+import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
+import { useTip } from '#ui/shared/tips/use-tip.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { Chart, Legend } from './Chart.tsx';
+import styles from './Locks.module.css';
+import { colourOf, Sign } from './marks.tsx';
+
+export function Locks({ panel }: { readonly panel: LockPanel }) {
+  const { holders, lists, counts, limits } = panel;
+  const tip = useTip();
+  return (
+    <div className={styles.panel} {...tip.handlers}>
+      <SentenceAndBars panel={panel} />
+      <div className={styles.details}>
+        <div>
+          <TableView panel={holders} />
+          {!panel.queuesFirst && <Queues panel={panel} />}
+        </div>
+        <div>
+          {lists.map((list) => (
+            <List key={list.title} {...list} />
+          ))}
+          <h2>{counts.title}</h2>
+          <Figures {...counts} />
+        </div>
+      </div>
+      <Lines lines={limits.met} />
+      <details className={styles.limits}>
+        <summary>
+          <ChevronRight size={14} aria-hidden />
+          {limits.title}
+        </summary>
+        <Lines lines={limits.all} />
+      </details>
+      <LaterTip tip={tip} />
+    </div>
+  );
+}
+
+/** While a question is open the bars stay; the sentence and what is red would answer it. */
+export function SentenceAndBars({ panel }: { readonly panel: LockPanel }) {
+  const { moods, legend } = useStrings(kindStrings);
+  const { mood, text } = panel.summary;
+  return (
+    <div className={styles.picture} data-facts>
+      <p className={styles.summary} data-mood={mood} data-conclusion>
+        <SeverityIcon mood={mood} size={16} />
+        <span>
+          {moods[mood] !== '' && <span className={parts.hidden}>{moods[mood]} </span>}
+          {text}
+        </span>
+      </p>
+      {panel.queuesFirst && <Queues panel={panel} />}
+      <Chart panel={panel} />
+      <Legend legend={panel.legend} label={legend} />
+    </div>
+  );
+}
+
+function Queues({ panel }: { readonly panel: LockPanel }) {
+  return panel.queues.map((queue) => <Queue key={queue.title} {...queue} />);
+}
+
+function Queue({ title, places }: LockPanel['queues'][number]) {
+  const arrows = places.flatMap(({ watches, client }, from) => watches.map((to) => ({ from, to, client })));
+  return (
+    <div className={styles.titled}>
+      <h2>{title}</h2>
+      <div className={styles.queue} style={{ '--places': places.length } as CSSProperties}>
+        {arrows.map(({ from, to, client }) => (
+          <span
+            key={`${from} ${to}`}
+            className={styles.arrow}
+            style={{ ...colourOf(client), '--to': to, '--length': from - to } as CSSProperties}
+          />
+        ))}
+        <ol aria-label={title}>
+          {places.map(({ node, client, holds, label, state, text }, index) => (
+            <li key={index} style={colourOf(client)} data-holds={holds} aria-label={text} data-tip={text}>
+              <strong>
+                {holds && <Lock size={11} strokeWidth={2.5} aria-hidden />}
+                {node}
+              </strong>
+              <span>{state}</span>
+              {label !== '' && <span className={styles.place}>{label}</span>}
+            </li>
+          ))}
+        </ol>
+      </div>
+    </div>
+  );
+}
+
+function List(list: LockPanel['lists'][number]) {
+  return (
+    <>
+      <h2>{list.title}</h2>
+      <Figures {...list} />
+      <ol className={styles.operations} aria-label={list.title}>
+        {list.operations.map(({ kind, client, label, text }, index) => (
+          <li key={index} style={colourOf(client)} aria-label={text} data-tip={text}>
+            <Sign kind={kind} />
+            {label}
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+function Figures({ figures }: LockPanel['counts']) {
+  return (
+    <dl className={styles.figures}>
+      {figures.map(({ name, value, mood }) => (
+        <div key={name} data-mood={mood}>
+          <dt>{name}</dt>
+          <dd>
+            {mood === 'bad' && <SeverityIcon mood={mood} size={13} />}
+            {value}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

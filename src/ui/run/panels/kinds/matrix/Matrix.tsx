@@ -1,0 +1,94 @@
+/**
+ * Acceptors by slots: the bar of what each has promised, the cells of what it voted for, and at the head what is
+ * chosen, as the observer knows it. Draws only the columns within sight; one tab stop, arrow keys inside.
+ */
+import { useRef, useState } from 'react';
+import type { MatrixPanel } from '#model/panels.ts';
+import { ToNewest } from '#ui/run/panels/logs/ToNewest.tsx';
+import { useGridCursor } from '#ui/run/panels/logs/use-grid-cursor.ts';
+import { useWindow } from '#ui/run/panels/logs/use-window.ts';
+import { Empty, Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
+import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
+import { useTip } from '#ui/shared/tips/use-tip.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { Arrows } from './Arrows.tsx';
+import styles from './Matrix.module.css';
+import { MatrixLegend } from './MatrixLegend.tsx';
+import { Head, Row } from './MatrixRows.tsx';
+import { CELL, HEADER, visibleColumns, placesOf } from './places.ts';
+
+/** The row of the columns' heads. */
+const HEADS = -1;
+
+/** `explained`: with its legend. */
+export function Matrix({ panel, explained }: { readonly panel: MatrixPanel; readonly explained: boolean }) {
+  const { matrix: strings } = useStrings(kindStrings);
+  const { rows, columns, corner, arrows } = panel;
+  const [total, setTotal] = useState(CELL);
+  const scroller = useRef<HTMLDivElement>(null);
+  const sight = useWindow(scroller, HEADER, CELL, total);
+  const places = placesOf(rows, columns, Math.floor(sight.width / CELL));
+  const width = places.count * CELL;
+  // Whole cells stand beside the row headers, also at the end.
+  if (width !== total) setTotal(width);
+  const stretch = visibleColumns(places, sight.scrolled(width), sight.width);
+  const tip = useTip();
+  const { cursor, onKeyDown } = useGridCursor(
+    { first: { row: HEADS, column: 0 }, last: { row: rows.length - 1, column: columns.length - 1 } },
+    ({ row, column }) =>
+      scroller.current!.querySelector<HTMLElement>(`[data-cell="${row}:${column}"]`) ??
+      scroller.current!.querySelector<HTMLElement>(`[data-cell="${row}:snapshot"][tabindex="0"]`),
+    (column) => sight.reveal((column + places.box) * CELL, (column + places.box + 1) * CELL),
+  );
+  const last = Math.min(stretch.to, columns.length) - 1;
+  const within = {
+    row: Math.min(cursor.row, rows.length - 1),
+    column: Math.max(stretch.from, Math.min(cursor.column, last)),
+  };
+  const activeIn = (row: number) => (within.row === row ? within.column : null);
+  return (
+    <div className={styles.panel}>
+      <div
+        ref={scroller}
+        className={styles.scroller}
+        onScroll={() => {
+          if (tip.mark !== document.activeElement) tip.hide();
+          sight.onScroll();
+        }}
+        {...tip.handlers}
+      >
+        <div className={styles.canvas} style={{ width: HEADER + width + (sight.width % CELL) }}>
+          <div
+            role="grid"
+            aria-label={strings.grid(panel.title, corner)}
+            aria-description={strings.help}
+            aria-colcount={columns.length + 1}
+            aria-rowcount={rows.length + 1}
+            onKeyDown={onKeyDown}
+          >
+            <Head corner={corner} columns={columns} places={places} stretch={stretch} active={activeIn(HEADS)} />
+            {rows.map((row, number) => (
+              <Row
+                key={row.node}
+                row={row}
+                number={number}
+                corner={corner}
+                columns={columns}
+                places={places}
+                stretch={stretch}
+                active={activeIn(number)}
+              />
+            ))}
+          </div>
+          <Arrows arrows={arrows} rows={rows} columns={columns} places={places} />
+        </div>
+      </div>
+      <ToNewest window={sight} total={width} top={10} />
+      {columns.length === 0 && <Empty text={panel.empty} />}
+      <Lines lines={panel.lines} />
+      {explained && <MatrixLegend rows={rows} />}
+      <LaterTip tip={tip} />
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+/** Logs as a table that takes the size of the text around it: for a projector and for paper. */
+import type { CSSProperties } from 'react';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { epochInk } from '#ui/shared/theme/epochs.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import type { LogEntry, LogRows } from './log-table.ts';
+import styles from './LogTable.module.css';
+
+/** `labelled`: entries show their commands, not only their epochs. */
+export function LogTable({ logs, labelled }: { readonly logs: LogRows; readonly labelled: boolean }) {
+  return (
+    <table className={styles.table} aria-label={logs.title}>
+      <thead>
+        <tr>
+          <td />
+          {logs.indices.map((index) => (
+            <th key={index} scope="col">
+              {index}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {logs.rows.map(({ node, entries }) => (
+          <tr key={node}>
+            <th scope="row">{node}</th>
+            {entries.map((entry, column) => (
+              <Cell key={column} entry={entry} labelled={labelled} />
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Cell({ entry, labelled }: { readonly entry: LogEntry | 'snapshot' | null; readonly labelled: boolean }) {
+  const { states } = useStrings(panelStrings).logs;
+  if (entry === null || entry === 'snapshot') return <td>{entry && '…'}</td>;
+  return (
+    <td data-state={entry.state} style={{ '--epoch': epochInk(entry.epoch) } as CSSProperties}>
+      <b>{entry.epochText}</b> {labelled && entry.label}
+      <span className={controls.hidden}> {states[entry.state]}</span>
+    </td>
+  );
+}

@@ -1,0 +1,31 @@
+/** The ways from the run on screen to what checks more than one run. */
+import { Radar, TableProperties } from 'lucide-react';
+import { exploration } from '#app/explore/explore.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './Rules.module.css';
+
+export function ExploreLinks() {
+  const lab = useLab();
+  const { rules: strings } = useStrings(panelStrings);
+  const embedded = useLabState((state) => state.embedded);
+  if (embedded) return null;
+  const search = (): void => {
+    const { plugin, branch } = lab.store.getState();
+    exploration.turnTo(plugin.protocol.name, branch.scenario.off);
+    lab.openDialog({ type: 'search' });
+  };
+  return (
+    <p className={styles.links}>
+      <button type="button" className={controls.button} onClick={search}>
+        <Radar size={14} aria-hidden />
+        {strings.search}
+      </button>
+      <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'rules' })}>
+        <TableProperties size={14} aria-hidden />
+        {strings.lab}
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,73 @@
+/** The protocol's safety rules, each with its switch: the quickest way to learn what a rule is for is to run without it. */
+import { useId } from 'react';
+import type { Rule } from '#model/property.ts';
+import { openPartOf } from '#ui/run/open-part.ts';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import { Citation } from '#ui/shared/references/Citation.tsx';
+import { useFound } from '#ui/run/panels/use-found.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import { ExploreLinks } from './ExploreLinks.tsx';
+import styles from './Rules.module.css';
+import { Settings } from './Settings.tsx';
+import { switchRule } from './switch-rule.ts';
+import { Toggle } from './Toggle.tsx';
+
+export function Rules() {
+  const { rules: strings } = useStrings(panelStrings);
+  const rules = useLabState(({ plugin }) => plugin.rules);
+  return (
+    <div className={styles.rules}>
+      <h2 className={styles.heading}>{strings.rules}</h2>
+      <p className={styles.soft}>{rules.length === 0 ? strings.none : strings.intro}</p>
+      <ExploreLinks />
+      <ul className={styles.list}>
+        {rules.map((rule) => (
+          <RuleItem key={rule.id} rule={rule} />
+        ))}
+      </ul>
+      <h2 className={styles.heading}>{strings.settings}</h2>
+      <Settings />
+    </div>
+  );
+}
+
+function RuleItem({ rule }: { readonly rule: Rule }) {
+  const lab = useLab();
+  const { rules: strings } = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
+  const scenario = useLabState(({ branch }) => branch.scenario);
+  const [label, text] = [useId(), useId()];
+  const on = !scenario.off.includes(rule.id);
+  const said = protocolStrings.rules[rule.id];
+  return (
+    <li {...useFound('rule', rule.id)} className={styles.rule} data-off={!on || undefined}>
+      <Toggle on={on} label={label} text={text} onChange={() => void switchRule(lab, rule.id)} />
+      <div>
+        <h3 id={label} className={styles.title}>
+          {said?.title ?? rule.id}
+          {!on && <span className={styles.off}>{strings.off}</span>}
+        </h3>
+        <p id={text}>
+          <GlossaryText text={said?.text ?? ''} />
+        </p>
+        <p className={styles.source}>
+          <Citation text={rule.source} />
+          {rule.guards.length > 0 && <> · {strings.guards} </>}
+          {rule.guards.map((property, index) => (
+            <span key={property}>
+              {index > 0 && ', '}
+              <button
+                type="button"
+                className={styles.link}
+                onClick={() => openPartOf(lab).setState({ tab: 'laws', item: { kind: 'law', id: property } })}
+              >
+                {protocolStrings.properties[property]?.title ?? property}
+              </button>
+            </span>
+          ))}
+        </p>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,51 @@
+/**
+ * The same run under another rule: the scenario on screen with one thing changed, and all choices made by hand, run
+ * again to the same length. Stops at the first violation, because that is what the reader wants to see.
+ */
+import { firstViolation } from '#app/run/branch.ts';
+import { comparisonOf } from '#app/compare/comparison-status.ts';
+import type { Lab } from '#app/lab.ts';
+import type { Plain, RuleId, Setting } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import { appStrings } from '#app/strings/strings.ts';
+import { explain } from '#app/share/strings/strings.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+
+export function withRuleToggled(scenario: Scenario, rule: RuleId): Partial<Scenario> {
+  const { off } = scenario;
+  return { off: off.includes(rule) ? off.filter((other) => other !== rule) : [...off, rule] };
+}
+
+/** Only what differs from the default is kept. */
+export function withSetting(
+  config: { readonly [key: string]: Plain },
+  { key, value }: Setting,
+  next: Plain,
+): { readonly [key: string]: Plain } {
+  const { [key]: _, ...rest } = config;
+  return next === value ? rest : { ...rest, [key]: next };
+}
+
+export async function rerun(lab: Lab, change: Partial<Scenario>): Promise<void> {
+  const comparison = comparisonOf(lab).getState();
+  if (comparison !== null)
+    return (await import('#app/compare/start.ts')).changeRun(comparison, comparison.labs[0] === lab ? 0 : 1, change);
+  const { plugin, language, about } = lab.store.getState();
+  const trace = lab.trace();
+  const shared = {
+    trace: { ...trace, scenario: { ...trace.scenario, ...change } },
+    position: trace.length,
+    checksum: null,
+    about,
+  };
+  const loadError = await lab.openShared(plugin, shared, null);
+  const { branch, length } = lab.store.getState();
+  const violation = firstViolation(branch, 0, length - 1);
+  if (violation !== null) lab.seek(violation);
+  if (loadError !== null)
+    lab.showProblem({
+      kind: 'choice',
+      title: panelStrings[language].rules.refused,
+      detail: appStrings[language].sentence(explain(loadError, language)),
+    });
+}

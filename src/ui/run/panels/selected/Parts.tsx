@@ -1,0 +1,78 @@
+/** What the inspectors are made of: a titled group, a list of names and values, a link to an event. */
+import { useId, type ReactNode } from 'react';
+import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import type { FieldWithChange } from './changed.ts';
+import styles from './Selected.module.css';
+
+/** `part`: by this name the tour of the lab leaves it out. */
+export function Group({
+  title,
+  part,
+  children,
+}: {
+  readonly title: string;
+  readonly part?: string;
+  readonly children: ReactNode;
+}) {
+  const id = useId();
+  return (
+    <section className={styles.group} aria-labelledby={id} data-part={part}>
+      <h3 id={id} className={styles.groupTitle}>
+        <GlossaryLabel label={title} />
+      </h3>
+      {children}
+    </section>
+  );
+}
+
+export function Pairs({ children }: { readonly children: ReactNode }) {
+  return <dl className={styles.pairs}>{children}</dl>;
+}
+
+export function Pair({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <div className={styles.pair}>
+      <dt>
+        <GlossaryLabel label={name} />
+      </dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}
+
+/** Changed fields are marked by a bar, by weight and by what they were. */
+export function Fields({ fields }: { readonly fields: readonly FieldWithChange[] }) {
+  const { selected } = useStrings(panelStrings);
+  return (
+    <dl className={styles.pairs}>
+      {fields.map(({ on, name, value, was }) => (
+        <div
+          key={on + name}
+          className={styles.pair}
+          data-changed={was !== null || undefined}
+          title={was === null ? undefined : selected.changed}
+        >
+          <dt>
+            <GlossaryLabel label={name} />
+          </dt>
+          <dd>
+            <code>{value}</code>
+            {was !== null && was !== '' && <span className={styles.was}>{selected.was(was)}</span>}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+export function ToEvent({ seq, children }: { readonly seq: number; readonly children?: ReactNode }) {
+  const lab = useLab();
+  const strings = useStrings(panelStrings);
+  return (
+    <button type="button" className={styles.link} title={strings.toEvent(seq)} onClick={() => lab.seek(seq)}>
+      {children ?? strings.event(seq)}
+    </button>
+  );
+}

@@ -1,0 +1,23 @@
+/** What somebody looked for shows itself among the others of its tab. */
+import { useEffect, useRef, type RefObject } from 'react';
+import { useStore } from 'zustand';
+import { openPartOf, type Item } from '#ui/run/open-part.ts';
+import { useLab } from '#ui/shared/use-lab.ts';
+
+export interface Found {
+  readonly ref: RefObject<HTMLLIElement | null>;
+  readonly tabIndex: -1;
+  readonly 'data-found': true | undefined;
+}
+
+/** For the element of the item: it is marked, in sight and has the focus. */
+export function useFound(kind: Item['kind'], id: string): Found {
+  const ref = useRef<HTMLLIElement>(null);
+  const found = useStore(openPartOf(useLab()), ({ item }) => item?.kind === kind && item.id === id);
+  useEffect(() => {
+    if (!found) return;
+    ref.current!.scrollIntoView({ block: 'center' });
+    ref.current!.focus({ preventScroll: true });
+  }, [found]);
+  return { ref, tabIndex: -1, 'data-found': found || undefined };
+}

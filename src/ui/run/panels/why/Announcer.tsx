@@ -1,0 +1,29 @@
+/**
+ * What a screen reader announces of the run: violations first; each event when it is stepped, only violations while it
+ * plays.
+ */
+import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useNow } from '#ui/run/now.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import { headline } from './describe-moment.ts';
+import { useMomentText } from './WhyCard.tsx';
+
+export function Announcer() {
+  const strings = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
+  const playing = useLabState(({ status }) => status === 'playing');
+  const { checkState, cursor } = useNow();
+  const event = useMomentText();
+  const fresh = checkState.violated.find(({ seq }) => seq === cursor);
+  const violation =
+    fresh === undefined
+      ? ''
+      : `${strings.why.violated(protocolStrings.properties[fresh.property]?.title ?? fresh.property)}: ${protocolStrings.properties[fresh.property]?.violation(fresh.params) ?? ''} `;
+  return (
+    <div className={controls.hidden} role="status" aria-live="polite">
+      {violation}
+      {playing ? '' : headline(event)}
+    </div>
+  );
+}

@@ -1,0 +1,245 @@
+/** What the event on screen did, which rule said so and where it stands in the paper, and what follows. */
+import { ArrowLeftToLine, ArrowRightToLine, CircleX } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { isAttached } from '#app/run/branch.ts';
+import { promiseStrings, verdictAt } from '#app/verdicts/verdict.ts';
+import { operationsIn, ToOperations } from '#ui/run/panels/clients/ToOperations.tsx';
+import { wrongText } from '#ui/run/panels/clients/wrong-text.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { Citation } from '#ui/shared/references/Citation.tsx';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { causeOf, effectOf } from '#ui/run/timeline/causes.ts';
+import { measureStrings } from '#ui/shared/format/strings/strings.ts';
+import { nowOf, useNow, type Now } from '#ui/run/now.ts';
+import { switchRule } from '#ui/run/panels/rules/switch-rule.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import { describeMoment, type MomentText, type ExplainedNote } from './describe-moment.ts';
+import styles from './WhyCard.module.css';
+
+const ContradictedClaims = lazyPart(async () => (await import('./ContradictedClaims.tsx')).ContradictedClaims);
+
+const LostValue = lazyPart(async () => (await import('#ui/run/attach/EventDetails.tsx')).LostValue);
+const LatestInput = lazyPart(async () => (await import('#ui/run/attach/EventDetails.tsx')).LatestInput);
+
+/** Notes that are shown before the rest is asked for. */
+const FEW = 2;
+
+/** What the moment on screen did; worked out once a moment. */
+export function useMomentText(): MomentText {
+  const { branch, cursor } = useNow();
+  const language = useLabState((state) => state.language);
+  return useMemo(() => describeMoment(nowOf(branch, cursor), language), [branch, cursor, language]);
+}
+
+export function WhyCard() {
+  const strings = useStrings(panelStrings);
+  const { duration } = useStrings(measureStrings);
+  const now = useNow();
+  const event = useMomentText();
+  const [unfolded, setUnfolded] = useState(false);
+  const stuck = useLabState(({ status }) => status === 'stuck');
+  const [first, ...rest] = event.notes;
+  const shown = unfolded ? rest : rest.slice(0, FEW - 1);
+  return (
+    <div className={styles.card}>
+      <header className={styles.when}>
+        <span>
+          {strings.event(now.cursor)} · {duration(now.world.now)}
+        </span>
+        {event.by !== null && (
+          <span className={styles.by}>{event.by === 'hand' ? strings.why.manual : strings.why.planned}</span>
+        )}
+        <Arrows now={now} />
+      </header>
+      {first !== undefined && <p className={styles.said}>{event.said.title}</p>}
+      <Violations now={now} />
+      <GuaranteeViolated now={now} />
+      {event.refused !== null && (
+        <>
+          <h2 className={styles.title}>{event.refused.title}</h2>
+          <p>{event.refused.text}</p>
+        </>
+      )}
+      {first === undefined ? event.refused === null && <Said said={event.said} /> : <Note entry={first} first />}
+      {event.torn !== null && <p className={styles.warning}>{event.torn}</p>}
+      {event.error !== null && (
+        <p className={styles.bad}>
+          {strings.why.threw(event.node!)} <code>{event.error}</code>
+        </p>
+      )}
+      {shown.map((entry, index) => (
+        <Note key={index} entry={entry} />
+      ))}
+      {rest.length > shown.length && (
+        <button type="button" className={styles.link} onClick={() => setUnfolded(true)}>
+          {strings.more(rest.length - shown.length)}
+        </button>
+      )}
+      {event.changes !== null && <Paragraph text={event.changes.join(' ')} />}
+      {(event.sent.length > 0 || event.lost.length > 0) && (
+        <p className={styles.traffic}>{[...event.sent, ...event.lost].join(' ')}</p>
+      )}
+      {now.moment.choice?.type === 'say' && (
+        <LazyPart>
+          <LatestInput />
+        </LazyPart>
+      )}
+      <Claims />
+      {stuck && (
+        <>
+          <h2 className={styles.title}>{strings.why.stuck.title}</h2>
+          <p>{strings.why.stuck.text}</p>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Said({ said: { title, text, code } }: Pick<MomentText, 'said'>) {
+  return (
+    <>
+      <h2 className={styles.title}>{title}</h2>
+      {text !== null && <Paragraph text={text} />}
+      {code !== undefined && <p className={styles.code}>{code}</p>}
+    </>
+  );
+}
+
+/** Not while the run plays, when nobody could read them, nor in a frame, which has no view of the cards. */
+function Claims() {
+  const shown = useLabState(({ status, embedded, cursor }) => status !== 'playing' && !embedded && cursor > 0);
+  return (
+    shown && (
+      <LazyPart>
+        <ContradictedClaims />
+      </LazyPart>
+    )
+  );
+}
+
+function Paragraph(props: React.ComponentProps<typeof GlossaryText>) {
+  return (
+    <p>
+      <GlossaryText {...props} />
+    </p>
+  );
+}
+
+function Note({ entry, first = false }: { readonly entry: ExplainedNote; readonly first?: boolean }) {
+  return (
+    <div className={first ? undefined : styles.further}>
+      <h2 className={styles.title}>
+        <GlossaryText text={entry.title} beside={`${entry.text} ${entry.then ?? ''}`} />
+      </h2>
+      {entry.text !== '' && <Paragraph text={entry.text} />}
+      {entry.then !== undefined && <Paragraph text={entry.then} beside={entry.text} />}
+      {(entry.source !== null || entry.rule !== null) && (
+        <p className={styles.source}>
+          {entry.source !== null && <Citation text={entry.source} />}
+          {entry.rule !== null && (
+            <>
+              {' '}
+              · <RuleSwitch rule={entry.rule} />
+            </>
+          )}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function RuleSwitch({ rule }: { readonly rule: string }) {
+  const lab = useLab();
+  const strings = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
+  const scenario = useLabState(({ branch }) => branch.scenario);
+  const title = protocolStrings.rules[rule]?.title ?? rule;
+  return (
+    <button
+      type="button"
+      className={styles.link}
+      title={strings.why.ruleTitle(title)}
+      onClick={() => void switchRule(lab, rule)}
+    >
+      {scenario.off.includes(rule) ? strings.why.ruleOff : strings.why.ruleOn}
+    </button>
+  );
+}
+
+function Violations({ now: { checkState, cursor, history, branch } }: { readonly now: Now }) {
+  const strings = useStrings(panelStrings);
+  const protocolStrings = useProtocolStrings();
+  return checkState.violated
+    .filter(({ seq }) => seq === cursor)
+    .map(({ property, params }, index, verdicts) => (
+      <div key={property} className={styles.violation}>
+        <h2 className={styles.title}>
+          <CircleX size={15} aria-hidden />{' '}
+          {strings.why.violated(protocolStrings.properties[property]?.title ?? property)}
+        </h2>
+        <Paragraph text={protocolStrings.properties[property]?.violation(params) ?? ''} />
+        {isAttached(branch) && (
+          <LazyPart>
+            <LostValue verdict={verdicts[index]!} />
+          </LazyPart>
+        )}
+        <ToOperations history={history} ops={operationsIn(params, history)} />
+      </div>
+    ));
+}
+
+/** What a client was entry at this moment, and should not have been. */
+function GuaranteeViolated({ now: { branch, cursor } }: { readonly now: Now }) {
+  const {
+    clients: { verdict: strings },
+    why,
+  } = useStrings(panelStrings);
+  const language = useLabState((state) => state.language);
+  const { wrong, violated, promise } = verdictAt(branch, cursor);
+  if (violated !== cursor) return null;
+  const { title, violation } = promiseStrings(language, promise);
+  return (
+    <div className={styles.violation}>
+      <h2 className={styles.title}>
+        <CircleX size={15} aria-hidden /> {why.violated(title)}
+      </h2>
+      <p>{promise === 'linearizable' && wrong !== null ? wrongText(wrong, strings) : violation}</p>
+    </div>
+  );
+}
+
+/** Lamport's arrow, back and forth. */
+function Arrows({ now: { branch, cursor } }: { readonly now: Now }) {
+  const lab = useLab();
+  const { why } = useStrings(panelStrings);
+  const cause = useMemo(() => causeOf(branch.moments, cursor), [branch, cursor]);
+  return (
+    <span className={styles.arrows}>
+      <button
+        type="button"
+        className={styles.arrow}
+        disabled={cause === null}
+        title={cause === null ? why.noCause : undefined}
+        onClick={() => lab.seek(cause!.seq)}
+      >
+        <ArrowLeftToLine size={14} aria-hidden /> {why.cause}
+      </button>
+      <Effect />
+    </span>
+  );
+}
+
+/** By itself, for it alone must be entry when the run grows. */
+function Effect() {
+  const lab = useLab();
+  const { why } = useStrings(panelStrings);
+  const effect = useLabState(({ branch, cursor, length, status }) =>
+    status === 'playing' ? -1 : (effectOf(branch.moments, cursor, length)?.seq ?? -1),
+  );
+  return (
+    <button type="button" className={styles.arrow} disabled={effect < 0} onClick={() => lab.seek(effect)}>
+      {why.effect} <ArrowRightToLine size={14} aria-hidden />
+    </button>
+  );
+}

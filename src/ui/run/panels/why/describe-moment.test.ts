@@ -1,0 +1,108 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { extend, firstBranch, type Branch } from '#app/run/branch.ts';
+import { apply } from '#kernel/kernel.ts';
+import { clockScheduler } from '#kernel/schedule.ts';
+import type { Choice } from '#model/choice.ts';
+import { parse, parsePlan } from '#model/text.ts';
+import { plugins } from '#protocols/index.ts';
+import plugin from '#protocols/raft/index.ts';
+import { nowOf } from '#ui/run/now.ts';
+import { describeMoment, headline, type MomentText } from './describe-moment.ts';
+
+const preset = plugin.scenarios.find(({ id }) => id === 'replication')!;
+let branch: Branch;
+
+/** Lives a choice by hand; the clock otherwise. */
+function live(choice?: Choice): void {
+  const { world } = branch.moments.at(-1)!;
+  const next = choice === undefined ? clockScheduler(branch.scenario)(world)! : ([world.now, choice] as const);
+  if (choice !== undefined) branch.script.push([world.seq, world.now, choice]);
+  extend(branch, apply(plugin.protocol, branch.scenario, world, next[1], next[0]));
+}
+const last = (): MomentText => describeMoment(nowOf(branch, branch.moments.length - 1), 'en');
+const text = (event: MomentText): string => JSON.stringify(event);
+
+beforeAll(() => {
+  branch = firstBranch(plugin, {
+    ...preset.scenario,
+    plan: parsePlan('170ms request c1 put x 1\n300ms crash n9\n400ms crash n2'),
+  });
+  for (let i = 0; i < 300; i++) live();
+});
+
+describe('what a moment did, in words', () => {
+  test('every moment of a run has a headline, and no words are missing', () => {
+    for (let seq = 0; seq < branch.moments.length; seq++) {
+      const event = describeMoment(nowOf(branch, seq), 'en');
+      expect(headline(event)).not.toBe('');
+      expect(text(event)).not.toMatch(/undefined|NaN|\[object/);
+      expect(event.notes.filter(({ note, title, source }) => title === note || source === null)).toEqual([]);
+    }
+  });
+  test(
+    'a message or timer without effect: who got what, and that nothing came of it, in every protocol',
+    { tags: 'slow' },
+    async () => {
+      for (const source of plugins) {
+        const other = await source.load();
+        const run = firstBranch(other, other.scenarios[0]!.scenario);
+        for (let seq = 1; seq <= 250; seq++) {
+          const { world } = run.moments.at(-1)!;
+          const next = clockScheduler(run.scenario)(world);
+          if (next === null) break;
+          extend(run, apply(other.protocol, run.scenario, world, next[1], next[0]));
+          const { said, notes, sent, lost, changes } = describeMoment(nowOf(run, seq), 'en');
+          const texts = [...notes.map(({ title }) => title), ...sent, ...lost, ...(changes ?? [])];
+          if (/^(deliver|fire)$/.test(next[1].type))
+            expect(texts.join(''), `${source.name}, event ${seq}: ${said.title}`).toMatch(/[a-z]/);
+          expect(texts.join(' ')).not.toMatch(/undefined|\[object/);
+        }
+      }
+    },
+  );
+  test('a heartbeat that says nothing new is heard all the same', () => {
+    const answers = branch.moments
+      .map((_, seq) => describeMoment(nowOf(branch, seq), 'en'))
+      .filter(({ said }) => /received AppendEntriesResponse/.test(said.title))
+      .flatMap(({ changes }) => changes ?? []);
+    expect(answers).toContainEqual(
+      expect.stringMatching(/^n\d has heard from n\d\. The message says nothing else that is new to it\.$/),
+    );
+  });
+  test('the beginning, a first start, an election', () => {
+    expect(headline(describeMoment(nowOf(branch, 0), 'en'))).toBe('The beginning');
+    expect(describeMoment(nowOf(branch, 1), 'en').said.title).toBe('n1 started');
+    const won = branch.moments.findIndex(({ effects }) =>
+      effects.some((effect) => effect.type === 'note' && effect.note === 'election-won'),
+    );
+    expect(describeMoment(nowOf(branch, won), 'en').sent.join(' ')).toMatch(
+      /^Sent AppendEntries to n\d, n\d, n\d and n\d\./,
+    );
+  });
+  test('the plan says so, and so does a line of it that could not be carried out', () => {
+    const planned = branch.moments
+      .map((_, seq) => describeMoment(nowOf(branch, seq), 'en'))
+      .filter(({ by }) => by === 'plan');
+    expect(planned.map(headline)).toContain('n2 crashed');
+    expect(planned.map(headline)).toContain('A line of the plan could not be carried out');
+  });
+  test.each([
+    ['partition n1,n2 | n3,n4,n5', 'Partition: n1 n2 | n3 n4 n5'],
+    ['cut n1>n2,n3-n4', 'Cut: n1 → n2 and n3 – n4'],
+    ['clock n1 rate 2', 'The clock of n1 runs at 2 ×'],
+    ['loss 12.5%', 'Messages are now lost with a probability of 12.5 %'],
+    ['pause n1', 'n1 was paused'],
+    ['restart n2', 'n2 restarted'],
+  ])('by hand: %s', (choice, title) => {
+    live(parse(choice));
+    expect([last().said.title, last().by]).toEqual([title, 'hand']);
+  });
+  test('a message that is dropped is lost, and named', () => {
+    while (branch.moments.at(-1)!.world.packets.length === 0) live();
+    const packet = branch.moments.at(-1)!.world.packets[0]!;
+    const { type } = plugin.views.en.message(packet.message);
+    live({ type: 'drop', packet: packet.id });
+    expect(last().said.title).toBe(`${type} from ${packet.from} to ${packet.to} was dropped`);
+    expect(last().lost).toEqual([`${type} ${packet.from} → ${packet.to} will never arrive: dropped by hand.`]);
+  });
+});

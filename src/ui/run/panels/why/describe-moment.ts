@@ -1,0 +1,158 @@
+/**
+ * What a moment did, in words: the choice, the rules that spoke, what was sent, what was lost. Pure, so that the card,
+ * the live region and the tests say the same.
+ */
+import { isAttached } from '#app/run/branch.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { timerText, type ProtocolStrings } from '#model/protocol-strings.ts';
+import type { NodeId, RuleId } from '#model/protocol.ts';
+import type { View, Why } from '#model/view.ts';
+import type { Packet } from '#model/world.ts';
+import { markChanges } from '#ui/run/panels/selected/changed.ts';
+import type { Now } from '#ui/run/now.ts';
+import type { WhyStrings } from '#ui/run/panels/strings/why-types.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import { viewOf } from '#app/plugins/plugin-view.ts';
+import { choiceText } from '#app/choices/choice-text.ts';
+import type { ChoiceDescription } from '#app/choices/strings/types.ts';
+import type { Language } from '#model/language.ts';
+
+/** A rule that fired or refused, and where it stands in the paper. */
+export interface ExplainedNote extends Why {
+  readonly note: string;
+  readonly source: string | null;
+  /** The switch that turns it off. */
+  readonly rule: RuleId | null;
+}
+
+export interface MomentText {
+  readonly node: NodeId | null;
+  readonly said: ChoiceDescription;
+  readonly notes: readonly ExplainedNote[];
+  readonly sent: readonly string[];
+  readonly lost: readonly string[];
+  readonly torn: string | null;
+  readonly error: string | null;
+  readonly refused: ChoiceDescription | null;
+  /** Where no rule spoke for itself: what is different at the node all the same, or why nothing is. null: nothing that could be. */
+  readonly changes: readonly string[] | null;
+  /** Who chose it, if not the clock. */
+  readonly by: 'hand' | 'plan' | null;
+}
+
+/** How the plugin and the panels speak, in one language. */
+interface Speech {
+  readonly plugin: ProtocolPlugin;
+  readonly view: View;
+  readonly protocolStrings: ProtocolStrings;
+  readonly strings: WhyStrings;
+}
+
+export function describeMoment(now: Now, language: Language): MomentText {
+  const { moment, was, world, branch } = now;
+  const { plugin } = branch;
+  const speech: Speech = {
+    plugin,
+    view: viewOf(plugin, language),
+    protocolStrings: plugin.strings[language],
+    strings: panelStrings[language].why,
+  };
+  const { choice, node } = moment;
+  const record = node === null ? undefined : world.nodes[node];
+  const error = record?.error ?? null;
+  const fresh = error !== null && was?.world.nodes[node!]?.error !== error;
+  return {
+    node,
+    said:
+      moment.choice === null || was === null
+        ? speech.strings.beginning
+        : choiceText(plugin, language, moment, was.world),
+    notes: notesOf(now, speech),
+    sent: choice?.type === 'say' || (isAttached(branch) && choice?.type === 'request') ? [] : sentOf(now, speech),
+    lost: lostOf(now, speech),
+    torn: node !== null && choice !== null && 'cut' in choice ? speech.strings.torn(node, moment.effects.length) : null,
+    error: fresh ? error : null,
+    refused: moment.refused === null ? null : speech.strings.refusedPlan(moment.refused),
+    changes: isAttached(branch) ? null : changesOf(now, speech),
+    by: byOf(now),
+  };
+}
+
+/** One line: what the moment did first of all. */
+export function headline({ notes, said, refused }: MomentText): string {
+  return refused?.title ?? notes[0]?.title ?? said.title;
+}
+
+function notesOf({ moment, branch }: Now, { plugin, protocolStrings }: Speech): readonly ExplainedNote[] {
+  return moment.effects.flatMap((effect): ExplainedNote[] => {
+    if (effect.type !== 'note') return [];
+    const known = plugin.notes[effect.note];
+    if (known?.minor === true) return [];
+    const say = protocolStrings.notes[effect.note];
+    const why = say?.(effect.with, moment.node ?? '', branch.scenario.off) ?? { title: effect.note, text: '' };
+    return [{ ...why, note: effect.note, source: known?.source ?? null, rule: known?.rule ?? null }];
+  });
+}
+
+function sentOf({ moment }: Now, { view, strings }: Speech): readonly string[] {
+  const receivers = new Map<string, NodeId[]>();
+  for (const effect of moment.effects) {
+    if (effect.type !== 'send') continue;
+    const { type } = view.message(effect.message);
+    receivers.set(type, [...(receivers.get(type) ?? []), effect.to]);
+  }
+  return [...receivers].map(([type, to]) => strings.sent(type, to));
+}
+
+function lostOf({ moment }: Now, { view, strings }: Speech): readonly string[] {
+  return moment.losses.map(({ packet, why }) => strings.lost(named(packet, view), strings.losses[why]));
+}
+
+function changesOf(now: Now, speech: Speech): readonly string[] | null {
+  const { choice, effects, losses } = now.moment;
+  if ((choice?.type !== 'deliver' && choice?.type !== 'fire') || effects.some(({ type }) => type === 'note'))
+    return null;
+  const changes = shownChanges(now, speech);
+  const silent = changes.length + losses.length === 0 && !effects.some(({ type }) => type === 'send');
+  return silent ? withoutEffect(now, speech) : changes;
+}
+
+/** Who got what, and that nothing came of it but a timer. */
+function withoutEffect(
+  { moment: { node, packet, effects }, world, was }: Now,
+  { view, protocolStrings, strings }: Speech,
+): readonly string[] {
+  if (node === null) return [];
+  const noted = world.nodes[node]!.state !== was!.world.nodes[node]!.state;
+  const timers = effects.flatMap((effect) =>
+    effect.type === 'setTimer' ? [timerText(protocolStrings, effect.timer)] : [],
+  );
+  return [
+    packet === null
+      ? strings.idle(node)
+      : strings.taken(view.message(packet.message).kind, packet.from, packet.to, noted),
+    ...timers.map((timer) => strings.startsAgain(node, timer)),
+  ];
+}
+
+function shownChanges({ world, was }: Now, { view, strings }: Speech): readonly string[] {
+  return Object.keys(world.nodes).flatMap((id) => {
+    const [before, after] = [was!.world.nodes[id]!, world.nodes[id]!];
+    if (before === after) return [];
+    const fields = markChanges(view.node(after, id).fields, view.node(before, id).fields);
+    return fields.flatMap((field) =>
+      field.was === null ? [] : [strings.changed(id, field.name, field.was, field.value)],
+    );
+  });
+}
+
+function named(packet: Packet, view: View): string {
+  return `${view.message(packet.message).type} ${packet.from} → ${packet.to}`;
+}
+
+function byOf({ branch, moment, was }: Now): MomentText['by'] {
+  // What programs and a workload do is in the script as well.
+  if (was === null || isAttached(branch)) return null;
+  if (branch.script.some(([seq]) => seq === was.world.seq)) return 'hand';
+  return moment.world.planned > was.world.planned ? 'plan' : null;
+}

@@ -1,0 +1,85 @@
+/** The run on screen as SVG, PNG or an animated GIF, with a preview. */
+import { useCallback, useMemo, useState } from 'react';
+import { linkTo } from '#app/address/address.ts';
+import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
+import dialogs from '#ui/shared/dialog/dialogs.module.css';
+import { pageAddress } from '#ui/shared/page-address.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { measureStrings } from '#ui/shared/format/strings/strings.ts';
+import { drawPicture, type PictureOptions } from './draw.ts';
+import { PictureFields } from './PictureFields.tsx';
+import styles from './pictures.module.css';
+import { LONGEST_ADDRESS } from './qr-code.ts';
+import { endOfRun, mistakeIn, optionsOf, suggestedSettings } from './settings.ts';
+import { dataUrlOf } from './svg.ts';
+import { useResult } from './use-result.ts';
+import { useSaving, type Saving } from './use-saving.ts';
+import { pictureStrings } from './strings/strings.ts';
+
+export function PictureDialog() {
+  const lab = useLab();
+  const strings = useStrings(pictureStrings);
+  const [settings, setSettings] = useState(() => suggestedSettings(lab));
+  const link = useResult(useCallback(() => linkTo(lab), [lab]));
+  const address = link.value === null ? null : `${pageAddress(lab.store.getState())}#${link.value.fragment}`;
+  const linkable = address === null || address.length <= LONGEST_ADDRESS;
+  const ready = address !== null && mistakeIn(settings, endOfRun(lab)) === null;
+  const options = useMemo(
+    () => (ready ? optionsOf(lab, settings, linkable ? address : null) : null),
+    [lab, settings, ready, linkable, address],
+  );
+  const preview = useResult(useMemo(() => options && ((signal: AbortSignal) => previewOf(options, signal)), [options]));
+  const { saving, save, cancel } = useSaving();
+  const failure = link.failure ?? preview.failure;
+  const working = saving.phase === 'working';
+  return (
+    <DialogFrame title={strings.title} text={strings.text} wide>
+      <div className={styles.preview}>
+        {preview.value !== null && <img src={preview.value} alt={strings.preview} />}
+      </div>
+      <PictureFields
+        settings={settings}
+        linkable={linkable}
+        change={(change) => setSettings({ ...settings, ...change })}
+      />
+      <div className={styles.actions}>
+        <Status saving={failure === null ? saving : { phase: 'failed', why: failure }} />
+        {/* One button for both, so that it keeps the focus. */}
+        <button
+          type="button"
+          className={working ? controls.button : controls.primary}
+          disabled={!working && options === null}
+          onClick={() => (working ? cancel() : void save(options!, settings))}
+        >
+          {working ? strings.cancel : strings.save}
+        </button>
+      </div>
+    </DialogFrame>
+  );
+}
+
+/** Real ms: while a caption is typed, nothing is drawn. */
+const TYPING_PAUSE = 150;
+
+async function previewOf(options: PictureOptions, signal: AbortSignal): Promise<string> {
+  await new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE));
+  signal.throwIfAborted();
+  return dataUrlOf(await drawPicture(options));
+}
+
+function Status({ saving }: { readonly saving: Saving }) {
+  const strings = useStrings(pictureStrings);
+  const { bytes } = useStrings(measureStrings);
+  return (
+    <>
+      <p className={saving.phase === 'failed' ? dialogs.wrong : controls.soft} role="status">
+        {saving.phase === 'working' && strings.working}
+        {saving.phase === 'cancelled' && strings.cancelled}
+        {saving.phase === 'saved' && strings.saved(saving.name, bytes(saving.bytes))}
+        {saving.phase === 'failed' && strings.failed(saving.why)}
+      </p>
+      {saving.phase === 'working' && <progress value={saving.share} aria-label={strings.working} />}
+    </>
+  );
+}

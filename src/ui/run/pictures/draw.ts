@@ -1,0 +1,103 @@
+/** Puts a picture together: for each run a column of heading, stage and timeline, and under all the footer. */
+import { latestAt } from '#app/run/branch.ts';
+import type { LabState } from '#app/state.ts';
+import type { Millis } from '#model/protocol.ts';
+import { clipped } from '#ui/run/stage/geometry/labels.ts';
+import type { Size } from '#ui/run/stage/geometry/layout.ts';
+import { paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
+import { measureStrings } from '#ui/shared/format/strings/strings.ts';
+import { plainColour } from './colours.ts';
+import { drawFooter, MARGIN } from './footer.ts';
+import { OffscreenStage } from './offscreen-stage.tsx';
+import styles from './pictures.module.css';
+import { element, pictureOf, type Picture } from './svg.ts';
+import type { TimeRange } from './time-range.ts';
+import { drawTimeline, timelineHeight, type TimelineFilter } from './timeline-picture.ts';
+
+export interface PictureOptions {
+  /** Side by side. */
+  readonly runs: readonly { readonly title: string; readonly state: LabState }[];
+  readonly parts: 'stage' | 'timeline' | 'both';
+  /** Of each stage; a timeline is as wide. */
+  readonly size: Size;
+  readonly theme: 'light' | 'dark';
+  readonly range: TimeRange;
+  readonly filter: TimelineFilter;
+  readonly caption: string;
+  readonly link: string | null;
+}
+
+/** Without a time: the moments at which the runs stand. */
+type Draw = (time?: Millis) => Promise<Picture>;
+
+/** px. The stage leaves this much room above its nodes. */
+const HEADING = 36;
+/** `clipped` counts smaller letters, and the time needs room too. */
+const TITLE_SHARE = 0.65;
+
+export function drawPicture(options: PictureOptions): Promise<Picture> {
+  return withDrawing(options, (draw) => draw());
+}
+
+/** For many pictures of the same runs. */
+export async function withDrawing<T>(options: PictureOptions, work: (draw: Draw) => Promise<T>): Promise<T> {
+  await Promise.resolve(); // React cannot render another root from inside an effect.
+  const host = offscreenHost(options.theme);
+  const stages = options.runs.map(({ state }) => new OffscreenStage(host, state.branch, options.size));
+  try {
+    return await work(drawing(options, host, stages));
+  } finally {
+    for (const stage of stages) stage.dispose();
+    host.remove();
+  }
+}
+
+/** An element out of sight that has the colours of a theme. Remove it after use. */
+export function offscreenHost(theme: PictureOptions['theme']): HTMLElement {
+  const host = document.createElement('div');
+  host.className = styles.offscreen!;
+  host.dataset['picture'] = theme;
+  host.inert = true;
+  host.setAttribute('aria-hidden', 'true');
+  document.body.append(host);
+  return host;
+}
+
+function drawing(options: PictureOptions, host: HTMLElement, stages: readonly OffscreenStage[]): Draw {
+  const { runs, parts, size, caption } = options;
+  const computed = paletteOf(host);
+  const palette: Palette = (css) => plainColour(computed(css));
+  const common = { ...options, palette, font: getComputedStyle(host).fontFamily };
+  const width = size.width * runs.length;
+  const upper = parts === 'timeline' ? HEADING : size.height;
+  const lower = parts === 'stage' ? 0 : Math.max(...runs.map(({ state }) => timelineHeight(state)));
+  const footer = drawFooter({ ...common, width });
+  const whole = { width, height: upper + lower + footer.height };
+  return async (time) => {
+    const body = element(
+      'g',
+      { 'font-family': common.font },
+      element('rect', { ...whole, fill: palette('var(--surface)') }),
+    );
+    for (const [index, run] of runs.entries()) {
+      const state = stateAt(run.state, time);
+      const column = moved(index * size.width, 0);
+      if (parts !== 'timeline') column.append(await stages[index]!.draw(state));
+      if (parts !== 'stage') column.append(moved(0, upper, drawTimeline(state, { ...common, ...size, height: lower })));
+      if (index > 0) column.append(element('rect', { width: 1, height: upper + lower, fill: palette('var(--line)') }));
+      const heading = `${clipped(run.title, size.width * TITLE_SHARE)} · ${measureStrings[state.language].clock(Math.floor(state.time))}`;
+      column.append(element('text', { x: MARGIN, y: 24, 'font-size': 14, fill: palette('var(--ink-soft)') }, heading));
+      body.append(column);
+    }
+    body.append(moved(0, upper + lower, footer.image));
+    return pictureOf(whole, element('title', {}, caption || runs[0]!.title), body);
+  };
+}
+
+function stateAt(state: LabState, time: Millis | undefined): LabState {
+  return { ...state, selection: null, ...(time !== undefined && { time, cursor: latestAt(state.branch, time) }) };
+}
+
+function moved(x: number, y: number, ...children: readonly Node[]): SVGElement {
+  return element('g', { transform: `translate(${x} ${y})` }, ...children);
+}

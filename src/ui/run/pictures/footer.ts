@@ -1,0 +1,44 @@
+/** Under a picture: its caption, and the link as text and as a QR code. */
+import type { Sheet } from '#ui/run/timeline/diagram/scene.ts';
+import { qrCode } from './qr-code.ts';
+import { element } from './svg.ts';
+import { wrap } from './wrap.ts';
+
+export const MARGIN = 16;
+/** Share of a line that is filled: the reader's fonts may be wider. */
+const FILLED = 0.95;
+
+interface Options extends Pick<Sheet, 'palette' | 'font'> {
+  readonly width: number;
+  readonly caption: string;
+  readonly link: string | null;
+}
+
+export function drawFooter({ width, caption, link, palette, font }: Options): {
+  readonly height: number;
+  readonly image: SVGElement;
+} {
+  const image = element('g', {});
+  if (caption.trim() === '' && link === null) return { height: 0, image };
+  const code = link === null ? null : qrCode(link);
+  const room = FILLED * (width - 2 * MARGIN - (code?.size ?? 0));
+  const ctx = document.createElement('canvas').getContext('2d')!;
+  let y = MARGIN / 2;
+  const paragraph = (text: string, size: number, colour: string): readonly SVGElement[] => {
+    ctx.font = `${size}px ${font}`;
+    const lines = wrap(text, (line) => ctx.measureText(line).width <= room).map((line) => {
+      y += Math.round(size * 1.35);
+      return element('text', { x: MARGIN, y, 'font-size': size, fill: palette(colour) }, line);
+    });
+    y += MARGIN / 2;
+    return lines;
+  };
+  image.append(
+    element('rect', { width, height: 1, fill: palette('var(--line)') }),
+    ...paragraph(caption, 20, 'var(--ink)'),
+  );
+  if (link !== null) image.append(element('a', { href: link }, ...paragraph(link, 10, 'var(--ink-faint)')));
+  if (code !== null)
+    image.append(element('g', { transform: `translate(${width - code.size - MARGIN / 2} ${MARGIN / 2})` }, code.image));
+  return { height: Math.max(y + MARGIN / 2, (code?.size ?? 0) + MARGIN), image };
+}

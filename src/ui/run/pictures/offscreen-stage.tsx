@@ -1,0 +1,64 @@
+/** The page's own stage, mounted out of sight, so that any moment can be drawn while the run on screen stays where it is. */
+import { flushSync } from 'react-dom';
+import { createRoot, type Root } from 'react-dom/client';
+import type { Branch } from '#app/run/branch.ts';
+import { Lab } from '#app/lab.ts';
+import type { LabState } from '#app/state.ts';
+import type { Size } from '#ui/run/stage/geometry/layout.ts';
+import { MotionContext, useMotion } from '#ui/run/stage/motion.ts';
+import { Contents } from '#ui/run/stage/Stage.tsx';
+import { useScene } from '#ui/run/stage/use-scene.ts';
+import { LabContext } from '#ui/shared/use-lab.ts';
+import { standalone } from './standalone.ts';
+import { element } from './svg.ts';
+
+export class OffscreenStage {
+  /** Never runs: its store is only what the stage reads. */
+  private readonly lab: Lab;
+  private readonly container = document.createElement('div');
+  private readonly root: Root;
+  private readonly size: Size;
+
+  constructor(parent: HTMLElement, { plugin, scenario }: Branch, size: Size) {
+    this.lab = new Lab(() => Promise.reject(new Error('a picture has no nodes')), plugin, scenario, {});
+    this.size = size;
+    parent.append(this.container);
+    this.root = createRoot(this.container);
+  }
+
+  async draw(state: LabState): Promise<SVGElement> {
+    flushSync(() => {
+      // Reduced motion would put messages in the middle of their way and round the timers.
+      this.lab.store.setState({ ...state, problem: null, preferences: { ...state.preferences, motion: 'full' } });
+      this.root.render(
+        <LabContext value={this.lab}>
+          <BareStage size={this.size} />
+        </LabContext>,
+      );
+    });
+    await partsLoaded();
+    const { problem } = this.lab.store.getState();
+    if (problem !== null) throw new Error(problem.title);
+    return element('svg', { ...this.size }, ...[...this.container.firstElementChild!.children].flatMap(standalone));
+  }
+
+  dispose(): void {
+    this.root.unmount();
+    this.lab.dispose();
+  }
+}
+
+function BareStage({ size }: { readonly size: Size }) {
+  return (
+    <MotionContext value={useMotion()}>
+      <svg {...size}>
+        <Contents scene={useScene(size)!} selected={null} tabbable="" draft={null} />
+      </svg>
+    </MotionContext>
+  );
+}
+
+/** The outlines of a partition are fetched when they are first drawn (`lazy.tsx`). */
+async function partsLoaded(): Promise<void> {
+  while (document.documentElement.hasAttribute('data-loading')) await new Promise((resolve) => setTimeout(resolve, 10));
+}

@@ -1,0 +1,28 @@
+/** SVG is built as a tree and written by the browser, so that no text can become markup. */
+import type { Size } from '#ui/run/stage/geometry/layout.ts';
+
+/** A whole SVG file, and its size in px. */
+export interface Picture extends Size {
+  readonly svg: string;
+}
+
+type Attributes = { readonly [name: string]: string | number };
+
+/** XML cannot hold control characters or half a surrogate pair, not even escaped. */
+const NOT_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
+
+export function element(name: string, attributes: Attributes, ...children: readonly (Node | string)[]): SVGElement {
+  const made = document.createElementNS('http://www.w3.org/2000/svg', name);
+  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value));
+  made.append(...children);
+  return made;
+}
+
+export function pictureOf({ width, height }: Size, ...children: readonly Node[]): Picture {
+  const root = element('svg', { width, height, viewBox: `0 0 ${width} ${height}` }, ...children);
+  return { width, height, svg: new XMLSerializer().serializeToString(root).replace(NOT_XML, '\ufffd') };
+}
+
+export function dataUrlOf({ svg }: Picture): string {
+  return `data:image/svg+xml,${encodeURIComponent(svg)}`;
+}

@@ -1,0 +1,119 @@
+/** The timeline as SVG: the page's painters, on a context that records. */
+import { Context } from 'svgcanvas';
+import { viewOf } from '#app/plugins/plugin-view.ts';
+import type { LabState } from '#app/state.ts';
+import type { TimelineState } from '#app/screen/timeline.ts';
+import { clipped } from '#ui/run/stage/geometry/labels.ts';
+import { matchesOf } from '#ui/run/timeline/filter.ts';
+import { placeFlags, type PlacedFlag } from '#ui/run/timeline/flags/flag-places.ts';
+import { layoutOf, ROW } from '#ui/shared/drawing/layout.ts';
+import { paint } from '#ui/run/timeline/diagram/paint.ts';
+import { sceneOf } from '#ui/run/timeline/diagram/scene-of.ts';
+import { alongOf, write, type Scene, type Sheet } from '#ui/run/timeline/diagram/scene.ts';
+import { extendTracks, tracksOf } from '#ui/run/timeline/tracks/tracks.ts';
+import { fitted } from '#ui/shared/drawing/viewport.ts';
+import { timelineStrings } from '#ui/run/timeline/strings/strings.ts';
+import type { TimeRange } from './time-range.ts';
+
+export type TimelineFilter = Pick<TimelineState, 'query' | 'hideHeartbeats' | 'order'>;
+
+interface Options extends Pick<Sheet, 'palette' | 'font'> {
+  readonly width: number;
+  readonly height: number;
+  readonly range: TimeRange;
+  readonly filter: TimelineFilter;
+}
+
+export function timelineHeight({ branch: { scenario } }: LabState): number {
+  return Math.max(250, 78 + 30 * (scenario.servers.length + scenario.clients.length));
+}
+
+export function drawTimeline(state: LabState, { width, height, range, filter, palette, font }: Options): SVGElement {
+  const tracks = tracksOf(state.branch, viewOf(state.plugin, state.language));
+  extendTracks(tracks, state.branch, state.length);
+  const layout = layoutOf(width, height, tracks.lanes.length, false);
+  const viewport = fitted({ start: 0, scale: 1, extent: layout.extent }, range.from, range.to);
+  const ctx = new Recorder({ width, height });
+  const scene = sceneOf({ ctx, ratio: 1, layout, viewport, palette, font }, state, tracks, {
+    strings: timelineStrings[state.language],
+    matches: matchesOf(
+      filter.query,
+      tracks.lanes.map(({ id }) => id),
+    ),
+    hideHeartbeats: filter.hideHeartbeats,
+    order: filter.order,
+    markers: [],
+  });
+  const taken = Array.from({ length: layout.rows }, (): (readonly [number, number])[] => []);
+  const flags = placeFlags(scene, taken);
+  paint(scene, taken);
+  // On the page these two are controls over the canvas.
+  for (const flag of flags) paintFlag(scene, flag);
+  paintPresent(scene);
+  return printable(ctx.getSvg());
+}
+
+/** In a PDF a gradient loses the opacity of what it fills, but keeps that of its stops. */
+function printable(svg: SVGSVGElement): SVGElement {
+  for (const bar of svg.querySelectorAll('[fill^="url"][fill-opacity]')) {
+    const gradient = svg.querySelector(bar.getAttribute('fill')!.slice('url('.length, -1))!;
+    const faint = gradient.cloneNode(true) as Element;
+    faint.id += '-faint';
+    for (const stop of faint.children) stop.setAttribute('stop-opacity', bar.getAttribute('fill-opacity')!);
+    gradient.after(faint);
+    bar.setAttribute('fill', `url(#${faint.id})`);
+    bar.removeAttribute('fill-opacity');
+  }
+  return svg;
+}
+
+function paintFlag(scene: Scene, { flags, along, row }: PlacedFlag): void {
+  const { ctx, layout, palette, strings } = scene;
+  if (along < layout.start || along > layout.width) return;
+  const fill = flags.every(({ harmless }) => harmless) ? 'var(--ink-soft)' : 'var(--warn)';
+  const across = layout.foot + ROW * (Math.max(0, row) + 0.5);
+  ctx.fillStyle = palette(fill);
+  ctx.fillRect(along - 0.5, across - 6, 1, 12);
+  ctx.fillRect(along, across - 6, 7, 6);
+  if (row < 0) return;
+  const text = clipped(
+    flags.length === 1 ? flags[0].text : strings.faults(flags.length),
+    Math.min(170, layout.width - along - 10),
+  );
+  write(scene, text, along + 10, across, { fill });
+  if (flags.every(({ refused, error }) => refused !== null || error !== null))
+    ctx.fillRect(along + 10, across, ctx.measureText(text).width, 1);
+}
+
+function paintPresent(scene: Scene): void {
+  const { ctx, layout, palette, state } = scene;
+  const along = alongOf(scene, state.time);
+  ctx.fillStyle = palette('var(--accent)');
+  if (along >= layout.start) ctx.fillRect(along - 1, layout.ruler, 2, layout.foot - layout.ruler);
+}
+
+/** svgcanvas applies a gradient that is set for fills also to what is only stroked, and the other way round. */
+class Recorder extends Context {
+  override fill(): void {
+    this.without('strokeStyle', () => super.fill());
+  }
+  override fillRect(x: number, y: number, width: number, height: number): void {
+    this.without('strokeStyle', () => super.fillRect(x, y, width, height));
+  }
+  override fillText(text: string, x: number, y: number): void {
+    this.without('strokeStyle', () => super.fillText(text, x, y));
+  }
+  override stroke(): void {
+    this.without('fillStyle', () => super.stroke());
+  }
+  override strokeText(text: string, x: number, y: number): void {
+    this.without('fillStyle', () => super.strokeText(text, x, y));
+  }
+
+  private without(style: 'fillStyle' | 'strokeStyle', draw: () => void): void {
+    const kept = this[style];
+    this[style] = 'none';
+    draw();
+    this[style] = kept;
+  }
+}

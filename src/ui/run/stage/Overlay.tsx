@@ -1,0 +1,51 @@
+/** What lies over the corners of the stage: the hint, the partition with its way back, the legend. */
+import { Deferred } from '#ui/shared/loading/deferred.tsx';
+import { lazyPart } from '#ui/shared/loading/lazy.tsx';
+import { useLab, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { sizesText } from './links/groups.ts';
+import styles from './stage.module.css';
+import type { Scene } from './use-scene.ts';
+import { stageStrings } from './strings/strings.ts';
+
+const Legend = lazyPart(async () => (await import('./Legend.tsx')).Legend);
+
+export function Overlay({
+  scene: { groups, world, layout },
+  drawing,
+}: {
+  readonly scene: Scene;
+  readonly drawing: boolean;
+}) {
+  const lab = useLab();
+  const strings = useStrings(stageStrings);
+  const view = useView();
+  const coarse = useMedia('(pointer: coarse)');
+  // That nothing more will happen is said in the hint's place.
+  const hinted = useLabState(({ embedded, status }) => !embedded && status !== 'stuck');
+  const parted = groups.length > 1;
+  const violated = Object.values(world.links).some((link) => link.cut || link.held);
+  return (
+    <div className={styles.overlay} data-part="hints" data-drawing={drawing} data-broken={violated}>
+      {hinted && !(layout.compact && violated) && (
+        <p className={styles.hint}>{coarse || layout.compact ? strings.hintTouch : strings.hint}</p>
+      )}
+      {violated && (
+        <div className={styles.parted}>
+          {parted && (
+            <span className={styles.sizes} role="img" aria-label={strings.groups(sizesText(groups))}>
+              {sizesText(groups)}
+            </span>
+          )}
+          <button type="button" className={controls.button} onClick={() => void lab.choose({ type: 'heal' })}>
+            {strings.heal}
+          </button>
+        </div>
+      )}
+      <Deferred fallback={null}>
+        <Legend entries={view.legend} strings={strings} compact={layout.compact} />
+      </Deferred>
+    </div>
+  );
+}

@@ -1,0 +1,281 @@
+/**
+ * The stage: nodes on a circle, clients outside it, messages on their way, and the hand that breaks it all. One SVG;
+ * what is selected, focused or pressed is known by its `data-key`.
+ */
+import {
+  cloneElement,
+  useCallback,
+  useId,
+  useRef,
+  useState,
+  type ReactNode,
+  type RefObject,
+  type ComponentType,
+  type ReactElement,
+} from 'react';
+import type { LabState } from '#app/state.ts';
+import { endsOf, linkId } from '#model/world.ts';
+import type { FaultTarget } from '#ui/run/faults/target.ts';
+import { Deferred } from '#ui/shared/loading/deferred.tsx';
+import type { WordTips } from '#ui/shared/glossary/WordTips.tsx';
+import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { useProtocolStrings, useLab, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
+import { ClientMark } from './nodes/ClientMark.tsx';
+import type { layoutStage } from './geometry/layout.ts';
+import { Links } from './links/Links.tsx';
+import { lookOfNode } from '#ui/run/looks.ts';
+import { Messages } from './messages/Messages.tsx';
+import { MotionContext, useMotion } from './motion.ts';
+import { epochName, serverName, shortEpoch } from './names.ts';
+import { latestOperation } from './nodes/operations.ts';
+import { Overlay } from './Overlay.tsx';
+import { ServerMark } from './nodes/ServerMark.tsx';
+import styles from './stage.module.css';
+import { keyOf, targetOfKey } from './interaction/stops.ts';
+import type { Draft, useDraw } from './interaction/use-draw.ts';
+import type { useRoving } from './interaction/use-roving.ts';
+import { useScene, type Scene } from './use-scene.ts';
+import { useSize } from '#ui/shared/hooks/use-size.ts';
+import { stageStrings } from './strings/strings.ts';
+
+const MessageActions = lazyPart(async () => (await import('./messages/MessageActions.tsx')).MessageActions);
+
+// The first picture has no groups, and nobody draws in it yet.
+const Hulls = lazyPart(async () => (await import('./links/Hulls.tsx')).Hulls);
+const DraftUnder = lazyPart(async () => (await import('./interaction/Draft.tsx')).DraftUnder);
+const DraftOver = lazyPart(async () => (await import('./interaction/Draft.tsx')).DraftOver);
+
+const CLUSTER: FaultTarget = { type: 'cluster' };
+
+/** What can be done on the stage by pointer and keyboard, but for selecting: see interaction.ts. */
+export interface Interaction {
+  /** Around the surface: the context menu of faults. */
+  readonly Menu: ComponentType<{
+    readonly target: FaultTarget;
+    readonly onOpenChange: (open: boolean) => void;
+    readonly render: ReactElement;
+    readonly children: ReactNode;
+  }> | null;
+  readonly Tips?: typeof WordTips;
+  readonly useDraw: typeof useDraw;
+  readonly useRoving: typeof useRoving;
+}
+
+/** The first picture is there before that, for a moment. */
+const NONE: Interaction = {
+  Menu: null,
+  useDraw: () => ({ draft: null, handlers: {}, cancel: () => undefined }),
+  useRoving: () => ({ tabbable: '' }),
+};
+
+interface StageProps {
+  /** Stays the same for as long as the stage is there. */
+  readonly interaction?: Interaction;
+  /** Another layout than the usual one. */
+  readonly arrange?: typeof layoutStage;
+}
+
+export function Stage({ interaction = NONE, arrange }: StageProps) {
+  const frame = useRef<HTMLDivElement>(null);
+  const scene = useScene(useSize(frame), arrange);
+  const motion = useMotion();
+  return (
+    <div ref={frame} className={styles.frame} data-facts>
+      {scene !== null && (
+        <MotionContext value={motion}>
+          <Picture scene={scene} interaction={interaction} />
+        </MotionContext>
+      )}
+    </div>
+  );
+}
+
+function Picture({ scene, interaction }: { readonly scene: Scene; readonly interaction: Interaction }) {
+  const lab = useLab();
+  const svg = useRef<SVGSVGElement>(null);
+  const strings = useStrings(stageStrings);
+  const selection = useLabState((state) => state.selection);
+  const select = useCallback(
+    (target: FaultTarget) => {
+      if (target?.type === 'packet') lab.pause(); // It would not wait for the hand that reaches for it.
+      lab.select(target.type === 'cluster' ? null : target);
+    },
+    [lab],
+  );
+  const { draft, handlers, cancel } = interaction.useDraw(scene.layout);
+  const selected = keyOfSelection(selection, scene.pairs);
+  const { tabbable, ...keys } = interaction.useRoving(svg, scene.stops, selected, select);
+  const { width, height } = scene.layout;
+  return (
+    <>
+      <Pressed svg={svg} menu={interaction.Menu} onMenu={cancel}>
+        <svg
+          ref={svg}
+          className={styles.svg}
+          width={width}
+          height={height}
+          viewBox={`0 0 ${width} ${height}`}
+          role="group"
+          aria-label={strings.stage}
+          data-drawing={draft !== null}
+          {...handlers}
+          {...keys}
+          onClick={(event) => select(targetOfKey(keyAt(event.target)))}
+        >
+          <Contents scene={scene} selected={selected} tabbable={tabbable} draft={draft} />
+          {draft !== null && (
+            <LazyPart>
+              <DraftOver draft={draft} layout={scene.layout} strings={strings} />
+            </LazyPart>
+          )}
+        </svg>
+      </Pressed>
+      {interaction.Tips && <interaction.Tips area={svg} focusable="[data-key]" />}
+      <Overlay scene={scene} drawing={draft !== null} />
+      <Deferred fallback={null}>
+        <MessageActions scene={scene} />
+      </Deferred>
+    </>
+  );
+}
+
+/** The context menu is about what was pressed, even if that has moved on since; opened by a key, about what has the focus. */
+function Pressed({
+  svg,
+  menu: Menu,
+  onMenu,
+  children,
+}: {
+  readonly svg: RefObject<SVGSVGElement | null>;
+  readonly menu: Interaction['Menu'];
+  readonly onMenu: () => void;
+  readonly children: ReactNode;
+}) {
+  const [target, setTarget] = useState(CLUSTER);
+  const aim = useRef<{ readonly key: string | undefined; readonly byPointer: boolean }>({
+    key: undefined,
+    byPointer: false,
+  });
+  const take = (element: EventTarget, byPointer: boolean) => {
+    const key = keyAt(element);
+    aim.current = { key, byPointer };
+    setTarget(key === undefined ? CLUSTER : targetOfKey(key));
+  };
+  const onOpenChange = (open: boolean) => {
+    const { key } = aim.current;
+    if (open) onMenu();
+    else if (key !== undefined)
+      svg.current?.querySelector<SVGElement>(`[data-key="${CSS.escape(key)}"]`)?.focus({ preventScroll: true });
+  };
+  const surface = (
+    <div
+      className={styles.surface}
+      onPointerDownCapture={(event) => take(event.target, true)}
+      onKeyDownCapture={() => {
+        aim.current = { ...aim.current, byPointer: false };
+      }}
+      onContextMenuCapture={(event) => {
+        if (!aim.current.byPointer) take(event.target, false);
+      }}
+    />
+  );
+  if (Menu === null) return cloneElement(surface, {}, children);
+  return (
+    <Menu target={target} onOpenChange={onOpenChange} render={surface}>
+      {children}
+    </Menu>
+  );
+}
+
+interface ContentsProps {
+  readonly scene: Scene;
+  readonly selected: string | null;
+  readonly tabbable: string;
+  readonly draft: Draft | null;
+}
+
+/** Everything inside the SVG; saved pictures are drawn by it too. */
+export function Contents({ scene, selected, tabbable, draft }: ContentsProps) {
+  const { layout, world, groups, flights, pairs, moment, history, longest } = scene;
+  const strings = useStrings(stageStrings);
+  const view = useView();
+  const protocolStrings = useProtocolStrings();
+  const fold = useLabState(({ preferences }) => preferences.foldHeartbeats);
+  const commands = useLabState(({ plugin }) => plugin.commands);
+  const hatch = useId();
+  const marks = { strings, selected, tabbable };
+  const of = (id: string) => {
+    const key = keyOf({ type: 'node', node: id });
+    return { selected: selected === key, tabbable: tabbable === key, record: world.nodes[id]!, strings };
+  };
+  return (
+    <>
+      <defs>
+        <pattern id={hatch} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+          <path className={styles.hatch} d="M0 0V6" />
+        </pattern>
+      </defs>
+      {groups.length > 1 && (
+        <LazyPart>
+          <Hulls groups={groups} layout={layout} />
+        </LazyPart>
+      )}
+      <Links pairs={pairs} layout={layout} links={world.links} groups={groups} {...marks} />
+      {draft !== null && (
+        <LazyPart>
+          <DraftUnder draft={draft} layout={layout} />
+        </LazyPart>
+      )}
+      <Messages flights={flights} layout={layout} view={view} fold={fold} {...marks} />
+      {layout.clients.map((place) => {
+        const operation = latestOperation(history, place.id);
+        const look = lookOfNode(view, world.nodes[place.id]!, place.id);
+        return (
+          <ClientMark
+            key={place.id}
+            place={place}
+            {...of(place.id)}
+            operation={operation}
+            look={look}
+            longest={look.chip?.timer == null ? 0 : longest(look.chip.timer)}
+            roomy={!layout.compact}
+            command={operation === null ? '' : commands.print(operation.command)}
+            width={layout.clientWidth}
+          />
+        );
+      })}
+      {layout.servers.map((place) => {
+        const look = lookOfNode(view, world.nodes[place.id]!, place.id);
+        return (
+          <ServerMark
+            key={place.id}
+            place={place}
+            {...of(place.id)}
+            look={look}
+            name={serverName(strings, protocolStrings, place.id, world.nodes[place.id]!, look)}
+            epoch={epochName(protocolStrings, look)}
+            short={shortEpoch(protocolStrings, look)}
+            hatch={hatch}
+            stepping={moment.node === place.id}
+            longest={look.timer === null ? 0 : longest(look.timer)}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+function keyAt(element: EventTarget): string | undefined {
+  return (element as Element).closest<SVGElement>('[data-key]')?.dataset['key'];
+}
+
+/** A link is drawn once for both its directions. */
+function keyOfSelection(selection: LabState['selection'], pairs: Scene['pairs']): string | null {
+  if (selection === null || selection.type === 'operation') return null;
+  if (selection.type !== 'link') return keyOf(selection);
+  const [a, b] = endsOf(selection.link);
+  return keyOf({
+    type: 'link',
+    link: pairs.some(([from, to]) => from === a && to === b) ? linkId(a, b) : linkId(b, a),
+  });
+}

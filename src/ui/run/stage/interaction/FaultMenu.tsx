@@ -1,0 +1,113 @@
+/**
+ * The context menu of faults around anything: right click, long press, Shift+F10 and the Menu key open the same list.
+ * The run pauses while it is open, so that its subject stays where it is.
+ */
+import { ContextMenu } from '@base-ui/react/context-menu';
+import { useEffect, useRef, type ReactElement, type ReactNode } from 'react';
+import type { NodeId } from '#model/protocol.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
+import { useServers } from '#ui/run/stage/use-servers.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import styles from '#ui/run/faults/faults.module.css';
+import { perform } from '#ui/run/faults/perform.ts';
+import { faultLabel, keyLabel, targetLabel, type FaultTarget } from '#ui/run/faults/target.ts';
+import { useFaults } from '#ui/run/faults/use-faults.ts';
+import { faultStrings } from '#ui/run/faults/strings/strings.ts';
+
+interface Props {
+  readonly target: FaultTarget;
+  /** The element that answers; a `div` around the children if it is not given. */
+  readonly render?: ReactElement;
+  readonly className?: string | undefined;
+  readonly onOpenChange?: (open: boolean) => void;
+  readonly children: ReactNode;
+}
+
+export function FaultMenu({ target, render, className, onOpenChange, children }: Props) {
+  const lab = useLab();
+  const wasPlaying = useRef(false);
+  // Whether anything was pressed since it opened: the release of a long press looks like a press beside the menu.
+  const pressed = useRef(false);
+  useEffect(() => {
+    const press = (): void => {
+      pressed.current = true;
+    };
+    window.addEventListener('pointerdown', press, true);
+    return () => window.removeEventListener('pointerdown', press, true);
+  }, []);
+  const turn = (open: boolean, details: ContextMenu.Root.ChangeEventDetails) => {
+    if (!open && details.reason === 'outside-press' && !pressed.current) return details.cancel();
+    if (open) {
+      pressed.current = false;
+      wasPlaying.current = lab.store.getState().status === 'playing';
+      lab.pause();
+    } else if (wasPlaying.current) lab.play();
+    onOpenChange?.(open);
+  };
+  return (
+    <ContextMenu.Root onOpenChange={turn}>
+      <ContextMenu.Trigger className={className} {...(render === undefined ? {} : { render })}>
+        {children}
+      </ContextMenu.Trigger>
+      <ContextMenu.Portal>
+        <ContextMenu.Positioner className={styles.positioner!} collisionPadding={8}>
+          <ContextMenu.Popup className={styles.menu!}>
+            <Items target={target} />
+            {target.type === 'node' && <Asks client={target.node} />}
+          </ContextMenu.Popup>
+        </ContextMenu.Positioner>
+      </ContextMenu.Portal>
+    </ContextMenu.Root>
+  );
+}
+
+/** Of a client: whom it is to ask. */
+function Asks({ client }: { readonly client: NodeId }) {
+  const lab = useLab();
+  const strings = useStrings(faultStrings);
+  const servers = useServers();
+  if (servers.some(({ id }) => id === client)) return null;
+  return (
+    <ContextMenu.Group>
+      <ContextMenu.GroupLabel className={styles.title!}>{strings.asks}</ContextMenu.GroupLabel>
+      {servers.map(({ id, name }) => (
+        <ContextMenu.Item
+          key={id}
+          className={styles.item!}
+          onClick={() => lab.openDialog({ type: 'request', client, to: id })}
+        >
+          <span className={styles.label}>{name}</span>
+        </ContextMenu.Item>
+      ))}
+    </ContextMenu.Group>
+  );
+}
+
+function Items({ target }: { readonly target: FaultTarget }) {
+  const lab = useLab();
+  const strings = useStrings(faultStrings);
+  const language = useLabState((state) => state.language);
+  const faults = useFaults(target);
+  return (
+    <ContextMenu.Group>
+      <ContextMenu.GroupLabel className={styles.title!}>{targetLabel(strings, target)}</ContextMenu.GroupLabel>
+      {faults.length === 0 && <div className={styles.gone}>{strings.gone}</div>}
+      {faults.map((fault) => (
+        <ContextMenu.Item
+          key={faultLabel(strings, fault)}
+          className={styles.item!}
+          disabled={fault.refused !== null}
+          onClick={() => perform(lab, fault)}
+        >
+          <span className={styles.label}>
+            {faultLabel(strings, fault)}
+            {fault.refused !== null && (
+              <span className={styles.refused}>{explainRefusal(fault.refused, language)}</span>
+            )}
+          </span>
+          {fault.key !== null && <kbd className={styles.key}>{keyLabel(strings, fault.key)}</kbd>}
+        </ContextMenu.Item>
+      ))}
+    </ContextMenu.Group>
+  );
+}

@@ -1,0 +1,8 @@
+/** What can be done on the stage by pointer and keyboard; it comes with the panels. */
+import { FaultMenu } from './FaultMenu.tsx';
+import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
+import type { Interaction } from '#ui/run/stage/Stage.tsx';
+import { useDraw } from './use-draw.ts';
+import { useRoving } from './use-roving.ts';
+
+export const interaction: Interaction = { Menu: FaultMenu, Tips: WordTips, useDraw, useRoving };

@@ -1,0 +1,69 @@
+/** One tab stop for the whole stage: arrow keys rove, the keys of faults act on what has the focus. `selected`: its key. */
+import { useLayoutEffect, useRef, useState, type FocusEvent, type KeyboardEvent, type RefObject } from 'react';
+import { perform } from '#ui/run/faults/perform.ts';
+import { faultsOf, type FaultTarget } from '#ui/run/faults/target.ts';
+import { useLab } from '#ui/shared/use-lab.ts';
+import { stopAfter, targetOfKey, type TabStop } from './stops.ts';
+
+export interface Roving {
+  /** The key of the stop that Tab reaches. */
+  readonly tabbable: string;
+  readonly onFocus?: (event: FocusEvent) => void;
+  readonly onKeyDown?: (event: KeyboardEvent) => void;
+}
+
+export function useRoving(
+  root: RefObject<SVGSVGElement | null>,
+  stops: readonly TabStop[],
+  selected: string | null,
+  select: (target: FaultTarget) => void,
+): Roving {
+  const lab = useLab();
+  const [current, setCurrent] = useState('');
+  const focused = useRef<string | null>(null);
+  /** The focus comes from a message that has arrived, not from the reader. */
+  const inherits = useRef(false);
+  const tabbable = [selected, current].find((key) => stops.some((stop) => stop.key === key)) ?? stops[0]?.key ?? '';
+  const focus = (key: string) => root.current?.querySelector<SVGElement>(`[data-key="${CSS.escape(key)}"]`)?.focus();
+  useLayoutEffect(() => {
+    // A message that has arrived takes the focus with it: hand it to its receiver, so that nobody is left in the void.
+    const gone = focused.current;
+    if (gone === null || stops.some(({ key }) => key === gone)) return;
+    focused.current = null;
+    const target = targetOfKey(gone);
+    const heir = target.type === 'packet' ? /^.*>(.*)#/.exec(target.packet)?.[1] : undefined;
+    if (document.activeElement !== document.body) return;
+    inherits.current = true;
+    focus(heir === undefined ? tabbable : `node ${heir}`);
+    inherits.current = false;
+  });
+  return {
+    tabbable,
+    onFocus: (event) => {
+      const key = (event.target as SVGElement).dataset['key'];
+      focused.current = key ?? null;
+      if (key === undefined) return;
+      setCurrent(key);
+      // An open card is about what has the focus; but what became of a message can still be read.
+      if (selected !== null && selected !== key && !inherits.current) select(targetOfKey(key));
+    },
+    onKeyDown: (event) => {
+      const key = (event.target as SVGElement).dataset['key'];
+      if (key === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+      const next = event.shiftKey ? null : stopAfter(stops, key, event.key);
+      const state = lab.store.getState();
+      const target = targetOfKey(key);
+      const wanted = event.key.toLowerCase();
+      const fault =
+        state.preferences.keys && !event.shiftKey
+          ? faultsOf(state, target).find((candidate) => candidate.key?.toLowerCase() === wanted)
+          : undefined;
+      if (next !== null) focus(next);
+      else if (fault !== undefined) perform(lab, fault);
+      else if (event.key === 'Enter' || event.key === ' ') select(target);
+      else return;
+      event.preventDefault();
+      event.stopPropagation();
+    },
+  };
+}

@@ -1,0 +1,83 @@
+/** One direction of a link is cut in one gesture: by mouse, by finger and by key. It shows, and the link's name says it. */
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import type { Lab } from '#app/lab.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { plugins } from '#protocols/index.ts';
+import { labOnPage } from '#ui/root/lab-on-page.ts';
+import { keyOf } from '#ui/run/stage/interaction/stops.ts';
+
+/** Code is fetched on the way, and the machine may be busy. */
+const PATIENT = { timeout: 20_000 };
+/** A whole test, ms. */
+const LONG = 120_000;
+let lab: Lab;
+
+beforeAll(async () => {
+  await page.viewport(1_440, 900);
+  // A pointer that no hand moves cannot be captured.
+  vi.spyOn(Element.prototype, 'setPointerCapture').mockImplementation(() => {});
+  lab = await labOnPage(plugins, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
+}, LONG);
+/** The pointer and the keyboard come with the panels, and the links when the stage has its size. */
+beforeEach(async () => {
+  await vi.waitFor(() => expect(document.querySelector('[role=tab]')).not.toBe(null), PATIENT);
+  await vi.waitFor(() => expect(mark()).not.toBe(null), PATIENT);
+}, LONG);
+afterAll(() => {
+  vi.restoreAllMocks();
+  lab.dispose();
+});
+
+const mark = () => document.querySelector(`svg [data-key="${keyOf({ type: 'link', link: 'n1>n2' })}"]`)!;
+const name = () => mark().getAttribute('aria-label');
+const isCut = (id: string) => lab.store.getState().branch.moments.at(-1)!.world.links[id]?.cut === true;
+
+/** Slides along the middle of the link's line, from the node of that name to the other or back. */
+function slide(pointerType: string, back: boolean): void {
+  const line = mark().querySelector('line')!;
+  const { left, top } = line.ownerSVGElement!.getBoundingClientRect();
+  const end = (which: '1' | '2') => ({
+    x: left + Number(line.getAttribute(`x${which}`)),
+    y: top + Number(line.getAttribute(`y${which}`)),
+  });
+  const [a, b] = back ? [end('2'), end('1')] : [end('1'), end('2')];
+  const send = (type: string, share: number): void => {
+    const [clientX, clientY] = [a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share];
+    const about = { bubbles: true, isPrimary: true, pointerId: 7, pointerType, clientX, clientY };
+    line.dispatchEvent(new PointerEvent(type, about));
+  };
+  send('pointerdown', 0.4);
+  for (const share of [0.45, 0.55, 0.7]) send('pointermove', share);
+  send('pointerup', 0.7);
+}
+
+test.each(['mouse', 'touch'])(
+  'by %s: a slide along the link, and once more mends it',
+  async (pointerType) => {
+    slide(pointerType, false);
+    await expect.poll(name, PATIENT).toContain('cut from n1 to n2');
+    expect([isCut('n1>n2'), isCut('n2>n1')]).toEqual([true, false]);
+    slide(pointerType, false);
+    await expect.poll(() => isCut('n1>n2'), PATIENT).toBe(false);
+    slide(pointerType, true);
+    await expect.poll(name, PATIENT).toContain('cut from n2 to n1');
+    await lab.choose({ type: 'heal' });
+  },
+  LONG,
+);
+
+test(
+  'by keyboard: F cuts the way there, B the way back',
+  async () => {
+    lab.select({ type: 'link', link: 'n1>n2' });
+    await userEvent.keyboard('f');
+    await expect.poll(name, PATIENT).toContain('cut from n1 to n2');
+    expect(isCut('n2>n1')).toBe(false);
+    await lab.choose({ type: 'heal' });
+    await userEvent.keyboard('b');
+    await expect.poll(name, PATIENT).toContain('cut from n2 to n1');
+    expect(isCut('n1>n2')).toBe(false);
+  },
+  LONG,
+);

@@ -1,0 +1,78 @@
+/** The messages beyond those that can be named: dots on a canvas, coloured by term, and their number in words. */
+import { useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
+import type { Millis } from '#model/protocol.ts';
+import type { View } from '#model/view.ts';
+import { epochColour } from '#ui/shared/theme/epochs.ts';
+import { onThemeChange, paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
+import { opacityAt, type Flight } from './flight.ts';
+import { along } from '#ui/run/stage/geometry/lane.ts';
+import { laneOf, type Layout } from '#ui/run/stage/geometry/layout.ts';
+import { lookOfMessage } from '#ui/run/looks.ts';
+import { useMoving } from '#ui/run/stage/motion.ts';
+import styles from '#ui/run/stage/stage.module.css';
+import type { StageStrings } from '#ui/run/stage/strings/types.ts';
+
+interface Props {
+  readonly flights: readonly Flight[];
+  readonly layout: Layout;
+  readonly view: View;
+  readonly strings: StageStrings;
+  readonly fraction: (flight: Flight, time: Millis) => number;
+}
+
+export function MessageDots({ flights, layout, view, strings, fraction }: Props) {
+  const { width, height } = layout;
+  const density = Math.min(2, devicePixelRatio);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const palette = usePalette(canvas);
+  const dots = useMemo(
+    () =>
+      flights
+        .map((flight) => ({
+          flight,
+          lane: laneOf(layout, flight.packet.from, flight.packet.to),
+          colour: epochColour(lookOfMessage(view, flight.packet).epoch),
+        }))
+        .sort((a, b) => (a.colour < b.colour ? -1 : 1)),
+    [flights, layout, view],
+  );
+  useMoving((time) => {
+    const paint = canvas.current?.getContext('2d');
+    if (paint == null || palette === null) return;
+    paint.setTransform(density, 0, 0, density, 0, 0);
+    paint.clearRect(0, 0, width, height);
+    let last = '';
+    for (const { flight, lane, colour } of dots) {
+      if (colour !== last) paint.fillStyle = palette(colour);
+      last = colour;
+      const presence = opacityAt(flight, time);
+      if (presence === 0) continue;
+      const { x, y } = along(lane, fraction(flight, time));
+      paint.globalAlpha = 0.85 * presence;
+      paint.fillRect(x - 2, y - 2, 4, 4);
+    }
+  });
+  return (
+    <foreignObject className={styles.crowd} width={width} height={height}>
+      <canvas
+        ref={canvas}
+        width={width * density}
+        height={height * density}
+        style={{ width, height }}
+        aria-hidden="true"
+      />
+      <p className={styles.crowdCount}>{strings.crowd(flights.length)}</p>
+    </foreignObject>
+  );
+}
+
+/** The theme's colours; another theme's are another palette. null: the canvas is not there yet. */
+function usePalette(canvas: RefObject<HTMLCanvasElement | null>): Palette | null {
+  const [palette, setPalette] = useState<Palette | null>(null);
+  useLayoutEffect(() => {
+    const renew = (): void => setPalette(() => paletteOf(canvas.current!));
+    renew();
+    return onThemeChange(renew);
+  }, [canvas]);
+  return palette;
+}

@@ -1,0 +1,44 @@
+/** A node's timer as an arc that follows time. */
+import { useRef } from 'react';
+import type { NodeRecord } from '#model/world.ts';
+import { useMoving, useReducedMotion } from '#ui/run/stage/motion.ts';
+import styles from '#ui/run/stage/stage.module.css';
+
+/** What remains, from the top clockwise, of the longest that the timer can run; a leader's ring is whole. */
+export function Arc({
+  record,
+  timer,
+  longest,
+  radius,
+  width,
+  full,
+}: {
+  readonly record: NodeRecord;
+  readonly timer: string | null;
+  readonly longest: number;
+  readonly radius: number;
+  readonly width: number;
+  readonly full: boolean;
+}) {
+  const arc = useRef<SVGCircleElement>(null);
+  const running = timer === null ? undefined : record.timers[timer];
+  const reduced = useReducedMotion();
+  useMoving((time) => {
+    if (arc.current === null || running === undefined || full) return;
+    const exact = Math.max(0, Math.min(1, (running.due - time) / longest));
+    const remaining = reduced ? Math.ceil(exact * 4) / 4 : exact;
+    const around = 2 * Math.PI * radius;
+    arc.current.setAttribute('stroke-dasharray', `${(around * remaining).toFixed(1)} ${around.toFixed(1)}`);
+  });
+  if (!full && running === undefined) return null;
+  return (
+    <circle
+      ref={arc}
+      className={styles.arc}
+      r={radius}
+      strokeWidth={width}
+      transform="rotate(-90)"
+      {...(full ? { strokeDasharray: 'none' } : {})}
+    />
+  );
+}

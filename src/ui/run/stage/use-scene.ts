@@ -1,0 +1,85 @@
+/** What stands on the stage at the moment on screen, folded once a moment: places, looks, groups, flights and stops. */
+import { useMemo } from 'react';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { momentOf, type LabState } from '#app/state.ts';
+import { keyOf, type TabStop } from './interaction/stops.ts';
+import type { Millis } from '#model/protocol.ts';
+import { linkId, type Moment, type World } from '#model/world.ts';
+import { useLabState, useView } from '#ui/shared/use-lab.ts';
+import { flightsAt, type Flight } from './messages/flight.ts';
+import { groupsOf, isCut, type Groups } from './links/groups.ts';
+import { longestTimeout } from './nodes/longest.ts';
+import { lookOfNode } from '#ui/run/looks.ts';
+import { layoutStage, type Layout, type Size } from './geometry/layout.ts';
+import { drawnPairs, type Pair } from './links/Links.tsx';
+import { keyOfFlight, MAX_MARKS } from './messages/Messages.tsx';
+
+export interface Scene {
+  readonly moment: Moment;
+  readonly world: World;
+  readonly scenario: LabState['branch']['scenario'];
+  readonly history: LabState['branch']['histories'][number];
+  /** What a full ring stands for, by the timer that it shows, ms. */
+  readonly longest: (timer: string) => Millis;
+  readonly layout: Layout;
+  readonly groups: Groups;
+  readonly flights: readonly Flight[];
+  readonly pairs: readonly Pair[];
+  readonly stops: readonly TabStop[];
+}
+
+/** null until the stage knows its size. */
+export function useScene(size: Size | null, arrange = layoutStage): Scene | null {
+  const { branch, cursor } = useLabState((state) => ({ branch: state.branch, cursor: state.cursor }));
+  const moment = useLabState(momentOf);
+  const { scenario } = branch;
+  const { world } = moment;
+  const { servers, drawsLink } = clusterOf(branch);
+  const layout = useMemo(
+    () => (size === null ? null : arrange(size, servers, scenario.clients)),
+    [size, servers, scenario, arrange],
+  );
+  const groups = useMemo(() => groupsOf(servers, (a, b) => isCut(world.links, a, b)), [servers, world.links]);
+  const flights = useMemo(() => flightsAt(branch, cursor), [branch, cursor]);
+  const touched = inTouch(flights, scenario.clients);
+  const view = useView();
+  const store = servers.find((id) => lookOfNode(view, world.nodes[id]!, id).store === true);
+  const pairs = useMemo(() => {
+    // No server talks to a store.
+    const isDrawn = (a: string, b: string) =>
+      drawsLink?.(a, b, groups.length > 1 ? {} : world.links) ?? (a !== store && b !== store);
+    return drawnPairs(servers, scenario.clients, world.links, new Set(touched.split(',')), isDrawn);
+  }, [servers, drawsLink, groups, scenario, world.links, touched, store]);
+  if (layout === null) return null;
+  return {
+    moment,
+    world,
+    scenario,
+    history: branch.histories[cursor]!,
+    longest: (timer) => longestTimeout(branch.moments, cursor, timer),
+    layout,
+    groups,
+    flights,
+    pairs,
+    stops: stopsOf([...servers, ...scenario.clients], flights, pairs),
+  };
+}
+
+/** `client server` for each that has something on the way to the other; as text, so that the same is the same. */
+function inTouch(flights: readonly Flight[], clients: readonly string[]): string {
+  const pairs = flights.map(({ packet: { from, to } }) =>
+    clients.includes(from) ? `${from} ${to}` : clients.includes(to) ? `${to} ${from}` : '',
+  );
+  return [...new Set(pairs)].sort().join();
+}
+
+function stopsOf(nodes: readonly string[], flights: readonly Flight[], pairs: readonly Pair[]): readonly TabStop[] {
+  return [
+    ...nodes.map((node): TabStop => ({ key: keyOf({ type: 'node', node }), ring: 'nodes' })),
+    ...flights
+      .slice(0, MAX_MARKS)
+      .filter(({ lost }) => lost === null)
+      .map((flight): TabStop => ({ key: keyOfFlight(flight), ring: 'messages' })),
+    ...pairs.map(([a, b]): TabStop => ({ key: keyOf({ type: 'link', link: linkId(a, b) }), ring: 'links' })),
+  ];
+}

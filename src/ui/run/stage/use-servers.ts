@@ -1,0 +1,34 @@
+/** The servers as menus and dialogs name them, and which of them can still reach each other. */
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { momentOf } from '#app/state.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { useProtocolStrings, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
+import { groupsOf, isCut, type Groups } from './links/groups.ts';
+import { lookOfNode } from '#ui/run/looks.ts';
+import { epochName, stateName } from './names.ts';
+import { stageStrings } from './strings/strings.ts';
+
+/** `name`: 'n3, leader, term 2'. `store`: see `NodeView`. */
+export function useServers(): readonly { readonly id: NodeId; readonly name: string; readonly store: boolean }[] {
+  const strings = useStrings(stageStrings);
+  const view = useView();
+  const protocolStrings = useProtocolStrings();
+  const { nodes } = useLabState(momentOf).world;
+  const servers = useLabState(({ branch }) => clusterOf(branch).servers);
+  return servers.map((id) => {
+    const record = nodes[id]!;
+    const look = lookOfNode(view, record, id);
+    const parts = record.status === 'down' ? [] : [look.role, epochName(protocolStrings, look)];
+    return {
+      id,
+      store: look.store === true,
+      name: [id, ...parts, stateName(strings, record)].filter((part) => part !== null).join(', '),
+    };
+  });
+}
+
+export function useGroups(): Groups {
+  const { links } = useLabState(momentOf).world;
+  const servers = useLabState(({ branch }) => clusterOf(branch).servers);
+  return groupsOf(servers, (a, b) => isCut(links, a, b));
+}

@@ -1,0 +1,178 @@
+/**
+ * The bottom line: every property at the moment on screen, what the clients saw, what waits and why, and the cost so far. It
+ * shows in one line what fits and all of it in a popover.
+ */
+import { CircleX, Clock3, PauseCircle, ShieldCheck } from 'lucide-react';
+import { useMemo, useRef } from 'react';
+import { isAttached, type Branch } from '#app/run/branch.ts';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import { idleLinesAt } from '#app/run/idle-lines.ts';
+import type { NodeRecord } from '#model/world.ts';
+import { Deferred } from '#ui/shared/loading/deferred.tsx';
+import { LaterWordTips } from '#ui/shared/glossary/LaterWordTips.tsx';
+import { lazyPart } from '#ui/shared/loading/lazy.tsx';
+import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { waitingIn } from '#ui/run/panels/clients/operations.ts';
+import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
+import { propertyStatuses, type PropertyStatus } from '#ui/run/panels/properties/property-status.ts';
+import { useNow, type Now } from '#ui/run/now.ts';
+import { measureStrings } from '#ui/shared/format/strings/strings.ts';
+import styles from './Strip.module.css';
+import { waitingReason } from './waiting.ts';
+import { Verdict } from './Verdict.tsx';
+import type { StripStrings } from './strings/types.ts';
+import { stripStrings } from './strings/strings.ts';
+
+const SummaryPopover = lazyPart(async () => (await import('./SummaryPopover.tsx')).SummaryPopover);
+
+export function Strip() {
+  const strings = useStrings(stripStrings);
+  const now = useNow();
+  const properties = propertyStatuses(now).filter(({ property }) => property.kind === 'always');
+  const line = useRef<HTMLElement>(null);
+  return (
+    <section ref={line} className={styles.strip} aria-label={strings.strip} data-part="laws">
+      <Summary properties={properties} now={now} />
+      <PropertyNames properties={properties} />
+      <HistoryState now={now} />
+      <Trouble now={now} />
+      <Cost now={now} />
+      <LaterWordTips area={line} focusable="button" />
+    </section>
+  );
+}
+
+/** The line's first word; opens the rest. */
+function Summary({ properties, now }: { readonly properties: readonly PropertyStatus[]; readonly now: Now }) {
+  const count = (wanted: PropertyStatus['state']) => properties.filter(({ state }) => state === wanted).length;
+  const label = <SummaryLabel violated={count('broken')} holding={count('holds')} />;
+  const strings = useStrings(stripStrings);
+  return (
+    <Deferred
+      fallback={
+        <button type="button" className={styles.summary} title={strings.open}>
+          {label}
+        </button>
+      }
+    >
+      <SummaryPopover label={label} properties={properties} now={now} waiting={waitingStrings(now, strings)} />
+    </Deferred>
+  );
+}
+
+function SummaryLabel({ violated, holding }: { readonly violated: number; readonly holding: number }) {
+  const strings = useStrings(stripStrings);
+  return (
+    <span className={styles.label} data-broken={violated > 0 || undefined}>
+      {violated > 0 ? <CircleX size={15} aria-hidden /> : <ShieldCheck size={15} aria-hidden />}
+      {violated > 0 ? strings.broken(violated) : strings.holding(holding)}
+    </span>
+  );
+}
+
+/** Violated ones first; the line shows as many as fit, the popover all. */
+function PropertyNames({ properties }: { readonly properties: readonly PropertyStatus[] }) {
+  const strings = useStrings(stripStrings);
+  const protocolStrings = useProtocolStrings();
+  const ordered = [
+    ...properties.filter(({ state }) => state === 'broken'),
+    ...properties.filter(({ state }) => state !== 'broken'),
+  ];
+  return (
+    <ul className={styles.properties} aria-label={strings.properties}>
+      {ordered.map(({ property, state }) => (
+        <li
+          key={property.name}
+          data-state={state}
+          data-meaning={`${protocolStrings.properties[property.name]?.text ?? ''} (${property.source})`}
+        >
+          <PropertyIcon state={state} size={14} />
+          {protocolStrings.properties[property.name]?.title ?? property.name}
+          <span className={styles.hidden}>
+            {' '}
+            {state === 'broken' ? strings.isBroken : state === 'excused' ? strings.excused : strings.holds}
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function HistoryState({ now }: { readonly now: Now }) {
+  const strings = useStrings(stripStrings);
+  const waiting = useMemo(() => waitingIn(now.history), [now.history]);
+  const first = waiting[0];
+  return (
+    <>
+      <span className={styles.operations}>{strings.operations(now.history.operations.length)}</span>
+      <Verdict now={now} />
+      {first !== undefined && (
+        <span className={styles.waiting}>
+          <Clock3 size={14} aria-hidden />
+          <span className={styles.short}>{strings.waitingShort(waiting.length)}</span>
+          <span className={styles.clip}>
+            {strings.waiting(waiting.length, now.branch.plugin.commands.print(first.command), why(now, first, strings))}
+          </span>
+        </span>
+      )}
+    </>
+  );
+}
+
+/** What keeps the run from going on: held messages, sleeping and crashed nodes, nothing left to happen. */
+function Trouble({ now: { branch, cursor, world } }: { readonly now: Now }) {
+  const strings = useStrings(stripStrings);
+  const stuck = useLabState(({ status }) => status === 'stuck');
+  const held = world.packets.filter((packet) => packet.held).length;
+  const those = (status: NodeRecord['status']) =>
+    Object.keys(world.nodes).filter((id) => world.nodes[id]!.status === status && world.nodes[id]!.boots > 0);
+  const [paused, crashed] = [those('paused'), those('down')];
+  const idle = idleLinesAt(branch, cursor).length;
+  const texts = [
+    ...(stuck ? [strings.stuck] : []),
+    ...(held > 0 ? [strings.held(held)] : []),
+    ...(paused.length > 0 ? [strings.paused(paused)] : []),
+    ...(crashed.length > 0 ? [strings.crashed(crashed)] : []),
+    ...(idle > 0 ? [strings.idle(idle)] : []),
+  ];
+  if (texts.length === 0) return null;
+  return (
+    <span className={styles.trouble}>
+      <PauseCircle size={14} aria-hidden />
+      <span className={styles.clip}>{texts.join(' · ')}</span>
+    </span>
+  );
+}
+
+function Cost({ now: { costs, branch } }: { readonly now: Now }) {
+  const { costs: strings } = useStrings(stripStrings);
+  const { bytes, ratio } = useStrings(measureStrings);
+  const { sent, lost, forcedWrites, decided } = costs;
+  return (
+    <span className={styles.cost}>
+      <span>{strings.sent(sent)}</span>
+      <span>{strings.lost(lost)}</span>
+      <span>{strings.bytes(bytes(costs.bytes))}</span>
+      {!isAttached(branch) && <span className={styles.wide}>{strings.forcedWrites(forcedWrites)}</span>}
+      {decided > 0 && (
+        <span className={styles.wider}>{strings.perCommand(ratio(sent, decided), ratio(forcedWrites, decided))}</span>
+      )}
+    </span>
+  );
+}
+
+type Waiting = ReturnType<typeof waitingIn>[number];
+
+function why(
+  { branch, cursor }: { readonly branch: Branch; readonly cursor: number },
+  { client, invoked }: Waiting,
+  strings: StripStrings,
+): string {
+  return waitingReason(branch.moments, cursor, clusterOf(branch).servers, client, invoked.seq, strings.reasons);
+}
+
+function waitingStrings(now: Now, strings: StripStrings): readonly string[] {
+  return waitingIn(now.history).map((operation) =>
+    strings.waits(now.branch.plugin.commands.print(operation.command), operation.client, why(now, operation, strings)),
+  );
+}

@@ -1,0 +1,153 @@
+/** All that the strip knows, in its popover: nothing of it depends on the width of the screen. */
+import { isAttached } from '#app/run/branch.ts';
+import { idleLinesAt } from '#app/run/idle-lines.ts';
+import { items } from '#base/sequence.ts';
+import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import { useProtocolStrings, useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { measureStrings } from '#ui/shared/format/strings/strings.ts';
+import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
+import type { PropertyStatus } from '#ui/run/panels/properties/property-status.ts';
+import type { History, Now } from '#ui/run/now.ts';
+import styles from './Strip.module.css';
+import { Verdict } from './Verdict.tsx';
+import { stripStrings } from './strings/strings.ts';
+
+/** `waiting`: a line for each operation that waits. */
+export function StripDetails({
+  properties,
+  now,
+  waiting,
+}: {
+  readonly properties: readonly PropertyStatus[];
+  readonly now: Now;
+  readonly waiting: readonly string[];
+}) {
+  const strings = useStrings(stripStrings);
+  const protocolStrings = useProtocolStrings();
+  const titles = properties.map(({ property }) => protocolStrings.properties[property.name]?.title ?? '');
+  return (
+    <>
+      <h3>
+        <GlossaryText text={strings.properties} />
+      </h3>
+      <ul className={styles.all}>
+        {properties.map((standing, index) => (
+          <PropertyLine key={standing.property.name} standing={standing} beside={titles.slice(0, index).join('. ')} />
+        ))}
+      </ul>
+      <h3>{strings.history}</h3>
+      <p>
+        {strings.operations(now.history.operations.length)}
+        {now.history.operations.length > 0 && `: ${strings.outcomes(outcomesOf(now.history))}`}{' '}
+        <Verdict now={now} explain={(text) => <GlossaryText text={text} />} />
+      </p>
+      <ul className={styles.all}>
+        {waiting.map((line) => (
+          <li key={line} className={styles.waits}>
+            {line}
+          </li>
+        ))}
+      </ul>
+      <IdleLines now={now} />
+      <h3>{strings.cost}</h3>
+      <CostTable now={now} />
+    </>
+  );
+}
+
+/** Each with why it did nothing, and the way there. */
+function IdleLines({ now: { branch, cursor } }: { readonly now: Now }) {
+  const lab = useLab();
+  const strings = useStrings(stripStrings);
+  const lines = idleLinesAt(branch, cursor);
+  if (lines.length === 0) return null;
+  return (
+    <>
+      <h3>{strings.idleLines}</h3>
+      <ul className={styles.all}>
+        {lines.map(({ seq, line, why }) => (
+          <li key={seq}>
+            <button type="button" className={styles.link} onClick={() => lab.seek(seq)}>
+              {strings.idleLine(line, why)}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** `beside`: the titles above it, whose words are explained there. */
+function PropertyLine({
+  standing: { property, state, verdict },
+  beside,
+}: {
+  readonly standing: PropertyStatus;
+  readonly beside: string;
+}) {
+  const lab = useLab();
+  const strings = useStrings(stripStrings);
+  const said = useProtocolStrings().properties[property.name];
+  return (
+    <li>
+      <PropertyIcon state={state} size={14} /> <GlossaryText text={said?.title ?? property.name} beside={beside} />{' '}
+      <span className={styles.soft}>
+        {state === 'broken' ? strings.isBroken : state === 'excused' ? strings.excused : strings.holds}
+      </span>
+      {verdict !== null && (
+        <>
+          {' '}
+          ·{' '}
+          <button type="button" className={styles.link} onClick={() => lab.seek(verdict.seq)}>
+            {strings.toViolation(verdict.seq)}
+          </button>
+          <p>
+            <GlossaryText text={said?.violation(verdict.params) ?? ''} />
+          </p>
+        </>
+      )}
+    </li>
+  );
+}
+
+function CostTable({ now: { costs, branch } }: { readonly now: Now }) {
+  const { costs: strings } = useStrings(panelStrings);
+  const { bytes, ratio } = useStrings(measureStrings);
+  const { sent, delivered, lost, forcedWrites, decided } = costs;
+  const traffic: readonly (readonly [string, string])[] = [
+    [strings.sent, String(sent)],
+    [strings.delivered, String(delivered)],
+    [strings.lost, String(lost)],
+    [strings.bytes, bytes(costs.bytes)],
+  ];
+  const others: typeof traffic = [
+    [strings.forcedWrites, String(forcedWrites)],
+    [strings.decided, String(decided)],
+    [strings.messagesPer, ratio(sent, decided)],
+    [strings.writesPer, ratio(forcedWrites, decided)],
+    [strings.bytesPer, decided === 0 ? '–' : bytes(Math.round(costs.bytes / decided))],
+  ];
+  // The lab sees neither the disks of attached programs nor their decisions.
+  const rows = isAttached(branch) ? traffic : [...traffic, ...others];
+  return (
+    <table className={styles.table}>
+      <tbody>
+        {rows.map(([name, value]) => (
+          <tr key={name}>
+            <th scope="row">
+              <GlossaryText text={name} />
+            </th>
+            <td>{value}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function outcomesOf({ operations }: History): { readonly ok: number; readonly fail: number; readonly unknown: number } {
+  const counts = { ok: 0, fail: 0, unknown: 0 };
+  for (const { returned } of items(operations)) if (returned !== null) counts[returned.outcome] += 1;
+  return counts;
+}

@@ -1,0 +1,31 @@
+/** The strip's first word as a button, and all that the strip knows above it. */
+import { Popover } from '@base-ui/react/popover';
+import { useRef } from 'react';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { StripDetails } from './StripDetails.tsx';
+import styles from './Strip.module.css';
+import { stripStrings } from './strings/strings.ts';
+
+export function SummaryPopover({
+  label,
+  ...rest
+}: { readonly label: React.ReactNode } & React.ComponentProps<typeof StripDetails>) {
+  const strings = useStrings(stripStrings);
+  // It takes the focus itself: its first word would open a tip that nobody has asked for.
+  const popup = useRef<HTMLDivElement>(null);
+  return (
+    <Popover.Root>
+      <Popover.Trigger className={styles.summary} title={strings.open} data-no-words>
+        {label}
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Positioner side="top" align="start" sideOffset={8} collisionPadding={8} className={styles.place}>
+          <Popover.Popup ref={popup} initialFocus={popup} className={styles.popup}>
+            <Popover.Title className={styles.hidden}>{strings.open}</Popover.Title>
+            <StripDetails {...rest} />
+          </Popover.Popup>
+        </Popover.Positioner>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}

@@ -1,0 +1,49 @@
+/** Whether what clients saw can be explained; and the way to the first operation that cannot. */
+import { verdictAt } from '#app/verdicts/verdict.ts';
+import { goToFirstWrong } from '#ui/run/panels/clients/first-wrong.ts';
+import type { Now } from '#ui/run/now.ts';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import styles from './Strip.module.css';
+import { stripStrings } from './strings/strings.ts';
+
+interface Props {
+  readonly now: Pick<Now, 'branch' | 'cursor'>;
+  /** Marks the words of a verdict that is no button. */
+  readonly explain?: (text: string) => React.ReactNode;
+}
+
+export function Verdict({ now: { branch, cursor }, explain = (text) => text }: Props) {
+  const lab = useLab();
+  const strings = useStrings(stripStrings);
+  const verdict = verdictAt(branch, cursor);
+  const bad = verdict.violated !== null;
+  if (verdict.violated !== null && verdict.promise === 'sequential')
+    return (
+      <button
+        type="button"
+        className={styles.wrong}
+        data-bad
+        title={strings.toWrong(verdict.violated)}
+        onClick={() => lab.seek(verdict.violated!)}
+      >
+        {strings.notSequential}
+      </button>
+    );
+  if (verdict.wrong !== null)
+    return (
+      <button
+        type="button"
+        className={styles.wrong}
+        data-bad={bad || undefined}
+        title={strings.toWrong(verdict.wrong.seq)}
+        onClick={() => goToFirstWrong(lab)}
+      >
+        {bad ? strings.notLinearizable : strings.notPromised}
+      </button>
+    );
+  if (verdict.state === 'asking' || verdict.state === 'lost')
+    return <span>{explain(verdict.state === 'asking' ? strings.asking : strings.unknown)}</span>;
+  return verdict.state === 'holds' && verdict.returned > 0 ? (
+    <span className={styles.holds}>{explain(strings.linearizable)}</span>
+  ) : null;
+}

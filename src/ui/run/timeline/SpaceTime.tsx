@@ -1,0 +1,165 @@
+/** The frame of the diagram: canvas, handle, flags and tooltip, kept together by `Diagram`. */
+import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import { clusterOf } from '#app/plugins/plugin-view.ts';
+import type { Lab } from '#app/lab.ts';
+import type { Drawn } from '#ui/shared/glossary/word-at.ts';
+import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
+import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { timelineCommands, type TimelineCommand } from './commands.ts';
+import { Diagram } from './diagram/diagram.ts';
+import { Flags, type FlagBoard } from './flags/Flags.tsx';
+import { describe } from './diagram/hit.ts';
+import type { Scene } from './diagram/scene.ts';
+import styles from './Timeline.module.css';
+import { timelineStrings } from './strings/strings.ts';
+
+interface Hover {
+  readonly lines: readonly string[];
+  readonly x: number;
+  readonly y: number;
+  /** Near the right and lower edge the tooltip opens to the other side. */
+  readonly right: boolean;
+  readonly low: boolean;
+}
+
+export function SpaceTime() {
+  const lab = useLab();
+  const strings = useStrings(timelineStrings);
+  const protocolStrings = useProtocolStrings();
+  const root = useRef<HTMLDivElement>(null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const handle = useRef<HTMLDivElement>(null);
+  const board = useRef<FlagBoard | null>(null);
+  const diagram = useRef<Diagram | null>(null);
+  const [hover, setHover] = useState<Hover | null>(null);
+  useEffect(() => {
+    const made: Diagram = new Diagram(
+      lab,
+      { root: root.current!, canvas: canvas.current!, handle: handle.current! },
+      strings,
+      {
+        flags: (placed, scene) => board.current?.show(placed, scene),
+        hover: (hit, x, y) =>
+          setHover(
+            hit === null || made.scene === null
+              ? null
+              : hoverOf(made.scene, describe(made.scene, protocolStrings, hit), x, y),
+          ),
+      },
+    );
+    diagram.current = made;
+    return () => made.dispose();
+  }, [lab, strings, protocolStrings]);
+  const drawn = useCallback<Drawn>(
+    (point) => {
+      const { current } = diagram;
+      return current?.scene == null ? '' : describe(current.scene, protocolStrings, current.hitUnder(point))[0]!;
+    },
+    [protocolStrings],
+  );
+  return (
+    <div className={styles.diagram} ref={root} onKeyDown={(event) => obey(lab, event)}>
+      <Picture canvas={canvas} />
+      <Flags board={board} diagram={diagram} />
+      <div
+        ref={handle}
+        className={styles.handle}
+        role="slider"
+        tabIndex={0}
+        aria-label={strings.scrubber}
+        data-words={protocolStrings.epoch}
+        aria-valuemin={0}
+        aria-valuenow={0}
+        onKeyDown={(event) => scrub(lab, event)}
+      >
+        <span className={styles.knob} />
+      </div>
+      {hover !== null && <Tooltip hover={hover} />}
+      <WordTips area={root} focusable="[role=slider]" drawn={drawn} />
+    </div>
+  );
+}
+
+function Picture({ canvas }: { readonly canvas: RefObject<HTMLCanvasElement | null> }) {
+  const strings = useStrings(timelineStrings);
+  const { branch, rough } = useLabState((state) => ({ branch: state.branch, rough: Math.floor(state.length / 100) }));
+  const [{ servers }, { clients }] = [clusterOf(branch), branch.scenario];
+  const { seq, now } = branch.moments[Math.min(branch.moments.length - 1, Math.max(rough * 100, 0))]!.world;
+  return (
+    <canvas
+      ref={canvas}
+      className={styles.canvas}
+      role="img"
+      aria-label={strings.summary([...servers, ...clients], seq, now)}
+    />
+  );
+}
+
+function hoverOf({ layout }: Scene, lines: readonly string[], x: number, y: number): Hover {
+  return { lines, x, y, right: x > layout.width - 260, low: y > layout.height - 90 };
+}
+
+function Tooltip({ hover: { lines, x, y, right, low } }: { readonly hover: Hover }) {
+  return (
+    <div
+      className={styles.tooltip}
+      style={{
+        left: x,
+        top: y,
+        transform: `translate(${right ? 'calc(-100% - 10px)' : '12px'}, ${low ? 'calc(-100% - 8px)' : '14px'})`,
+      }}
+    >
+      {lines.map((line, index) => (
+        <div key={index}>{line}</div>
+      ))}
+    </div>
+  );
+}
+
+const KEYS: { readonly [key: string]: TimelineCommand } = {
+  w: 'zoomIn',
+  '+': 'zoomIn',
+  '=': 'zoomIn',
+  s: 'zoomOut',
+  '-': 'zoomOut',
+  a: 'panLeft',
+  d: 'panRight',
+  f: 'fit',
+  m: 'marker',
+  '[': 'cause',
+  ']': 'effect',
+  o: 'order',
+  '/': 'filter',
+};
+
+/** With the focus in the diagram its keys work even where single keys are switched off. */
+function obey(lab: Lab, event: KeyboardEvent): void {
+  const command = KEYS[event.key.toLowerCase()];
+  if (
+    event.defaultPrevented ||
+    event.ctrlKey ||
+    event.metaKey ||
+    event.altKey ||
+    command === undefined ||
+    event.target instanceof HTMLInputElement
+  )
+    return;
+  event.preventDefault();
+  timelineCommands[command](lab);
+}
+
+function scrub(lab: Lab, event: KeyboardEvent): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const { length } = lab.store.getState();
+  const forward = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 } as const;
+  if (event.key in forward) {
+    const direction = forward[event.key as keyof typeof forward];
+    if (event.shiftKey) lab.round(direction);
+    else lab.step(direction);
+  } else if (event.key === 'Home') lab.seek(0);
+  else if (event.key === 'End') lab.seek(length - 1);
+  else if (event.key === 'PageUp') lab.landmark(-1);
+  else if (event.key === 'PageDown') lab.landmark(1);
+  else return;
+  event.preventDefault();
+}

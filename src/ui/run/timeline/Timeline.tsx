@@ -1,0 +1,17 @@
+/** The space-time diagram that is the scrubber, or in its place the table that says the same in words. */
+import { useTimeline } from '#ui/shared/use-lab.ts';
+import { EventTable } from './EventTable.tsx';
+import { SpaceTime } from './SpaceTime.tsx';
+import styles from './Timeline.module.css';
+import { Toolbar } from './Toolbar.tsx';
+
+/** Fills its container. */
+export function Timeline() {
+  const shows = useTimeline((state) => state.shows);
+  return (
+    <div className={styles.timeline}>
+      <Toolbar />
+      {shows === 'diagram' ? <SpaceTime /> : <EventTable />}
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+/** What the painters need for one frame, be it on the page or in a saved picture. */
+import { guaranteeOf } from '#app/run/branch.ts';
+import type { LabState } from '#app/state.ts';
+import { promiseStrings } from '#app/verdicts/verdict.ts';
+import { windowOf, type Scene, type Sheet } from './scene.ts';
+import type { Tracks } from '#ui/run/timeline/tracks/tracks.ts';
+
+/** More arrows than this in the window are drawn as density. */
+const CROWD = 1_400;
+
+type Options = Pick<Scene, 'strings' | 'matches' | 'hideHeartbeats' | 'order' | 'markers'>;
+
+export function sceneOf(sheet: Sheet, state: LabState, tracks: Tracks, options: Options): Scene {
+  const protocolStrings = state.plugin.strings[state.language];
+  const newest = state.branch.moments[Math.max(0, tracks.length - 1)]!.world.now;
+  const atHead = state.cursor >= tracks.length - 1;
+  return {
+    ...sheet,
+    ...options,
+    tracks,
+    state,
+    head: atHead ? Math.max(newest, state.time) : newest,
+    epochWord: protocolStrings.epoch,
+    epochText: (epoch) => protocolStrings.epochText(epoch),
+    slotText: (slot) => protocolStrings.slotText?.(slot) ?? String(slot),
+    propertyTitle: (property) =>
+      property === null
+        ? promiseStrings(state.language, guaranteeOf(state.branch)).title
+        : (protocolStrings.properties[property]?.title ?? property),
+    dense: tracks.arrows.count(...windowOf(sheet)) > CROWD,
+  };
+}

@@ -1,0 +1,43 @@
+/** Where the flags stand: neighbours share one, and a flag shows its text only where there is room for it. */
+import { mergeNeighbours } from '#ui/shared/drawing/layout.ts';
+import { inWindow } from '#ui/run/timeline/diagram/paint-marks.ts';
+import { alongOf, widthOf, type Scene } from '#ui/run/timeline/diagram/scene.ts';
+import type { Flag } from '#ui/run/timeline/tracks/faults.ts';
+
+export interface PlacedFlag {
+  readonly key: string;
+  readonly flags: readonly [Flag, ...Flag[]];
+  readonly along: number;
+  /** -1: no room for words, only the sign; it stands in the first row. */
+  readonly row: number;
+}
+
+/** px: sign and padding; and what is longer is cut short. */
+const SIGN = 26;
+const LONGEST = 190;
+/** More than fit on a screen are not worth a button each. */
+const MOST = 60;
+
+/** Fills up `taken` with what the flags need of each row. */
+export function placeFlags(scene: Scene, taken: (readonly [number, number])[][]): readonly PlacedFlag[] {
+  const { layout, tracks, strings } = scene;
+  const gap = layout.vertical ? 26 : 20;
+  const clusters = mergeNeighbours(inWindow(scene, tracks.flags, 200), ({ at }) => alongOf(scene, at), gap).slice(
+    0,
+    MOST,
+  );
+  let second = -Infinity;
+  return clusters.map((flags, index) => {
+    const along = alongOf(scene, flags[0].at);
+    const next = clusters[index + 1];
+    const end =
+      along +
+      Math.min(LONGEST, SIGN + widthOf(scene, flags.length === 1 ? flags[0].text : strings.faults(flags.length), 11));
+    const room = next === undefined ? Infinity : alongOf(scene, next[0].at) - 10;
+    const row = layout.vertical || end <= room ? 0 : layout.rows > 1 && along - 8 >= second ? 1 : -1;
+    if (row === 1) second = end;
+    taken[Math.max(0, row)]?.push([along - 8, row < 0 ? along + 12 : end]);
+    const { seq, at } = flags[0];
+    return { key: `${seq}@${at}×${flags.length}${row < 0 ? '-' : ''}`, flags, along, row };
+  });
+}

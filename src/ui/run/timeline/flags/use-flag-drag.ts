@@ -1,0 +1,105 @@
+/** A flag on its way to another time: dragged by a pointer, or moved with Shift and the arrow keys until Enter. */
+import {
+  useRef,
+  type Dispatch,
+  type KeyboardEvent,
+  type PointerEvent,
+  type RefObject,
+  type SetStateAction,
+} from 'react';
+import type { Millis } from '#model/protocol.ts';
+import { useLab } from '#ui/shared/use-lab.ts';
+import type { Diagram } from '#ui/run/timeline/diagram/diagram.ts';
+import type { Flag } from '#ui/run/timeline/tracks/faults.ts';
+
+export interface Moving {
+  readonly flag: Flag;
+  readonly to: Millis;
+  /** Where it would stand. */
+  readonly place: { readonly left?: number; readonly top?: number };
+}
+
+/** null: all stand still. */
+export type SetMoving = Dispatch<SetStateAction<Moving | null>>;
+
+export interface FlagDrag {
+  readonly handlers: {
+    readonly onBlur: () => void;
+    readonly onPointerDown: (event: PointerEvent) => void;
+    readonly onPointerMove: (event: PointerEvent) => void;
+    readonly onPointerUp: () => void;
+    readonly onPointerCancel: () => void;
+  };
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+  /** Whether the press that ends with this click has moved the flag. */
+  readonly wasDragged: () => boolean;
+}
+
+/** One press of Shift and an arrow key, ms. */
+const NUDGE = 10;
+/** A press becomes a drag when it has moved further, px. */
+const THRESHOLD = 4;
+
+/**
+ * `flag` null: several in one place, which cannot be moved. `onMove`: the run will be computed again with the act at
+ * that time.
+ */
+export function useFlagDrag(
+  flag: Flag | null,
+  diagram: RefObject<Diagram | null>,
+  moving: Moving | null,
+  setMoving: SetMoving,
+  onMove: (text: string, to: Millis) => void,
+): FlagDrag {
+  const lab = useLab();
+  const press = useRef<{ readonly x: number; readonly y: number; moved: boolean } | null>(null);
+  const move = (to: (was: Millis) => Millis): void => {
+    if (flag === null) return;
+    setMoving((was) => {
+      const time = to(was?.to ?? flag.at);
+      return { flag, to: time, place: diagram.current?.placeOf(time) ?? {} };
+    });
+  };
+  const cancel = (): void => setMoving(null);
+  const finish = (): void => {
+    if (moving !== null && moving.to !== moving.flag.at) {
+      onMove(moving.flag.text, moving.to);
+      lab.reschedule(moving.flag.seq, moving.to);
+    }
+    cancel();
+  };
+  return {
+    handlers: {
+      onBlur: cancel,
+      onPointerDown: (event) => {
+        press.current = { x: event.clientX, y: event.clientY, moved: false };
+        event.currentTarget.setPointerCapture(event.pointerId);
+      },
+      onPointerMove: (event) => {
+        const { current } = press;
+        if (current === null || flag === null || diagram.current === null) return;
+        current.moved ||= Math.hypot(event.clientX - current.x, event.clientY - current.y) > THRESHOLD;
+        const time = Math.round(diagram.current.timeUnder(event));
+        if (current.moved) move(() => time);
+      },
+      onPointerUp: finish,
+      onPointerCancel: cancel,
+    },
+    onKeyDown: (event) => {
+      const step = { ArrowRight: NUDGE, ArrowDown: NUDGE, ArrowLeft: -NUDGE, ArrowUp: -NUDGE }[event.key];
+      if (event.shiftKey && step !== undefined && flag !== null) {
+        event.preventDefault();
+        move((was) => Math.max(0, was + step));
+      } else if (moving !== null && (event.key === 'Enter' || event.key === 'Escape')) {
+        event.preventDefault();
+        if (event.key === 'Enter') finish();
+        else cancel();
+      }
+    },
+    wasDragged: () => {
+      const moved = press.current?.moved === true;
+      press.current = null;
+      return moved;
+    },
+  };
+}

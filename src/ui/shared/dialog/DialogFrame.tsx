@@ -1,0 +1,110 @@
+/** What all dialogs share: a title, a sentence, a form, and a way out that changes nothing. */
+import { Dialog } from '@base-ui/react/dialog';
+import { X } from 'lucide-react';
+import { useRef, type ReactNode, type SubmitEvent } from 'react';
+import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import styles from './dialogs.module.css';
+import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+
+interface FrameProps {
+  readonly title: string;
+  readonly text?: string;
+  readonly children: ReactNode;
+  readonly submit?: () => void;
+  readonly submitLabel?: string;
+  /** One more button, beside the one that submits. */
+  readonly alternative?: ReactNode;
+  readonly wide?: boolean;
+  /** Absent: it is the one that the lab asks. */
+  readonly close?: (() => void) | undefined;
+  readonly invalid?: boolean;
+}
+
+export function DialogFrame({
+  title,
+  text,
+  children,
+  submit,
+  submitLabel,
+  alternative,
+  wide = false,
+  close,
+  invalid = false,
+}: FrameProps) {
+  const lab = useLab();
+  const strings = useStrings(dialogStrings);
+  const popup = useRef<HTMLDivElement>(null);
+  const onSubmit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (!invalid) submit?.();
+  };
+  return (
+    <Dialog.Root
+      open
+      onOpenChange={(open) => {
+        if (open) return;
+        if (close === undefined) lab.openDialog(null);
+        else close();
+      }}
+    >
+      <Dialog.Portal>
+        <Dialog.Backdrop className={styles.backdrop} />
+        <Dialog.Popup
+          ref={popup}
+          className={`${styles.popup} ${wide ? styles.wide : ''}`}
+          initialFocus={() =>
+            popup.current?.querySelector<HTMLElement>(
+              '[data-first], form input:not([type=radio]:not(:checked)), form select, form textarea',
+            ) ?? popup.current
+          }
+        >
+          <div className={styles.head}>
+            <Dialog.Title className={styles.title}>{title}</Dialog.Title>
+            <Dialog.Close className={controls.icon} aria-label={strings.close}>
+              <X size={16} aria-hidden />
+            </Dialog.Close>
+          </div>
+          {text !== undefined && <Dialog.Description className={styles.text}>{text}</Dialog.Description>}
+          <form className={styles.form} noValidate onSubmit={onSubmit}>
+            {children}
+            {submit !== undefined && (
+              <div className={styles.actions}>
+                <Dialog.Close className={controls.button}>{strings.cancel}</Dialog.Close>
+                {alternative}
+                <button type="submit" className={controls.primary} disabled={invalid}>
+                  {submitLabel ?? strings.apply}
+                </button>
+              </div>
+            )}
+          </form>
+        </Dialog.Popup>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+/** A labelled field with `hint` below it, shown as an error if `wrong`. */
+export function Field({
+  label,
+  children,
+  hint,
+  wrong = false,
+}: {
+  readonly label: string;
+  readonly children: ReactNode;
+  readonly hint?: string | undefined;
+  readonly wrong?: boolean;
+}) {
+  return (
+    <label className={styles.field}>
+      <span className={styles.label}>{label}</span>
+      {children}
+      {hint !== undefined && (
+        <span className={wrong ? styles.wrong : styles.hint} role={wrong ? 'alert' : undefined}>
+          {hint}
+        </span>
+      )}
+    </label>
+  );
+}

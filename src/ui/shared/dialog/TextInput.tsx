@@ -1,0 +1,47 @@
+/** A text that takes effect with Enter or when it is left. Escape leaves the old one, and only then closes what is around. */
+import { useState } from 'react';
+import controls from '#ui/shared/theme/controls.module.css';
+
+/** `valid`: false marks the text; the form refuses it. `entered`: after Enter. */
+export function TextInput({
+  initial,
+  commit,
+  entered,
+  valid = () => true,
+  ...rest
+}: {
+  readonly initial: string;
+  readonly commit: (typed: string) => void;
+  readonly entered?: () => void;
+  readonly valid?: (typed: string) => boolean;
+} & Omit<React.ComponentProps<'input'>, 'value' | 'onChange' | 'onBlur' | 'onKeyDown' | 'className'>) {
+  const [typed, setTyped] = useState(initial);
+  const [known, setKnown] = useState(initial);
+  if (known !== initial) {
+    setKnown(initial);
+    setTyped(initial);
+  }
+  const take = (): void => {
+    if (typed !== initial) commit(typed);
+  };
+  return (
+    <input
+      {...rest}
+      className={controls.field}
+      value={typed}
+      aria-invalid={!valid(typed)}
+      onChange={(event) => setTyped(event.target.value)}
+      onBlur={take}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter') {
+          event.preventDefault();
+          take();
+          entered?.();
+        } else if (event.key === 'Escape' && typed !== initial) {
+          event.stopPropagation();
+          setTyped(initial);
+        }
+      }}
+    />
+  );
+}

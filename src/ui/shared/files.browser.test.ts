@@ -1,0 +1,83 @@
+/** Files that people bring open where they belong, and the run beneath them stays. */
+import { createElement } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, onTestFinished, test } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import { Lab } from '#app/lab.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { plugins } from '#protocols/index.ts';
+import { LabContext } from './use-lab.ts';
+import { App } from '#ui/root/App.tsx';
+import { providePlugins } from './loading/plugins.ts';
+import { openBlob } from './files.ts';
+import './theme/tokens.css';
+import './theme/page.css';
+
+async function openLab(): Promise<Lab> {
+  await page.viewport(1_300, 800);
+  providePlugins(plugins);
+  const plugin = await plugins[0]!.load();
+  const { scenario, id } = plugin.scenarios[0]!;
+  const lab = new Lab(async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }), plugin, scenario, {
+    scenarioId: id,
+  });
+  const element = document.body.appendChild(document.createElement('div'));
+  const root = createRoot(element);
+  onTestFinished(() => {
+    root.unmount();
+    lab.dispose();
+    element.remove();
+  });
+  root.render(createElement(LabContext, { value: lab }, createElement(App)));
+  return lab;
+}
+
+const dialog = page.getByRole('dialog');
+
+test('a plan fills the form of a new scenario of the same protocol; the run stays until it starts', async () => {
+  const lab = await openLab();
+  const { branch } = lab.store.getState();
+  await openBlob(lab, new File(['# two leaders\r\n1200ms partition n1,n2 | n3,n4,n5\r\n2s heal\r\n'], 'plan.txt'));
+  const plan = dialog.getByRole('textbox', { name: 'Plan' });
+  await expect.element(plan).toHaveValue('# two leaders\n1200ms partition n1,n2 | n3,n4,n5\n2s heal');
+  expect(lab.store.getState().branch).toBe(branch);
+  await dialog.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect.poll(() => lab.store.getState().branch.scenario.plan.length).toBe(2);
+});
+
+test('a log of servers that nobody knows is read by the expression that a person gives', async () => {
+  const lab = await openLab();
+  await openBlob(lab, new File(['alice begins\nbob hears\nbob ends\n'], 'own.log'));
+  await expect.element(dialog.getByRole('heading', { name: 'How is this log read?' })).toBeVisible();
+  await dialog.getByRole('button', { name: 'Read the log' }).click();
+  await expect.element(dialog).toHaveTextContent('3 events on 2 lanes');
+  await expect.element(dialog).toHaveTextContent('Log of servers');
+});
+
+test('with every step of etcd stands what each server is', async () => {
+  const lab = await openLab();
+  const event = (nid: string, name: string, role: string, term: number): string =>
+    `{"tag":"trace","event":{"name":"${name}","nid":"${nid}","state":{"term":${term},"vote":"0","commit":0},"role":"${role}","log":2,"conf":[["1","2"],[]]}}\n`;
+  const text = [
+    event('1', 'InitState', 'StateFollower', 1),
+    event('2', 'InitState', 'StateFollower', 1),
+    event('1', 'BecomeLeader', 'StateLeader', 2),
+  ].join('');
+  await openBlob(lab, new File([text], 'etcd.ndjson'));
+  await expect.element(dialog).toHaveTextContent('3 events on 2 lanes');
+  (dialog.getByRole('slider', { name: 'Event' }).element() as HTMLElement).focus();
+  await userEvent.keyboard('{End}');
+  await expect.element(dialog.getByRole('region', { name: 'Details' })).toHaveTextContent('role leader');
+});
+
+test('an object may start with a value, and the history is checked anew', async () => {
+  const lab = await openLab();
+  const line = (type: string, value: string): string =>
+    `{:process 0 :type :${type} :f :get :key "x" :value ${value}}\n`;
+  await openBlob(lab, new File([line('invoke', 'nil'), line('ok', '0')], 'zero.edn'));
+  await expect.element(dialog).toHaveTextContent('Not linearizable');
+  await dialog.getByRole('textbox', { name: 'Starts with' }).fill('0');
+  await userEvent.keyboard('{Enter}');
+  await expect.element(dialog).not.toHaveTextContent('Not linearizable');
+  await expect.element(dialog.getByRole('textbox', { name: 'Starts with' })).toHaveValue('0');
+});

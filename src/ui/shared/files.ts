@@ -1,0 +1,80 @@
+/** Files: runs are saved by button; runs and histories are opened by button or by drop. */
+import { openFileText, sharedRun } from '#app/address/address.ts';
+import { comparisonOf } from '#app/compare/comparison-status.ts';
+import type { Lab } from '#app/lab.ts';
+import { admitFile, textOfFile } from '#app/files/file-text.ts';
+import { isLessonPlayer } from '#app/course/lesson-status.ts';
+import { guideOf } from '#app/guide/guide-status.ts';
+import { beginScenario } from '#app/scenarios/open-scenario.ts';
+import { appStrings } from '#app/strings/strings.ts';
+import { TextError } from '#model/sentence.ts';
+import { followerOf } from './hooks/use-live.ts';
+import { plugins } from './loading/plugins.ts';
+
+/** Downloads the branch on screen, or both runs of a comparison, as a readable file. */
+export async function saveFile(lab: Lab): Promise<void> {
+  const { plugin, branch } = lab.store.getState();
+  const comparison = comparisonOf(lab).getState();
+  const [text, name] =
+    comparison === null
+      ? [
+          (await import('#app/share/file.ts')).writeFile(plugin, sharedRun(lab)),
+          `${branch.scenario.protocol}-${branch.moments.length - 1}-events`,
+        ]
+      : [
+          (await import('#app/compare/address.ts')).fileOfPair(comparison),
+          comparison.branches.map(({ scenario }) => scenario.protocol).join('-vs-'),
+        ];
+  download(text, `${name}.lab.json`, 'application/json');
+}
+
+/** Gives the visitor a file with that content. */
+export function download(content: BlobPart, name: string, type: string): void {
+  const url = URL.createObjectURL(new Blob([content], { type }));
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(url), 10_000);
+}
+
+export function openFile(lab: Lab): void {
+  const input = document.createElement('input');
+  input.type = 'file';
+  input.accept = '.html,.json,.jsonl,.ndjson,.edn,.log,.txt,application/json,text/plain';
+  input.addEventListener('change', () => {
+    const file = input.files?.[0];
+    if (file !== undefined) void openBlob(lab, file);
+  });
+  input.click();
+}
+
+export async function openBlob(lab: Lab, file: File): Promise<void> {
+  if (lab.store.getState().live !== undefined) return followerOf(lab).run.open();
+  try {
+    admitFile(file.size);
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    await openFileText(lab, plugins(), textOfFile(bytes), file.name);
+  } catch (error) {
+    if (!(error instanceof TextError)) throw error;
+    const { language } = lab.store.getState();
+    const { problems, sentence } = appStrings[language];
+    lab.showProblem({ kind: 'file', title: problems.file, detail: sentence(error.said[language]) });
+  }
+}
+
+/** The same scenario from its beginning, without what was done by hand. */
+export function restartScenario(lab: Lab): void {
+  const guide = guideOf(lab).getState();
+  if (isLessonPlayer(guide))
+    return void import('#app/course/open.ts').then(({ openLesson }) =>
+      openLesson(lab, plugins(), guide.lesson, { hideWhy: guide.lesson.hideWhy }),
+    );
+  const comparison = comparisonOf(lab).getState();
+  if (comparison !== null) return void comparison.restart().then(() => lab.play());
+  const { plugin, branch, scenarioId: id } = lab.store.getState();
+  const preset = plugin.scenarios.find((other) => other.id === id);
+  if (preset === undefined) return void lab.open(plugin, branch.scenario, id).then(() => lab.play());
+  // Its own plan: a guide drops what is left of it when the reader is to act.
+  void beginScenario(lab, plugin, { ...preset, scenario: { ...branch.scenario, plan: preset.scenario.plan } });
+}

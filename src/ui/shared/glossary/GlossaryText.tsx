@@ -1,0 +1,63 @@
+/**
+ * Sentences in which the words of the glossary explain themselves. They are one stop for Tab, and the arrow keys lead from
+ * word to word: a list of rules would otherwise have a hundred stops.
+ */
+import { memo, use, type KeyboardEvent } from 'react';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { LazyPart } from '#ui/shared/loading/lazy.tsx';
+import { useLabState } from '#ui/shared/use-lab.ts';
+import { Explained } from './Explained.tsx';
+import { glossaryOf } from './glossary.ts';
+import { piecesOf } from './sentence.ts';
+
+interface Props {
+  readonly text: string;
+  /** A text next to this one, whose words need not be explained twice. */
+  readonly beside?: string;
+  /** Whose glossary applies; absent: that of the run on screen. */
+  readonly plugin?: ProtocolPlugin;
+}
+
+export const GlossaryText = memo(function GlossaryText(props: Props) {
+  return (
+    <LazyPart fallback={props.text}>
+      <Pieces {...props} />
+    </LazyPart>
+  );
+});
+
+function Pieces({ text, beside, plugin }: Props) {
+  const { shown, language } = useLabState((state) => ({ shown: state.plugin, language: state.language }));
+  const glossary = use(glossaryOf(plugin ?? shown, language));
+  const pieces = piecesOf(glossary, text, beside);
+  const [first, second] = pieces.filter(({ meaning }) => meaning !== null);
+  if (first === undefined) return text;
+  return (
+    <span>
+      {pieces.map((piece) =>
+        piece.meaning === null ? (
+          piece.text
+        ) : (
+          <Explained
+            key={piece.text}
+            word={piece.text}
+            meaning={piece.meaning}
+            keyHint={second === undefined ? undefined : glossary.otherWords}
+            tabIndex={piece === first ? 0 : -1}
+            onKeyDown={toNeighbour}
+          />
+        ),
+      )}
+    </span>
+  );
+}
+
+function toNeighbour(event: KeyboardEvent<HTMLButtonElement>): void {
+  const { key, altKey, ctrlKey, metaKey, currentTarget: word } = event;
+  if (altKey || ctrlKey || metaKey || (key !== 'ArrowLeft' && key !== 'ArrowRight')) return;
+  // Elsewhere these keys step through the run, which would replace the text.
+  event.preventDefault();
+  event.stopPropagation();
+  const strings = [...word.parentElement!.querySelectorAll('button')];
+  strings[strings.indexOf(word) + (key === 'ArrowRight' ? 1 : -1)]?.focus();
+}

@@ -1,0 +1,14 @@
+/** `WordTips` for a part of the first picture, which is shown before the glossary's code is fetched. */
+import { Deferred } from '#ui/shared/loading/deferred.tsx';
+import { lazyPart } from '#ui/shared/loading/lazy.tsx';
+import type { WordTipsProps } from './WordTips.tsx';
+
+const WordTips = lazyPart(async () => (await import('./WordTips.tsx')).WordTips);
+
+export function LaterWordTips(props: WordTipsProps) {
+  return (
+    <Deferred fallback={null}>
+      <WordTips {...props} />
+    </Deferred>
+  );
+}

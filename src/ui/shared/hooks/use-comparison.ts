@@ -1,0 +1,13 @@
+import { useStore } from 'zustand';
+import { comparisonOf } from '#app/compare/comparison-status.ts';
+import type { Comparison } from '#app/compare/comparison.ts';
+import { useLab } from '#ui/shared/use-lab.ts';
+
+export interface ComparisonProps {
+  readonly comparison: Comparison;
+}
+
+/** null: one run is on screen. */
+export function useComparison(): Comparison | null {
+  return useStore(comparisonOf(useLab()));
+}

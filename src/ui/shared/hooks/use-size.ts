@@ -1,0 +1,21 @@
+/** The size of an element in CSS pixels, known before the first paint. */
+import { useLayoutEffect, useState, type RefObject } from 'react';
+import type { Size } from '#ui/run/stage/geometry/layout.ts';
+
+export function useSize(ref: RefObject<HTMLElement | null>): Size | null {
+  const [size, setSize] = useState<Size | null>(null);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (element === null) return;
+    const measure = () => {
+      const { clientWidth: width, clientHeight: height } = element;
+      if (width === 0 || height === 0) return; // Not laid out yet: no size to draw for.
+      setSize((was) => (was?.width === width && was.height === height ? was : { width, height }));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [ref]);
+  return size;
+}

@@ -1,0 +1,29 @@
+/**
+ * Around parts that are fetched when they are needed: if one fails to load, that is reported, and the rest goes on
+ * working.
+ */
+import { Component, type ReactNode } from 'react';
+import type { Lab } from '#app/lab.ts';
+import { LabContext } from '#ui/shared/use-lab.ts';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+
+export class LoadErrorBoundary extends Component<{ readonly children: ReactNode }> {
+  static override readonly contextType = LabContext;
+  static readonly getDerivedStateFromError = () => ({ missing: true });
+  override readonly state = { missing: false };
+
+  override componentDidCatch(error: unknown): void {
+    const lab = this.context as Lab;
+    const strings = shellStrings[lab.store.getState().language];
+    lab.openDialog(null);
+    lab.showProblem({
+      kind: 'code',
+      title: strings.partMissing,
+      detail: strings.partMissingDetail(error instanceof Error ? error.message : String(error)),
+    });
+  }
+
+  override render(): ReactNode {
+    return this.state.missing ? null : this.props.children;
+  }
+}

@@ -1,0 +1,51 @@
+/** A citation leads to the full reference of the work that it names, also from a view that covers the run. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import type { Lab } from '#app/lab.ts';
+import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
+import { plugins } from '#protocols/index.ts';
+import { labOnPage } from '#ui/root/lab-on-page.ts';
+import { openPartOf } from '#ui/run/open-part.ts';
+
+/** Code is fetched on the way, and the machine may be busy. */
+const PATIENT = { timeout: 20_000 };
+/** A whole test, ms. */
+const LONG = 120_000;
+let lab: Lab;
+
+beforeAll(async () => {
+  await page.viewport(1_440, 900);
+  lab = await labOnPage(plugins, async (protocol) => ({ host: new InPlaceHost(protocol), fallback: null }));
+}, LONG);
+afterAll(() => lab.dispose());
+
+const focused = () => document.activeElement?.textContent;
+
+test(
+  'from a property of the run',
+  async () => {
+    openPartOf(lab).setState({ tab: 'laws' });
+    await page.getByRole('button', { name: 'Raft §3.4, Election Safety' }).click(PATIENT);
+    await expect.element(page.getByRole('dialog', { name: 'References' }), PATIENT).toBeVisible();
+    await expect.poll(focused, PATIENT).toContain('Diego Ongaro: Consensus: Bridging Theory and Practice');
+    await expect
+      .element(page.getByRole('link', { name: 'Consensus: Bridging Theory and Practice' }), PATIENT)
+      .toHaveAttribute('href', 'https://github.com/ongardie/dissertation');
+    await userEvent.keyboard('{Escape}');
+    await expect.poll(() => lab.store.getState().dialog, PATIENT).toBe(null);
+  },
+  LONG,
+);
+
+test(
+  'from the rule lab, which stays where it was',
+  async () => {
+    lab.openDialog({ type: 'rules' });
+    await page.getByRole('button', { name: 'CUBRID PR#7554' }).first().click(PATIENT);
+    await expect.poll(focused, PATIENT).toContain('CUBRID/cubrid/issues/7554');
+    await userEvent.keyboard('{Escape}');
+    await expect.element(page.getByRole('dialog', { name: 'References' }), PATIENT).not.toBeInTheDocument();
+    expect(lab.store.getState().dialog).toEqual({ type: 'rules' });
+  },
+  LONG,
+);

@@ -1,0 +1,36 @@
+/** One tooltip for all marks of a panel: what a mark says to a screen reader, for those who point or tab. */
+import { Tooltip } from '@base-ui/react/tooltip';
+import { DECIDED } from '#ui/run/panels/decided.ts';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import styles from './Tip.module.css';
+import type { TipTarget } from './use-tip.ts';
+
+export function Tip({ tip: { mark, anchor, text: given, hide } }: { readonly tip: TipTarget }) {
+  const { why } = useStrings(panelStrings);
+  const text =
+    mark?.isConnected === true ? (given ?? mark.getAttribute('data-tip') ?? mark.getAttribute('aria-label')) : null;
+  return (
+    <Tooltip.Root
+      open={text !== null}
+      onOpenChange={(open) => {
+        if (!open) hide();
+      }}
+    >
+      <Tooltip.Portal>
+        <Tooltip.Positioner
+          anchor={anchor ?? mark}
+          side="top"
+          sideOffset={4}
+          collisionPadding={8}
+          className={styles.place}
+        >
+          <Tooltip.Popup className={styles.tip}>
+            <span>{text}</span>
+            {mark?.matches(DECIDED) === true && <div>{why.decided}</div>}
+          </Tooltip.Popup>
+        </Tooltip.Positioner>
+      </Tooltip.Portal>
+    </Tooltip.Root>
+  );
+}

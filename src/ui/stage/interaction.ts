@@ -1,8 +1,0 @@
-/** What can be done on the stage by pointer and keyboard; it comes with the panels. */
-import { FaultMenu } from '#ui/faults/FaultMenu.tsx';
-import { WordTips } from '#ui/glossary/WordTips.tsx';
-import type { Interaction } from './Stage.tsx';
-import { useDraw } from './use-draw.ts';
-import { useRoving } from './use-roving.ts';
-
-export const interaction: Interaction = { Menu: FaultMenu, Tips: WordTips, useDraw, useRoving };
