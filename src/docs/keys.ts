@@ -1,7 +1,7 @@
 /** The page on keys, from the lists that the keys are bound from. */
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { FAULT_KEYS, sampleNodes } from '#ui/root/help/fault-keys.ts';
-import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+import { helpStrings } from '#ui/root/help/strings/strings.ts';
 import { faultStrings } from '#ui/run/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
 import { commands } from '#ui/root/commands/commands.ts';
@@ -11,7 +11,7 @@ import { code, page, table } from './markdown.ts';
 
 export function keysPage(): string {
   const shell = shellStrings[FIXED_LANGUAGE];
-  const { help } = dialogStrings[FIXED_LANGUAGE];
+  const help = helpStrings[FIXED_LANGUAGE];
   const faults = faultStrings[FIXED_LANGUAGE];
   const bound = commands.filter(({ keys }) => keys.length > 0);
   return page(

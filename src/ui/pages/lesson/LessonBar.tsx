@@ -18,7 +18,7 @@ import { LessonFrame, type LessonStep } from './LessonFrame.tsx';
 import { LessonResult } from './LessonResult.tsx';
 import { QuestionForm } from './QuestionForm.tsx';
 import { useNamedNodes } from './use-named-nodes.ts';
-import { learnStrings } from '#ui/pages/course/strings/strings.ts';
+import { lessonStrings } from './strings/strings.ts';
 
 interface Props {
   readonly player: LessonPlayer;
@@ -26,7 +26,7 @@ interface Props {
 type StepProps = Props & { readonly step: LessonStep };
 
 export function LessonBar({ player }: Props) {
-  const strings = useStrings(learnStrings).lesson;
+  const strings = useStrings(lessonStrings);
   const state = useStore(player.store);
   const reduced = useReducedMotion();
   const begun = useLabState(({ status }) => status === 'playing');
@@ -74,7 +74,7 @@ function stepOf(player: LessonPlayer, state: GuideState, begun: boolean): Lesson
 }
 
 function Sentence({ player, step }: StepProps) {
-  const strings = useStrings(learnStrings).lesson;
+  const strings = useStrings(lessonStrings);
   const { elsewhere } = useStrings(guideStrings);
   const { say, hint, right, answer } = useStore(player.store);
   const { aim, key, logs } = player.lesson;
@@ -121,7 +121,7 @@ function Question({ player }: Props) {
 
 function StepButton({ player, step }: StepProps) {
   const lab = useLab();
-  const strings = useStrings(learnStrings).lesson;
+  const strings = useStrings(lessonStrings);
   const state = useStore(player.store);
   if (step === 'run') return <NextButton player={player} state={state} />;
   const [text, press] =

@@ -11,7 +11,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './lesson.module.css';
 import { shortCourse } from './short-course.ts';
-import { learnStrings } from '#ui/pages/course/strings/strings.ts';
+import { lessonStrings } from './strings/strings.ts';
 
 export type ShownLesson = Lesson & { readonly hideWhy: boolean };
 export type LessonStep = 'before' | 'run' | 'question' | 'task' | 'elsewhere' | 'result';
@@ -27,7 +27,7 @@ interface Props {
 
 export function LessonFrame({ lesson, step, status, close, children }: Props) {
   const lab = useLab();
-  const strings = useStrings(learnStrings).lesson;
+  const strings = useStrings(lessonStrings);
   const { title } = useStrings(courseStrings).lessons[lesson.id];
   const embedded = useLabState((state) => state.embedded);
   const next = useNextLesson(lesson);

@@ -8,7 +8,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './lesson.module.css';
 import { useNextLesson, type ShownLesson } from './LessonFrame.tsx';
-import { learnStrings } from '#ui/pages/course/strings/strings.ts';
+import { lessonStrings } from './strings/strings.ts';
 
 interface Props {
   readonly lesson: ShownLesson;
@@ -22,7 +22,7 @@ interface Props {
 
 export function LessonResult(props: Props) {
   const { lesson, question, answer, again, close } = props;
-  const strings = useStrings(learnStrings).lesson;
+  const strings = useStrings(lessonStrings);
   const { why } = useStrings(courseStrings).lessons[lesson.id];
   const next = useNextLesson(lesson);
   const id = useId();
@@ -61,7 +61,7 @@ function ignoreRepeated(event: MouseEvent): void {
 }
 
 function Outcomes({ question: { options, right }, answer, alternatives }: Props) {
-  const strings = useStrings(learnStrings).lesson;
+  const strings = useStrings(lessonStrings);
   return (
     <ul className={styles.outcomes}>
       {options.map((option, i) => (

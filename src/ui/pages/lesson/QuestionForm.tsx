@@ -3,7 +3,7 @@ import { useId } from 'react';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './lesson.module.css';
-import { learnStrings } from '#ui/pages/course/strings/strings.ts';
+import { lessonStrings } from './strings/strings.ts';
 
 interface Props {
   readonly ask: string;
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function QuestionForm({ ask, options, chosen, choose, answer }: Props) {
-  const strings = useStrings(learnStrings).lesson;
+  const strings = useStrings(lessonStrings);
   const name = useId();
   return (
     <form

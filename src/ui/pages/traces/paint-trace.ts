@@ -2,11 +2,18 @@
 import type { Execution } from '#app/traces/trace.ts';
 import type { PaneLayout } from '#ui/shared/drawing/pane-layout.ts';
 import { epochColour } from '#ui/shared/theme/epochs.ts';
-import { distanceTo } from '#ui/run/timeline/diagram/hit.ts';
 import { laneAt, type Layout } from '#ui/shared/drawing/layout.ts';
-import { fillHead, strokeAll, type Line } from '#ui/run/timeline/diagram/paint-arrows.ts';
-import { paintBackground, paintTicks } from '#ui/run/timeline/diagram/paint-marks.ts';
-import { alongOf, rotateCanvas, widthOf, windowOf, write, type Sheet } from '#ui/run/timeline/diagram/scene.ts';
+import {
+  alongOf,
+  paintBackground,
+  rotateCanvas,
+  widthOf,
+  windowOf,
+  write,
+  type Sheet,
+} from '#ui/shared/drawing/sheet.ts';
+import { paintTicks } from '#ui/shared/drawing/ticks.ts';
+import { distanceTo, fillHead, strokeAll, type Line } from '#ui/shared/drawing/lines.ts';
 import type { Fold, Mark } from './fold.ts';
 
 export interface TraceScene {

@@ -19,6 +19,7 @@ import { hasKeyboard, joinKeyboard } from '#ui/shared/keyboard/keyboard-owner.ts
 import { followFocus, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
 import { timeCommands, type Command } from './time-commands.ts';
 import { keptForDialog } from '#ui/shared/keyboard/typed-ahead.ts';
+import { TYPING } from '#ui/shared/keyboard/typing.ts';
 
 /** Keys of one layout alone; they go before the lab's commands. */
 export type OwnKeys = readonly (Omit<Command, 'id'> & { readonly id?: never })[];
@@ -106,11 +107,6 @@ function rests(lab: Lab, event: KeyboardEvent, reach: 'single' | 'edits' | 'ever
   if (presenting && !presses && !event.key.startsWith('Arrow')) return false;
   return within('input, select') || (presses && within('button, a, [role="button"], [role="tab"], [role="switch"]'));
 }
-
-/** Where keys make text; the other kinds of input are controls. */
-export const TYPING = `textarea, [contenteditable], input:not(${['checkbox', 'radio', 'range', 'button']
-  .map((type) => `[type=${type}]`)
-  .join()})`;
 
 function selectByDigit(lab: Lab, key: string): boolean {
   const node = clusterOf(lab.store.getState().branch).servers[Number(key) - 1];

@@ -11,11 +11,11 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import { FAULT_KEYS, sampleNodes } from './fault-keys.ts';
 import styles from '#ui/shared/dialog/dialogs.module.css';
-import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+import { helpStrings } from './strings/strings.ts';
 
 export function HelpDialog() {
   const lab = useLab();
-  const strings = useStrings(dialogStrings).help;
+  const strings = useStrings(helpStrings);
   const shell = useStrings(shellStrings);
   const faults = useStrings(faultStrings);
   const own = useStrings(attachedStrings).help;

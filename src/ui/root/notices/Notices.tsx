@@ -12,10 +12,12 @@ import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import styles from './Notices.module.css';
 import { shellStrings } from '#ui/root/strings/strings.ts';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 
 export function Notices() {
   const lab = useLab();
   const strings = useStrings(shellStrings);
+  const common = useStrings(commonStrings);
   const { problem, progress, fetching, status, reason, language } = useLabState(
     ({ problem, progress, fetching, status, host, language }) => ({
       problem,
@@ -45,7 +47,7 @@ export function Notices() {
           <button
             type="button"
             className={controls.icon}
-            aria-label={strings.dismiss}
+            aria-label={common.dismiss}
             onClick={() => lab.showProblem(null)}
           >
             <X size={16} aria-hidden />
@@ -55,7 +57,7 @@ export function Notices() {
       {reason !== null && !seen && problem === null && (
         <div className={`${styles.notice} ${styles.state}`} role="status">
           <div className={styles.text}>{strings.inPlaceWhy(appStrings[language].problems.hostWhy[reason])}</div>
-          <button type="button" className={controls.icon} aria-label={strings.dismiss} onClick={() => setSeen(true)}>
+          <button type="button" className={controls.icon} aria-label={common.dismiss} onClick={() => setSeen(true)}>
             <X size={16} aria-hidden />
           </button>
         </div>
@@ -67,19 +69,20 @@ export function Notices() {
       )}
       {fetching !== null && (
         <div className={`${styles.notice} ${styles.fetching}`} role="status">
-          {strings.fetching(fetching.name)}
+          {common.fetching(fetching.name)}
         </div>
       )}
-      {progress !== null && (
-        <div className={styles.notice} role="status">
-          {strings.loading(Math.floor(progress * 100))}
-          <progress
-            className={styles.progress}
-            value={progress}
-            aria-label={strings.loading(Math.floor(progress * 100))}
-          />
-        </div>
-      )}
+      {progress !== null && <ReplayProgress progress={progress} />}
+    </div>
+  );
+}
+
+function ReplayProgress({ progress }: { readonly progress: number }) {
+  const text = useStrings(shellStrings).loading(Math.floor(progress * 100));
+  return (
+    <div className={styles.notice} role="status">
+      {text}
+      <progress className={styles.progress} value={progress} aria-label={text} />
     </div>
   );
 }

@@ -6,8 +6,8 @@ import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 import styles from './Notices.module.css';
-import { shellStrings } from '#ui/root/strings/strings.ts';
 
 const ClaimBar = lazyPart(async () => (await import('#ui/pages/course/claims/ClaimBar.tsx')).ClaimBar);
 
@@ -17,7 +17,7 @@ export function ScenarioLine() {
 }
 
 function WatchLine() {
-  const strings = useStrings(shellStrings);
+  const strings = useStrings(commonStrings);
   const protocolStrings = useProtocolStrings();
   const { scenarioId, about } = useLabState(({ scenarioId, about }) => ({ scenarioId, about }));
   const [read, setRead] = useState('');

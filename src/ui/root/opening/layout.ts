@@ -1,7 +1,7 @@
 /** Where the few figures of the opening stand: one server above two, what each has stored below it, clients beside them. */
 import type { NodeId } from '#model/protocol.ts';
 import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
-import type { Size } from '#ui/run/stage/geometry/layout.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
 
 export interface Layout extends Size {
   /** Of a server's ring. */

@@ -1,7 +1,8 @@
 /** The stage for an audience: the usual order, but the ring is stretched over all the room, and servers are as large as fits. */
 import type { NodeId } from '#model/protocol.ts';
 import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
-import type { Layout, Size } from '#ui/run/stage/geometry/layout.ts';
+import type { Layout } from '#ui/run/stage/geometry/layout.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
 import { LABEL } from './scale.ts';
 
 /** For votes above a server, and words below and beside it, px. */

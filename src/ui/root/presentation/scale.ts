@@ -1,5 +1,5 @@
 /** How much a presentation enlarges what the lab draws. */
-import type { Size } from '#ui/run/stage/geometry/layout.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
 
 /** The size of the stage's labels before they are enlarged, px. */
 export const LABEL = 11;

@@ -2,7 +2,6 @@
 import type { CommandId } from '#ui/root/commands/time-commands.ts';
 
 export interface ShellStrings {
-  readonly brand: string;
   readonly nodes: (protocol: string, servers: number) => string;
   /** The same, behind the protocol's name. */
   readonly size: (servers: number) => string;
@@ -25,25 +24,18 @@ export interface ShellStrings {
   readonly compare: string;
   readonly more: string;
   readonly branches: string;
-  readonly branch: (id: number, name: string) => string;
-  readonly firstBranch: string;
   readonly rename: string;
   readonly stage: string;
   readonly panels: string;
   readonly timeline: string;
   readonly resizeAcross: string;
   readonly resizeDown: string;
-  readonly dismiss: string;
   readonly goOn: string;
   readonly loading: (percent: number) => string;
   readonly inPlace: string;
   readonly inPlaceWhy: (reason: string) => string;
   readonly workers: (living: number) => string;
   readonly dropHere: string;
-  /** `name`: of what is fetched, empty if nobody knows yet. */
-  readonly fetching: (name: string) => string;
-  readonly partMissing: string;
-  readonly partMissingDetail: (why: string) => string;
   readonly language: string;
   readonly theme: string;
   readonly themes: { readonly system: string; readonly light: string; readonly dark: string };

@@ -6,10 +6,12 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
 import { shownKey } from '#ui/root/commands/time-commands.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 
 export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
   const lab = useLab();
   const strings = useStrings(shellStrings);
+  const common = useStrings(commonStrings);
   const { branches, branchId } = useLabState(({ branches, branchId }) => ({ branches, branchId }));
   const compares = useLabState((state) => isOffered('compare', state));
   return (
@@ -25,7 +27,7 @@ export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
               {branches.map(({ id, name }) => (
                 <Menu.RadioItem key={id} value={id} className={controls.item} closeOnClick>
                   <span>{id === branchId ? '●' : '○'}</span>
-                  {strings.branch(id, name === '' ? strings.firstBranch : name)}
+                  {common.branch(id, name === '' ? common.firstBranch : name)}
                 </Menu.RadioItem>
               ))}
             </Menu.RadioGroup>

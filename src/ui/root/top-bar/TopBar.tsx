@@ -11,6 +11,7 @@ import { Transport } from './Transport.tsx';
 import styles from './TopBar.module.css';
 import { useFittingItems } from './use-fitting-items.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 
 const ProtocolMenu = lazyPart(async () => (await import('./ProtocolMenu.tsx')).ProtocolMenu);
 const Subject = lazyPart(async () => (await import('#ui/run/attach/AttachedBar.tsx')).Subject);
@@ -18,7 +19,7 @@ const Tools = lazyPart(async () => (await import('./Tools.tsx')).Tools);
 const ScenarioPicker = lazyPart(async () => (await import('./ScenarioPicker.tsx')).ScenarioPicker);
 
 export function TopBar({ narrow }: { readonly narrow: boolean }) {
-  const strings = useStrings(shellStrings);
+  const { brand } = useStrings(commonStrings);
   const bar = useFittingItems(
     useLabState(({ plugin, language, scenarioId }) => `${plugin.strings[language].name} ${scenarioId}`),
   );
@@ -26,7 +27,7 @@ export function TopBar({ narrow }: { readonly narrow: boolean }) {
     <header ref={bar} className={styles.bar}>
       <h1 className={styles.brand}>
         <Logo />
-        <span className={styles.name}>{strings.brand}</span>
+        <span className={styles.name}>{brand}</span>
       </h1>
       <Pickers />
       {!narrow && <Transport />}

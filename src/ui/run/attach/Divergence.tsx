@@ -2,16 +2,16 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import type { LiveStatus } from '#app/attach/live/wire.ts';
-import { shellStrings } from '#ui/root/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './attached.module.css';
 import { useLive } from '#ui/shared/hooks/use-live.ts';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 import { attachedStrings } from './strings/strings.ts';
 
 export function Divergence({ divergence }: { readonly divergence: NonNullable<LiveStatus['divergence']> }) {
   const { divergence: strings } = useStrings(attachedStrings);
-  const { dismiss } = useStrings(shellStrings);
+  const { dismiss } = useStrings(commonStrings);
   const { follower, live } = useLive();
   const [isRead, setRead] = useState(false);
   if (!isRead && !live.isStopped) setRead(true);

@@ -14,10 +14,10 @@ import dialogs from '#ui/shared/dialog/dialogs.module.css';
 import { SettingField } from '#ui/run/dialogs/scenario/ScenarioFields.tsx';
 import { withRuleToggled, withSetting } from '#ui/run/panels/rules/rerun.ts';
 import { usePlugins } from '#ui/shared/loading/plugins.ts';
-import { shellStrings } from '#ui/root/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { valueText } from '#ui/shared/format/value-text.ts';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 import { compareStrings } from './strings/strings.ts';
 
 /** null: the fields name no run that could be compared. */
@@ -124,7 +124,7 @@ function anotherValue(setting: Setting, value: Plain): Plain {
 export function ProtocolChoice({ propose }: ChoiceProps) {
   const strings = useStrings(compareStrings).dialog;
   const { problems } = useStrings(comparisonStrings);
-  const { fetching } = useStrings(shellStrings);
+  const { fetching } = useStrings(commonStrings);
   const { branch, language } = useLabState(({ branch, language }) => ({ branch, language }));
   const others = usePlugins().known.filter(({ name }) => name !== branch.scenario.protocol);
   const [chosen, choose] = useState('');
@@ -156,7 +156,7 @@ function useTranslated(branch: Branch, plugin: Setup['plugin'] | null) {
 
 export function BranchChoice({ propose }: ChoiceProps) {
   const strings = useStrings(compareStrings).dialog;
-  const { branch: named, firstBranch } = useStrings(shellStrings);
+  const { branch: named, firstBranch } = useStrings(commonStrings);
   const others = useLabState(({ branches, branchId }) => branches.filter(({ id }) => id !== branchId));
   const [chosen, choose] = useState('');
   const other = others.find(({ id }) => String(id) === chosen) ?? others.at(-1) ?? null;

@@ -3,9 +3,7 @@ import type { Fact } from '#model/protocol.ts';
 import type { View } from '#model/view.ts';
 import type { LabState } from '#app/state.ts';
 import { useLab, useView } from '#ui/shared/use-lab.ts';
-
-/** Has one: by name, or by its time in ms. */
-export const DECIDED = '[data-decision], [data-decided]';
+import { DECIDED } from '#ui/shared/tips/use-tip.ts';
 
 /** Travels there from an element of a panel, if it is of something decided. */
 export function useToDecision(): (target: EventTarget) => void {

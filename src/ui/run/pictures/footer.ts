@@ -1,5 +1,5 @@
 /** Under a picture: its caption, and the link as text and as a QR code. */
-import type { Sheet } from '#ui/run/timeline/diagram/scene.ts';
+import type { Sheet } from '#ui/shared/drawing/sheet.ts';
 import { qrCode } from './qr-code.ts';
 import { element } from './svg.ts';
 import { wrap } from './wrap.ts';

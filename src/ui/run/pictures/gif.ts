@@ -4,7 +4,7 @@
  */
 import { Encoder } from 'modern-gif';
 import { Palette, type Colour } from 'modern-palette';
-import type { Size } from '#ui/run/stage/geometry/layout.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
 
 /** So many of a frame's colours are kept exactly: approximated, backgrounds would show where something has moved. */
 const EXACT = 63;

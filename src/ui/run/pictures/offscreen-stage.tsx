@@ -4,11 +4,11 @@ import { createRoot, type Root } from 'react-dom/client';
 import type { Branch } from '#app/run/branch.ts';
 import { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
-import type { Size } from '#ui/run/stage/geometry/layout.ts';
 import { MotionContext, useMotion } from '#ui/run/stage/motion.ts';
 import { Contents } from '#ui/run/stage/Stage.tsx';
 import { useScene } from '#ui/run/stage/use-scene.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
 import { standalone } from './standalone.ts';
 import { element } from './svg.ts';
 

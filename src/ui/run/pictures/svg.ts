@@ -1,5 +1,5 @@
 /** SVG is built as a tree and written by the browser, so that no text can become markup. */
-import type { Size } from '#ui/run/stage/geometry/layout.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
 
 /** A whole SVG file, and its size in px. */
 export interface Picture extends Size {

@@ -9,10 +9,11 @@ import { placeFlags, type PlacedFlag } from '#ui/run/timeline/flags/flag-places.
 import { layoutOf, ROW } from '#ui/shared/drawing/layout.ts';
 import { paint } from '#ui/run/timeline/diagram/paint.ts';
 import { sceneOf } from '#ui/run/timeline/diagram/scene-of.ts';
-import { alongOf, write, type Scene, type Sheet } from '#ui/run/timeline/diagram/scene.ts';
+import type { Scene } from '#ui/run/timeline/diagram/scene.ts';
 import { extendTracks, tracksOf } from '#ui/run/timeline/tracks/tracks.ts';
 import { fitted } from '#ui/shared/drawing/viewport.ts';
 import { timelineStrings } from '#ui/run/timeline/strings/strings.ts';
+import { alongOf, write, type Sheet } from '#ui/shared/drawing/sheet.ts';
 import type { TimeRange } from './time-range.ts';
 
 export type TimelineFilter = Pick<TimelineState, 'query' | 'hideHeartbeats' | 'order'>;

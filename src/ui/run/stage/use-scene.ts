@@ -10,7 +10,8 @@ import { flightsAt, type Flight } from './messages/flight.ts';
 import { groupsOf, isCut, type Groups } from './links/groups.ts';
 import { longestTimeout } from './nodes/longest.ts';
 import { lookOfNode } from '#ui/run/looks.ts';
-import { layoutStage, type Layout, type Size } from './geometry/layout.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
+import { layoutStage, type Layout } from './geometry/layout.ts';
 import { drawnPairs, type Pair } from './links/Links.tsx';
 import { keyOfFlight, MAX_MARKS } from './messages/Messages.tsx';
 

@@ -4,8 +4,8 @@ import { X } from 'lucide-react';
 import { useRef, type ReactNode, type SubmitEvent } from 'react';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 import styles from './dialogs.module.css';
-import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
 
 interface FrameProps {
   readonly title: string;
@@ -33,7 +33,7 @@ export function DialogFrame({
   invalid = false,
 }: FrameProps) {
   const lab = useLab();
-  const strings = useStrings(dialogStrings);
+  const strings = useStrings(commonStrings);
   const popup = useRef<HTMLDivElement>(null);
   const onSubmit = (event: SubmitEvent): void => {
     event.preventDefault();

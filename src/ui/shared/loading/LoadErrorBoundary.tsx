@@ -5,7 +5,7 @@
 import { Component, type ReactNode } from 'react';
 import type { Lab } from '#app/lab.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
-import { shellStrings } from '#ui/root/strings/strings.ts';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 
 export class LoadErrorBoundary extends Component<{ readonly children: ReactNode }> {
   static override readonly contextType = LabContext;
@@ -14,7 +14,7 @@ export class LoadErrorBoundary extends Component<{ readonly children: ReactNode 
 
   override componentDidCatch(error: unknown): void {
     const lab = this.context as Lab;
-    const strings = shellStrings[lab.store.getState().language];
+    const strings = commonStrings[lab.store.getState().language];
     lab.openDialog(null);
     lab.showProblem({
       kind: 'code',

@@ -1,13 +1,12 @@
 /** One tooltip for all marks of a panel: what a mark says to a screen reader, for those who point or tab. */
 import { Tooltip } from '@base-ui/react/tooltip';
-import { DECIDED } from '#ui/run/panels/decided.ts';
-import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 import styles from './Tip.module.css';
-import type { TipTarget } from './use-tip.ts';
+import { DECIDED, type TipTarget } from './use-tip.ts';
 
 export function Tip({ tip: { mark, anchor, text: given, hide } }: { readonly tip: TipTarget }) {
-  const { why } = useStrings(panelStrings);
+  const { decisionHint } = useStrings(commonStrings);
   const text =
     mark?.isConnected === true ? (given ?? mark.getAttribute('data-tip') ?? mark.getAttribute('aria-label')) : null;
   return (
@@ -27,7 +26,7 @@ export function Tip({ tip: { mark, anchor, text: given, hide } }: { readonly tip
         >
           <Tooltip.Popup className={styles.tip}>
             <span>{text}</span>
-            {mark?.matches(DECIDED) === true && <div>{why.decided}</div>}
+            {mark?.matches(DECIDED) === true && <div>{decisionHint}</div>}
           </Tooltip.Popup>
         </Tooltip.Positioner>
       </Tooltip.Portal>

@@ -17,6 +17,9 @@ export interface TipHandlers extends TipTarget {
 /** Cells (`data-cell`) and whatever else says more than it shows (`data-tip`). */
 const TIPPED = '[data-cell], [data-tip]';
 
+/** Marks that link to a decision, either by its name or by its time in ms. Their tooltip says so. */
+export const DECIDED = '[data-decision], [data-decided]';
+
 export function useTip(): TipHandlers {
   const [mark, setMark] = useState<Element | null>(null);
   return useMemo(() => {

@@ -15,32 +15,6 @@ export interface LearnStrings {
     readonly known: string;
     readonly knownPart: (part: string) => string;
   };
-  readonly lesson: {
-    readonly name: string;
-    readonly heading: (number: number, title: string) => string;
-    readonly begin: string;
-    readonly skip: string;
-    readonly skipHint: string;
-    readonly all: string;
-    readonly close: string;
-    readonly answer: string;
-    readonly unsure: string;
-    readonly logsOpened: string;
-    readonly yourAnswer: (option: string) => string;
-    readonly yours: string;
-    readonly right: (option: string) => string;
-    readonly outcome: (option: string) => string;
-    readonly cameTrue: string;
-    readonly cameNot: string;
-    readonly alternative: string;
-    readonly alternativeOf: (option: string) => string;
-    readonly alternativeBegins: string;
-    readonly explainYourself: string;
-    readonly back: string;
-    readonly again: string;
-    readonly explore: string;
-    readonly next: string;
-  };
   readonly progress: {
     readonly title: string;
     readonly text: string;

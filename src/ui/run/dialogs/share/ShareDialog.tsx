@@ -7,19 +7,19 @@ import type { Link } from '#app/share/codec.ts';
 import { attachedStrings } from '#ui/run/attach/strings/strings.ts';
 import { pageAddress } from '#ui/shared/page-address.ts';
 import { saveFile } from '#ui/shared/files.ts';
-import { shellStrings } from '#ui/root/strings/strings.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { DialogFrame, Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import { ExportField } from './ExportField.tsx';
 import styles from '#ui/shared/dialog/dialogs.module.css';
 import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
+import { commonStrings } from '#ui/shared/strings/strings.ts';
 
 export function ShareDialog() {
   const lab = useLab();
   const strings = useStrings(dialogStrings).share;
   const [link, setLink] = useState<Link | null>(null);
-  const { brand } = useStrings(shellStrings);
+  const { brand } = useStrings(commonStrings);
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     let current = true;
@@ -86,7 +86,6 @@ export function ShareDialog() {
 function OtherWays() {
   const lab = useLab();
   const strings = useStrings(dialogStrings).share;
-  const { commands } = useStrings(shellStrings);
   const attached = useLabState(isAttached);
   return (
     <>
@@ -94,7 +93,7 @@ function OtherWays() {
         {strings.save}
       </button>
       <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'picture' })}>
-        {commands.picture}
+        {strings.picture}
       </button>
       {!attached && (
         <button type="button" className={controls.button} onClick={() => lab.openDialog({ type: 'exercise' })}>

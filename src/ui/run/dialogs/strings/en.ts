@@ -1,9 +1,6 @@
 import type { DialogStrings } from './types.ts';
 
 export const en: DialogStrings = {
-  close: 'Close',
-  cancel: 'Cancel',
-  apply: 'Apply',
   request: {
     title: 'Send a client request',
     text: 'The client retries and follows redirects until it has an answer or gives up.',
@@ -98,6 +95,7 @@ export const en: DialogStrings = {
     long: 'This link is long; some programs cut links over 2,000 characters. A file is safer.',
     tooLong: 'This run is too long for a link. Save it as a file and send that.',
     save: 'Save as a file',
+    picture: 'Save a picture…',
     embed: 'Copy HTML to embed',
     exports: {
       label: 'For other programs',
@@ -125,30 +123,5 @@ export const en: DialogStrings = {
     text: 'A branch begins where you change the past. The old future is kept.',
     name: (id) => `Branch ${id}`,
     first: 'original run',
-  },
-  help: {
-    title: 'Keys and help',
-    text: 'Everything can be done by mouse, by touch and by keyboard. Every fault is recorded, can be undone, and shows on the time line.',
-    keys: 'Keys',
-    things: 'On a selected node, link or message',
-    mouse: 'By mouse and touch',
-    mouseLines: [
-      'Click a node, a message or a link to see what it is and what you can do to it.',
-      'Right-click or press and hold for its menu; Shift+F10 from the keyboard.',
-      'Drag from one node to another to cut their link.',
-      'Drag along a link to cut it in that direction only.',
-      'Drag a loop around nodes on the empty stage to partition them from the rest.',
-    ],
-    timelineLines: [
-      'Click or drag on the time line to travel. Acting in the past keeps the old future as a branch.',
-      'Drag a flag on the time line to move that fault to another time.',
-    ],
-    selectKeys: 'Select a node',
-    presenting: 'In presentation mode',
-    presenterKeys: {
-      next: 'Next step of a guide or lesson, else the results',
-      remote: 'Next step, else the next landmark',
-      results: 'Show or hide the results',
-    },
   },
 };

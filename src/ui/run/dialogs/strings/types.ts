@@ -1,9 +1,6 @@
 /** The words of the dialogs. A language is one more file here; a missing key is a compile error. */
 
 export interface DialogStrings {
-  readonly close: string;
-  readonly cancel: string;
-  readonly apply: string;
   readonly request: {
     readonly title: string;
     readonly text: string;
@@ -100,6 +97,7 @@ export interface DialogStrings {
     readonly long: string;
     readonly tooLong: string;
     readonly save: string;
+    readonly picture: string;
     readonly embed: string;
     /** `formats`: by name; one that is not listed is shown by its name. */
     readonly exports: {
@@ -119,17 +117,5 @@ export interface DialogStrings {
     readonly text: string;
     readonly name: (id: number) => string;
     readonly first: string;
-  };
-  readonly help: {
-    readonly title: string;
-    readonly text: string;
-    readonly keys: string;
-    readonly things: string;
-    readonly mouse: string;
-    readonly mouseLines: readonly string[];
-    readonly timelineLines: readonly string[];
-    readonly selectKeys: string;
-    readonly presenting: string;
-    readonly presenterKeys: { readonly next: string; readonly remote: string; readonly results: string };
   };
 }

@@ -6,7 +6,7 @@ import type { WhyStrings } from './why-types.ts';
 export const why: WhyStrings = {
   card: 'Why',
   resize: 'Resize the explanation',
-  decided: 'Click or press Enter to see why.',
+  contradicts: 'A common claim says otherwise:',
   beginning: { title: 'The beginning', text: 'No node has started yet. Press play, or step on.' },
   manual: 'by hand',
   planned: 'planned by the scenario',

@@ -9,8 +9,7 @@ export interface WhyStrings {
   readonly card: string;
   /** The border above it. */
   readonly resize: string;
-  /** Under what a mark says that leads to the moment of its decision. */
-  readonly decided: string;
+  readonly contradicts: string;
   readonly beginning: ChoiceDescription;
   readonly manual: string;
   readonly planned: string;

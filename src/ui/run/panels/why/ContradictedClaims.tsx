@@ -6,12 +6,12 @@ import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { useNow } from '#ui/run/now.ts';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { claimAddress, showClaimCard } from '#ui/shared/claim-address.ts';
-import styles from '#ui/pages/course/claims/claims.module.css';
-import { claimCardStrings } from '#ui/pages/course/claims/strings/strings.ts';
+import styles from './WhyCard.module.css';
+import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 
 export function ContradictedClaims() {
   const lab = useLab();
-  const strings = useStrings(claimCardStrings);
+  const strings = useStrings(panelStrings).why;
   const texts = useStrings(claimStrings);
   const { branch, cursor } = useNow();
   const ids = useMemo(() => claimsContradictedAt(branch, cursor), [branch, cursor]);

@@ -1,8 +1,9 @@
 /** Runs of attached programs may have more clients than a column holds: those stand in rows below the servers. */
 import type { NodeId } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
 import type { Place } from './lane.ts';
-import { layoutStage, type Layout, type Size } from './layout.ts';
+import { layoutStage, type Layout } from './layout.ts';
 
 /** px. `end`: the room of the legend's button. */
 const ROW = { height: 52, pitch: 48, start: 10, end: 100 } as const;

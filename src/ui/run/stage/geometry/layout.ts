@@ -4,12 +4,8 @@
  */
 import type { NodeId } from '#model/protocol.ts';
 import { linkId } from '#model/world.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
 import { laneBetween, type Lane, type Place, type Point } from './lane.ts';
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
 
 export interface Layout extends Size {
   readonly servers: readonly Place[];

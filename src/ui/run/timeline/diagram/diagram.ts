@@ -16,11 +16,12 @@ import { hitAt, type Hit } from './hit.ts';
 import { layoutOf, alongAndAcross, type Layout } from '#ui/shared/drawing/layout.ts';
 import { paint } from './paint.ts';
 import { onThemeChange, paletteOf, type Palette } from '#ui/shared/drawing/palette.ts';
-import { alongOf, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { sceneOf } from './scene-of.ts';
 import { extendTracks, tracksOf, type Tracks } from '#ui/run/timeline/tracks/tracks.ts';
 import { clamped, following, panned, SCALE, timeAt, zoomed } from '#ui/shared/drawing/viewport.ts';
 import type { TimelineStrings } from '#ui/run/timeline/strings/types.ts';
+import { alongOf } from '#ui/shared/drawing/sheet.ts';
 
 /** Longest time a frame may spend on taking in moments, real ms. */
 const BUDGET = 6;

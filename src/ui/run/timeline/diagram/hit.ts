@@ -3,11 +3,12 @@ import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { Millis } from '#model/protocol.ts';
 import { lostAt } from '#app/verdicts/verdict.ts';
 import { laneAt, laneUnder } from '#ui/shared/drawing/layout.ts';
-import { arrowsIn, type Drawn, type Line } from './paint-arrows.ts';
+import { arrowsIn, type Drawn } from './paint-arrows.ts';
 import { barsIn, textOf } from './paint-bars.ts';
 import type { Scene } from './scene.ts';
 import { segmentAt, type Arrow, type Bar, type Lane } from '#ui/run/timeline/tracks/tracks.ts';
 import { timeAt } from '#ui/shared/drawing/viewport.ts';
+import { distanceTo } from '#ui/shared/drawing/lines.ts';
 
 export type Hit = { readonly time: Millis } & (
   | { readonly type: 'arrow'; readonly arrow: Arrow; readonly near: 'sending' | 'end' | 'way' }
@@ -51,13 +52,6 @@ function nearest(scene: Scene, along: number, across: number, reach: number): Ne
   const { arrow, from, to } = best;
   const ended = Math.hypot(along - to[0], across - to[1]) < reach + 3;
   return { arrow, near: ended ? 'end' : Math.hypot(along - from[0], across - from[1]) < reach + 3 ? 'sending' : 'way' };
-}
-
-/** From a point to a line, px. */
-export function distanceTo({ from: [x0, y0], to: [x1, y1] }: Line, x: number, y: number): number {
-  const length = (x1 - x0) ** 2 + (y1 - y0) ** 2;
-  const share = length === 0 ? 0 : Math.max(0, Math.min(1, ((x - x0) * (x1 - x0) + (y - y0) * (y1 - y0)) / length));
-  return Math.hypot(x - x0 - share * (x1 - x0), y - y0 - share * (y1 - y0));
 }
 
 /** The lines of the tooltip; the first is the name. */

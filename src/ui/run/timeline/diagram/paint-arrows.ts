@@ -3,20 +3,15 @@ import { epochColour } from '#ui/shared/theme/epochs.ts';
 import type { Millis } from '#model/protocol.ts';
 import { laneAt } from '#ui/shared/drawing/layout.ts';
 import { paintCross } from './paint-lanes.ts';
-import { alongOf, rotateCanvas, widthOf, windowOf, write, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { tipOf } from '#ui/run/timeline/tracks/shape.ts';
 import type { Arrow } from '#ui/run/timeline/tracks/tracks.ts';
+import { alongOf, rotateCanvas, widthOf, windowOf, write } from '#ui/shared/drawing/sheet.ts';
+import { fillHead, strokeAll, type Line } from '#ui/shared/drawing/lines.ts';
 
 /** Up to so many arrows are drawn with heads, and so many with their names. */
 const WITH_HEADS = 260;
 const WITH_NAMES = 40;
-/** Lines to one path: long paths are slow to fill in. */
-const PATH = 128;
-
-export interface Line {
-  readonly from: readonly [along: number, across: number];
-  readonly to: readonly [along: number, across: number];
-}
 
 /** An arrow on the canvas. */
 export interface Drawn extends Line {
@@ -91,18 +86,6 @@ function colourOf({ epoch, packet }: Arrow): string {
   return packet.reset === true ? 'var(--warn)' : epoch === null ? 'var(--ink-faint)' : epochColour(epoch);
 }
 
-/** In the style that is set. */
-export function strokeAll(ctx: CanvasRenderingContext2D, drawn: readonly Line[]): void {
-  for (let i = 0; i < drawn.length; i += PATH) {
-    ctx.beginPath();
-    for (const { from, to } of drawn.slice(i, i + PATH)) {
-      ctx.moveTo(from[0], from[1]);
-      ctx.lineTo(to[0], to[1]);
-    }
-    ctx.stroke();
-  }
-}
-
 function paintChosen(scene: Scene, drawn: readonly Drawn[]): void {
   const { selection } = scene.state;
   const chosen =
@@ -151,16 +134,6 @@ function paintHead({ ctx, palette, layout }: Scene, { arrow, from, to }: Drawn):
     return ctx.stroke();
   }
   fillHead(ctx, { from, to }, Math.min(thin ? 4 : 7, layout.pitch * 0.4));
-}
-
-/** A triangle at the end of a line, in the colour that is set. */
-export function fillHead(ctx: CanvasRenderingContext2D, { from, to }: Line, size: number): void {
-  const angle = Math.atan2(to[1] - from[1], to[0] - from[0]);
-  ctx.beginPath();
-  ctx.moveTo(to[0], to[1]);
-  ctx.lineTo(to[0] - size * Math.cos(angle - 0.38), to[1] - size * Math.sin(angle - 0.38));
-  ctx.lineTo(to[0] - size * Math.cos(angle + 0.38), to[1] - size * Math.sin(angle + 0.38));
-  ctx.fill();
 }
 
 /** The connection is lost, and here its end is notified. */

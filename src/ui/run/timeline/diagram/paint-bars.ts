@@ -8,8 +8,9 @@ import { resultText } from '#model/result.ts';
 import { fading, hatch } from '#ui/shared/drawing/strokes.ts';
 import type { TimelineStrings } from '#ui/run/timeline/strings/types.ts';
 import { laneAt } from '#ui/shared/drawing/layout.ts';
-import { alongOf, widthOf, windowOf, write, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import type { Bar } from '#ui/run/timeline/tracks/tracks.ts';
+import { alongOf, widthOf, windowOf, write } from '#ui/shared/drawing/sheet.ts';
 
 export interface Box {
   readonly bar: Bar;

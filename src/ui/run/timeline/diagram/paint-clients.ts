@@ -5,10 +5,11 @@ import { strokeOrder } from '#ui/shared/drawing/strokes.ts';
 import { pointsOf } from '#ui/shared/drawing/order-line.ts';
 import { laneAt, rowsFor, type RowRequest } from '#ui/shared/drawing/layout.ts';
 import { barsIn, thicknessOf, wrongColour } from './paint-bars.ts';
-import { alongOf, widthOf, windowOf, write, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { lastAt } from '#ui/run/timeline/tracks/spans.ts';
 import type { Bar } from '#ui/run/timeline/tracks/tracks.ts';
 import type { ServerFault } from '#ui/run/timeline/tracks/server-faults.ts';
+import { alongOf, widthOf, windowOf, write } from '#ui/shared/drawing/sheet.ts';
 
 const COLOURS = { down: 'var(--ink-soft)', paused: 'var(--ink-faint)', clock: 'var(--accent)' } as const;
 

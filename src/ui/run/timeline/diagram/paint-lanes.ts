@@ -2,9 +2,10 @@
 import { epochColour } from '#ui/shared/theme/epochs.ts';
 import { Density } from '#ui/run/timeline/tracks/density.ts';
 import { laneAt } from '#ui/shared/drawing/layout.ts';
-import { alongOf, widthOf, windowOf, write, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { lastAt } from '#ui/run/timeline/tracks/spans.ts';
 import type { Lane, Segment } from '#ui/run/timeline/tracks/tracks.ts';
+import { alongOf, widthOf, windowOf, write } from '#ui/shared/drawing/sheet.ts';
 
 /** What is thinner is not drawn by itself, px. */
 const THINNEST = 0.75;

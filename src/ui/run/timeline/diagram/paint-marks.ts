@@ -1,10 +1,11 @@
 /** Ruler, bands, the upright lines of what happened to the run, names of lanes, and the veil over what is yet to come. */
-import { scaleLinear } from 'd3';
 import { epochColour } from '#ui/shared/theme/epochs.ts';
 import { laneAt, rowsFor, ROW, type RowRequest } from '#ui/shared/drawing/layout.ts';
-import { alongOf, widthOf, windowOf, write, type Scene, type Sheet } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { lastAt } from '#ui/run/timeline/tracks/spans.ts';
 import { segmentAt, type KeyEvent } from '#ui/run/timeline/tracks/tracks.ts';
+import { alongOf, widthOf, windowOf, write } from '#ui/shared/drawing/sheet.ts';
+import { paintTicks } from '#ui/shared/drawing/ticks.ts';
 
 /** Things in order of time that fall into the window. */
 export function inWindow<T extends { readonly at: number }>(
@@ -14,13 +15,6 @@ export function inWindow<T extends { readonly at: number }>(
 ): readonly T[] {
   const [from, to] = windowOf(scene, margin);
   return things.slice(lastAt(things, from - 0.001) + 1, lastAt(things, to) + 1);
-}
-
-export function paintBackground(scene: Sheet): void {
-  const { ctx, layout, palette, ratio } = scene;
-  ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
-  ctx.fillStyle = palette('var(--surface)');
-  ctx.fillRect(0, 0, layout.width, layout.height);
 }
 
 export function paintBands(scene: Scene): void {
@@ -45,36 +39,6 @@ export function paintRuler(scene: Scene): void {
     (time) => time >= 0,
     (time, step) => scene.strings.tick(time, step),
   );
-}
-
-/** Lines across, with their text on the ruler; `shows`: which of the round places in the window. */
-export function paintTicks(
-  sheet: Sheet,
-  shows: (at: number) => boolean,
-  textOf: (at: number, step: number) => string,
-): void {
-  const { ctx, layout, palette } = sheet;
-  const [from, to] = windowOf(sheet);
-  const ticks = scaleLinear([from, to], [0, layout.extent])
-    .ticks(layout.extent / (layout.vertical ? 64 : 104))
-    .filter(shows);
-  const step = (ticks[1] ?? 1) - (ticks[0] ?? 0);
-  ctx.strokeStyle = palette('var(--line)');
-  ctx.lineWidth = 1;
-  ctx.beginPath();
-  for (const at of ticks) {
-    const along = Math.round(alongOf(sheet, at)) + 0.5;
-    ctx.moveTo(along, layout.ruler);
-    ctx.lineTo(along, layout.foot);
-  }
-  ctx.stroke();
-  for (const at of ticks) {
-    const text = textOf(at, step);
-    const along = alongOf(sheet, at);
-    if (layout.vertical) write(sheet, text, along, layout.ruler - 6, { fill: 'var(--ink-faint)', align: 'right' });
-    else if (along + widthOf(sheet, text) / 2 < layout.width)
-      write(sheet, text, along, 12, { fill: 'var(--ink-faint)', align: 'center' });
-  }
 }
 
 /** Hairlines through all lanes: acts (dotted) and markers. */

@@ -1,4 +1,5 @@
 /** One frame, from the ground up. */
+import { paintBackground, rotateCanvas } from '#ui/shared/drawing/sheet.ts';
 import { paintArrows } from './paint-arrows.ts';
 import { paintBars, writeBars } from './paint-bars.ts';
 import { paintInvolved, paintOrder, paintServerFaults } from './paint-clients.ts';
@@ -6,7 +7,6 @@ import { paintDensity, paintLanes, writeLeaders } from './paint-lanes.ts';
 import {
   paintBands,
   paintDecisions,
-  paintBackground,
   paintLeaderNames,
   paintNames,
   paintRuler,
@@ -14,7 +14,7 @@ import {
   paintFuture,
   paintViolations,
 } from './paint-marks.ts';
-import { rotateCanvas, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 
 /** `taken`: what the flags need of the rows under the lanes. */
 export function paint(scene: Scene, taken: (readonly [number, number])[][]): void {

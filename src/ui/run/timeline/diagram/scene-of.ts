@@ -2,8 +2,9 @@
 import { guaranteeOf } from '#app/run/branch.ts';
 import type { LabState } from '#app/state.ts';
 import { promiseStrings } from '#app/verdicts/verdict.ts';
-import { windowOf, type Scene, type Sheet } from './scene.ts';
+import type { Scene } from './scene.ts';
 import type { Tracks } from '#ui/run/timeline/tracks/tracks.ts';
+import { windowOf, type Sheet } from '#ui/shared/drawing/sheet.ts';
 
 /** More arrows than this in the window are drawn as density. */
 const CROWD = 1_400;

@@ -1,8 +1,9 @@
 /** Where the flags stand: neighbours share one, and a flag shows its text only where there is room for it. */
 import { mergeNeighbours } from '#ui/shared/drawing/layout.ts';
 import { inWindow } from '#ui/run/timeline/diagram/paint-marks.ts';
-import { alongOf, widthOf, type Scene } from '#ui/run/timeline/diagram/scene.ts';
+import type { Scene } from '#ui/run/timeline/diagram/scene.ts';
 import type { Flag } from '#ui/run/timeline/tracks/faults.ts';
+import { alongOf, widthOf } from '#ui/shared/drawing/sheet.ts';
 
 export interface PlacedFlag {
   readonly key: string;

@@ -21,7 +21,6 @@ export const en: ClaimCardStrings = {
   open: (run) => `Open the run: ${run}`,
   back: 'All claims',
   close: 'Hide the claim',
-  contradicts: 'A common claim says otherwise:',
   copy: 'Copy the link',
   copied: 'Copied',
   notCopied: 'The browser refused. Copy the link from the address bar.',

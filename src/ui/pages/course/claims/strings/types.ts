@@ -14,7 +14,6 @@ export interface ClaimCardStrings {
   readonly open: (run: string) => string;
   readonly back: string;
   readonly close: string;
-  readonly contradicts: string;
   readonly copy: string;
   readonly copied: string;
   readonly notCopied: string;
