@@ -14,7 +14,10 @@ const FILES = { ...OTHERS, 'keys.txt': 'alpha\nbeta\n', 'crlf.txt': 'alpha\r\nbe
 const call = (line: string, files: { [path: string]: string } = { ...FILES }) => commandLine(line, { plugins, files });
 
 test.each([
-  ['run raft --server 3', /^lab run: there is no option '--server'; one of: --servers, .*; did you mean --servers\?$/],
+  [
+    'run raft --server 3',
+    /^lab run: there is no option '--server'; one of: --scenario, --servers, .*; did you mean --servers\?$/,
+  ],
   ['rnu raft', /^lab: there is no command 'rnu'; .*; did you mean run\?$/],
   ['run raftt', /^lab run: there is no protocol 'raftt'; .*; did you mean raft\?$/],
   ['run raft --scenario figure8', /; did you mean figure-8\?$/],

@@ -197,7 +197,7 @@ test.each([
   ['run', 'lab run: a protocol is missing; one of: gossip'],
   ['run rafft', "lab run: there is no protocol 'rafft'; one of: gossip"],
   ['run gossip twice', "lab run: 'twice' is one argument too many; run takes only a protocol"],
-  ['run gossip --fast', /^lab run: there is no option '--fast'; one of: --servers, .*, --json$/],
+  ['run gossip --fast', /^lab run: there is no option '--fast'; one of: --scenario, --servers, .*, --json$/],
   ['run gossip --seed', 'lab run: --seed: a value is missing'],
   ['run gossip --seed x', "lab run: --seed: 'x' is not a whole number"],
   ['run gossip --servers 10', 'lab run: 10 is no value for servers; a whole number from 1 to 9'],

@@ -36,9 +36,19 @@ export const SCENARIO_OPTIONS = {
 } as const;
 
 const OPTIONS = {
-  ...SCENARIO_OPTIONS,
+  scenario: SCENARIO_OPTIONS.scenario,
+  servers: SCENARIO_OPTIONS.servers,
+  clients: SCENARIO_OPTIONS.clients,
+  seed: SCENARIO_OPTIONS.seed,
   until: { type: 'string' },
   events: { type: 'string' },
+  plan: SCENARIO_OPTIONS.plan,
+  off: SCENARIO_OPTIONS.off,
+  set: SCENARIO_OPTIONS.set,
+  latency: SCENARIO_OPTIONS.latency,
+  loss: SCENARIO_OPTIONS.loss,
+  duplication: SCENARIO_OPTIONS.duplication,
+  reorder: SCENARIO_OPTIONS.reorder,
   save: { type: 'string' },
   json: { type: 'boolean' },
 } as const;

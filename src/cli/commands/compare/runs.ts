@@ -18,7 +18,17 @@ import { partsOf } from '#library/run.ts';
 import type { Millis } from '#model/protocol.ts';
 
 export const OPTIONS = {
-  ...SCENARIO_OPTIONS,
+  plan: SCENARIO_OPTIONS.plan,
+  scenario: SCENARIO_OPTIONS.scenario,
+  servers: SCENARIO_OPTIONS.servers,
+  clients: SCENARIO_OPTIONS.clients,
+  seed: SCENARIO_OPTIONS.seed,
+  latency: SCENARIO_OPTIONS.latency,
+  loss: SCENARIO_OPTIONS.loss,
+  duplication: SCENARIO_OPTIONS.duplication,
+  reorder: SCENARIO_OPTIONS.reorder,
+  off: SCENARIO_OPTIONS.off,
+  set: SCENARIO_OPTIONS.set,
   'b-off': { type: 'string', multiple: true },
   'b-on': { type: 'string', multiple: true },
   'b-set': { type: 'string', multiple: true },

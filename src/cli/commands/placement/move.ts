@@ -14,7 +14,17 @@ import type { MoveDocument } from '#cli/documents.ts';
 const strings = cli.place;
 const SHOWN = 20;
 
-const OPTIONS = { ...PLACING, from: { type: 'string' }, to: { type: 'string' } } as const;
+const OPTIONS = {
+  from: { type: 'string' },
+  to: { type: 'string' },
+  down: PLACING.down,
+  keys: PLACING.keys,
+  racks: PLACING.racks,
+  zones: PLACING.zones,
+  hash: PLACING.hash,
+  set: PLACING.set,
+  json: PLACING.json,
+} as const;
 
 export const move: Command = {
   usage:

@@ -264,7 +264,7 @@ test.each<readonly [line: string, answer: string]>([
   ],
   [
     'place mod --nodes a --from b --keys keys.txt',
-    expect.stringMatching(/^lab place: there is no option '--from'; one of: --keys, /) as string,
+    expect.stringMatching(/^lab place: there is no option '--from'; one of: --nodes, --keys, /) as string,
   ],
   ['move mod --to a --keys keys.txt', 'lab move: --from is missing'],
   ['move mod --from a --keys keys.txt', 'lab move: --to or --down is missing: the nodes before and after are the same'],

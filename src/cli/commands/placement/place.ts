@@ -17,11 +17,17 @@ const APARTS: readonly ReplicaSeparation[] = ['nothing', 'rack', 'zone', 'hdfs']
 const SHOWN = 20;
 
 const OPTIONS = {
-  ...PLACING,
   nodes: { type: 'string' },
+  keys: PLACING.keys,
   replicas: { type: 'string' },
+  racks: PLACING.racks,
+  zones: PLACING.zones,
   apart: { type: 'string' },
+  down: PLACING.down,
+  hash: PLACING.hash,
+  set: PLACING.set,
   points: { type: 'boolean' },
+  json: PLACING.json,
 } as const;
 
 export const place: Command = {
