@@ -1,53 +1,13 @@
-/** The words of a command line as people write them: in any letter case, and with what was meant where a name is wrong. */
-import { parseArgs, type ParseArgsConfig } from 'node:util';
+/** Converts the values of flags and positional arguments, and rejects bad ones. */
 import { matchName } from '#base/names.ts';
-import { withSuggestion, readText } from '#library/input.ts';
+import { readText } from '#library/input.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis, Setting } from '#model/protocol.ts';
 import { parseMillis } from '#model/text.ts';
 import { BadInput, type Context } from './command.ts';
 import { cli } from './strings/strings.ts';
 
-type Options = NonNullable<ParseArgsConfig['options']>;
-
-/** `values` by flag, and `positionals`. */
-export type Parsed<O extends Options> = ReturnType<
-  typeof parseArgs<{ readonly options: O; readonly allowPositionals: true; readonly strict: true }>
->;
-
-/** The flags and the other words of a command line. */
-export function parseFlags<const O extends Options>(args: readonly string[], options: O): Parsed<O> {
-  return parseArgs({ args: flagged(args, options), options, allowPositionals: true, strict: true });
-}
-
-/** Every flag as it is declared, with `=` before its value: a value may begin with `-`, as in --seed -3. */
-function flagged(argv: readonly string[], options: Options): string[] {
-  const known = Object.keys(options).map((name) => `--${name}`);
-  const args: string[] = [];
-  for (let at = 0; at < argv.length; at += 1) {
-    const word = argv[at]!;
-    if (word === '--') return [...args, ...argv.slice(at)];
-    if (!/^-./.test(word)) {
-      args.push(word);
-      continue;
-    }
-    const [typed = '', value] = word.split(/=(.*)/s);
-    const flag = matchName(typed, known);
-    if (!known.includes(flag)) throw new BadInput(withSuggestion(cli.wrong.unknownOption(typed, known), typed, known));
-    if (options[flag.slice(2)]!.type === 'boolean') {
-      if (value !== undefined) throw new BadInput(cli.wrong.needlessValue(flag, value));
-      args.push(flag);
-      continue;
-    }
-    if (value === undefined) at += 1;
-    const its = value ?? argv[at];
-    if (its === undefined || (value === undefined && its.startsWith('--'))) throw new BadInput(cli.wrong.noValue(flag));
-    args.push(`${flag}=${its}`);
-  }
-  return args;
-}
-
-/** The one word that the command needs, and no more. */
+/** Returns the only positional argument. `what` names it in errors. */
 export function singleArgument(positionals: readonly string[], what: string): string {
   const [word, ...rest] = positionals;
   if (word === undefined) throw new BadInput(cli.wrong.missing(what));
@@ -76,12 +36,12 @@ export function time(context: Context, flag: string, text: string): Millis {
   return at;
 }
 
-/** A text with commas in between. */
+/** Splits a comma-separated list. */
 export function splitList(text: string): readonly string[] {
   return text.split(',').map((item) => item.trim());
 }
 
-/** The rules of --off, which may be given again or have commas in between. */
+/** The rules named by --off, which is repeatable and takes comma-separated lists. */
 export function rulesIn({ rules }: ProtocolPlugin, off: readonly string[] = []): readonly string[] {
   const known = rules.map(({ id }) => id);
   return off.flatMap(splitList).map((name) => matchName(name, known));

@@ -1,44 +1,69 @@
-/** What a command of the lab is, and how it fails: bad input is one line, and never a stack. */
+/** The definition of a command, and helpers that all commands use. Bad input is reported in one line, without a stack. */
 import { pluginNamed } from '#app/plugins/plugins.ts';
 import { matchName } from '#base/names.ts';
-import { badInputOf } from '#library/input.ts';
+import { BadInput } from '#library/bad-input.ts';
+import { badInputOf, withSuggestion } from '#library/input.ts';
 import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
+import { parseFlags, type FlagTable, type ParsedArgs } from './flags.ts';
+import { cli } from './strings/strings.ts';
 
 /** Ends the program with code 2. */
-export { BadInput } from '#library/bad-input.ts';
+export { BadInput };
 
-/** undecided: neither yes nor no, since a budget ended first. */
+/** `undecided` means that a budget ran out before the answer was known. */
 export const EXIT = { ok: 0, broken: 1, badInput: 2, failure: 3, undecided: 4 } as const;
 
 /** What the command line may touch; tests bring their own. */
 export interface Environment {
   readonly plugins: readonly PluginSource[];
-  /** Where the user stands; absent: the working directory. */
+  /** The base of relative paths. The default is the working directory. */
   readonly folder?: string;
-  /** To stdout, as it is. */
+  /** Writes text to stdout. */
   write(text: string): void;
-  /** To stderr, a line. */
+  /** Writes a line to stderr. */
   log(line: string): void;
   /** `-` is stdin. Throws the error of the file system. */
   read(path: string): string;
   save(path: string, text: string): void;
 }
 
-/** The same for a command. */
+/** The environment as a command sees it. */
 export interface Context extends Environment {
-  /** To stderr, a line that begins with the command's name. */
+  /** Writes a line to stderr, prefixed with the command's name. */
   warn(line: string): void;
 }
 
 export interface Command {
-  readonly usage: string;
+  readonly name: string;
+  /** The positional arguments as the usage line shows them, such as `<protocol>`. */
+  readonly positionals?: string;
+  /** A second form of the command, which ends the usage line. */
+  readonly otherUsage?: string;
   readonly about: string;
-  readonly options: readonly (readonly [flag: string, about: string])[];
-  /** Returns the exit code; throws BadInput. */
+  readonly flags: FlagTable;
+  /** Returns the exit code. Throws BadInput. */
   run(args: readonly string[], context: Context): Promise<number>;
 }
 
-/** The plugin of that name; BadInput says which there are. `others`: what may stand there too. */
+interface CommandDefinition<Table extends FlagTable> extends Omit<Command, 'flags' | 'run'> {
+  readonly flags: Table;
+  run(args: ParsedArgs<Table>, context: Context): Promise<number>;
+}
+
+/** Creates a command whose `run` receives parsed flags, typed according to their declarations. */
+export function defineCommand<const Table extends FlagTable>(definition: CommandDefinition<Table>): Command {
+  return { ...definition, run: async (args, context) => definition.run(parseFlags(args, definition.flags), context) };
+}
+
+/** Finds a command by its name in any letter case. Throws BadInput. */
+export function commandNamed(commands: readonly Command[], typed: string): Command {
+  const known = commands.map(({ name }) => name);
+  const command = commands[known.indexOf(matchName(typed, known))];
+  if (command === undefined) throw new BadInput(withSuggestion(cli.wrong.unknownCommand(typed, known), typed, known));
+  return command;
+}
+
+/** Loads a plugin by name. The BadInput for an unknown name lists the known ones, followed by `others`. */
 export async function pluginOf(
   { plugins }: Context,
   name: string,
@@ -50,7 +75,7 @@ export async function pluginOf(
   throw badInputOf(found.kind === 'unknown-protocol' ? { ...found, known: [...known, ...others] } : found);
 }
 
-/** The one of that name, or all of them, in their order. */
+/** Loads the named plugin, or all plugins if there is no name. */
 export function pluginsOf(context: Context, name: string | undefined): Promise<readonly ProtocolPlugin[]> {
   return Promise.all(name === undefined ? context.plugins.map(({ load }) => load()) : [pluginOf(context, name)]);
 }
@@ -59,7 +84,7 @@ export function writeJson(context: Context, value: unknown): void {
   context.write(`${JSON.stringify(value, null, 2)}\n`);
 }
 
-/** The same for `head` with one more field, a list that may be longer than any text: it is written item by item. */
+/** Writes `head` plus one list field. The list is written item by item, because it may not fit in one string. */
 export function writeJsonList(context: Context, head: object, field: string, items: Iterable<unknown>): void {
   const empty = JSON.stringify({ ...head, [field]: [] }, null, 2);
   context.write(empty.slice(0, -']\n}'.length));
@@ -71,7 +96,7 @@ export function writeJsonList(context: Context, head: object, field: string, ite
   context.write(isFirst ? ']\n}\n' : '\n  ]\n}\n');
 }
 
-/** One line of a listing: columns padded to the widest of each. */
+/** Formats rows as lines, with each column padded to its widest cell. */
 export function table(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
   return rows

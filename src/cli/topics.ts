@@ -1,4 +1,5 @@
-/** What `help plan` and `help file` say: the two things that people write by hand. */
+/** The help topics that are not commands: `plan`, `file`, `nodes` and `document`. */
+import { table } from './command.ts';
 import { cli } from './strings/strings.ts';
 
 const { planLines } = cli.help;
@@ -36,3 +37,33 @@ export const FILE = `{
   "plan": ["1500ms request c1 put x 1", "2s crash leader"],
   "disks": {"n1": {"currentTerm": 2, "votedFor": null, "log": [1, 1, 2]}, "n2": {"log": [{"term": 1, "command": "put x 0"}]}}
 }`;
+
+/** Returns undefined if there is no such topic. */
+export function topicNamed(
+  name: string,
+): { readonly notes: readonly string[]; readonly lines: readonly string[] } | undefined {
+  if (name === 'plan') return { notes: cli.help.planNotes, lines: indented(PLAN) };
+  if (name === 'nodes') return { notes: cli.help.nodesNotes, lines: indented(cli.help.nodesLines) };
+  if (name === 'document') {
+    const { fields, placeFields, moveFields } = cli.help;
+    return {
+      notes: cli.help.documentNotes,
+      lines: [
+        ...indented(Object.entries(fields)),
+        '',
+        'place',
+        ...indented(Object.entries(placeFields)),
+        '',
+        'move',
+        ...indented(Object.entries(moveFields)),
+      ],
+    };
+  }
+  return name === 'file' ? { notes: cli.help.fileNotes, lines: FILE.split('\n') } : undefined;
+}
+
+function indented(rows: readonly (readonly [string, string])[]): readonly string[] {
+  return table(rows.map(([first, about]) => [`  ${first}`, about]))
+    .trimEnd()
+    .split('\n');
+}

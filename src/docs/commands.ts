@@ -1,14 +1,8 @@
-/** The pages on the command line, of what `help --json` says. */
+/** Generates the reference pages on the command line from the output of `help --json`. */
+import type { CommandHelp } from '#cli/commands/help.ts';
 import { lab } from '#cli/lab.ts';
 import { plugins } from '#protocols/index.ts';
 import { block, code, page, table } from './markdown.ts';
-
-interface Described {
-  readonly name: string;
-  readonly usage: string;
-  readonly about: string;
-  readonly options: readonly { readonly flag: string; readonly about: string }[];
-}
 
 interface Topic {
   readonly notes: readonly string[];
@@ -16,7 +10,7 @@ interface Topic {
 }
 
 export async function commandsPage(): Promise<string> {
-  const { commands } = await help<{ readonly commands: readonly Described[] }>();
+  const { commands } = await help<{ readonly commands: readonly CommandHelp[] }>();
   const sections = commands.map(({ name, usage, about, options }) => {
     const flags = table(
       ['option', 'what it does'],

@@ -34,8 +34,8 @@ import { findingsOf } from '#library/transactions.ts';
 import type { TransactionFindings } from '#library/types.ts';
 import { pluginFor } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
-import { parseFlags, wholeNumber } from '#cli/arguments.ts';
-import { BadInput, EXIT, writeJson, type Command, type Context } from '#cli/command.ts';
+import { wholeNumber } from '#cli/arguments.ts';
+import { BadInput, defineCommand, EXIT, writeJson, type Context } from '#cli/command.ts';
 import { isLink, refuseOtherKinds, openRun, textOf } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
@@ -59,15 +59,6 @@ export interface CheckDocument extends Partial<TransactionFindings> {
   readonly consistency: Promised;
 }
 
-const OPTIONS = {
-  model: { type: 'string' },
-  format: { type: 'string' },
-  consistency: { type: 'string' },
-  initial: { type: 'string' },
-  budget: { type: 'string' },
-  json: { type: 'boolean' },
-} as const;
-
 /** How long a history is looked at where no budget is named, real ms. */
 const TIME_BUDGET = 60_000;
 
@@ -87,20 +78,41 @@ function named<T>(typed: string | undefined, known: readonly string[], find: (na
   return typed === undefined ? undefined : readText(() => find(matchName(typed, known)));
 }
 
-export const check: Command = {
-  usage:
-    'check <file|link|->… [--model NAME] [--format NAME] [--consistency NAME] [--initial VALUE] [--budget N] [--json]',
-  about: cli.commands.check.about,
-  options: [
-    ['--model NAME', cli.commands.check.options.model(MODEL_NAMES)],
-    ['--format NAME', cli.commands.check.options.format(HISTORY_FORMATS)],
-    ['--consistency NAME', cli.commands.check.options.consistency(PROMISES)],
-    ['--initial VALUE', cli.commands.check.options.initial],
-    ['--budget N', cli.commands.check.options.budget],
-    ['--json', cli.commands.check.options.json],
-  ],
-  async run(given, context) {
-    const { values: flags, positionals } = parseFlags(given, OPTIONS);
+export const check = defineCommand({
+  name: 'check',
+  positionals: '<file|link|->…',
+  about:
+    'Checks whether a history is consistent: one of Jepsen or others (text, EDN, JSON, logs of stores), or a run of the lab.',
+  flags: {
+    model: {
+      value: 'NAME',
+      usage: 'optional',
+      about: `what the history is about: ${MODEL_NAMES.join(', ')}; by default the model that fits its operations`,
+    },
+    format: {
+      value: 'NAME',
+      usage: 'optional',
+      about: `one of: ${HISTORY_FORMATS.join(', ')}; by default it is recognised`,
+    },
+    consistency: {
+      value: 'NAME',
+      usage: 'optional',
+      about: `the consistency to check: ${PROMISES.join(', ')}; linearizable, or for transactions strict-serializable`,
+    },
+    initial: {
+      value: 'VALUE',
+      usage: 'optional',
+      about:
+        'what the object holds before the first operation, of a store each key, as EDN or JSON: 0, "a", [1 2]; by default nothing',
+    },
+    budget: { value: 'N', usage: 'optional', about: 'how many configurations are tried before the answer is unknown' },
+    json: {
+      usage: 'optional',
+      about:
+        'prints one JSON document: verdict (true, false, "unknown"), firstBad, operations, milliseconds, of transactions also anomalies, not, alsoNot; a list for several files',
+    },
+  },
+  async run({ flags, positionals }, context) {
     if (positionals.length === 0) throw new BadInput(cli.wrong.missing(strings.what));
     const question: Question = {
       // Before anything is read: a name that does not exist is refused at once.
@@ -118,7 +130,7 @@ export const check: Command = {
     else writeJson(context, { histories: checked.map(({ file, found }) => ({ file, ...found.document })) });
     return exitCode(checked.map(({ found }) => found.document.verdict));
   },
-};
+});
 
 /** The worst of them. */
 function exitCode(verdicts: readonly HistoryVerdict[]): number {

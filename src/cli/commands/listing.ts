@@ -2,29 +2,27 @@
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { Setting } from '#model/protocol.ts';
-import { parseFlags } from '#cli/arguments.ts';
-import { BadInput, pluginsOf, EXIT, table, writeJson, type Command } from '#cli/command.ts';
+import { BadInput, defineCommand, pluginsOf, EXIT, table, writeJson, type Command } from '#cli/command.ts';
+import { JSON_FLAG } from '#cli/flags.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 interface Listing<Item extends object> {
-  readonly name: 'scenarios' | 'rules' | 'settings';
+  readonly name: string;
+  readonly about: string;
   readonly items: (plugin: ProtocolPlugin) => readonly Item[];
-  /** For programs, which may know them: what is no longer offered and still opens. */
+  /** Former names that still work. Only `--json` lists them, because scripts may rely on them. */
   readonly earlier?: (plugin: ProtocolPlugin) => readonly Item[];
   /** The columns after the protocol's. */
   readonly columns: (item: Item) => readonly string[];
 }
 
-function listing<Item extends object>({ name, items, earlier = () => [], columns }: Listing<Item>): Command {
-  return {
-    usage: `${name} [<protocol>]`,
-    about: cli.commands[name].about,
-    options: [['--json', cli.commands[name].options.json]],
-    async run(args, context) {
-      const {
-        values: flags,
-        positionals: [protocol, extra],
-      } = parseFlags(args, { json: { type: 'boolean' } });
+function listing<Item extends object>({ name, about, items, earlier = () => [], columns }: Listing<Item>): Command {
+  return defineCommand({
+    name,
+    positionals: '[<protocol>]',
+    about,
+    flags: { json: JSON_FLAG },
+    async run({ flags, positionals: [protocol, extra] }, context) {
       if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, name));
       const json = flags.json === true;
       const listed = (await pluginsOf(context, protocol)).flatMap((plugin) =>
@@ -37,7 +35,7 @@ function listing<Item extends object>({ name, items, earlier = () => [], columns
       else context.write(table(listed.map(({ protocol: of, item }) => [of, ...columns(item)])));
       return EXIT.ok;
     },
-  };
+  });
 }
 
 interface ListedScenario extends Pick<ScenarioPreset, 'id' | 'until'> {
@@ -50,6 +48,7 @@ interface ListedScenario extends Pick<ScenarioPreset, 'id' | 'until'> {
 
 export const scenarios = listing<ListedScenario>({
   name: 'scenarios',
+  about: 'Lists the scenarios of the lab with what to watch for.',
   items: ({ scenarios, strings: { [LANGUAGE]: said } }) =>
     scenarios.map(({ id, until, violates }) => ({ id, ...said.scenarios[id]!, until, breaks: violates })),
   earlier: ({ scenarios, strings: { [LANGUAGE]: said } }) =>
@@ -57,7 +56,7 @@ export const scenarios = listing<ListedScenario>({
       also.map((name) => ({
         id: name,
         title: said.scenarios[id]!.title,
-        watch: cli.commands.scenarios.earlier(id),
+        watch: cli.earlierScenarioName(id),
         until,
         breaks: null,
         opens: id,
@@ -68,6 +67,7 @@ export const scenarios = listing<ListedScenario>({
 
 export const rules = listing({
   name: 'rules',
+  about: 'Lists the safety rules that --off can switch off.',
   items: ({ rules: all, strings: { [LANGUAGE]: said } }) =>
     all.map(({ id, source, guards }) => ({ id, ...said.rules[id]!, source, guards })),
   columns: ({ id, title, source }) => [id, title, source],
@@ -75,6 +75,7 @@ export const rules = listing({
 
 export const settings = listing({
   name: 'settings',
+  about: 'Lists the settings that --set can change.',
   items: ({ protocol, strings: { [LANGUAGE]: said } }) =>
     protocol.settings.map((setting) => ({
       ...setting,

@@ -5,20 +5,26 @@ import { resolve } from 'node:path';
 import { assemble } from '#app/share/scenario.ts';
 import { badInputOf } from '#library/input.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { singleArgument, parseFlags, rulesIn, settingsIn, type Parsed } from '#cli/arguments.ts';
-import { BadInput, pluginOf, EXIT, type Command, type Context } from '#cli/command.ts';
+import { singleArgument, rulesIn, settingsIn } from '#cli/arguments.ts';
+import { BadInput, defineCommand, pluginOf, EXIT, type Context } from '#cli/command.ts';
+import { OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { fileDisk, NO_DISK } from '#cli/maelstrom/disk.ts';
 import { MaelstromNode, type NodeEnvironment, type Settings } from '#cli/maelstrom/node.ts';
 import { cli } from '#cli/strings/strings.ts';
 
-const OPTIONS = {
-  data: { type: 'string' },
-  set: { type: 'string', multiple: true },
-  off: { type: 'string', multiple: true },
-  log: { type: 'boolean' },
-} as const;
+const FLAGS = {
+  data: {
+    value: 'FOLDER',
+    usage: 'optional',
+    about:
+      'keeps the disk of the node in this directory, so that it can be killed and restarted; by default it is only in memory',
+  },
+  set: { ...SET_FLAG, about: `${SET_FLAG.about}; reads=… fixes how reads are served` },
+  off: OFF_FLAG,
+  log: { usage: 'optional', about: 'writes every fact and note of the server to stderr, one JSON object per line' },
+} as const satisfies FlagTable;
 
-type Flags = Parsed<typeof OPTIONS>['values'];
+type Flags = FlagValues<typeof FLAGS>;
 
 /**
  * What differs from the lab, where the protocol has such a setting: its disk is a real one; Maelstrom's clients wait for
@@ -26,21 +32,16 @@ type Flags = Parsed<typeof OPTIONS>['values'];
  */
 const REAL: { readonly [key: string]: number } = { diskLatency: 0, giveUpAfter: 800, sessionLimit: 1_000 };
 
-export const node: Command = {
-  usage: 'node <protocol> [--data FOLDER] [--set key=value]… [--off RULE]… [--log]',
-  about: cli.commands.node.about,
-  options: [
-    ['--data FOLDER', cli.commands.node.options.data],
-    ['--set key=value', cli.commands.node.options.set],
-    ['--off RULE', cli.commands.node.options.off],
-    ['--log', cli.commands.node.options.log],
-  ],
-  async run(args, context) {
-    const { values: flags, positionals } = parseFlags(args, OPTIONS);
+export const node = defineCommand({
+  name: 'node',
+  positionals: '<protocol>',
+  about: 'Runs one server of a cluster as a Maelstrom node (lin-kv), on stdin and stdout and in real time.',
+  flags: FLAGS,
+  async run({ flags, positionals }, context) {
     const plugin = await pluginOf(context, singleArgument(positionals, cli.wrong.aProtocol));
     return serving(settingsOf(plugin, flags), flags, context);
   },
-};
+});
 
 function settingsOf(plugin: ProtocolPlugin, { set = [], off = [] }: Flags): Settings {
   requireStore(plugin);

@@ -5,18 +5,20 @@ import { signature } from '#app/share/signature.ts';
 import { explain } from '#app/share/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { RunRecord } from '#library/record.ts';
-import { singleArgument, parseFlags } from '#cli/arguments.ts';
-import { EXIT, type Command } from '#cli/command.ts';
+import { singleArgument } from '#cli/arguments.ts';
+import { defineCommand, EXIT } from '#cli/command.ts';
 import { printReport } from '#cli/document.ts';
 import { openRun } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
-export const replay: Command = {
-  usage: 'replay <link|file>',
-  about: cli.commands.replay.about,
-  options: [['--json', cli.commands.replay.options.json]],
-  async run(args, context) {
-    const { values: flags, positionals } = parseFlags(args, { json: { type: 'boolean' } });
+export const replay = defineCommand({
+  name: 'replay',
+  positionals: '<link|file>',
+  about: 'Replays the run of a link or a file and prints the result.',
+  flags: {
+    json: { about: 'prints one JSON document, as run does' },
+  },
+  async run({ flags, positionals }, context) {
     const { plugin, shared } = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
     const { scenario } = shared.trace;
     const record = new RunRecord(plugin, scenario);
@@ -33,4 +35,4 @@ export const replay: Command = {
     context.warn(explain(loadError, LANGUAGE));
     return EXIT.broken;
   },
-};
+});

@@ -15,77 +15,83 @@ import { presetNamed, presetUnderName } from '#model/scenario-preset.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
-import { splitList, parseFlags, rulesIn, settingsIn, time, wholeNumber, type Parsed } from '#cli/arguments.ts';
-import { BadInput, pluginOf, pluginsOf, EXIT, type Command, type Context } from '#cli/command.ts';
+import { splitList, rulesIn, settingsIn, time, wholeNumber } from '#cli/arguments.ts';
+import { BadInput, defineCommand, pluginOf, pluginsOf, EXIT, type Context } from '#cli/command.ts';
+import { JSON_FLAG, OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { printReport } from '#cli/document.ts';
 import { fileProblem, openScenario, planIn } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
-export const SCENARIO_OPTIONS = {
-  servers: { type: 'string' },
-  clients: { type: 'string' },
-  seed: { type: 'string' },
-  plan: { type: 'string' },
-  off: { type: 'string', multiple: true },
-  set: { type: 'string', multiple: true },
-  scenario: { type: 'string' },
-  latency: { type: 'string' },
-  loss: { type: 'string' },
-  duplication: { type: 'string' },
-  reorder: { type: 'string' },
-} as const;
+/** `compare` takes these two groups too. */
+export const CLUSTER_FLAGS = {
+  servers: {
+    value: 'N | n1,n2,…',
+    usage: 'optional',
+    example: '5',
+    about: 'number of servers (1 to 9), or their names; 5',
+  },
+  clients: {
+    value: 'N | c1,c2,…',
+    usage: 'optional',
+    example: '1',
+    about: 'number of clients (0 to 5), or their names; 1',
+  },
+  seed: { value: 'N', usage: 'optional', example: '7', about: 'the seed for random latencies, losses and timeouts; 7' },
+} as const satisfies FlagTable;
 
-const OPTIONS = {
-  scenario: SCENARIO_OPTIONS.scenario,
-  servers: SCENARIO_OPTIONS.servers,
-  clients: SCENARIO_OPTIONS.clients,
-  seed: SCENARIO_OPTIONS.seed,
-  until: { type: 'string' },
-  events: { type: 'string' },
-  plan: SCENARIO_OPTIONS.plan,
-  off: SCENARIO_OPTIONS.off,
-  set: SCENARIO_OPTIONS.set,
-  latency: SCENARIO_OPTIONS.latency,
-  loss: SCENARIO_OPTIONS.loss,
-  duplication: SCENARIO_OPTIONS.duplication,
-  reorder: SCENARIO_OPTIONS.reorder,
-  save: { type: 'string' },
-  json: { type: 'boolean' },
-} as const;
+export const NETWORK_FLAGS = {
+  latency: { value: '5-40ms', about: 'the latency of every link' },
+  loss: {
+    value: '10%',
+    about: 'the share of messages that are lost; --duplication 5% is the share that is duplicated',
+  },
+  duplication: { value: '5%', hidden: true },
+  reorder: { value: 'off', about: 'off: every link delivers its messages in order' },
+} as const satisfies FlagTable;
 
-type Flags = Parsed<typeof OPTIONS>['values'];
+export const RUN_FLAGS = {
+  scenario: {
+    value: 'NAME|FILE',
+    about: 'starts from a scenario of the lab (see: scenarios) or from a file; other options change it',
+  },
+  ...CLUSTER_FLAGS,
+  until: {
+    value: 'TIME',
+    usage: 'optional',
+    example: '10s',
+    about: 'stops at this virtual time, such as 2500ms or 10s; 10s, or the end of the scenario',
+  },
+  events: { value: 'N', usage: 'alternative', about: 'stops after this many events instead' },
+  plan: {
+    value: 'FILE',
+    usage: 'optional',
+    about:
+      'a file with what happens when, one line each: 1200ms partition n1,n2 | n3,n4,n5 (- is stdin; see: help plan)',
+  },
+  off: OFF_FLAG,
+  set: SET_FLAG,
+  ...NETWORK_FLAGS,
+  save: { value: 'FILE', about: 'also writes the run as a file' },
+  json: JSON_FLAG,
+} as const satisfies FlagTable;
 
-export const run: Command = {
-  usage:
-    'run <protocol> [--servers 5] [--clients 1] [--seed 7] [--until 10s | --events N] [--plan FILE] [--off RULE]… [--set key=value]…',
-  about: cli.commands.run.about,
-  options: [
-    ['--scenario NAME|FILE', cli.commands.run.options.scenario],
-    ['--servers N | n1,n2,…', cli.commands.run.options.servers],
-    ['--clients N | c1,c2,…', cli.commands.run.options.clients],
-    ['--seed N', cli.commands.run.options.seed],
-    ['--until TIME', cli.commands.run.options.until],
-    ['--events N', cli.commands.run.options.events],
-    ['--plan FILE', cli.commands.run.options.plan],
-    ['--off RULE', cli.commands.run.options.off],
-    ['--set key=value', cli.commands.run.options.set],
-    ['--latency 5-40ms', cli.commands.run.options.latency],
-    ['--loss 10%', cli.commands.run.options.loss],
-    ['--reorder off', cli.commands.run.options.reorder],
-    ['--save FILE', cli.commands.run.options.save],
-    ['--json', cli.commands.run.options.json],
-  ],
-  async run(args, context) {
-    const { values: flags, positionals } = parseFlags(args, OPTIONS);
+type Flags = FlagValues<typeof RUN_FLAGS>;
+
+export const run = defineCommand({
+  name: 'run',
+  positionals: '<protocol>',
+  about: 'Runs a cluster and prints the result.',
+  flags: RUN_FLAGS,
+  async run({ flags, positionals }, context) {
     const base = await baseOf(context, flags, positionals);
     const { plugin } = base;
     const scenario = scenarioOf(context, flags, base);
     if (flags.save === '-' && flags.json === true) throw new BadInput(cli.wrong.saveAndJson);
     return runAndReport(context, flags, plugin, scenario, endOf(context, flags, base.until));
   },
-};
+});
 
-/** What the flags are laid over: nothing, a preset's scenario, or a file's. */
+/** The scenario that the flags modify: the default one, a preset, or one from a file. */
 interface Base {
   readonly plugin: ProtocolPlugin;
   readonly parts: ScenarioParts;

@@ -2,8 +2,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import type { RequestListener, Server } from 'node:http';
-import { parseFlags } from '#cli/arguments.ts';
-import { BadInput, EXIT, type Command, type Context } from '#cli/command.ts';
+import { BadInput, defineCommand, EXIT, type Context } from '#cli/command.ts';
 import { addressOf, listen, SITE_FOLDER, siteIn } from '#cli/site.ts';
 import { cli } from '#cli/strings/strings.ts';
 
@@ -13,22 +12,21 @@ const strings = cli.serve;
 const USUAL_PORT = 4173;
 const LAST_PORT = 65_535;
 
-export const serve: Command = {
-  usage: 'serve [--port N] [--open]',
-  about: strings.about,
-  options: [
-    ['--port N', strings.options.port],
-    ['--open', strings.options.open],
-  ],
-  async run(given, context) {
-    const { values: flags, positionals } = parseFlags(given, { port: { type: 'string' }, open: { type: 'boolean' } });
+export const serve = defineCommand({
+  name: 'serve',
+  about: 'Serves the page on this machine until it is stopped, and prints its address.',
+  flags: {
+    port: { value: 'N', usage: 'optional', about: 'the port; without it the first free one from 4173 on' },
+    open: { usage: 'optional', about: 'also opens the page in the browser' },
+  },
+  async run({ flags, positionals }, context) {
     if (positionals[0] !== undefined) throw new BadInput(cli.wrong.tooMuchFor(positionals[0], 'serve'));
     const site = siteIn(builtSite());
     const server = flags.port === undefined ? await onFreePort(site) : await listenAt(site, flags.port);
     announce(addressOf(server), flags.open === true, context);
     return new Promise((resolve) => server.once('close', () => resolve(EXIT.ok)));
   },
-};
+});
 
 /** The folder of the built page. Throws BadInput if there is none. */
 export function builtSite(): string {

@@ -5,8 +5,9 @@ import { shrinkRun } from '#library/fuzz.ts';
 import { linkOf } from '#library/run.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { choicesOf } from '#model/trace.ts';
-import { singleArgument, parseFlags } from '#cli/arguments.ts';
-import { EXIT, writeJson, type Command } from '#cli/command.ts';
+import { singleArgument } from '#cli/arguments.ts';
+import { defineCommand, EXIT, writeJson } from '#cli/command.ts';
+import { JSON_FLAG } from '#cli/flags.ts';
 import { openRun } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 
@@ -21,15 +22,15 @@ export interface ShrinkDocument {
   readonly before: { readonly events: number; readonly choices: number };
 }
 
-export const shrink: Command = {
-  usage: 'shrink <link|file> [--law LAW]',
-  about: strings.shrink.about,
-  options: [
-    ['--law LAW', strings.shrink.options.law],
-    ['--json', strings.shrink.options.json],
-  ],
-  async run(given, context) {
-    const { values: flags, positionals } = parseFlags(given, { law: { type: 'string' }, json: { type: 'boolean' } });
+export const shrink = defineCommand({
+  name: 'shrink',
+  positionals: '<link|file>',
+  about: 'Shortens a run that breaks a law: the same violation with fewer choices, nodes, settings and events.',
+  flags: {
+    law: { value: 'LAW', usage: 'optional', about: 'the law, if the run breaks several; the first that it breaks' },
+    json: JSON_FLAG,
+  },
+  async run({ flags, positionals }, context) {
     const { plugin, shared } = await openRun(context, singleArgument(positionals, cli.wrong.runOrFile));
     const wanted = flags.law === undefined ? undefined : matchName(flags.law, propertiesOf(plugin));
     const { property, trace: small } = shrinkRun(plugin, shared.trace, wanted);
@@ -47,7 +48,7 @@ export const shrink: Command = {
       );
     return EXIT.ok;
   },
-};
+});
 
 function propertiesOf({ properties }: ProtocolPlugin): readonly string[] {
   return [...properties.map(({ name }) => name), ...Object.values(PROMISES)];

@@ -3,9 +3,6 @@ import type { WorkloadStrings } from './workload-types.ts';
 
 export interface AttachStrings {
   readonly workloads: WorkloadStrings;
-  readonly about: string;
-  /** By the flag as the help shows it. */
-  readonly options: { readonly [flag: string]: string };
   readonly wrong: {
     readonly noProgram: string;
     readonly noFolder: string;

@@ -1,9 +1,5 @@
 /** The words of `compare`. */
 export interface CompareStrings {
-  readonly about: string;
-  readonly options: {
-    readonly [option in 'plan' | 'scenario' | 'off' | 'set' | 'bOff' | 'bOn' | 'bSet' | 'bPlan']: string;
-  };
   readonly differences: string;
   readonly more: (count: number) => string;
   readonly at: (time: number) => string;

@@ -1,5 +1,4 @@
 import { LIMITS } from '#model/world.ts';
-import { TOPOLOGIES, WORKLOADS } from '#protocols/attached/node/state.ts';
 import type { AttachStrings } from './attach-types.ts';
 import { workloadEnglish } from './en-workloads.ts';
 
@@ -9,36 +8,6 @@ const faults = (count: number) => (count === 1 ? '1 fault' : `${count} faults`);
 
 export const attachEnglish: AttachStrings = {
   workloads: workloadEnglish,
-  about: 'Runs your own program, in any language, as the servers of a run, and shows it live.',
-  options: {
-    '-w, --workload NAME': `what clients ask (broadcast): ${WORKLOADS.join(', ')}`,
-    '--nodes N': 'how many processes of the program run (3; at most 25)',
-    '--clients N': 'how many clients there are (one for each process, from 2 to 5); 2n is two for each',
-    '--rate N': 'operations a second (2; with --test 20); 0: only those that you ask for',
-    '--time-limit TIME': 'for how long clients begin operations (20s; with --test 3s)',
-    '--latency MIN-MAX': 'between servers, in ms (200-300; with --test 2)',
-    '--topology NAME': `the neighbours that broadcast suggests (grid): ${TOPOLOGIES.join(', ')}`,
-    '--consistency-model NAME':
-      'what transactions must keep (strict-serializable): read-committed, snapshot-isolation, serializable, …',
-    '--availability SHARE': 'how many operations must succeed: total, or a share such as 0.9 (none)',
-    '--timeout TIME': 'how long a client waits for a reply (5s)',
-    '--settle TIME': 'how long servers have to agree before the final reads (10s)',
-    '--seed N': 'of operations, latencies and random faults (1)',
-    '--faults SCRIPT': "faults such as 'delay n0>n2 tell#3 300ms; drop n1>n0 tell#1'",
-    '--logs FOLDER': 'writes all of each program’s standard error to a file',
-    '--save FILE': 'saves the run at the end; with --test a run that failed',
-    '--rerun FILE': 'begins by running a saved run again, with fresh processes',
-    '--at EVENT': 'the event at which --rerun stops (its last)',
-    '--port N': 'of the page (a free one)',
-    '--open': 'opens the page in a browser',
-    '--console': 'no page: reads commands from stdin; `help` lists them',
-    '--test': 'no page: injects random faults, and shortens those of a run that fails',
-    '--runs N': 'how many runs --test makes, each with the next seed (1)',
-    '--nemesis KINDS': 'the random faults (delay,drop,partition); also duplicate, pause, crash, or none',
-    '--jobs N': 'how many runs of --test go on at the same time (up to 4)',
-    '--no-shrink': 'does not shorten the faults of a run that fails',
-    '--json': 'the result of --test as JSON',
-  },
   wrong: {
     noProgram: 'name the program to run, as in: attach -w echo ./my-node',
     noFolder: 'this folder cannot be made',

@@ -1,18 +1,6 @@
 import type { CompareStrings } from './compare-types.ts';
 
 export const compareEnglish: CompareStrings = {
-  about: 'Compares two runs, A and B, under the same faults.',
-  options: {
-    plan: 'requests and faults for both runs; `leader` means each run’s own',
-    scenario:
-      'as in run, for both; so are --servers, --clients, --seed, --latency, --loss, --duplication and --reorder',
-    off: 'switches a rule off in A, and in B if that runs the same protocol',
-    set: 'changes a setting in A, and in B if its protocol has that setting and value',
-    bOff: 'switches a rule off in B only',
-    bOn: 'switches a rule on in B that is off in A',
-    bSet: 'changes a setting in B only',
-    bPlan: 'gives B another plan',
-  },
   differences: 'Differences',
   more: (count) => `… and ${count} more; --json lists all`,
   at: (time) => `At ${time.toLocaleString('en')} ms`,

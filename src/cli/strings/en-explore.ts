@@ -19,36 +19,6 @@ const ENDS = {
 };
 
 export const exploreEnglish: ExploreStrings = {
-  about: (models) =>
-    `Searches all schedules of a small cluster within bounds for one that breaks a law. Also searches a reference model: ${models.join(', ')}.`,
-  options: {
-    servers: 'number of servers; for the model 2pc, of resource managers',
-    clients: 'number of clients',
-    terms: 'the highest term, round or epoch',
-    timeouts: 'how many timers may fire',
-    crashes: 'how many crashes there may be; restarts are not counted',
-    tears: 'how many steps a crash may interrupt',
-    drops: 'how many messages may be lost',
-    duplicates: 'how many messages may be duplicated',
-    partitions: 'how often links may be cut; repairs are not counted',
-    inflight: 'how many messages may be in transit at a time',
-    requests: 'requests of clients, in this order: put x 1; get x. Repeat the option for more',
-    timers: 'which kinds of timers may fire',
-    set: 'changes a setting: key=value',
-    off: 'switches a safety rule off (see: rules)',
-    order: 'breadth (finds the shortest violation), depth or random',
-    workers: 'number of threads; 1',
-    states: 'stops after this many states',
-    depth: 'the most events in a schedule',
-    memory: 'stops at this many megabytes; 1500',
-    seed: 'the seed for --order random; 1',
-    all: 'continues until each law is broken once or all is searched',
-    'no-symmetry': 'does not treat servers that differ only in their names as equal',
-    liveness: 'checks instead whether a fair run can continue for ever without reaching a goal',
-    goal: 'the events of which one must be reached (laws of the kind “sometimes”); those of the protocol',
-    early: 'with --liveness: timers can fire at any time, not only when nothing else can happen',
-    json: 'prints one JSON document',
-  },
   noOrder: (order) => `--order: '${order}' is not an order; use breadth, depth or random`,
   answer(name, epoch, within, { distinct, complete, end }, properties, property, said) {
     const what = within === null ? name : `${name} with ${faults(epoch, within)}`;

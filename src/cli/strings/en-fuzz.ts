@@ -5,32 +5,6 @@ function rulesOff(rules: readonly string[]): string {
 }
 
 export const fuzzEnglish: FuzzStrings = {
-  fuzz: {
-    about:
-      'Plays random tests, each made by its seed, until one breaks a law; then shortens that run and prints its link.',
-    options: {
-      seeds: 'the number of runs',
-      from: 'the first seed; 1',
-      minutes: 'stops after this many minutes; 1, unless --seeds is given',
-      off: 'switches a safety rule off (see: rules); then every other run is a variation of a scenario',
-      faults: (kinds) =>
-        `which faults there are, instead of those that the seeds make: ${kinds.join(', ')}; with commas in between`,
-      every: 'the time from one fault to the next, on average, such as 200ms',
-      set: 'fixes a setting (see: settings) that the seeds would vary; repeat the option for more',
-      plan: 'a file with what happens first in every run, one line each (see: help plan); faults and clients begin after it',
-      workers: 'number of threads; one for each core',
-      shard:
-        'plays only the seeds of one machine of several, such as 3/64 for the third of 64; they share --seeds, or all seeds',
-      merge:
-        'combines the JSON documents of shards into one report, and lists those that are missing or do not belong to it',
-      noShrink: 'does not shorten the run that breaks a law',
-      json: 'prints one JSON document',
-    },
-  },
-  shrink: {
-    about: 'Shortens a run that breaks a law: the same violation with fewer choices, nodes, settings and events.',
-    options: { law: 'the law, if the run breaks several; the first that it breaks', json: 'prints one JSON document' },
-  },
   title: (name, off, runs, events, hours, seconds) =>
     `${name}${off.length === 0 ? '' : ` without ${off.join(', ')}`}: ${runs} runs, ${events} events, ${hours.toFixed(1)} cluster-hours in ${seconds.toFixed(1)} s`,
   holds: 'no violation was found',

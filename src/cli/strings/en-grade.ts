@@ -1,14 +1,6 @@
 import type { GradeStrings } from './grade-types.ts';
 
 export const gradeEnglish: GradeStrings = {
-  about:
-    'Replays the links that students handed in (a list, or a CSV file) and prints a line for each. Exits with 1 unless all have passed.',
-  options: {
-    exercise: 'judges by your own link to the exercise, so that a changed goal or starting run is noticed',
-    challenge: 'judges by this challenge, given by name or number',
-    lesson: 'judges by this lesson, given by name or number',
-    json: 'prints one JSON document',
-  },
   list: 'a file of links',
   oneAssignment: 'use only one of --exercise, --challenge and --lesson',
   noLinks: 'no link to a run or an exercise was found; copy links whole, with the part after #',

@@ -5,37 +5,10 @@ const count = (number: number, noun: string): string => `${number} ${noun}${numb
 const who = (name: string | null): string => name ?? 'nobody';
 
 export const placeEnglish: PlaceStrings = {
-  about: 'Places keys on nodes: the owner of each key, its copies, and how even the load is.',
-  options: {
-    nodes: 'names, with weights or without: a,b:2,10.0.1.1:11211:600 (see: help nodes)',
-    keys: 'a file with one key per line, taken literally, with blanks, empty lines and carriage returns; - is stdin',
-    replicas: 'also lists the nodes of this many copies, the owner first',
-    racks: 'the rack of each node; copies go to different racks',
-    zones: 'the zone of each node; copies go to different zones, and racks count within their zone',
-    apart: (known) =>
-      `what the copies of a key must not share: ${known.join(', ')}; zones or racks, where they are given`,
-    down: 'nodes that have failed: they keep their place, and others serve their keys',
-    hash: 'the hash function, if the scheme supports several (see: schemes)',
-    set: 'changes a setting of the scheme (see: schemes); repeat the option for more',
-    points: 'also lists the points of the ring, the slots of the table or the lower bounds of ranges, with their nodes',
-    json: 'prints one JSON document (see: help document)',
-  },
   move: {
-    about:
-      'Lists the keys that move when nodes join, leave, fail or change their weight, and the least share that must move.',
-    options: {
-      from: 'the nodes before, written as for place',
-      to: 'the nodes after; as before, if it is left out',
-      down: 'nodes that have failed afterwards',
-      json: 'prints one JSON document (see: help document)',
-    },
     step: (from, to) => `${who(from)} -> ${who(to)}`,
     answer: (scheme, moved, keys, share, least, modulo, survivors) =>
       `${scheme} moves ${moved} of ${count(keys, 'key')}, ${percent(share)}; at least ${percent(least)} must move for loads by weight, hash % n would move ${percent(modulo)}; ${survivors} moved away from a node that still serves`,
-  },
-  schemes: {
-    about: 'Lists the placement schemes of place and move with their settings.',
-    json: 'prints one JSON document, with the strengths and limits of each',
   },
   nobody: 'nobody',
   load: (keys, share) => `${count(keys, 'key')}, ${percent(share)}`,

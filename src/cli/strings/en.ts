@@ -6,8 +6,6 @@ import { gradeEnglish } from './en-grade.ts';
 import { placeEnglish, placeHelpEnglish } from './en-place.ts';
 import type { CliStrings } from './types.ts';
 
-const JSON_OPTION = 'prints one JSON document';
-
 function adverb(consistency: string): string {
   const known = {
     causal: 'causally consistent',
@@ -25,76 +23,7 @@ function count(number: number, noun: string): string {
 export const en: CliStrings = {
   attach: attachEnglish,
   compare: compareEnglish,
-  commands: {
-    run: {
-      about: 'Runs a cluster and prints the result.',
-      options: {
-        scenario: 'starts from a scenario of the lab (see: scenarios) or from a file; other options change it',
-        servers: 'number of servers (1 to 9), or their names; 5',
-        clients: 'number of clients (0 to 5), or their names; 1',
-        seed: 'the seed for random latencies, losses and timeouts; 7',
-        until: 'stops at this virtual time, such as 2500ms or 10s; 10s, or the end of the scenario',
-        events: 'stops after this many events instead',
-        plan: 'a file with what happens when, one line each: 1200ms partition n1,n2 | n3,n4,n5 (- is stdin; see: help plan)',
-        off: 'switches a safety rule off (see: rules); repeat the option for more',
-        set: 'changes a setting (see: settings); repeat the option for more',
-        latency: 'the latency of every link',
-        loss: 'the share of messages that are lost; --duplication 5% is the share that is duplicated',
-        reorder: 'off: every link delivers its messages in order',
-        save: 'also writes the run as a file',
-        json: JSON_OPTION,
-      },
-    },
-    replay: {
-      about: 'Replays the run of a link or a file and prints the result.',
-      options: { json: 'prints one JSON document, as run does' },
-    },
-    trace: {
-      about:
-        'Prints every event of a run with its choice, effects and notes; or the events of a trace or log of other programs (ShiViz, etcd, ITF, TLC, server logs), as text, ndjson or mermaid.',
-      options: {
-        expression:
-          "how a log of servers is read: a regular expression with the groups host and event, and perhaps time or clock, such as '^(?<time>\\S+) (?<host>\\w+) (?<event>.*)$'",
-        json: 'prints one JSON document with the events, or with --format in that format',
-      },
-      format: (known) => `one of: ${known.join(', ')}, or one of the protocol (raft: etcd-raft); text`,
-    },
-    check: {
-      about:
-        'Checks whether a history is consistent: one of Jepsen or others (text, EDN, JSON, logs of stores), or a run of the lab.',
-      options: {
-        model: (known) =>
-          `what the history is about: ${known.join(', ')}; by default the model that fits its operations`,
-        format: (known) => `one of: ${known.join(', ')}; by default it is recognised`,
-        consistency: (known) =>
-          `the consistency to check: ${known.join(', ')}; linearizable, or for transactions strict-serializable`,
-        initial:
-          'what the object holds before the first operation, of a store each key, as EDN or JSON: 0, "a", [1 2]; by default nothing',
-        budget: 'how many configurations are tried before the answer is unknown',
-        json: `${JSON_OPTION}: verdict (true, false, "unknown"), firstBad, operations, milliseconds, of transactions also anomalies, not, alsoNot; a list for several files`,
-      },
-    },
-    scenarios: {
-      about: 'Lists the scenarios of the lab with what to watch for.',
-      options: { json: JSON_OPTION },
-      earlier: (opens) => `An earlier name of ${opens}, with all rules on.`,
-    },
-    rules: { about: 'Lists the safety rules that --off can switch off.', options: { json: JSON_OPTION } },
-    settings: { about: 'Lists the settings that --set can change.', options: { json: JSON_OPTION } },
-    node: {
-      about: 'Runs one server of a cluster as a Maelstrom node (lin-kv), on stdin and stdout and in real time.',
-      options: {
-        data: 'keeps the disk of the node in this directory, so that it can be killed and restarted; by default it is only in memory',
-        set: 'changes a setting (see: settings); repeat the option for more; reads=… fixes how reads are served',
-        off: 'switches a safety rule off (see: rules); repeat the option for more',
-        log: 'writes every fact and note of the server to stderr, one JSON object per line',
-      },
-    },
-    help: {
-      about: 'Describes the options of a command, plans, files, nodes, and the JSON documents.',
-      options: { json: JSON_OPTION },
-    },
-  },
+  earlierScenarioName: (opens) => `An earlier name of ${opens}, with all rules on.`,
   help: {
     title: 'Consensus Lab without a browser: npm run --silent lab -- COMMAND',
     more: (protocols) =>
@@ -289,11 +218,6 @@ export const en: CliStrings = {
     noAnswer: 'no answer in time; it may have been executed, or may still be',
   },
   serve: {
-    about: 'Serves the page on this machine until it is stopped, and prints its address.',
-    options: {
-      port: 'the port; without it the first free one from 4173 on',
-      open: 'also opens the page in the browser',
-    },
     notBuilt: 'the page is not built yet: npm run build',
     noPort: (text, max) => `--port: '${text}' is not a port; use a number from 0 (any free port) to ${max}`,
     portRefused: (port, isTaken) =>

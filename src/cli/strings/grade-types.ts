@@ -1,7 +1,6 @@
 /** What `lab grade` says. */
-import type { About } from './about.ts';
 
-export interface GradeStrings extends About<'exercise' | 'challenge' | 'lesson' | 'json'> {
+export interface GradeStrings {
   readonly list: string;
   readonly oneAssignment: string;
   readonly noLinks: string;

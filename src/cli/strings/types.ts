@@ -3,26 +3,10 @@ import type { Promised } from '#checks/histories/choose-checker.ts';
 import type { HistoryVerdict } from '#checks/linearizability/result.ts';
 import type { RunDocument, ExploreDocument, LivenessDocument, MoveDocument, PlaceDocument } from '#cli/documents.ts';
 import type { Measures } from '#placement/measures.ts';
-import type { About } from './about.ts';
 import type { AttachStrings } from './attach-types.ts';
 import type { CompareStrings } from './compare-types.ts';
 import type { GradeStrings } from './grade-types.ts';
 
-type RunOption =
-  | 'scenario'
-  | 'servers'
-  | 'clients'
-  | 'seed'
-  | 'until'
-  | 'events'
-  | 'plan'
-  | 'off'
-  | 'set'
-  | 'latency'
-  | 'loss'
-  | 'reorder'
-  | 'save'
-  | 'json';
 type PlanLine =
   | 'request'
   | 'crash'
@@ -43,18 +27,7 @@ type PlanLine =
 export interface CliStrings {
   readonly attach: AttachStrings;
   readonly compare: CompareStrings;
-  readonly commands: {
-    readonly run: About<RunOption>;
-    readonly replay: About<'json'>;
-    readonly trace: About<'json' | 'expression'> & { readonly format: (known: readonly string[]) => string };
-    readonly check: CheckAbout;
-    /** `earlier`: said of a name that opens another scenario today. */
-    readonly scenarios: About<'json'> & { readonly earlier: (opens: string) => string };
-    readonly rules: About<'json'>;
-    readonly settings: About<'json'>;
-    readonly node: About<'data' | 'set' | 'off' | 'log'>;
-    readonly help: About<'json'>;
-  };
+  readonly earlierScenarioName: (opens: string) => string;
   readonly help: {
     readonly title: string;
     readonly more: (protocols: readonly string[]) => string;
@@ -145,7 +118,7 @@ export interface NodeStrings {
 }
 
 /** Of `serve`, which shows the page. */
-interface ServeStrings extends About<'port' | 'open'> {
+interface ServeStrings {
   readonly notBuilt: string;
   readonly noPort: (text: string, max: number) => string;
   /** `isTaken`: by another program; else this machine forbids it. */
@@ -208,24 +181,6 @@ interface ShardStrings {
 
 /** Of `fuzz` and `shrink`. */
 export interface FuzzStrings {
-  readonly fuzz: {
-    readonly about: string;
-    readonly options: About<
-      | 'seeds'
-      | 'from'
-      | 'minutes'
-      | 'off'
-      | 'every'
-      | 'set'
-      | 'plan'
-      | 'workers'
-      | 'shard'
-      | 'merge'
-      | 'noShrink'
-      | 'json'
-    >['options'] & { readonly faults: (kinds: readonly string[]) => string };
-  };
-  readonly shrink: About<'law' | 'json'>;
   readonly title: (
     name: string,
     off: readonly string[],
@@ -245,37 +200,7 @@ export interface FuzzStrings {
   };
 }
 
-type ExploreOption =
-  | 'servers'
-  | 'clients'
-  | 'terms'
-  | 'timeouts'
-  | 'crashes'
-  | 'tears'
-  | 'drops'
-  | 'duplicates'
-  | 'partitions'
-  | 'inflight'
-  | 'requests'
-  | 'timers'
-  | 'set'
-  | 'off'
-  | 'order'
-  | 'workers'
-  | 'states'
-  | 'depth'
-  | 'memory'
-  | 'seed'
-  | 'all'
-  | 'no-symmetry'
-  | 'liveness'
-  | 'goal'
-  | 'early'
-  | 'json';
-
 export interface ExploreStrings {
-  readonly about: (models: readonly string[]) => string;
-  readonly options: { readonly [option in ExploreOption]: string };
   readonly noOrder: (order: string) => string;
   /** `laws`: how many were tried; `said`: the violation in the plugin's words; null: of a model. */
   readonly answer: (
@@ -308,13 +233,7 @@ export interface ExploreStrings {
 
 /** Of `place`, `move` and `schemes`. */
 export interface PlaceStrings {
-  readonly about: string;
-  readonly options: {
-    readonly [
-      option in 'nodes' | 'keys' | 'replicas' | 'racks' | 'zones' | 'down' | 'hash' | 'set' | 'points' | 'json'
-    ]: string;
-  } & { readonly apart: (known: readonly string[]) => string };
-  readonly move: About<'from' | 'to' | 'down' | 'json'> & {
+  readonly move: {
     /** null: nobody. */
     readonly step: (from: string | null, to: string | null) => string;
     /** Shares: that moved, the least, that hash % n would move. `survivors`: keys that left somebody who still serves. */
@@ -328,7 +247,6 @@ export interface PlaceStrings {
       survivors: number,
     ) => string;
   };
-  readonly schemes: { readonly about: string; readonly json: string };
   readonly nobody: string;
   readonly load: (keys: number, share: number) => string;
   readonly hidden: (count: number) => string;
@@ -346,19 +264,6 @@ export interface PlaceStrings {
     readonly unknownNode: (flag: string, name: string, known: readonly string[]) => string;
     readonly noApart: (name: string, known: readonly string[]) => string;
     readonly noChange: string;
-  };
-}
-
-/** Names that may be chosen from stand in what is said of an option. */
-interface CheckAbout {
-  readonly about: string;
-  readonly options: {
-    readonly model: (known: readonly string[]) => string;
-    readonly format: (known: readonly string[]) => string;
-    readonly consistency: (known: readonly string[]) => string;
-    readonly initial: string;
-    readonly budget: string;
-    readonly json: string;
   };
 }
 

@@ -1,13 +1,13 @@
-/** `attach`: a user's own programs as the servers of a run, live in the page, by hand in the terminal, or under test. */
+/** `attach`: runs the user's own programs as the servers of a run, in the page, in the terminal or under test. */
 import type { Command } from '#cli/command.ts';
-import { cli } from '#cli/strings/strings.ts';
+import { ATTACH_FLAGS } from './flags.ts';
 
-const { about, options } = cli.attach;
-
+/** This command does not use `defineCommand`, because it passes unknown flags on to the program. */
 export const attach: Command = {
-  usage: 'attach [options] <program> [its arguments]',
-  about,
-  options: Object.entries(options),
-  // Fetched here: no other command needs it.
+  name: 'attach',
+  positionals: '[options] <program> [its arguments]',
+  about: 'Runs your own program, in any language, as the servers of a run, and shows it live.',
+  flags: ATTACH_FLAGS,
+  // Loaded on demand, because no other command needs this code.
   run: async (args, context) => (await import('./modes.ts')).runAttach(args, context),
 };

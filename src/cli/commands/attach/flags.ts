@@ -1,71 +1,101 @@
-/** The words of `attach`: which are the lab's, and which the program's. */
-import { matchName } from '#base/names.ts';
-import { getOwn } from '#base/own.ts';
-import { parseFlags, type Parsed } from '#cli/arguments.ts';
+/** The flags of `attach`, and how they are separated from the arguments of the attached program. */
+import { BadInput } from '#cli/command.ts';
+import { findFlag, parseFlags, type FlagTable, type FlagValues } from '#cli/flags.ts';
+import { cli } from '#cli/strings/strings.ts';
+import { TOPOLOGIES, WORKLOADS } from '#protocols/attached/node/state.ts';
 
-const OPTIONS = {
-  workload: { type: 'string' },
-  nodes: { type: 'string' },
-  clients: { type: 'string' },
-  rate: { type: 'string' },
-  'time-limit': { type: 'string' },
-  latency: { type: 'string' },
-  topology: { type: 'string' },
-  'consistency-model': { type: 'string' },
-  availability: { type: 'string' },
-  timeout: { type: 'string' },
-  settle: { type: 'string' },
-  seed: { type: 'string' },
-  faults: { type: 'string' },
-  logs: { type: 'string' },
-  save: { type: 'string' },
-  rerun: { type: 'string' },
-  at: { type: 'string' },
-  port: { type: 'string' },
-  open: { type: 'boolean' },
-  console: { type: 'boolean' },
-  test: { type: 'boolean' },
-  runs: { type: 'string' },
-  nemesis: { type: 'string' },
-  jobs: { type: 'string' },
-  'no-shrink': { type: 'boolean' },
-  json: { type: 'boolean' },
-  bin: { type: 'string' },
-} as const;
+/** The aliases and `--bin` are Maelstrom's names, so that its command lines work. */
+export const ATTACH_FLAGS = {
+  workload: { value: 'NAME', short: 'w', about: `what clients ask (broadcast): ${WORKLOADS.join(', ')}` },
+  nodes: { value: 'N', aliases: ['node-count'], about: 'how many processes of the program run (3; at most 25)' },
+  clients: {
+    value: 'N',
+    aliases: ['concurrency'],
+    about: 'how many clients there are (one for each process, from 2 to 5); 2n is two for each',
+  },
+  rate: { value: 'N', about: 'operations a second (2; with --test 20); 0: only those that you ask for' },
+  'time-limit': { value: 'TIME', about: 'for how long clients begin operations (20s; with --test 3s)' },
+  latency: { value: 'MIN-MAX', about: 'between servers, in ms (200-300; with --test 2)' },
+  topology: { value: 'NAME', about: `the neighbours that broadcast suggests (grid): ${TOPOLOGIES.join(', ')}` },
+  'consistency-model': {
+    value: 'NAME',
+    aliases: ['consistency-models'],
+    about: 'what transactions must keep (strict-serializable): read-committed, snapshot-isolation, serializable, …',
+  },
+  availability: { value: 'SHARE', about: 'how many operations must succeed: total, or a share such as 0.9 (none)' },
+  timeout: { value: 'TIME', about: 'how long a client waits for a reply (5s)' },
+  settle: { value: 'TIME', about: 'how long servers have to agree before the final reads (10s)' },
+  seed: { value: 'N', about: 'of operations, latencies and random faults (1)' },
+  faults: { value: 'SCRIPT', about: "faults such as 'delay n0>n2 tell#3 300ms; drop n1>n0 tell#1'" },
+  logs: { value: 'FOLDER', about: 'writes all of each program’s standard error to a file' },
+  save: { value: 'FILE', about: 'saves the run at the end; with --test a run that failed' },
+  rerun: { value: 'FILE', about: 'begins by running a saved run again, with fresh processes' },
+  at: { value: 'EVENT', about: 'the event at which --rerun stops (its last)' },
+  port: { value: 'N', about: 'of the page (a free one)' },
+  open: { about: 'opens the page in a browser' },
+  console: { about: 'no page: reads commands from stdin; `help` lists them' },
+  test: { about: 'no page: injects random faults, and shortens those of a run that fails' },
+  runs: { value: 'N', aliases: ['test-count'], about: 'how many runs --test makes, each with the next seed (1)' },
+  nemesis: { value: 'KINDS', about: 'the random faults (delay,drop,partition); also duplicate, pause, crash, or none' },
+  jobs: { value: 'N', about: 'how many runs of --test go on at the same time (up to 4)' },
+  'no-shrink': { about: 'does not shorten the faults of a run that fails' },
+  json: { about: 'the result of --test as JSON' },
+  bin: { value: 'FILE', hidden: true },
+} as const satisfies FlagTable;
 
-export type Flags = Parsed<typeof OPTIONS>['values'];
+export type Flags = FlagValues<typeof ATTACH_FLAGS>;
 
-/** Maelstrom's names, so that its command lines work. */
-const ALIASES: { readonly [flag: string]: string } = {
-  '-w': '--workload',
-  '--node-count': '--nodes',
-  '--concurrency': '--clients',
-  '--consistency-models': '--consistency-model',
-  '--test-count': '--runs',
+type FlagLists = { readonly [flag in keyof Flags]?: readonly (keyof Flags)[] };
+
+/** For each flag, the flags that require it. */
+const ONLY_WITH: FlagLists = { test: ['runs', 'nemesis', 'jobs', 'no-shrink', 'json'], rerun: ['at'] };
+
+/** For each flag, the flags that conflict with it. */
+const NOT_WITH: FlagLists = {
+  test: ['console', 'rerun', 'port', 'open'],
+  console: ['port', 'open'],
+  // The saved run determines these.
+  rerun: ['workload', 'nodes', 'clients', 'latency', 'topology', 'timeout', 'seed', 'faults'],
 };
 
-/** The lab's flags may stand before and after the program; other words after its name, and all after `--`, are its own. */
+/** Throws BadInput if a flag lacks one that it requires, or conflicts with another. */
+export function checkCombinations(flags: Flags): void {
+  const has = (flag: string) => flag in flags;
+  for (const [needed, dependents] of Object.entries(ONLY_WITH)) {
+    const flag = dependents.find(has);
+    if (flag !== undefined && !has(needed)) throw new BadInput(cli.attach.wrong.onlyWith(flag, needed));
+  }
+  for (const [other, excluded] of Object.entries(NOT_WITH)) {
+    const flag = excluded.find(has);
+    if (flag !== undefined && has(other)) throw new BadInput(cli.attach.wrong.notWith(flag, other));
+  }
+}
+
+/**
+ * The lab's flags may come before or after the program's name. All other arguments after the name, and everything after
+ * `--`, go to the program.
+ */
 export function splitArgs(args: readonly string[]): { readonly flags: Flags; readonly command: readonly string[] } {
-  const known = Object.keys(OPTIONS).map((name) => `--${name}`);
+  const table: FlagTable = ATTACH_FLAGS;
   const own: string[] = [];
   const command: string[] = [];
   for (let at = 0; at < args.length; at += 1) {
-    const word = args[at]!;
-    if (word === '--') {
+    const arg = args[at]!;
+    if (arg === '--') {
       command.push(...args.slice(at + 1));
       break;
     }
-    const [typed = '', value] = word.split(/=(.*)/s);
-    const flag = getOwn(ALIASES, typed.toLowerCase()) ?? matchName(typed, known);
-    if (!word.startsWith('-') || (command.length > 0 && !known.includes(flag))) {
-      command.push(word);
+    const [typed = '', value] = arg.split(/=(.*)/s);
+    const name = findFlag(typed, table);
+    if (!arg.startsWith('-') || (command.length > 0 && name === undefined)) {
+      command.push(arg);
       continue;
     }
-    own.push(value === undefined ? flag : `${flag}=${value}`);
-    const takesValue = getOwn(OPTIONS, flag.slice(2))?.type === 'string';
+    own.push(arg);
+    const takesValue = name !== undefined && table[name]!.value !== undefined;
     if (takesValue && value === undefined && at + 1 < args.length) own.push(args[(at += 1)]!);
   }
-  const { values: flags } = parseFlags(own, OPTIONS);
+  const { flags } = parseFlags(own, ATTACH_FLAGS);
   return { flags, command: flags.bin === undefined ? command : [asFile(flags.bin), ...command] };
 }
 

@@ -1,9 +1,9 @@
 /** The three ways to run attached programs: in the page, in the terminal, under test. */
 import { createInterface } from 'node:readline';
 import { wholeNumber } from '#cli/arguments.ts';
-import { BadInput, EXIT, type Context } from '#cli/command.ts';
+import { EXIT, type Context } from '#cli/command.ts';
 import { cli } from '#cli/strings/strings.ts';
-import { splitArgs, type Flags } from './flags.ts';
+import { checkCombinations, splitArgs, type Flags } from './flags.ts';
 import { servePage } from './page/server.ts';
 import { verdictOf } from './report/verdict.ts';
 import { openSaved, requireWritable, saveRun } from './save.ts';
@@ -14,23 +14,11 @@ import { runTests } from './test-runs/test-mode.ts';
 
 const strings = cli.attach;
 
-type FlagTable = { readonly [flag in keyof Flags]?: readonly (keyof Flags)[] };
-
-/** Flags that mean something only with another. */
-const ONLY_WITH: FlagTable = { test: ['runs', 'nemesis', 'jobs', 'no-shrink', 'json'], rerun: ['at'] };
-
-const NOT_WITH: FlagTable = {
-  test: ['console', 'rerun', 'port', 'open'],
-  console: ['port', 'open'],
-  // The saved run says these.
-  rerun: ['workload', 'nodes', 'clients', 'latency', 'topology', 'timeout', 'seed', 'faults'],
-};
-
 const ENDINGS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export async function runAttach(given: readonly string[], context: Context): Promise<number> {
   const { flags, command } = splitArgs(given);
-  requireFitting(flags);
+  checkCombinations(flags);
   if (flags.save !== undefined) requireWritable(context, flags.save);
   const setup = await setupOf(flags, command, context);
   if (flags.test === true) return runTests(setup, flags, command, context);
@@ -53,18 +41,6 @@ export async function runAttach(given: readonly string[], context: Context): Pro
   const { state, lines } = await verdictOf(branch);
   context.write(['', ...lines, ...(isSaved ? [strings.saved(flags.save!)] : []), ''].join('\n'));
   return { pass: EXIT.ok, fail: EXIT.broken, undecided: EXIT.undecided }[state];
-}
-
-function requireFitting(flags: Flags): void {
-  const has = (flag: string) => flag in flags;
-  for (const [needed, dependents] of Object.entries(ONLY_WITH)) {
-    const flag = dependents.find(has);
-    if (flag !== undefined && !has(needed)) throw new BadInput(strings.wrong.onlyWith(flag, needed));
-  }
-  for (const [other, excluded] of Object.entries(NOT_WITH)) {
-    const flag = excluded.find(has);
-    if (flag !== undefined && has(other)) throw new BadInput(strings.wrong.notWith(flag, other));
-  }
 }
 
 async function inPage(session: Session, flags: Flags, context: Context): Promise<void> {

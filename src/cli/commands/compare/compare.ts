@@ -7,14 +7,14 @@ import { summaryAt, type Position, type Summary } from '#app/compare/summary.ts'
 import { tableOf } from '#app/compare/table.ts';
 import { runTitles } from '#app/compare/titles.ts';
 import { comparisonStrings } from '#app/compare/strings/strings.ts';
-import { parseFlags, time } from '#cli/arguments.ts';
-import { EXIT, table, writeJson, type Command, type Context } from '#cli/command.ts';
+import { time } from '#cli/arguments.ts';
+import { defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { RunRecord } from '#library/record.ts';
 import type { RunReport, RunResult } from '#library/types.ts';
 import type { Millis } from '#model/protocol.ts';
 import { LIMITS } from '#model/world.ts';
-import { OPTIONS, runsOf } from './runs.ts';
+import { COMPARE_FLAGS, runsOf } from './runs.ts';
 
 interface ComparedRun
   extends
@@ -38,24 +38,13 @@ const strings = cli.compare;
 /** Differences that the text lists; the document has all. */
 const LISTED = 8;
 
-export const compare: Command = {
-  usage:
-    'compare <protocol> [<protocol>] [--plan FILE] [--b-off RULE]… [--b-set key=value]… | <link or file> [<link or file>]',
-  about: strings.about,
-  options: [
-    ['--plan FILE', strings.options.plan],
-    ['--scenario NAME|FILE', strings.options.scenario],
-    ['--off RULE', strings.options.off],
-    ['--set key=value', strings.options.set],
-    ['--b-off RULE', strings.options.bOff],
-    ['--b-on RULE', strings.options.bOn],
-    ['--b-set key=value', strings.options.bSet],
-    ['--b-plan FILE', strings.options.bPlan],
-    ['--until TIME', cli.commands.run.options.until],
-    ['--json', cli.commands.run.options.json],
-  ],
-  async run(typed, context) {
-    const { values: flags, positionals } = parseFlags(typed, OPTIONS);
+export const compare = defineCommand({
+  name: 'compare',
+  positionals: '<protocol> [<protocol>]',
+  otherUsage: '<link or file> [<link or file>]',
+  about: 'Compares two runs, A and B, under the same faults.',
+  flags: COMPARE_FLAGS,
+  async run({ flags, positionals }, context) {
     const { branches, until: end, leftOut } = await runsOf(context, flags, positionals);
     const until = await computeBoth(
       context,
@@ -72,7 +61,7 @@ export const compare: Command = {
     else context.write(text(document, [a.summary, b.summary]));
     return a.summary.violated.length + b.summary.violated.length > 0 ? EXIT.broken : EXIT.ok;
   },
-};
+});
 
 /** Returns the time that both have reached. */
 async function computeBoth(context: Context, branches: Pair<Branch>, wanted: Millis): Promise<Millis> {

@@ -8,36 +8,38 @@ import { LETTERS, type Pair } from '#app/compare/pair.ts';
 import { comparisonStrings } from '#app/compare/strings/strings.ts';
 import { replayInSlices } from '#app/run/replay-in-slices.ts';
 import { chosenSettings } from '#app/share/scenario.ts';
-import { rulesIn, settingsIn, type Parsed } from '#cli/arguments.ts';
+import { rulesIn, settingsIn } from '#cli/arguments.ts';
 import { BadInput, pluginOf, type Context } from '#cli/command.ts';
+import { hideFlags, JSON_FLAG, OFF_FLAG, SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { requireLoaded, isLink, openRun, openScenario, textOf, type Whole } from '#cli/input.ts';
-import { baseOf, SCENARIO_OPTIONS, scenarioOf } from '#cli/commands/run.ts';
+import { baseOf, CLUSTER_FLAGS, NETWORK_FLAGS, RUN_FLAGS, scenarioOf } from '#cli/commands/run.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { partsOf } from '#library/run.ts';
 import type { Millis } from '#model/protocol.ts';
 
-export const OPTIONS = {
-  plan: SCENARIO_OPTIONS.plan,
-  scenario: SCENARIO_OPTIONS.scenario,
-  servers: SCENARIO_OPTIONS.servers,
-  clients: SCENARIO_OPTIONS.clients,
-  seed: SCENARIO_OPTIONS.seed,
-  latency: SCENARIO_OPTIONS.latency,
-  loss: SCENARIO_OPTIONS.loss,
-  duplication: SCENARIO_OPTIONS.duplication,
-  reorder: SCENARIO_OPTIONS.reorder,
-  off: SCENARIO_OPTIONS.off,
-  set: SCENARIO_OPTIONS.set,
-  'b-off': { type: 'string', multiple: true },
-  'b-on': { type: 'string', multiple: true },
-  'b-set': { type: 'string', multiple: true },
-  'b-plan': { type: 'string' },
-  until: { type: 'string' },
-  json: { type: 'boolean' },
-} as const;
+export const COMPARE_FLAGS = {
+  plan: { ...RUN_FLAGS.plan, about: 'requests and faults for both runs; `leader` means each run’s own' },
+  scenario: {
+    ...RUN_FLAGS.scenario,
+    about: 'as in run, for both; so are --servers, --clients, --seed, --latency, --loss, --duplication and --reorder',
+  },
+  ...hideFlags({ ...CLUSTER_FLAGS, ...NETWORK_FLAGS }),
+  off: { value: 'RULE', repeatable: true, about: 'switches a rule off in A, and in B if that runs the same protocol' },
+  set: {
+    value: 'key=value',
+    repeatable: true,
+    about: 'changes a setting in A, and in B if its protocol has that setting and value',
+  },
+  'b-off': { ...OFF_FLAG, about: 'switches a rule off in B only' },
+  'b-on': { value: 'RULE', repeatable: true, about: 'switches a rule on in B that is off in A' },
+  'b-set': { ...SET_FLAG, about: 'changes a setting in B only' },
+  'b-plan': { value: 'FILE', about: 'gives B another plan' },
+  until: { value: 'TIME', about: RUN_FLAGS.until.about },
+  json: JSON_FLAG,
+} as const satisfies FlagTable;
 
-type Flags = Parsed<typeof OPTIONS>['values'];
+type Flags = FlagValues<typeof COMPARE_FLAGS>;
 
 interface Runs {
   readonly branches: Pair<Branch>;

@@ -8,8 +8,9 @@ import { setupOf as searchSetup } from '#library/explore.ts';
 import { readText } from '#library/input.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Setup } from '#model/search-config.ts';
-import { splitList, parseFlags, rulesIn, settingsIn, wholeNumber, type Parsed } from '#cli/arguments.ts';
-import { BadInput, pluginOf, EXIT, writeJson, type Command } from '#cli/command.ts';
+import { splitList, rulesIn, settingsIn, wholeNumber } from '#cli/arguments.ts';
+import { BadInput, defineCommand, pluginOf, EXIT, writeJson } from '#cli/command.ts';
+import { JSON_FLAG, OFF_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { exploreDocument, exploreSummary } from './explore-document.ts';
 import { answerLiveness } from './liveness.ts';
 import { explorerThread } from '#cli/thread.ts';
@@ -19,49 +20,67 @@ const strings = cli.explore;
 
 const COUNTS = ['terms', 'timeouts', 'crashes', 'tears', 'drops', 'duplicates', 'partitions', 'inflight'] as const;
 
-const OPTIONS = {
-  servers: { type: 'string' },
-  clients: { type: 'string' },
-  terms: { type: 'string' },
-  timeouts: { type: 'string' },
-  crashes: { type: 'string' },
-  tears: { type: 'string' },
-  drops: { type: 'string' },
-  duplicates: { type: 'string' },
-  partitions: { type: 'string' },
-  inflight: { type: 'string' },
-  requests: { type: 'string', multiple: true },
-  timers: { type: 'string' },
-  set: { type: 'string', multiple: true },
-  off: { type: 'string', multiple: true },
-  order: { type: 'string' },
-  workers: { type: 'string' },
-  states: { type: 'string' },
-  depth: { type: 'string' },
-  memory: { type: 'string' },
-  seed: { type: 'string' },
-  all: { type: 'boolean' },
-  'no-symmetry': { type: 'boolean' },
-  liveness: { type: 'boolean' },
-  goal: { type: 'string' },
-  early: { type: 'boolean' },
-  json: { type: 'boolean' },
-} as const;
+const FLAGS = {
+  servers: {
+    value: '',
+    usage: 'optional',
+    example: '3',
+    about: 'number of servers; for the model 2pc, of resource managers',
+  },
+  clients: { value: '', about: 'number of clients' },
+  terms: { value: '', usage: 'optional', example: '2', about: 'the highest term, round or epoch' },
+  timeouts: { value: '', about: 'how many timers may fire' },
+  crashes: {
+    value: '',
+    usage: 'optional',
+    example: '1',
+    about: 'how many crashes there may be; restarts are not counted',
+  },
+  tears: { value: '', about: 'how many steps a crash may interrupt' },
+  drops: { value: '', about: 'how many messages may be lost' },
+  duplicates: { value: '', about: 'how many messages may be duplicated' },
+  partitions: { value: '', about: 'how often links may be cut; repairs are not counted' },
+  inflight: { value: '', about: 'how many messages may be in transit at a time' },
+  requests: {
+    value: '',
+    repeatable: true,
+    usage: 'optional',
+    example: '"put x 1"',
+    about: 'requests of clients, in this order: put x 1; get x. Repeat the option for more',
+  },
+  timers: { value: '', about: 'which kinds of timers may fire' },
+  set: { value: '', repeatable: true, about: 'changes a setting: key=value' },
+  off: { ...OFF_FLAG, value: '', example: 'RULE', about: 'switches a safety rule off (see: rules)' },
+  order: {
+    value: '',
+    usage: 'optional',
+    example: 'breadth|depth|random',
+    about: 'breadth (finds the shortest violation), depth or random',
+  },
+  workers: { value: '', usage: 'optional', example: 'N', about: 'number of threads; 1' },
+  states: { value: '', about: 'stops after this many states' },
+  depth: { value: '', about: 'the most events in a schedule' },
+  memory: { value: '', about: 'stops at this many megabytes; 1500' },
+  seed: { value: '', about: 'the seed for --order random; 1' },
+  all: { about: 'continues until each law is broken once or all is searched' },
+  'no-symmetry': { about: 'does not treat servers that differ only in their names as equal' },
+  liveness: { about: 'checks instead whether a fair run can continue for ever without reaching a goal' },
+  goal: {
+    value: '',
+    about: 'the events of which one must be reached (laws of the kind “sometimes”); those of the protocol',
+  },
+  early: { about: 'with --liveness: timers can fire at any time, not only when nothing else can happen' },
+  json: { ...JSON_FLAG, usage: 'optional' },
+} as const satisfies FlagTable;
 
-type Flags = Parsed<typeof OPTIONS>['values'];
+type Flags = FlagValues<typeof FLAGS>;
 
-export const explore: Command = {
-  usage:
-    'explore <protocol|model> [--servers 3] [--terms 2] [--crashes 1] [--requests "put x 1"]… [--off RULE]… [--order breadth|depth|random] [--workers N] [--json]',
-  about: strings.about(MODEL_NAMES),
-  options: (Object.keys(OPTIONS) as (keyof typeof OPTIONS)[]).map(
-    (flag) => [`--${flag}`, strings.options[flag]] as const,
-  ),
-  async run(given, context) {
-    const {
-      values: flags,
-      positionals: [name, extra],
-    } = parseFlags(given, OPTIONS);
+export const explore = defineCommand({
+  name: 'explore',
+  positionals: '<protocol|model>',
+  about: `Searches all schedules of a small cluster within bounds for one that breaks a law. Also searches a reference model: ${MODEL_NAMES.join(', ')}.`,
+  flags: FLAGS,
+  async run({ flags, positionals: [name, extra] }, context) {
     if (name === undefined)
       throw new BadInput(cli.wrong.noProtocol([...context.plugins.map((plugin) => plugin.name), ...MODEL_NAMES]));
     if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'explore'));
@@ -92,7 +111,7 @@ export const explore: Command = {
     else context.write(exploreSummary(document));
     return result.end === 'failed' ? EXIT.failure : result.violations.length > 0 ? EXIT.broken : EXIT.ok;
   },
-};
+});
 
 function modelOf(name: ModelName, flags: Flags): Subject {
   const size = MODEL_SIZES[name];

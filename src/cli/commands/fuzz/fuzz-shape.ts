@@ -7,24 +7,30 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { printPlan } from '#model/text.ts';
 import { splitList, settingsIn, time } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
+import { SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { planIn } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
-export const SHAPE_OPTIONS = {
-  faults: { type: 'string', multiple: true },
-  every: { type: 'string' },
-  set: { type: 'string', multiple: true },
-  plan: { type: 'string' },
-} as const;
+export const SHAPE_FLAGS = {
+  faults: {
+    value: 'KIND,…',
+    repeatable: true,
+    usage: 'optional',
+    about: `which faults there are, instead of those that the seeds make: ${FAULT_KINDS.join(', ')}; with commas in between`,
+  },
+  every: { value: 'TIME', usage: 'optional', about: 'the time from one fault to the next, on average, such as 200ms' },
+  set: { ...SET_FLAG, about: 'fixes a setting (see: settings) that the seeds would vary; repeat the option for more' },
+  plan: {
+    value: 'FILE',
+    usage: 'optional',
+    about:
+      'a file with what happens first in every run, one line each (see: help plan); faults and clients begin after it',
+  },
+} as const satisfies FlagTable;
 
-interface Flags {
-  readonly faults?: readonly string[] | undefined;
-  readonly every?: string | undefined;
-  readonly set?: readonly string[] | undefined;
-  readonly plan?: string | undefined;
-}
+type Flags = FlagValues<typeof SHAPE_FLAGS>;
 
-/** null: they are as their seeds make them. */
+/** Returns null if no flag shapes the tests, so that the seeds decide everything. */
 export async function shapeOf(context: Context, plugin: ProtocolPlugin, flags: Flags): Promise<Shape | null> {
   const every = flags.every === undefined ? undefined : time(context, '--every', flags.every);
   if (every === 0) throw new BadInput(cli.fuzz.wrong.positive('--every', flags.every!));

@@ -1,57 +1,55 @@
 /** `fuzz`: runs by the seed, in the background threads, until one violates a property. */
 import { availableParallelism } from 'node:os';
 import { fuzzerInPlace } from '#hosts/fuzz/in-place.ts';
-import { FAULT_KINDS } from '#checks/fuzz/shape.ts';
 import type { FuzzProgress, FuzzRange } from '#hosts/fuzz/pool.ts';
 import { runFuzzer, shrinkViolation } from '#library/fuzz.ts';
 import { knownRules } from '#library/input.ts';
 import { linkOf } from '#library/run.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { choicesOf, type Trace } from '#model/trace.ts';
-import { parseFlags, rulesIn, wholeNumber, type Parsed } from '#cli/arguments.ts';
-import { BadInput, pluginOf, EXIT, writeJson, type Command, type Context } from '#cli/command.ts';
+import { rulesIn, wholeNumber } from '#cli/arguments.ts';
+import { BadInput, defineCommand, pluginOf, EXIT, writeJson, type Context } from '#cli/command.ts';
+import { JSON_FLAG, OFF_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import type { FuzzDocument, Shard } from './fuzz-document.ts';
-import { SHAPE_OPTIONS, shapeOf, shapeText } from './fuzz-shape.ts';
+import { SHAPE_FLAGS, shapeOf, shapeText } from './fuzz-shape.ts';
 import { merged, shardOf, versionOf } from './shards.ts';
 import { workerThread } from '#cli/thread.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 const { fuzz: strings } = cli;
 
-const OPTIONS = {
-  seeds: { type: 'string' },
-  from: { type: 'string' },
-  minutes: { type: 'string' },
-  off: { type: 'string', multiple: true },
-  ...SHAPE_OPTIONS,
-  workers: { type: 'string' },
-  shard: { type: 'string' },
-  merge: { type: 'boolean' },
-  'no-shrink': { type: 'boolean' },
-  json: { type: 'boolean' },
-} as const;
+const FLAGS = {
+  seeds: { value: 'N', usage: 'optional', about: 'the number of runs' },
+  from: { value: 'N', usage: 'optional', example: '1', about: 'the first seed; 1' },
+  minutes: { value: 'M', usage: 'optional', about: 'stops after this many minutes; 1, unless --seeds is given' },
+  off: {
+    ...OFF_FLAG,
+    about: 'switches a safety rule off (see: rules); then every other run is a variation of a scenario',
+  },
+  ...SHAPE_FLAGS,
+  workers: { value: 'N', usage: 'optional', about: 'number of threads; one for each core' },
+  shard: {
+    value: 'I/N',
+    usage: 'optional',
+    about:
+      'plays only the seeds of one machine of several, such as 3/64 for the third of 64; they share --seeds, or all seeds',
+  },
+  merge: {
+    about:
+      'combines the JSON documents of shards into one report, and lists those that are missing or do not belong to it',
+  },
+  'no-shrink': { usage: 'optional', about: 'does not shorten the run that breaks a law' },
+  json: JSON_FLAG,
+} as const satisfies FlagTable;
 
-export const fuzz: Command = {
-  usage:
-    'fuzz <protocol> [--seeds N] [--from 1] [--minutes M] [--off RULE]… [--faults KIND,…] [--every TIME] [--set key=value]… [--plan FILE] [--workers N] [--shard I/N] [--no-shrink] | fuzz --merge <file>…',
-  about: strings.fuzz.about,
-  options: [
-    ['--seeds N', strings.fuzz.options.seeds],
-    ['--from N', strings.fuzz.options.from],
-    ['--minutes M', strings.fuzz.options.minutes],
-    ['--off RULE', strings.fuzz.options.off],
-    ['--faults KIND,…', strings.fuzz.options.faults(FAULT_KINDS)],
-    ['--every TIME', strings.fuzz.options.every],
-    ['--set key=value', strings.fuzz.options.set],
-    ['--plan FILE', strings.fuzz.options.plan],
-    ['--workers N', strings.fuzz.options.workers],
-    ['--shard I/N', strings.fuzz.options.shard],
-    ['--merge', strings.fuzz.options.merge],
-    ['--no-shrink', strings.fuzz.options.noShrink],
-    ['--json', strings.fuzz.options.json],
-  ],
-  async run(given, context) {
-    const { values: flags, positionals } = parseFlags(given, OPTIONS);
+export const fuzz = defineCommand({
+  name: 'fuzz',
+  positionals: '<protocol>',
+  otherUsage: 'fuzz --merge <file>…',
+  about:
+    'Plays random tests, each made by its seed, until one breaks a law; then shortens that run and prints its link.',
+  flags: FLAGS,
+  async run({ flags, positionals }, context) {
     if (flags.merge === true) return merge(context, flags, positionals);
     const [protocol, extra] = positionals;
     if (protocol === undefined) throw new BadInput(cli.wrong.noProtocol(context.plugins.map(({ name }) => name)));
@@ -75,9 +73,9 @@ export const fuzz: Command = {
     else context.write(summary(plugin, document));
     return found === null ? EXIT.ok : EXIT.broken;
   },
-};
+});
 
-type Flags = Parsed<typeof OPTIONS>['values'];
+type Flags = FlagValues<typeof FLAGS>;
 
 /** Joins what shards found. What is missing may have broken a property: then all is not well. */
 async function merge(

@@ -1,7 +1,8 @@
 /** `grade`: replays the links that students handed in. A link that cannot be read is one row of the result, never the end. */
 import { parametersOf } from '#app/exercises/link.ts';
-import { parseFlags, singleArgument } from '#cli/arguments.ts';
-import { BadInput, EXIT, table, writeJson, type Command, type Context } from '#cli/command.ts';
+import { singleArgument } from '#cli/arguments.ts';
+import { BadInput, defineCommand, EXIT, table, writeJson, type Context } from '#cli/command.ts';
+import { JSON_FLAG } from '#cli/flags.ts';
 import { isLink, textOf } from '#cli/input.ts';
 import { cli } from '#cli/strings/strings.ts';
 import { TextError } from '#model/sentence.ts';
@@ -21,22 +22,21 @@ const KINDS = ['exercise', 'challenge', 'lesson'] as const;
 /** Characters of a name or a title in the table. */
 const WIDEST = 40;
 
-export const grade: Command = {
-  usage: 'grade <file>',
-  about: strings.about,
-  options: [
-    ['--exercise <link|file>', strings.options.exercise],
-    ['--challenge <name>', strings.options.challenge],
-    ['--lesson <name>', strings.options.lesson],
-    ['--json', strings.options.json],
-  ],
-  async run(line, context) {
-    const { values: flags, positionals } = parseFlags(line, {
-      exercise: { type: 'string' },
-      challenge: { type: 'string' },
-      lesson: { type: 'string' },
-      json: { type: 'boolean' },
-    });
+export const grade = defineCommand({
+  name: 'grade',
+  positionals: '<file>',
+  about:
+    'Replays the links that students handed in (a list, or a CSV file) and prints a line for each. Exits with 1 unless all have passed.',
+  flags: {
+    exercise: {
+      value: '<link|file>',
+      about: 'judges by your own link to the exercise, so that a changed goal or starting run is noticed',
+    },
+    challenge: { value: '<name>', about: 'judges by this challenge, given by name or number' },
+    lesson: { value: '<name>', about: 'judges by this lesson, given by name or number' },
+    json: JSON_FLAG,
+  },
+  async run({ flags, positionals }, context) {
     const source = singleArgument(positionals, strings.list);
     const [kind, other] = KINDS.filter((one) => flags[one] !== undefined);
     if (other !== undefined) throw new BadInput(strings.oneAssignment);
@@ -53,7 +53,7 @@ export const grade: Command = {
       context.warn(strings.unchecked);
     return submissions.every(({ result }) => result === 'passed') ? EXIT.ok : EXIT.broken;
   },
-};
+});
 
 /** `source`: a file, or a single link. */
 function listIn(context: Context, source: string): readonly Submission[] {

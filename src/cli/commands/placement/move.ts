@@ -3,46 +3,38 @@ import { asBadInput } from '#library/place.ts';
 import { modMoved } from '#placement/closed-forms.ts';
 import { built } from '#placement/build.ts';
 import { disruptionOf, movedKeys, type Assigned } from '#placement/measures.ts';
-import { parseFlags } from '#cli/arguments.ts';
-import { BadInput, EXIT, table, writeJson, type Command } from '#cli/command.ts';
+import { BadInput, defineCommand, EXIT, table, writeJson } from '#cli/command.ts';
 import { memberLists } from './nodes.ts';
 import { printableKey } from './place.ts';
-import { withFailures, keysOf, withFailureDomains, PLACING, schemeOf, settingsOf, warnAbout } from './placing.ts';
+import { withFailures, keysOf, withFailureDomains, PLACING_FLAGS, schemeOf, settingsOf, warnAbout } from './placing.ts';
 import { cli } from '#cli/strings/strings.ts';
 import type { MoveDocument } from '#cli/documents.ts';
 
 const strings = cli.place;
 const SHOWN = 20;
 
-const OPTIONS = {
-  from: { type: 'string' },
-  to: { type: 'string' },
-  down: PLACING.down,
-  keys: PLACING.keys,
-  racks: PLACING.racks,
-  zones: PLACING.zones,
-  hash: PLACING.hash,
-  set: PLACING.set,
-  json: PLACING.json,
-} as const;
-
-export const move: Command = {
-  usage:
-    'move <scheme> --from a,b,… [--to a,b,c,…] [--down a,…] --keys FILE|- [--hash NAME] [--set key=value]… [--json]',
-  about: strings.move.about,
-  options: [
-    ['--from LIST', strings.move.options.from],
-    ['--to LIST', strings.move.options.to],
-    ['--down a,…', strings.move.options.down],
-    ['--keys FILE|-', strings.options.keys],
-    ['--racks a=r1,…', strings.options.racks],
-    ['--zones a=z1,…', strings.options.zones],
-    ['--hash NAME', strings.options.hash],
-    ['--set key=value', strings.options.set],
-    ['--json', strings.move.options.json],
-  ],
-  async run(given, context) {
-    const { values: flags, positionals } = parseFlags(given, OPTIONS);
+export const move = defineCommand({
+  name: 'move',
+  positionals: '<scheme>',
+  about:
+    'Lists the keys that move when nodes join, leave, fail or change their weight, and the least share that must move.',
+  flags: {
+    from: { value: 'LIST', usage: 'required', example: 'a,b,…', about: 'the nodes before, written as for place' },
+    to: {
+      value: 'LIST',
+      usage: 'optional',
+      example: 'a,b,c,…',
+      about: 'the nodes after; as before, if it is left out',
+    },
+    down: { ...PLACING_FLAGS.down, usage: 'optional', about: 'nodes that have failed afterwards' },
+    keys: PLACING_FLAGS.keys,
+    racks: PLACING_FLAGS.racks,
+    zones: PLACING_FLAGS.zones,
+    hash: PLACING_FLAGS.hash,
+    set: PLACING_FLAGS.set,
+    json: PLACING_FLAGS.json,
+  },
+  async run({ flags, positionals }, context) {
     const scheme = schemeOf(positionals);
     if (flags.from === undefined) throw new BadInput(cli.wrong.missing('--from'));
     if (flags.to === undefined && flags.down === undefined) throw new BadInput(strings.wrong.noChange);
@@ -73,7 +65,7 @@ export const move: Command = {
     else context.write(report(document, keys.length));
     return EXIT.ok;
   },
-};
+});
 
 function documentOf(scheme: string, keys: readonly string[], before: Assigned, after: Assigned): MoveDocument {
   const { moved, share, least, fromSurvivors, pairs } = disruptionOf(before, after);

@@ -4,11 +4,11 @@ import { built } from '#placement/build.ts';
 import type { Placement } from '#placement/placement.ts';
 import type { ReplicaSeparation } from '#placement/replicas.ts';
 import { placementStrings } from '#placement/strings/strings.ts';
-import { parseFlags, wholeNumber } from '#cli/arguments.ts';
-import { BadInput, EXIT, table, writeJson, type Command } from '#cli/command.ts';
+import { wholeNumber } from '#cli/arguments.ts';
+import { BadInput, defineCommand, EXIT, table, writeJson } from '#cli/command.ts';
 import type { PlaceDocument, Points } from '#cli/documents.ts';
 import { memberLists } from './nodes.ts';
-import { withFailures, keysOf, withFailureDomains, PLACING, schemeOf, settingsOf, warnAbout } from './placing.ts';
+import { withFailures, keysOf, withFailureDomains, PLACING_FLAGS, schemeOf, settingsOf, warnAbout } from './placing.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 const strings = cli.place;
@@ -16,39 +16,36 @@ const APARTS: readonly ReplicaSeparation[] = ['nothing', 'rack', 'zone', 'hdfs']
 /** Of the lists for people. */
 const SHOWN = 20;
 
-const OPTIONS = {
-  nodes: { type: 'string' },
-  keys: PLACING.keys,
-  replicas: { type: 'string' },
-  racks: PLACING.racks,
-  zones: PLACING.zones,
-  apart: { type: 'string' },
-  down: PLACING.down,
-  hash: PLACING.hash,
-  set: PLACING.set,
-  points: { type: 'boolean' },
-  json: PLACING.json,
-} as const;
-
-export const place: Command = {
-  usage:
-    'place <scheme> --nodes a:weight,b,… --keys FILE|- [--replicas N] [--racks a=r1,…] [--hash NAME] [--set key=value]… [--points] [--json]',
-  about: strings.about,
-  options: [
-    ['--nodes LIST', strings.options.nodes],
-    ['--keys FILE|-', strings.options.keys],
-    ['--replicas N', strings.options.replicas],
-    ['--racks a=r1,…', strings.options.racks],
-    ['--zones a=z1,…', strings.options.zones],
-    ['--apart NAME', strings.options.apart(APARTS)],
-    ['--down a,…', strings.options.down],
-    ['--hash NAME', strings.options.hash],
-    ['--set key=value', strings.options.set],
-    ['--points', strings.options.points],
-    ['--json', strings.options.json],
-  ],
-  async run(given, context) {
-    const { values: flags, positionals } = parseFlags(given, OPTIONS);
+export const place = defineCommand({
+  name: 'place',
+  positionals: '<scheme>',
+  about: 'Places keys on nodes: the owner of each key, its copies, and how even the load is.',
+  flags: {
+    nodes: {
+      value: 'LIST',
+      usage: 'required',
+      example: 'a:weight,b,…',
+      about: 'names, with weights or without: a,b:2,10.0.1.1:11211:600 (see: help nodes)',
+    },
+    keys: PLACING_FLAGS.keys,
+    replicas: { value: 'N', usage: 'optional', about: 'also lists the nodes of this many copies, the owner first' },
+    racks: { ...PLACING_FLAGS.racks, usage: 'optional' },
+    zones: PLACING_FLAGS.zones,
+    apart: {
+      value: 'NAME',
+      about: `what the copies of a key must not share: ${APARTS.join(', ')}; zones or racks, where they are given`,
+    },
+    down: PLACING_FLAGS.down,
+    hash: PLACING_FLAGS.hash,
+    set: PLACING_FLAGS.set,
+    points: {
+      usage: 'optional',
+      about:
+        'also lists the points of the ring, the slots of the table or the lower bounds of ranges, with their nodes',
+    },
+    json: PLACING_FLAGS.json,
+  },
+  async run({ flags, positionals }, context) {
     const scheme = schemeOf(positionals);
     if (flags.nodes === undefined) throw new BadInput(cli.wrong.missing('--nodes'));
     const settings = settingsOf(scheme, flags);
@@ -74,7 +71,7 @@ export const place: Command = {
     else context.write(report(document));
     return EXIT.ok;
   },
-};
+});
 
 function apartNamed(name: string): ReplicaSeparation {
   const found = APARTS.find((apart) => apart === name.toLowerCase());

@@ -5,31 +5,32 @@ import type { Member, Scheme, Settings } from '#placement/placement.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { settingsIn } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
+import { SET_FLAG, type FlagTable, type FlagValues } from '#cli/flags.ts';
 import { textOf } from '#cli/input.ts';
 import { domains, namesOf } from './nodes.ts';
 import { cli } from '#cli/strings/strings.ts';
 
 const { wrong } = cli.place;
 
-/** The flags that both commands take. */
-export const PLACING = {
-  keys: { type: 'string' },
-  racks: { type: 'string' },
-  zones: { type: 'string' },
-  down: { type: 'string' },
-  hash: { type: 'string' },
-  set: { type: 'string', multiple: true },
-  json: { type: 'boolean' },
-} as const;
+/** The flags that both commands take. Each command places them in its own order. */
+export const PLACING_FLAGS = {
+  keys: {
+    value: 'FILE|-',
+    usage: 'required',
+    about: 'a file with one key per line, taken literally, with blanks, empty lines and carriage returns; - is stdin',
+  },
+  racks: { value: 'a=r1,…', about: 'the rack of each node; copies go to different racks' },
+  zones: {
+    value: 'a=z1,…',
+    about: 'the zone of each node; copies go to different zones, and racks count within their zone',
+  },
+  down: { value: 'a,…', about: 'nodes that have failed: they keep their place, and others serve their keys' },
+  hash: { value: 'NAME', usage: 'optional', about: 'the hash function, if the scheme supports several (see: schemes)' },
+  set: { ...SET_FLAG, about: 'changes a setting of the scheme (see: schemes); repeat the option for more' },
+  json: { usage: 'optional', about: 'prints one JSON document (see: help document)' },
+} as const satisfies FlagTable;
 
-export interface PlacingFlags {
-  readonly keys?: string | undefined;
-  readonly racks?: string | undefined;
-  readonly zones?: string | undefined;
-  readonly down?: string | undefined;
-  readonly hash?: string | undefined;
-  readonly set?: string[] | undefined;
-}
+type PlacingFlags = FlagValues<typeof PLACING_FLAGS>;
 
 export function schemeOf(positionals: readonly string[]): Scheme {
   const known = SCHEMES.map(({ id }) => id);

@@ -2,19 +2,16 @@
 import type { Setting } from '#model/protocol.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { placementStrings } from '#placement/strings/strings.ts';
-import { parseFlags } from '#cli/arguments.ts';
-import { BadInput, EXIT, table, writeJson, type Command } from '#cli/command.ts';
+import { BadInput, defineCommand, EXIT, table, writeJson } from '#cli/command.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
-export const schemes: Command = {
-  usage: 'schemes',
-  about: cli.place.schemes.about,
-  options: [['--json', cli.place.schemes.json]],
-  async run(given, context) {
-    const {
-      values: flags,
-      positionals: [extra],
-    } = parseFlags(given, { json: { type: 'boolean' } });
+export const schemes = defineCommand({
+  name: 'schemes',
+  about: 'Lists the placement schemes of place and move with their settings.',
+  flags: {
+    json: { about: 'prints one JSON document, with the strengths and limits of each' },
+  },
+  async run({ flags, positionals: [extra] }, context) {
     if (extra !== undefined) throw new BadInput(cli.wrong.tooMuch(extra, '--json'));
     const said = placementStrings[LANGUAGE];
     const listed = SCHEMES.map(({ id, source, weights, leaves, settings }) => ({
@@ -29,7 +26,7 @@ export const schemes: Command = {
     else context.write(table(listed.map(({ id, settings, text }) => [id, defaultsOf(settings), text])));
     return EXIT.ok;
   },
-};
+});
 
 function defaultsOf(settings: readonly Pick<Setting, 'key' | 'value'>[]): string {
   return settings.map(({ key, value }) => `${key}=${value}`).join(' ');

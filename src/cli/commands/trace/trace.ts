@@ -11,26 +11,35 @@ import { RunRecord } from '#library/record.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
-import { singleArgument, parseFlags } from '#cli/arguments.ts';
-import { BadInput, EXIT, writeJson, writeJsonList, type Command, type Context } from '#cli/command.ts';
+import { singleArgument } from '#cli/arguments.ts';
+import { BadInput, defineCommand, EXIT, writeJson, writeJsonList, type Context } from '#cli/command.ts';
 import { printForeignTrace } from './foreign-trace.ts';
 import { isLink, openRun, textOf } from '#cli/input.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 const NAMES = Object.keys(formats);
 
-const OPTIONS = { format: { type: 'string' }, expression: { type: 'string' }, json: { type: 'boolean' } } as const;
-
-export const trace: Command = {
-  usage: `trace <link|file> [--format ${NAMES.join('|')}] [--expression REGEX]`,
-  about: cli.commands.trace.about,
-  options: [
-    ['--format NAME', cli.commands.trace.format(NAMES)],
-    ['--expression REGEX', cli.commands.trace.options.expression],
-    ['--json', cli.commands.trace.options.json],
-  ],
-  async run(args, context) {
-    const { values: flags, positionals } = parseFlags(args, OPTIONS);
+export const trace = defineCommand({
+  name: 'trace',
+  positionals: '<link|file>',
+  about:
+    'Prints every event of a run with its choice, effects and notes; or the events of a trace or log of other programs (ShiViz, etcd, ITF, TLC, server logs), as text, ndjson or mermaid.',
+  flags: {
+    format: {
+      value: 'NAME',
+      usage: 'optional',
+      example: NAMES.join('|'),
+      about: `one of: ${NAMES.join(', ')}, or one of the protocol (raft: etcd-raft); text`,
+    },
+    expression: {
+      value: 'REGEX',
+      usage: 'optional',
+      about:
+        "how a log of servers is read: a regular expression with the groups host and event, and perhaps time or clock, such as '^(?<time>\\S+) (?<host>\\w+) (?<event>.*)$'",
+    },
+    json: { about: 'prints one JSON document with the events, or with --format in that format' },
+  },
+  async run({ flags, positionals }, context) {
     const word = singleArgument(positionals, cli.wrong.runOrFile);
     const text = isLink(word) ? null : textOf(context, word);
     if (text !== null && (flags.expression !== undefined || isForeign(text)))
@@ -58,7 +67,7 @@ export const trace: Command = {
     if (loadError !== null) context.warn(explain(loadError, LANGUAGE));
     return differed || run.events.some(({ violated }) => violated.length > 0) ? EXIT.broken : EXIT.ok;
   },
-};
+});
 
 /** Properties that hold only because nothing happened that they could check. */
 function propertiesWithoutCaseIn(

@@ -1,0 +1,150 @@
+/** Flag declarations. The parser, the types of parsed values, the usage line and the help all derive from them. */
+import { parseArgs } from 'node:util';
+import { matchName } from '#base/names.ts';
+import { BadInput } from '#library/bad-input.ts';
+import { withSuggestion } from '#library/input.ts';
+import { cli } from './strings/strings.ts';
+
+export interface Flag {
+  /** The help text. By convention, the default value comes last, after a semicolon. */
+  readonly about: string;
+  /** The placeholder for the flag's value, such as `FILE`. A flag without one is a switch. */
+  readonly value?: string;
+  /** The flag may be given several times, and is parsed as a list. */
+  readonly repeatable?: true;
+  /** Shows the flag in the usage line: as `[--a]`, as `--a`, or in the brackets of the previous flag as `[--a | --b]`. */
+  readonly usage?: 'optional' | 'required' | 'alternative';
+  /** Replaces the placeholder in the usage line. */
+  readonly example?: string;
+  /** A one-letter form, without the dash. */
+  readonly short?: string;
+  /** Other accepted names, without the dashes. The help does not list them. */
+  readonly aliases?: readonly string[];
+}
+
+/** A flag without a row in the help, usually because the text of another flag describes it. */
+export type HiddenFlag = Pick<Flag, 'value' | 'repeatable' | 'short' | 'aliases'> & { readonly hidden: true };
+
+/** A command's flags by name, without the dashes, in the order in which the help lists them. */
+export type FlagTable = { readonly [name: string]: Flag | HiddenFlag };
+
+/** The parsed flags. A flag that was not given is absent. */
+export type FlagValues<Table extends FlagTable> = {
+  readonly [name in keyof Table]?: Table[name] extends { readonly value: string }
+    ? Table[name] extends { readonly repeatable: true }
+      ? readonly string[]
+      : string
+    : boolean;
+};
+
+export interface ParsedArgs<Table extends FlagTable> {
+  readonly flags: FlagValues<Table>;
+  readonly positionals: readonly string[];
+}
+
+export const JSON_FLAG = { about: 'prints one JSON document' } as const satisfies Flag;
+
+export const OFF_FLAG = {
+  value: 'RULE',
+  repeatable: true,
+  usage: 'optional',
+  about: 'switches a safety rule off (see: rules); repeat the option for more',
+} as const satisfies Flag;
+
+export const SET_FLAG = {
+  value: 'key=value',
+  repeatable: true,
+  usage: 'optional',
+  about: 'changes a setting (see: settings); repeat the option for more',
+} as const satisfies Flag;
+
+/** Accepts the same flags without listing them in the help or the usage line. */
+export function hideFlags<Table extends FlagTable>(table: Table): { [name in keyof Table]: Table[name] & HiddenFlag } {
+  const entries = Object.entries(table).map(([name, flag]) => [name, { ...flag, hidden: true }]);
+  return Object.fromEntries(entries);
+}
+
+/** Parses the arguments that follow the command's name. Throws BadInput. */
+export function parseFlags<Table extends FlagTable>(args: readonly string[], table: Table): ParsedArgs<Table> {
+  const options = Object.fromEntries(
+    Object.entries(table).map(([name, { value, repeatable = false }]) => [
+      name,
+      { type: value === undefined ? 'boolean' : 'string', multiple: repeatable } as const,
+    ]),
+  );
+  const { values, positionals } = parseArgs({ args: normalize(args, table), options, allowPositionals: true });
+  return { flags: values as FlagValues<Table>, positionals };
+}
+
+/** Returns the declared name of a flag that was typed with its dashes, in any letter case or by an alias. */
+export function findFlag(typed: string, table: FlagTable): string | undefined {
+  const spellings = new Map(
+    Object.entries(table).flatMap(([name, { short, aliases = [] }]) =>
+      [...[name, ...aliases].map((long) => `--${long}`), ...(short === undefined ? [] : [`-${short}`])].map(
+        (spelling) => [spelling, name] as const,
+      ),
+    ),
+  );
+  return spellings.get(matchName(typed, [...spellings.keys()]));
+}
+
+/** Rewrites each flag as `--name` or `--name=value`, so that a value may begin with a dash, as in `--seed -3`. */
+function normalize(argv: readonly string[], table: FlagTable): string[] {
+  const args: string[] = [];
+  for (let at = 0; at < argv.length; at += 1) {
+    const arg = argv[at]!;
+    if (arg === '--') return [...args, ...argv.slice(at)];
+    if (!/^-./.test(arg)) {
+      args.push(arg);
+      continue;
+    }
+    const [typed = '', inline] = arg.split(/=(.*)/s);
+    const name = findFlag(typed, table);
+    if (name === undefined) {
+      const known = Object.keys(table).map((other) => `--${other}`);
+      throw new BadInput(withSuggestion(cli.wrong.unknownOption(typed, known), typed, known));
+    }
+    const flag = `--${name}`;
+    if (table[name]!.value === undefined) {
+      if (inline !== undefined) throw new BadInput(cli.wrong.needlessValue(flag, inline));
+      args.push(flag);
+      continue;
+    }
+    if (inline === undefined) at += 1;
+    const value = inline ?? argv[at];
+    if (value === undefined || (inline === undefined && value.startsWith('--')))
+      throw new BadInput(cli.wrong.noValue(flag));
+    args.push(`${flag}=${value}`);
+  }
+  return args;
+}
+
+/** The rows of a command's help, such as `--plan FILE` with its description. */
+export function describeFlags(table: FlagTable): readonly { readonly flag: string; readonly about: string }[] {
+  return listedFlags(table).map(([name, { short, value, about }]) => ({
+    flag: `${short === undefined ? '' : `-${short}, `}${withValue(name, value)}`,
+    about,
+  }));
+}
+
+/** The flags of a usage line, such as `[--until 10s | --events N]` and `[--off RULE]…`. */
+export function usageOfFlags(table: FlagTable): readonly string[] {
+  const parts: string[] = [];
+  for (const [name, { usage, value, example = value, repeatable }] of listedFlags(table)) {
+    if (usage === undefined) continue;
+    const text = withValue(name, example);
+    // A list such as `KIND,…` already shows that there may be several values.
+    const ellipsis = repeatable === true && !text.endsWith('…') ? '…' : '';
+    if (usage === 'alternative') parts.push(`${parts.pop()!.slice(0, -1)} | ${text}]${ellipsis}`);
+    else parts.push(`${usage === 'optional' ? `[${text}]` : text}${ellipsis}`);
+  }
+  return parts;
+}
+
+function listedFlags(table: FlagTable): readonly (readonly [name: string, flag: Flag])[] {
+  return Object.entries(table).flatMap(([name, flag]) => ('hidden' in flag ? [] : [[name, flag] as const]));
+}
+
+function withValue(name: string, value: string | undefined): string {
+  return value ? `--${name} ${value}` : `--${name}`;
+}
