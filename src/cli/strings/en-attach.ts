@@ -1,62 +1,63 @@
 import { LIMITS } from '#model/world.ts';
-import type { AttachStrings } from './attach-types.ts';
 import { workloadEnglish } from './en-workloads.ts';
 
 const lastWords = (lines: readonly string[]) => (lines.length === 0 ? '' : `; its last lines: ${lines.join(' | ')}`);
 
 const faults = (count: number) => (count === 1 ? '1 fault' : `${count} faults`);
 
-export const attachEnglish: AttachStrings = {
+export const attachEnglish = {
   workloads: workloadEnglish,
   wrong: {
     noProgram: 'name the program to run, as in: attach -w echo ./my-node',
     noFolder: 'this folder cannot be made',
-    notAttached: (protocol) => `--rerun: this is a run of ${protocol}, not of attached programs; use replay`,
-    onlyWith: (flag, other) => `--${flag} works only with --${other}`,
-    notWith: (flag, other) => `--${flag} does not work with --${other}`,
-    rate: (text) => `--rate: "${text}" is not a number from 0 to 10,000`,
-    notAFault: (line) =>
+    notAttached: (protocol: string) => `--rerun: this is a run of ${protocol}, not of attached programs; use replay`,
+    onlyWith: (flag: string, other: string) => `--${flag} works only with --${other}`,
+    notWith: (flag: string, other: string) => `--${flag} does not work with --${other}`,
+    rate: (text: string) => `--rate: "${text}" is not a number from 0 to 10,000`,
+    notAFault: (line: string) =>
       `"${line}" is not a fault; write one such as "drop n0>n2 tell#3", "delay n0>n2 tell#3 300ms", "hold n0>n2 tell#2 until tell#3" or "crash n1 at c1>n0 read#2 for 500ms"`,
-    noNode: (line, node, known) => `"${line}": there is no node ${node}; there are ${known.join(', ')}`,
+    noNode: (line: string, node: string, known: readonly string[]) =>
+      `"${line}": there is no node ${node}; there are ${known.join(', ')}`,
   },
   start: {
-    notStarted(program, code) {
+    notStarted(program: string, code: string): string {
       if (code === 'ENOENT')
         return `${program} was not found, or the interpreter in its first line was not; a program in this folder is written ./${program}`;
       if (code === 'EACCES') return `${program} is not executable; use chmod +x, or put its interpreter before it`;
       return `${program} could not be started: ${code}`;
     },
-    ended: (node, greeting, how, lines) =>
+    ended: (node: string, greeting: string, how: string, lines: readonly string[]) =>
       `${node} ended with ${how} before it answered ${greeting}${lastWords(lines)}`,
-    noAnswer: (nodes, greeting, seconds, lines) =>
+    noAnswer: (nodes: readonly string[], greeting: string, seconds: number, lines: readonly string[]) =>
       `${nodes.join(', ')} did not answer ${greeting} within ${seconds} s${lastWords(lines)}`,
-    hint: (node, greeting) =>
+    hint: (node: string, greeting: string) =>
       greeting === 'init'
         ? `${node} has not answered init yet; does the program end each message with a line break, and flush standard output?`
         : `${node} has not answered ${greeting} yet, which belongs to the workload broadcast; choose another with -w`,
   },
-  saved: (path) => `The run is saved in ${path}; open it in the page, or with replay.`,
+  saved: (path: string) => `The run is saved in ${path}; open it in the page, or with replay.`,
   untilInterrupt: 'the programs run until Ctrl+C',
   test: {
-    run: (index, seed, count, state) =>
+    run: (index: number, seed: number, count: number, state: 'pass' | 'fail' | 'undecided') =>
       `run ${index}: seed ${seed}, ${faults(count)}: ${state === 'fail' ? 'FAIL' : state}`,
-    ofSeed: (seed) => `Seed ${seed}:`,
-    totals: (runs, failed, undecided) =>
+    ofSeed: (seed: number) => `Seed ${seed}:`,
+    totals: (runs: number, failed: number, undecided: number) =>
       `${failed} of ${runs} runs failed${undecided === 0 ? '' : `, and ${undecided} undecided`}.`,
-    cutShort: (why) => `Not all was judged: ${why}. Lower --rate or --time-limit.`,
-    shrinking: (seed, count) =>
+    cutShort: (why: string) => `Not all was judged: ${why}. Lower --rate or --time-limit.`,
+    shrinking: (seed: number, count: number) =>
       `shortening the ${faults(count)} of seed ${seed}, which takes many runs; --no-shrink leaves this out`,
-    left: (count) => `${faults(count)} left`,
-    shrunk(before, after) {
+    left: (count: number) => `${faults(count)} left`,
+    shrunk(before: number, after: number): string {
       if (after === 0) return 'It fails without any fault.';
       return after === before ? 'No fault could be left out:' : `Shortened from ${faults(before)} to ${after}:`;
     },
-    repeat: (command) => `To run it again:\n  ${command}`,
-    failsIn: (failures, runs) => `This failed in ${failures} of ${runs} runs.`,
-    noNemesis: (typed, known) => `--nemesis: there is no "${typed}"; there are ${known.join(', ')}`,
+    repeat: (command: string) => `To run it again:\n  ${command}`,
+    failsIn: (failures: number, runs: number) => `This failed in ${failures} of ${runs} runs.`,
+    noNemesis: (typed: string, known: readonly string[]) =>
+      `--nemesis: there is no "${typed}"; there are ${known.join(', ')}`,
   },
   console: {
-    ready: (nodes) => `${nodes.join(', ')} ready; type a command, or help`,
+    ready: (nodes: readonly string[]) => `${nodes.join(', ')} ready; type a command, or help`,
     help: {
       'request c1>n0 broadcast 1': 'a client asks a server',
       'stop, go': 'stops the network and the programs; lets them go on',
@@ -71,12 +72,12 @@ export const attachEnglish: AttachStrings = {
       'wait 500ms': 'waits before the next command',
       quit: 'ends the programs and prints the verdict',
     },
-    refused: (why) => `not done: ${why}`,
-    noCount: (typed) => `after step write a number or "reply", not "${typed}"`,
+    refused: (why: string) => `not done: ${why}`,
+    noCount: (typed: string) => `after step write a number or "reply", not "${typed}"`,
     noPackets: 'no message is in flight',
     held: 'held',
-    due: (time) => `due at ${time}ms`,
-    repeats: (packet) => `(repeats ${packet})`,
+    due: (time: number) => `due at ${time}ms`,
+    repeats: (packet: string) => `(repeats ${packet})`,
     lost: {
       loss: 'lost by chance',
       cut: 'lost: the link is cut',
@@ -85,8 +86,8 @@ export const attachEnglish: AttachStrings = {
       limit: 'lost: too many are in flight',
       reset: 'lost in a reset',
     },
-    rerunReached: (event) => `The programs did the same up to event ${event}. The run is stopped there.`,
-    diverged: (event, node, recorded, instead) => [
+    rerunReached: (event: number) => `The programs did the same up to event ${event}. The run is stopped there.`,
+    diverged: (event: number, node: string, recorded: string, instead: string | null) => [
       `The rerun went another way at event ${event}, and is stopped there; go continues it.`,
       `recorded: ${node} wrote ${recorded}`,
       `now:      ${node} wrote ${instead ?? 'nothing'}`,
@@ -104,7 +105,7 @@ export const attachEnglish: AttachStrings = {
     noLeader: 'the lab cannot see which program leads; name a node',
     ownClock: 'a program has its own clock and timers, which the lab cannot set',
     ownDisk: 'a program has its own disk, so the lab cannot tear its steps or lose its writes',
-    notManual: (verb) => `"${verb}" cannot be done by hand`,
-    noEvent: (event, last) => `there is no event ${event}; the last is ${last}`,
+    notManual: (verb: string) => `"${verb}" cannot be done by hand`,
+    noEvent: (event: string, last: number) => `there is no event ${event}; the last is ${last}`,
   },
 };

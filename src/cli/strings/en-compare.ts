@@ -1,12 +1,11 @@
-import type { CompareStrings } from './compare-types.ts';
-
-export const compareEnglish: CompareStrings = {
+export const compareEnglish = {
   differences: 'Differences',
-  more: (count) => `… and ${count} more; --json lists all`,
-  at: (time) => `At ${time.toLocaleString('en')} ms`,
-  withoutEffect: (line, why) => `“${line}” had no effect: ${why}`,
+  more: (count: number) => `… and ${count} more; --json lists all`,
+  at: (time: number) => `At ${time.toLocaleString('en')} ms`,
+  withoutEffect: (line: string, why: string) => `“${line}” had no effect: ${why}`,
   noSecond: 'nothing to compare with; name a second protocol, or use --b-off, --b-on, --b-set or --b-plan',
   oneRun: 'this is one run; give a second link or file, or the link or file of a comparison',
-  notOff: (rule, off) => `--b-on: "${rule}" is not among the rules that are off: ${off.join(', ') || 'none'}`,
-  notForSaved: (flag) => `--${flag} cannot change a saved run; to start from its scenario, use --scenario FILE`,
+  notOff: (rule: string, off: readonly string[]) =>
+    `--b-on: "${rule}" is not among the rules that are off: ${off.join(', ') || 'none'}`,
+  notForSaved: (flag: string) => `--${flag} cannot change a saved run; to start from its scenario, use --scenario FILE`,
 };

@@ -1,7 +1,7 @@
-import type { ExploreStrings } from './types.ts';
+import type { ExploreDocument, LivenessDocument } from '#cli/documents.ts';
 
 const NUMBERS = new Intl.NumberFormat('en-GB');
-/** Notes that are named; the JSON document has all. */
+/** The number of notes that the text lists. The JSON document has all of them. */
 const SHOWN = 12;
 
 function count(number: number, noun: string): string {
@@ -18,9 +18,18 @@ const ENDS = {
   failed: 'it failed',
 };
 
-export const exploreEnglish: ExploreStrings = {
-  noOrder: (order) => `--order: '${order}' is not an order; use breadth, depth or random`,
-  answer(name, epoch, within, { distinct, complete, end }, properties, property, said) {
+export const exploreEnglish = {
+  noOrder: (order: string) => `--order: '${order}' is not an order; use breadth, depth or random`,
+  /** `properties` is the number checked, and `said` explains the violation. Both are null for a reference model. */
+  answer(
+    name: string,
+    epoch: string,
+    within: ExploreDocument['within'],
+    { distinct, complete, end }: Pick<ExploreDocument, 'distinct' | 'complete' | 'end'>,
+    properties: number | null,
+    property: string | null,
+    said: string | null,
+  ): string {
     const what = within === null ? name : `${name} with ${faults(epoch, within)}`;
     const hold = properties === null ? 'every law holds' : `all ${properties} laws hold`;
     if (property !== null)
@@ -28,11 +37,11 @@ export const exploreEnglish: ExploreStrings = {
     if (complete) return `All schedules of ${what}: ${count(distinct, 'state')}, ${hold}.`;
     return `Schedules of ${what}: ${count(distinct, 'state')} so far, ${hold}. Not all were searched: ${ENDS[end]}.`;
   },
-  figures: (generated, depth, seconds, perSecond, bytes) =>
+  figures: (generated: number, depth: number, seconds: number, perSecond: number, bytes: number) =>
     `${count(generated, 'state')} computed, ${depth} levels, ${seconds.toFixed(1)} s, ${NUMBERS.format(perSecond)} states/s, ${bytes} bytes a state`,
-  noGoal: (name, known) => `--goal: there is no '${name}'; one of: ${known.join(', ')}`,
-  noLiveness: (model) => `--liveness: ${model} is a model, and this works only with protocols`,
-  liveness(name, { goal, verdict, timers, states, loop }) {
+  noGoal: (name: string, known: readonly string[]) => `--goal: there is no '${name}'; one of: ${known.join(', ')}`,
+  noLiveness: (model: string) => `--liveness: ${model} is a model, and this works only with protocols`,
+  liveness(name: string, { goal, verdict, timers, states, loop }: Omit<LivenessDocument['liveness'], 'link'>): string {
     const what = goal.join(' or ');
     const when = timers === 'early' ? 'timers can fire at any time' : 'timers fire only when nothing else can happen';
     switch (verdict) {
@@ -49,17 +58,17 @@ export const exploreEnglish: ExploreStrings = {
     }
   },
   round: 'then this repeats for ever:',
-  unseen: (properties) => `not seen: ${properties.join(', ')}`,
-  toldApart: (servers) =>
+  unseen: (properties: readonly string[]) => `not seen: ${properties.join(', ')}`,
+  toldApart: (servers: number) =>
     `${servers} servers are too many to treat as equal: states that differ only in names were counted separately`,
-  nothingToJudge: (properties) =>
+  nothingToJudge: (properties: readonly string[]) =>
     `nothing to judge for ${properties.join(', ')}: allow more to happen, such as commands and crashes`,
-  notTried: (properties) => `not checked, because a search has no time: ${properties.join(', ')}`,
-  coverage: (fired, all, never) =>
+  notTried: (properties: readonly string[]) => `not checked, because a search has no time: ${properties.join(', ')}`,
+  coverage: (fired: number, all: number, never: readonly string[]) =>
     `${fired} of ${all} notes were written; never: ${never.slice(0, SHOWN).join(', ')}${never.length > SHOWN ? ', …' : ''}`,
 };
 
-function faults(epoch: string, within: Parameters<ExploreStrings['answer']>[2] & object): string {
+function faults(epoch: string, within: NonNullable<ExploreDocument['within']>): string {
   const counts: readonly (readonly [number, string])[] = [
     [within.servers, 'server'],
     [within.clients, 'client'],

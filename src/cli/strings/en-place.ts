@@ -1,40 +1,50 @@
-import type { CliStrings, PlaceStrings } from './types.ts';
+import type { MoveDocument, PlaceDocument } from '#cli/documents.ts';
+import type { Measures } from '#placement/measures.ts';
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)} %`;
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 const who = (name: string | null): string => name ?? 'nobody';
 
-export const placeEnglish: PlaceStrings = {
+export const placeEnglish = {
   move: {
-    step: (from, to) => `${who(from)} -> ${who(to)}`,
-    answer: (scheme, moved, keys, share, least, modulo, survivors) =>
+    step: (from: string | null, to: string | null) => `${who(from)} -> ${who(to)}`,
+    answer: (
+      scheme: string,
+      moved: number,
+      keys: number,
+      share: number,
+      least: number,
+      modulo: number,
+      survivors: number,
+    ) =>
       `${scheme} moves ${moved} of ${count(keys, 'key')}, ${percent(share)}; at least ${percent(least)} must move for loads by weight, hash % n would move ${percent(modulo)}; ${survivors} moved away from a node that still serves`,
   },
   nobody: 'nobody',
-  load: (keys, share) => `${count(keys, 'key')}, ${percent(share)}`,
-  hidden: (hidden) => `… ${hidden} more; --json has all`,
-  measures: ({ maxOverMean, cv, efficiency, memory, probes }) =>
+  load: (keys: number, share: number) => `${count(keys, 'key')}, ${percent(share)}`,
+  hidden: (hidden: number) => `… ${hidden} more; --json has all`,
+  measures: ({ maxOverMean, cv, efficiency, memory, probes }: Measures) =>
     `max/mean ${maxOverMean.toFixed(3)}, coefficient of variation ${cv.toFixed(4)}, efficiency ${efficiency.toFixed(3)}; ${count(memory, 'byte')}, ${count(Number(probes.toFixed(2)), 'probe')} a lookup`,
-  noWeights: (scheme) => `${scheme} ignores weights`,
-  oddNames: (names) =>
+  noWeights: (scheme: string) => `${scheme} ignores weights`,
+  oddNames: (names: readonly string[]) =>
     `${names.map((name) => `'${name}'`).join(', ')} ${names.length === 1 ? 'is used as the name of a node' : 'are used as names of nodes'}; commas separate nodes, and weights are written a:1.5 (see: help nodes)`,
-  carriageReturns: (file) =>
+  carriageReturns: (file: string) =>
     `${file}: every line ends in a carriage return, which becomes part of the key; save it with Unix line ends`,
   wrong: {
-    noScheme: (known) => `a scheme is missing; one of: ${known.join(', ')}`,
+    noScheme: (known: readonly string[]) => `a scheme is missing; one of: ${known.join(', ')}`,
     aScheme: 'a scheme',
-    noSettings: (scheme) => `${scheme} has no settings`,
-    emptyName: (flag) => `${flag}: a name is missing; write a,b:2,10.0.1.1:11211:600`,
-    noWeight: (flag, entry) =>
+    noSettings: (scheme: string) => `${scheme} has no settings`,
+    emptyName: (flag: string) => `${flag}: a name is missing; write a,b:2,10.0.1.1:11211:600`,
+    noWeight: (flag: string, entry: string) =>
       `${flag}: '${entry}' is not a node; write NAME, NAME:WEIGHT or NAME=WEIGHT, weights above 0`,
-    noDomain: (flag, entry) => `${flag}: '${entry}' does not assign a node; write NAME=RACK`,
-    unknownNode: (flag, name, known) => `${flag}: there is no node '${name}'; one of: ${known.join(', ')}`,
-    noApart: (name, known) => `--apart: there is no '${name}'; one of: ${known.join(', ')}`,
+    noDomain: (flag: string, entry: string) => `${flag}: '${entry}' does not assign a node; write NAME=RACK`,
+    unknownNode: (flag: string, name: string, known: readonly string[]) =>
+      `${flag}: there is no node '${name}'; one of: ${known.join(', ')}`,
+    noApart: (name: string, known: readonly string[]) => `--apart: there is no '${name}'; one of: ${known.join(', ')}`,
     noChange: '--to or --down is missing: the nodes before and after are the same',
   },
 };
 
-export const placeHelpEnglish: Pick<CliStrings['help'], 'placeFields' | 'moveFields' | 'nodesNotes' | 'nodesLines'> = {
+export const placeHelpEnglish = {
   placeFields: {
     scheme: 'its name',
     settings: 'all of them',
@@ -45,7 +55,7 @@ export const placeHelpEnglish: Pick<CliStrings['help'], 'placeFields' | 'moveFie
     measures:
       'maxOverMean and cv (of keys for a node’s weight), efficiency (mean over maximum), memory in bytes, probes a lookup',
     loads: 'the number of keys of each node, a key as often as it occurs in the file',
-  },
+  } satisfies Record<keyof PlaceDocument, string>,
   moveFields: {
     scheme: 'its name',
     moved: 'the number of keys that move',
@@ -55,7 +65,7 @@ export const placeHelpEnglish: Pick<CliStrings['help'], 'placeFields' | 'moveFie
     fromSurvivors: 'the number of keys that move away from a node that still serves',
     pairs: 'the number of keys between each two nodes, most first: {from, to, keys}; null: no node',
     keys: 'the nodes of each key that moves: [from, to]',
-  },
+  } satisfies Record<keyof MoveDocument, string>,
   nodesNotes: [
     'Separate nodes by commas: NAME, NAME:WEIGHT or NAME=WEIGHT; a weight is a number above 0, by default 1. Names may have',
     'colons: after a port the weight is a second number. One number after an address (a name with a dot or in brackets, or',
@@ -70,5 +80,5 @@ export const placeHelpEnglish: Pick<CliStrings['help'], 'placeFields' | 'moveFie
     ['127.0.0.1:90,127.0.0.1:91', 'two nodes with these names'],
     ['127.0.0.1:90=1', '127.0.0.1:90 weighs 1'],
     ['[::1]:6379', '[::1]:6379 weighs 1'],
-  ],
+  ] as const,
 };

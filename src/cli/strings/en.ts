@@ -1,10 +1,12 @@
+import type { Promised } from '#checks/histories/choose-checker.ts';
+import type { HistoryVerdict } from '#checks/linearizability/result.ts';
+import type { RunDocument } from '#cli/documents.ts';
 import { attachEnglish } from './en-attach.ts';
 import { compareEnglish } from './en-compare.ts';
 import { exploreEnglish } from './en-explore.ts';
 import { fuzzEnglish } from './en-fuzz.ts';
 import { gradeEnglish } from './en-grade.ts';
 import { placeEnglish, placeHelpEnglish } from './en-place.ts';
-import type { CliStrings } from './types.ts';
 
 function adverb(consistency: string): string {
   const known = {
@@ -20,13 +22,13 @@ function count(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
 
-export const en: CliStrings = {
+export const en = {
   attach: attachEnglish,
   compare: compareEnglish,
-  earlierScenarioName: (opens) => `An earlier name of ${opens}, with all rules on.`,
+  earlierScenarioName: (opens: string) => `An earlier name of ${opens}, with all rules on.`,
   help: {
     title: 'Consensus Lab without a browser: npm run --silent lab -- COMMAND',
-    more: (protocols) =>
+    more: (protocols: readonly string[]) =>
       `Protocols: ${protocols.join(', ')}. More: help COMMAND, help plan, help file, help nodes, help document, --version.`,
     exitCodes:
       'Exit codes: 0 success, 1 a law or a promise was broken or a replay differed, 2 bad input, 3 the lab itself failed, 4 undecided.',
@@ -82,28 +84,32 @@ export const en: CliStrings = {
       withoutEffect: 'the lines of the plan that did nothing, and why',
       lostWrites: 'writes, by op, that were acknowledged and that no read can ever return',
       link: 'the fragment of a link that opens this run in the page',
-    },
+    } satisfies Record<keyof RunDocument, string>,
     ...placeHelpEnglish,
   },
   wrong: {
-    noCommand: (known) => `a command is missing; one of: ${known.join(', ')}`,
-    unknownCommand: (name, known) => `there is no command '${name}'; one of: ${known.join(', ')}`,
-    unknownOption: (name, known) => `there is no option '${name}'; one of: ${known.join(', ')}`,
-    noValue: (flag) => `${flag}: a value is missing`,
-    needlessValue: (flag, value) => `${flag} takes no value, but '${value}' was given`,
-    unknownFormat: (name, known) => `there is no format '${name}'; one of: ${known.join(', ')}`,
-    unknownScenario: (name, known) =>
+    noCommand: (known: readonly string[]) => `a command is missing; one of: ${known.join(', ')}`,
+    unknownCommand: (name: string, known: readonly string[]) =>
+      `there is no command '${name}'; one of: ${known.join(', ')}`,
+    unknownOption: (name: string, known: readonly string[]) =>
+      `there is no option '${name}'; one of: ${known.join(', ')}`,
+    noValue: (flag: string) => `${flag}: a value is missing`,
+    needlessValue: (flag: string, value: string) => `${flag} takes no value, but '${value}' was given`,
+    unknownFormat: (name: string, known: readonly string[]) =>
+      `there is no format '${name}'; one of: ${known.join(', ')}`,
+    unknownScenario: (name: string, known: readonly string[]) =>
       `there is no scenario '${name}'; one of: ${known.join(', ')} (a file's name has a dot or a slash)`,
-    severalScenarios: (name, protocols) =>
+    severalScenarios: (name: string, protocols: readonly string[]) =>
       `the scenario '${name}' is one of ${protocols.join(' and of ')}; name the protocol too: lab run ${protocols[0]} --scenario ${name}`,
-    noProtocol: (known) => `a protocol is missing; one of: ${known.join(', ')}`,
-    otherProtocol: (name, its, wanted) => `${name} is a scenario of ${its}, not of ${wanted}`,
+    noProtocol: (known: readonly string[]) => `a protocol is missing; one of: ${known.join(', ')}`,
+    otherProtocol: (name: string, its: string, wanted: string) => `${name} is a scenario of ${its}, not of ${wanted}`,
     runOrFile: 'a link or a file',
-    missing: (what) => `${what} is missing`,
-    tooMuch: (word, what) => `'${word}' is one argument too many; only ${what} is expected`,
-    tooMuchFor: (word, command) => `'${word}' is one argument too many; ${command} takes only a protocol`,
+    missing: (what: string) => `${what} is missing`,
+    tooMuch: (word: string, what: string) => `'${word}' is one argument too many; only ${what} is expected`,
+    tooMuchFor: (word: string, command: string) =>
+      `'${word}' is one argument too many; ${command} takes only a protocol`,
     aProtocol: 'a protocol',
-    noStore: (protocol) => `${protocol} has no key-value store that Maelstrom could use`,
+    noStore: (protocol: string) => `${protocol} has no key-value store that Maelstrom could use`,
     noFile: 'there is no such file',
     noFolder: 'there is no such directory',
     directory: 'this is a directory',
@@ -115,22 +121,23 @@ export const en: CliStrings = {
       history: 'this is a history of clients; use lab check',
       trace: 'this is a trace of another tool; use lab trace, or open it in the page',
     },
-    notOfForeign: (name, known) => `a trace of another tool has no format '${name}'; one of: ${known.join(', ')}`,
-    noExpression: (why) => `${why}; say how its lines are read: --expression '(?<host>\\S+) (?<event>.*)'`,
+    notOfForeign: (name: string, known: readonly string[]) =>
+      `a trace of another tool has no format '${name}'; one of: ${known.join(', ')}`,
+    noExpression: (why: string) => `${why}; say how its lines are read: --expression '(?<host>\\S+) (?<event>.*)'`,
     theLink: 'the link',
     noRun: 'this is a scenario, not a run; use lab run --scenario',
     untilAndEvents: 'use either --until or --events',
     saveAndJson: 'use either --save - or --json: both write to stdout',
-    notWhole: (flag, text, least, most) =>
+    notWhole: (flag: string, text: string, least: number, most: number) =>
       `${flag}: '${text}' is not a whole number${least === -Infinity ? '' : ` from ${least} ${most === Infinity ? 'on' : `to ${most}`}`}`,
-    noUnit: (flag, text) => `${flag}: ${text} is taken as ${text}ms; write ${text}s for seconds`,
-    notOnOff: (flag, text) => `${flag}: '${text}' is neither on nor off`,
-    noSetting: (text) => `--set: '${text}' is not a setting; write key=value`,
-    longest: (at, max) => `stopped at ${at}ms: a run has at most ${max} events`,
-    failed: (why) => `the lab itself failed: ${why}`,
+    noUnit: (flag: string, text: string) => `${flag}: ${text} is taken as ${text}ms; write ${text}s for seconds`,
+    notOnOff: (flag: string, text: string) => `${flag}: '${text}' is neither on nor off`,
+    noSetting: (text: string) => `--set: '${text}' is not a setting; write key=value`,
+    longest: (at: number, max: number) => `stopped at ${at}ms: a run has at most ${max} events`,
+    failed: (why: string) => `the lab itself failed: ${why}`,
   },
   summary: {
-    title: (name, servers, clients, seed, events, now) =>
+    title: (name: string, servers: number, clients: number, seed: number, events: number, now: number) =>
       `${name}: ${count(servers, 'server')}, ${count(clients, 'client')}, seed ${seed}; ${count(events, 'event')} in ${now} ms`,
     heads: {
       leaders: 'leaders',
@@ -146,19 +153,19 @@ export const en: CliStrings = {
     },
     none: 'none',
     nothing: 'nothing',
-    messages: (sent, delivered, lost, forcedWrites) =>
+    messages: (sent: number, delivered: number, lost: number, forcedWrites: number) =>
       `${sent} sent, ${delivered} delivered, ${lost} lost; ${count(forcedWrites, 'forced write')}`,
-    operations: (called, ok, failed, unknown) =>
+    operations: (called: number, ok: number, failed: number, unknown: number) =>
       `${called} requested, ${ok} ok${failed === 0 ? '' : `, ${failed} failed`}${unknown === 0 ? '' : `, ${unknown} of unknown outcome`}`,
-    allHold: (properties, unchecked, nothing) =>
+    allHold: (properties: number, unchecked: readonly string[], nothing: readonly string[]) =>
       [
         unchecked.length + nothing.length === 0 ? `all ${properties} hold` : `${properties} hold`,
         ...(unchecked.length === 0 ? [] : [`not judged: ${unchecked.join(', ')}`]),
         ...(nothing.length === 0 ? [] : [`nothing to judge for ${nothing.join(', ')}`]),
       ].join('; '),
-    violatedAt: (event, at, violation) => `event ${event}, ${at}ms: ${violation}`,
-    withoutEffect: (line, why) => `${line}: ${why}`,
-    lostWrite: (op, command) => `${op}, ${command}: acknowledged, but no read can ever return it`,
+    violatedAt: (event: number, at: number, violation: string) => `event ${event}, ${at}ms: ${violation}`,
+    withoutEffect: (line: string, why: string) => `${line}: ${why}`,
+    lostWrite: (op: string, command: string) => `${op}, ${command}: acknowledged, but no read can ever return it`,
     undecided: {
       limit:
         'it is unknown whether their operations are linearizable: the search ended at its limit, too many orders are possible',
@@ -167,31 +174,32 @@ export const en: CliStrings = {
       'no-specification': 'their operations are not checked: this protocol does not say what clients should see',
     },
     notLinearizable: 'their operations are not linearizable, and this protocol does not promise that here',
-    hidden: (before) => `… ${before} earlier`,
-    listOf: (field, length) => `${field} of ${length}`,
+    hidden: (before: number) => `… ${before} earlier`,
+    listOf: (field: string, length: number) => `${field} of ${length}`,
   },
   check: {
     what: 'a history (a file, a link, or - for stdin)',
-    verdict: (verdict, consistency) =>
+    verdict: (verdict: HistoryVerdict, consistency: Promised) =>
       verdict === 'unknown'
         ? `unknown whether it is ${adverb(consistency)}: the budget is used up`
         : `${verdict ? '' : 'NOT '}${adverb(consistency)}`,
-    about: (format, model, operations, milliseconds) =>
+    about: (format: string, model: string, operations: number, milliseconds: number) =>
       `${format}, checked as ${model}: ${count(operations, 'operation')} in ${milliseconds} ms`,
     sorted: 'the events are out of order in the file; they were sorted by their index',
-    unrelated: (consistency) =>
+    unrelated: (consistency: Promised) =>
       `unknown whether it is ${adverb(consistency)}: no transaction read or replaced what another wrote`,
     nothingAsked: 'nothing to check: there is no request of a client',
-    characters: (number) => count(number, 'character'),
-    firstBad: (index, operation) => `first operation that does not fit, event ${index}: ${operation}`,
-    otherModels: (models) => `if it is about something else, name it: --model ${models.join(' or ')}`,
-    states: (states) => `possible states before it: ${states.join(' or ')}`,
-    anomaly: (name, found) => `${name}${found === 1 ? '' : `, found ${found} times; the first`}:`,
-    transaction: (name, event, line, text) =>
+    characters: (number: number) => count(number, 'character'),
+    firstBad: (index: number, operation: string) => `first operation that does not fit, event ${index}: ${operation}`,
+    otherModels: (models: readonly string[]) =>
+      `if it is about something else, name it: --model ${models.join(' or ')}`,
+    states: (states: readonly string[]) => `possible states before it: ${states.join(' or ')}`,
+    anomaly: (name: string, found: number) => `${name}${found === 1 ? '' : `, found ${found} times; the first`}:`,
+    transaction: (name: string, event: number, line: number | null, text: string) =>
       `${name} is event ${event}${line === null ? '' : ` (line ${line})`}: ${text}`,
-    ruledOut: (not) => `not ${not.join(', not ')}, nor any stronger model`,
-    noPromise: (protocol) => `${protocol} promises clients nothing that can be checked`,
-    promisesLess: (protocol) =>
+    ruledOut: (not: readonly string[]) => `not ${not.join(', not ')}, nor any stronger model`,
+    noPromise: (protocol: string) => `${protocol} promises clients nothing that can be checked`,
+    promisesLess: (protocol: string) =>
       `${protocol} promises less than a history can show; lab replay judges what it promises, and --model checks the history all the same`,
     knownBeginning: 'a run of the lab begins as its scenario says; --initial needs a --model',
     unknownBeginning: 'the run starts from disks, so its initial state is unknown; name a --model',
@@ -204,12 +212,12 @@ export const en: CliStrings = {
       'no-type': 'a body without a type',
       'not-ours': 'not a message of a node of the lab',
     },
-    ignored: (why, text) => `${why}: ${text}`,
+    ignored: (why: string, text: string) => `${why}: ${text}`,
     initNeeds: 'init needs node_id, and node_ids with it among them',
     initTwice: 'this node has already received init',
     beforeInit: 'this node has not received init yet',
-    noRequest: (type) => `there is no request '${type}'`,
-    without: (type, field) => `${type} without ${field}`,
+    noRequest: (type: string) => `there is no request '${type}'`,
+    without: (type: string, field: string) => `${type} without ${field}`,
     createIfNotExists: 'cas does not create keys',
     tooMuch: 'too many requests are waiting',
     noKey: 'there is no such key',
@@ -219,15 +227,16 @@ export const en: CliStrings = {
   },
   serve: {
     notBuilt: 'the page is not built yet: npm run build',
-    noPort: (text, max) => `--port: '${text}' is not a port; use a number from 0 (any free port) to ${max}`,
-    portRefused: (port, isTaken) =>
+    noPort: (text: string, max: number) =>
+      `--port: '${text}' is not a port; use a number from 0 (any free port) to ${max}`,
+    portRefused: (port: number, isTaken: boolean) =>
       isTaken
         ? `--port: another program uses port ${port}; use another one, or leave --port out to use the first free one`
         : `--port: this machine does not allow port ${port}; try one above 1023`,
-    noBrowser: (address) => `no browser could be started; open ${address} yourself`,
+    noBrowser: (address: string) => `no browser could be started; open ${address} yourself`,
   },
   fuzz: fuzzEnglish,
   explore: exploreEnglish,
   place: placeEnglish,
-  range: (min, max, unit) => `${min} to ${max} ${unit}`.trim(),
+  range: (min: number, max: number, unit: string) => `${min} to ${max} ${unit}`.trim(),
 };

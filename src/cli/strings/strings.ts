@@ -1,9 +1,5 @@
-import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { CliStrings } from './types.ts';
+import { FIXED_LANGUAGE } from '#model/language.ts';
 
-export const cliStrings: { readonly [language in Language]: CliStrings } = { en };
-
-/** The command line speaks one language whoever reads it: scripts and recorded tests do. */
+/** The command line always uses English, because scripts and recorded tests read its output. */
 export const LANGUAGE = FIXED_LANGUAGE;
-export const cli = cliStrings[LANGUAGE];
+export { en as cli } from './en.ts';
