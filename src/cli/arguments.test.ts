@@ -24,6 +24,7 @@ test.each([
   ['run raft --off pre-vot', /; did you mean pre-vote\?$/],
   ['run raft --set electionTimout=200', /; did you mean electionTimeout\?$/],
   ['place ketma --nodes a --keys keys.txt', /; did you mean ketama\?$/],
+  ['serve foo', "lab serve: 'foo' is one argument too many; serve takes only options"],
   ['run raft --json=yes', "lab run: --json takes no value, but 'yes' was given"],
   ['run raft --seed --json', 'lab run: --seed: a value is missing'],
   ['run raft --loss 0.1', "lab run: '0.1' is no value for loss; a share such as 10%, at most 100%"],

@@ -20,7 +20,7 @@ export const serve = defineCommand({
     open: { usage: 'optional', about: 'also opens the page in the browser' },
   },
   async run({ flags, positionals }, context) {
-    if (positionals[0] !== undefined) throw new BadInput(cli.wrong.tooMuchFor(positionals[0], 'serve'));
+    if (positionals[0] !== undefined) throw new BadInput(cli.wrong.noArguments(positionals[0], 'serve'));
     const site = siteIn(builtSite());
     const server = flags.port === undefined ? await onFreePort(site) : await listenAt(site, flags.port);
     announce(addressOf(server), flags.open === true, context);

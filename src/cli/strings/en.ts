@@ -108,6 +108,7 @@ export const en = {
     tooMuch: (word: string, what: string) => `'${word}' is one argument too many; only ${what} is expected`,
     tooMuchFor: (word: string, command: string) =>
       `'${word}' is one argument too many; ${command} takes only a protocol`,
+    noArguments: (word: string, command: string) => `'${word}' is one argument too many; ${command} takes only options`,
     aProtocol: 'a protocol',
     noStore: (protocol: string) => `${protocol} has no key-value store that Maelstrom could use`,
     noFile: 'there is no such file',
