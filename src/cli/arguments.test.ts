@@ -25,6 +25,10 @@ test.each([
   ['run raft --set electionTimout=200', /; did you mean electionTimeout\?$/],
   ['place ketma --nodes a --keys keys.txt', /; did you mean ketama\?$/],
   ['serve foo', "lab serve: 'foo' is one argument too many; serve takes only options"],
+  [
+    'compare raft zab paxos',
+    "lab compare: 'paxos' is one argument too many; compare takes at most two protocols, links or files",
+  ],
   ['run raft --json=yes', "lab run: --json takes no value, but 'yes' was given"],
   ['run raft --seed --json', 'lab run: --seed: a value is missing'],
   ['run raft --loss 0.1', "lab run: '0.1' is no value for loss; a share such as 10%, at most 100%"],

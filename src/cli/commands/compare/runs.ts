@@ -53,7 +53,7 @@ const { problems } = comparisonStrings[LANGUAGE];
 
 export function runsOf(context: Context, flags: Flags, positionals: readonly string[]): Promise<Runs> {
   const [first, second, extra] = positionals;
-  if (extra !== undefined) throw new BadInput(cli.wrong.tooMuchFor(extra, 'compare'));
+  if (extra !== undefined) throw new BadInput(cli.compare.thirdArgument(extra));
   return first !== undefined && (isLink(first) || /[./\\]|^-$/.test(first))
     ? savedRuns(context, flags, first, second)
     : newRuns(context, flags, first, second);
