@@ -68,6 +68,12 @@ test('a value may begin with a minus sign', async () => {
   expect([code, out.split('\n')[0]]).toEqual([0, expect.stringContaining('seed -3')]);
 });
 
+test('the help of explore shows which flags take a value', async () => {
+  const { out } = await call('help explore');
+  for (const flag of ['--servers N', '--requests COMMANDS', '--off RULE', '--memory MB', '--liveness'])
+    expect(out).toContain(`\n  ${flag}  `);
+});
+
 test('--version', async () => {
   for (const flag of ['--version', '-v'])
     expect(await call(flag)).toEqual({ code: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), err: '' });

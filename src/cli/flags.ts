@@ -146,5 +146,5 @@ function listedFlags(table: FlagTable): readonly (readonly [name: string, flag: 
 }
 
 function withValue(name: string, value: string | undefined): string {
-  return value ? `--${name} ${value}` : `--${name}`;
+  return value === undefined ? `--${name}` : `--${name} ${value}`;
 }
