@@ -4,6 +4,7 @@ import { commandLine } from '#testing/command-line.ts';
 import { gossipSource } from '#testing/gossip-plugin.ts';
 import type { RunDocument } from './documents.ts';
 import { cli } from './strings/strings.ts';
+import { COMMANDS } from './lab.ts';
 
 const call = (line: string, files: { [path: string]: string } = {}) =>
   commandLine(line, { plugins: [gossipSource], files });
@@ -174,6 +175,8 @@ test('listings and help, for people and for programs', async () => {
   });
 });
 
+const COMMAND_NAMES = COMMANDS.map(({ name }) => name).join(', ');
+
 const FILES = {
   'plan.txt': '# a plan\n\n1s crash n1\n2s crash n9\n',
   'words.txt': '1s explode n1',
@@ -186,14 +189,8 @@ const FILES = {
 };
 
 test.each([
-  [
-    '',
-    'lab: a command is missing; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, attach, node, serve, help',
-  ],
-  [
-    'walk',
-    "lab: there is no command 'walk'; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, attach, node, serve, help",
-  ],
+  ['', `lab: a command is missing; one of: ${COMMAND_NAMES}`],
+  ['walk', `lab: there is no command 'walk'; one of: ${COMMAND_NAMES}`],
   ['run', 'lab run: a protocol is missing; one of: gossip'],
   ['run rafft', "lab run: there is no protocol 'rafft'; one of: gossip"],
   ['run gossip twice', "lab run: 'twice' is one argument too many; run takes only a protocol"],
@@ -251,10 +248,7 @@ test.each([
     "lab trace: there is no format 'svg'; one of: ndjson, text, mermaid, shiviz, edn, json, itf",
   ],
   ['rules rafft', "lab rules: there is no protocol 'rafft'; one of: gossip"],
-  [
-    'help walk',
-    "lab help: there is no command 'walk'; one of: run, replay, compare, trace, check, explore, fuzz, shrink, grade, place, move, schemes, scenarios, rules, settings, attach, node, serve, help",
-  ],
+  ['help walk', `lab help: there is no command 'walk'; one of: ${COMMAND_NAMES}`],
 ])('bad input: %s', async (line, answer) => {
   const { code, out, err } = await call(line, FILES);
   expect([code, out]).toEqual([2, '']);

@@ -24,7 +24,7 @@ import { cli } from './strings/strings.ts';
 const help = helpCommand(() => COMMANDS);
 
 /** In the order in which the help lists them. */
-const COMMANDS: readonly Command[] = [
+export const COMMANDS: readonly Command[] = [
   run,
   replay,
   compare,

@@ -1,0 +1,38 @@
+import { expect, expectTypeOf, test } from 'vitest';
+import { describeFlags, hideFlags, parseFlags, usageOfFlags, type FlagTable } from './flags.ts';
+
+const FLAGS = {
+  keys: { value: 'FILE', usage: 'required', short: 'k', aliases: ['key-file'], about: 'the keys' },
+  until: { value: 'TIME', usage: 'optional', example: '10s', about: 'the last time' },
+  events: { value: 'N', usage: 'alternative', about: 'the last event' },
+  off: { value: 'RULE', repeatable: true, usage: 'optional', about: 'a rule' },
+  quiet: { about: 'prints less' },
+  ...hideFlags({ seed: { value: 'N', usage: 'optional', about: 'the seed' } }),
+} as const satisfies FlagTable;
+
+test('the parsed flags have the values and types that their declarations imply', () => {
+  const { flags, positionals } = parseFlags('raft --off a --QUIET --off=b --seed -3 -- --until'.split(' '), FLAGS);
+  expect(flags).toEqual({ off: ['a', 'b'], quiet: true, seed: '-3' });
+  expect(positionals).toEqual(['raft', '--until']);
+  expectTypeOf(flags.off).toEqualTypeOf<readonly string[] | undefined>();
+  expectTypeOf(flags.quiet).toEqualTypeOf<boolean | undefined>();
+  expectTypeOf(flags.seed).toEqualTypeOf<string | undefined>();
+});
+
+test.each(['--keys', '-k', '--Key-File'])('%s sets the flag under its declared name', (spelling) => {
+  expect(parseFlags([spelling, 'a.txt'], FLAGS).flags).toEqual({ keys: 'a.txt' });
+});
+
+test('the usage line shows the flags that ask for it', () => {
+  expect(usageOfFlags(FLAGS).join(' ')).toBe('--keys FILE [--until 10s | --events N] [--off RULE]…');
+});
+
+test('the help lists all flags that are not hidden', () => {
+  expect(describeFlags(FLAGS)).toEqual([
+    { flag: '-k, --keys FILE', about: 'the keys' },
+    { flag: '--until TIME', about: 'the last time' },
+    { flag: '--events N', about: 'the last event' },
+    { flag: '--off RULE', about: 'a rule' },
+    { flag: '--quiet', about: 'prints less' },
+  ]);
+});
