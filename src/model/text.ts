@@ -8,7 +8,7 @@ import type { Millis } from './protocol.ts';
 import { sentence, TextError } from './sentence.ts';
 import { millisIn } from './time-text.ts';
 import type { Planned } from './trace.ts';
-import type { TextStrings } from './strings/types.ts';
+import type { TextStrings } from './strings/en.ts';
 import { modelStrings } from './strings/strings.ts';
 import type { LinkId } from './ids.ts';
 

@@ -9,7 +9,7 @@ import type { Verdict } from '#checks/properties.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis, NodeId, Plain } from '#model/protocol.ts';
 import { linkId, type Moment, type Packet } from '#model/world.ts';
-import type { Fate } from './strings/types.ts';
+import type { Fate } from './strings/en.ts';
 import { trailStrings } from './strings/strings.ts';
 
 /** `seq`: the moment that it is about; null: none. */

@@ -6,7 +6,7 @@ import type { Language } from '#model/language.ts';
 import type { Moment, World } from '#model/world.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { choiceStrings } from './strings/strings.ts';
-import type { ChoiceContext, ChoiceDescription } from './strings/types.ts';
+import type { ChoiceContext, ChoiceDescription } from './strings/en.ts';
 
 /** Of any moment but the beginning. `was`: the world before. */
 export function choiceText(plugin: ProtocolPlugin, language: Language, moment: Moment, was: World): ChoiceDescription {

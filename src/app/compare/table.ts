@@ -4,7 +4,7 @@ import { propertyTitle } from '#app/explore/property-strings.ts';
 import type { Language } from '#model/language.ts';
 import { mapPair, type Pair } from './pair.ts';
 import type { Summary } from './summary.ts';
-import type { Measure } from './strings/types.ts';
+import type { Measure } from './strings/en.ts';
 import { comparisonStrings } from './strings/strings.ts';
 
 export interface Row {

@@ -12,7 +12,7 @@ import { advance, STOP_TIMEOUT, stopsAhead } from '#app/guide/solved.ts';
 import { varied } from '#app/guide/variation.ts';
 import type { Lesson } from './course.ts';
 import { courseGuides } from './strings/guides.ts';
-import type { LessonTexts } from './strings/types.ts';
+import type { LessonTexts } from './strings/en-lessons.ts';
 import { courseStrings } from './strings/strings.ts';
 
 export interface PreparedLesson extends Lesson, LessonTexts {

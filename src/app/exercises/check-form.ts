@@ -14,7 +14,7 @@ import {
   type ExerciseForm,
   type Option,
 } from './exercise.ts';
-import type { FormStrings } from './strings/types.ts';
+import type { FormStrings } from './strings/en.ts';
 import { exerciseStrings } from './strings/strings.ts';
 
 export interface Remark {

@@ -11,7 +11,7 @@ import type { Moment } from '#model/world.ts';
 import type { Branch } from '#app/run/branch.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
 import { keyEvents } from '#app/run/key-events.ts';
-import type { Answer } from './strings/types.ts';
+import type { Answer } from './strings/en.ts';
 import { plainStrings } from './strings/strings.ts';
 
 /** What a node noted, in words. */

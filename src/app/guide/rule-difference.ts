@@ -9,7 +9,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import { differences } from './plain-run.ts';
 import { mainNote, notesOf, type NoteInWords } from './plain-moments.ts';
 import { plainStrings } from './strings/strings.ts';
-import type { Change, ChangedField } from './strings/types.ts';
+import type { Change, ChangedField } from './strings/en.ts';
 
 export interface Difference {
   readonly seq: number;

@@ -1,9 +1,16 @@
-import type { AppStrings } from './types.ts';
+import type { NODE_THREW } from '#checks/fuzz/run.ts';
+import type { PROMISES } from '#checks/properties.ts';
+import type { Fallback } from '#hosts/nodes/open-host.ts';
 
-export const en: AppStrings = {
+export type CommonProperty = (typeof PROMISES)[keyof typeof PROMISES] | typeof NODE_THREW;
+
+export const en = {
+  /** The packet with which the kernel reports a lost connection. */
   reset: { type: 'connection lost', label: 'connection lost' },
-  sentence: (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('?') ? '' : '.'}`,
-  moved: (what, at) => `${what} moved to ${at} ms`,
+  /** Turns a clause into a sentence. */
+  sentence: (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('?') ? '' : '.'}`,
+  moved: (what: string, at: number) => `${what} moved to ${at} ms`,
+  /** Violations that a search can find in any protocol. */
   commonProperties: {
     linearizability: {
       title: 'Linearizability',
@@ -14,10 +21,10 @@ export const en: AppStrings = {
       violation: 'No order of the operations that keeps each client’s own gives what clients saw.',
     },
     'no-error': { title: 'Nobody fails by its own code', violation: 'A node’s own code failed.' },
-  },
+  } satisfies Record<CommonProperty, { readonly title: string; readonly violation: string }>,
   problems: {
     host: 'The nodes now run in this page instead of in workers',
-    hostDetail: (why) => `Because ${why}. Nothing was lost: the run goes on from the same moment.`,
+    hostDetail: (why: string) => `Because ${why}. Nothing was lost: the run goes on from the same moment.`,
     hostWhy: {
       absent: 'this browser has no workers',
       forbidden: 'this frame does not allow workers',
@@ -26,19 +33,22 @@ export const en: AppStrings = {
       crash: 'a worker failed',
       timeout: 'a worker did not answer',
       stopped: 'a worker was ended',
-    },
-    choice: (what) => `“${what}” cannot be done now`,
+    } satisfies Record<Fallback['why'], string>,
+    choice: (what: string) => `“${what}” cannot be done now`,
     noStop: 'There is no landmark ahead.',
-    noStopDetail: (events) =>
+    noStopDetail: (events: number) =>
       `The next ${events.toLocaleString('en')} events bring nothing new. Do something to the run: send a command, cut a link, crash a node.`,
     limit: 'This run is as long as the lab keeps',
-    limitDetail: (moments) =>
+    limitDetail: (moments: number) =>
       `${moments.toLocaleString('en')} events are kept. Travel back and go on from there, or start the scenario again.`,
     code: 'The lab itself failed',
     plugin: 'This protocol could not be opened',
     link: 'This link could not be opened as it is',
     file: 'This file could not be opened as it is',
-    tooLarge: (megabytes) => `the file is larger than ${megabytes} MB; take a part of it`,
-    notText: (line) => `line ${line}: this is not UTF-8 text; save the file as UTF-8`,
+    /** In one line and without a full stop. */
+    tooLarge: (megabytes: number) => `the file is larger than ${megabytes} MB; take a part of it`,
+    notText: (line: number) => `line ${line}: this is not UTF-8 text; save the file as UTF-8`,
   },
 };
+
+export type AppStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { AppStrings } from './types.ts';
+import { en, type AppStrings } from './en.ts';
 
 export const appStrings: { readonly [language in Language]: AppStrings } = { en };

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { LibraryStrings } from './types.ts';
+import { en, type LibraryStrings } from './en.ts';
 
 export const libraryStrings: { readonly [language in Language]: LibraryStrings } = { en };

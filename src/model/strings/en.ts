@@ -1,45 +1,52 @@
-import type { ModelStrings } from './types.ts';
+import type { Refusal } from '#model/refusal.ts';
+import type { NodeRecord } from '#model/world.ts';
 
-const STATUSES = { up: 'up', down: 'down', paused: 'paused' } as const;
+const STATUSES: Record<NodeRecord['status'], string> = { up: 'up', down: 'down', paused: 'paused' };
 
-export const en: ModelStrings = {
-  refusals: {
-    'no-packet': ({ packet }) => `no packet ${packet} is in flight`,
-    'no-node': ({ node }) => `there is no node ${node}`,
-    'no-leader': () => 'there is no leader',
-    status: ({ node, status }) => `${node} is ${STATUSES[status]}`,
-    'no-timer': ({ node, timer }) => `${node} has no timer ${timer} running`,
-    'not-first': ({ packet }) => `an earlier message is before ${packet} on the same connection`,
-    cut: ({ packet }) => `nothing gets through on the link of ${packet}`,
-    'on-connection': ({ packet }) =>
-      `${packet} travels on a connection, which carries each message once and reports its own loss`,
-    'not-a-client': ({ node }) => `${node} is not a client`,
-    'not-a-program': ({ node }) => `${node} is not an attached program`,
-    recording: () => 'the programs of this saved run are not here',
-    stated: ({ why }) => why,
-    'two-groups': () => 'a node stands in two groups',
-    unchanged: () => 'it was so already',
-    'no-plan-line': () => 'the plan has no further line',
-    'no-client': () => 'this scenario has no client',
-    'nothing-to-heal': () => 'nothing is cut or held',
-  },
+const refusals: { readonly [K in Refusal['kind']]: (refusal: Extract<Refusal, { readonly kind: K }>) => string } = {
+  'no-packet': ({ packet }) => `no packet ${packet} is in flight`,
+  'no-node': ({ node }) => `there is no node ${node}`,
+  'no-leader': () => 'there is no leader',
+  status: ({ node, status }) => `${node} is ${STATUSES[status]}`,
+  'no-timer': ({ node, timer }) => `${node} has no timer ${timer} running`,
+  'not-first': ({ packet }) => `an earlier message is before ${packet} on the same connection`,
+  cut: ({ packet }) => `nothing gets through on the link of ${packet}`,
+  'on-connection': ({ packet }) =>
+    `${packet} travels on a connection, which carries each message once and reports its own loss`,
+  'not-a-client': ({ node }) => `${node} is not a client`,
+  'not-a-program': ({ node }) => `${node} is not an attached program`,
+  recording: () => 'the programs of this saved run are not here',
+  stated: ({ why }) => why,
+  'two-groups': () => 'a node stands in two groups',
+  unchanged: () => 'it was so already',
+  'no-plan-line': () => 'the plan has no further line',
+  'no-client': () => 'this scenario has no client',
+  'nothing-to-heal': () => 'nothing is cut or held',
+};
+
+export const en = {
+  /** In one line and without a full stop. */
+  refusals,
   statuses: STATUSES,
   text: {
-    line: (number, why) => `line ${number}: ${why}`,
-    notAChoice: (word, known) => `'${word}' is not a choice; one of: ${known.join(', ')}`,
+    line: (number: number, why: string) => `line ${number}: ${why}`,
+    notAChoice: (word: string, known: readonly string[]) => `'${word}' is not a choice; one of: ${known.join(', ')}`,
     lonelyTime: 'a time stands alone; write for example 2s crash n3',
-    notATime: (word) => `'${word}' is not a time; write 1200ms or 2s`,
-    notANode: (word) => `'${word}' is not a node; write n1 or c1`,
-    notAPacket: (word) => `'${word}' is not a packet; write n1>n2#3`,
-    notALink: (word) => `'${word}' is not a link; write n1>n2 (one way) or n1-n2 (both ways)`,
-    notARange: (word) => `'${word}' is not a range; write 5-40ms`,
-    backwards: (min, max) => `${min}-${max}ms runs backwards; write ${max}-${min}ms`,
-    notAShare: (word) => `'${word}' is not a share; write 10%`,
-    notARate: (word) => `'${word}' is not a rate from 0.01 to 100`,
-    notWhole: (word) => `'${word}' is not a whole number`,
+    notATime: (word: string) => `'${word}' is not a time; write 1200ms or 2s`,
+    notANode: (word: string) => `'${word}' is not a node; write n1 or c1`,
+    notAPacket: (word: string) => `'${word}' is not a packet; write n1>n2#3`,
+    notALink: (word: string) => `'${word}' is not a link; write n1>n2 (one way) or n1-n2 (both ways)`,
+    notARange: (word: string) => `'${word}' is not a range; write 5-40ms`,
+    backwards: (min: number, max: number) => `${min}-${max}ms runs backwards; write ${max}-${min}ms`,
+    notAShare: (word: string) => `'${word}' is not a share; write 10%`,
+    notARate: (word: string) => `'${word}' is not a rate from 0.01 to 100`,
+    notWhole: (word: string) => `'${word}' is not a whole number`,
     missing: { node: 'a node is missing', timer: 'a timer is missing', link: 'a link is missing' },
     noCommand: 'a request needs a client and a command; write request c1 put x 1',
     oneGroup: 'a partition needs two groups or more; write partition n1,n2 | n3,n4,n5',
     idleClock: 'a clock needs a rate or a jump; write clock n1 rate 1.5',
   },
 };
+
+export type ModelStrings = typeof en;
+export type TextStrings = (typeof en)['text'];

@@ -1,7 +1,6 @@
 import type { Language } from '#model/language.ts';
 import type { Refusal } from '#model/refusal.ts';
-import { en } from './en.ts';
-import type { ModelStrings } from './types.ts';
+import { en, type ModelStrings } from './en.ts';
 
 export const modelStrings: { readonly [language in Language]: ModelStrings } = { en };
 

@@ -1,6 +1,14 @@
-import type { PlacementStrings } from './types.ts';
+export interface SchemeStrings {
+  /** 'Jump hash'. */
+  readonly name: string;
+  /** How it works, one sentence. */
+  readonly text: string;
+  /** What the scheme guarantees. `lacks` says what it does not. */
+  readonly promises: string;
+  readonly lacks: string;
+}
 
-export const schemesEnglish: PlacementStrings['schemes'] = {
+export const schemesEnglish: { readonly [scheme: string]: SchemeStrings } = {
   mod: {
     name: 'Hash modulo n',
     text: 'The hash of a key, modulo the number of members, is the member.',

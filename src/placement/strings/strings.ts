@@ -1,7 +1,6 @@
 import type { Language } from '#model/language.ts';
 import type { LookupStep, PlacementError, Scheme } from '#placement/placement.ts';
-import { en } from './en.ts';
-import type { PlacementStrings } from './types.ts';
+import { en, type PlacementStrings } from './en.ts';
 
 export const placementStrings: { readonly [language in Language]: PlacementStrings } = { en };
 

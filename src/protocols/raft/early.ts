@@ -17,7 +17,7 @@ import { raftSearch } from './verify/search.ts';
 import { note, SERVER_NOTES } from './node/notes.ts';
 import { RAFT_TIMERS } from './node/state.ts';
 import { raftView } from './view/view.ts';
-import type { RaftStrings } from './strings/types.ts';
+import type { RaftStrings } from './strings/en.ts';
 import { raftStrings } from './strings/strings.ts';
 
 const unexplained = inEachLanguage((language) => ({ ...raftStrings[language], notes: {} }) as RaftStrings);

@@ -15,7 +15,7 @@ import { parse, print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';
 import type { LiveState } from './live-state.ts';
 import type { Entry, LiveStatus, Update } from './wire.ts';
-import type { LiveStrings } from './strings/types.ts';
+import type { LiveStrings } from './strings/en.ts';
 
 /** The picture is so far behind the lab's clock, so that it moves evenly between updates, ms. */
 const LAG = 45;

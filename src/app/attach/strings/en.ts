@@ -1,5 +1,12 @@
 import type { Loss } from '#model/world.ts';
-import type { Fate, TrailStrings } from './types.ts';
+import type { PacketId } from '#model/ids.ts';
+import type { Millis, NodeId, OpId } from '#model/protocol.ts';
+
+/** `overtakenBy`: the first message that was sent later on the same link, and arrived earlier. */
+export type Fate =
+  | { readonly kind: 'arrived'; readonly after: Millis; readonly overtakenBy: PacketId | null }
+  | { readonly kind: 'lost'; readonly why: Loss['why'] }
+  | { readonly kind: 'held' | 'in-flight' };
 
 const LOSSES: { readonly [why in Loss['why']]: string } = {
   loss: 'lost by the network',
@@ -16,14 +23,18 @@ function fateText(fate: Fate): string {
   return `arrived after ${fate.after} ms${fate.overtakenBy === null ? '' : `; overtaken by ${fate.overtakenBy}`}`;
 }
 
-export const trailEnglish: TrailStrings = {
-  title: (value) => `Where ${value.length > 40 ? `${value.slice(0, 40)}…` : value} went`,
-  missed: (server) => `What may not have reached ${server}`,
-  origin: (server, op, at) => `a client sent it to ${server} at ${at} ms (${op})`,
-  message: (id, type, sent, fate) => `${id} ${type} sent at ${sent} ms, ${fateText(fate)}`,
-  more: (count) => `and ${count} more ${count === 1 ? 'message' : 'messages'}`,
-  notSent: (server, reached) =>
+export const trailEnglish = {
+  title: (value: string) => `Where ${value.length > 40 ? `${value.slice(0, 40)}…` : value} went`,
+  /** The title when no value can be traced. */
+  missed: (server: NodeId) => `What may not have reached ${server}`,
+  origin: (server: NodeId, op: OpId, at: Millis) => `a client sent it to ${server} at ${at} ms (${op})`,
+  message: (id: PacketId, type: string, sent: Millis, fate: Fate) =>
+    `${id} ${type} sent at ${sent} ms, ${fateText(fate)}`,
+  more: (count: number) => `and ${count} more ${count === 1 ? 'message' : 'messages'}`,
+  notSent: (server: NodeId, reached: readonly NodeId[]) =>
     `it was found in no message to ${server}${reached.length === 0 ? '' : `; it reached ${reached.join(', ')}`}`,
-  crashed: (node, at) => `${node} crashed at ${at} ms`,
-  crashedWithIt: (node, at) => `${node} crashed at ${at} ms, after it had been sent the value`,
+  crashed: (node: NodeId, at: Millis) => `${node} crashed at ${at} ms`,
+  crashedWithIt: (node: NodeId, at: Millis) => `${node} crashed at ${at} ms, after it had been sent the value`,
 };
+
+export type TrailStrings = typeof trailEnglish;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { trailEnglish } from './en.ts';
-import type { TrailStrings } from './types.ts';
+import { trailEnglish, type TrailStrings } from './en.ts';
 
 export const trailStrings: { readonly [language in Language]: TrailStrings } = { en: trailEnglish };

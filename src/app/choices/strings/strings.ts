@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { ChoiceStrings } from './types.ts';
+import { en, type ChoiceStrings } from './en.ts';
 
 export const choiceStrings: { readonly [language in Language]: ChoiceStrings } = { en };

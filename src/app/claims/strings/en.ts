@@ -1,5 +1,15 @@
 /** English. */
-import type { ClaimStrings } from './types.ts';
+import type { CLAIMS, ClaimId } from '#app/claims/claims.ts';
+
+export interface ClaimTexts<Run extends PropertyKey = string> {
+  readonly claim: string;
+  /** `title` is the button label. `claims.test.ts` checks each statement in `shows` against the run. */
+  readonly runs: { readonly [run in Run]: { readonly title: string; readonly shows: string } };
+  /** What is true in general. */
+  readonly holds: string;
+}
+
+export type ClaimStrings = { readonly [id in ClaimId]: ClaimTexts<keyof (typeof CLAIMS)[id]['runs']> };
 
 export const en: ClaimStrings = {
   'all-acceptors': {

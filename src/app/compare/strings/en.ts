@@ -1,6 +1,18 @@
-import { LETTERS, otherSide } from '#app/compare/pair.ts';
+import { LETTERS, otherSide, type Pair, type Side } from '#app/compare/pair.ts';
 import { resultText } from '#model/result.ts';
-import type { ComparisonStrings } from './types.ts';
+import type { Field } from '#model/panels.ts';
+import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
+
+export type Measure =
+  | 'laws'
+  | 'linearizable'
+  | 'lostWrites'
+  | 'messages'
+  | 'roundTrips'
+  | 'forcedWrites'
+  | 'responseTime'
+  | 'withoutService'
+  | 'operations';
 
 const format = new Intl.NumberFormat('en');
 const number = (value: number) => format.format(value);
@@ -10,27 +22,43 @@ const OUTCOMES = { ok: 'ok', fail: 'failed', unknown: 'unknown' } as const;
 /** Lines that a message quotes. */
 const QUOTED = 3;
 
-export const en: ComparisonStrings = {
-  difference: (at, texts, first = texts[0] === null ? 1 : 0) => {
+const measures: { readonly [measure in Measure]: { readonly title: string; readonly hint?: string } } = {
+  laws: { title: 'Laws' },
+  linearizable: { title: 'Linearizable' },
+  lostWrites: { title: 'Lost writes', hint: 'acknowledged, stored nowhere' },
+  messages: { title: 'Messages' },
+  roundTrips: { title: 'Round trips', hint: 'mean per successful operation' },
+  forcedWrites: { title: 'Forced writes' },
+  responseTime: { title: 'Response time', hint: 'mean per successful operation' },
+  withoutService: { title: 'Time without service', hint: 'longest wait with no success' },
+  operations: { title: 'Operations' },
+};
+
+export const en = {
+  /** One sentence. A null text means that the event does not happen in that run. `first` is the run to name first. */
+  difference: (at: Millis, texts: Pair<string | null>, first: Side = texts[0] === null ? 1 : 0): string => {
     const second = otherSide(first);
     return texts[second] === null
       ? `At ${millis(at)}, only in ${LETTERS[first]}: ${texts[first]}.`
       : `At ${millis(at)}, in ${LETTERS[first]}: ${texts[first]}; in ${LETTERS[second]}: ${texts[second]}.`;
   },
-  earlier: (text, at) => `${text} earlier, at ${millis(at)}`,
-  noDifference: (until, isFirst) =>
+  earlier: (text: string, at: Millis) => `${text} earlier, at ${millis(at)}`,
+  noDifference: (until: Millis, isFirst: boolean) =>
     isFirst
       ? `No difference up to ${millis(until)}.`
       : `No further difference in laws, answers, crashes, leaders or decisions up to ${millis(until)}.`,
-  answer: (outcome, result) =>
+  answer: (outcome: Outcome, result: Plain) =>
     result === null || result === outcome ? OUTCOMES[outcome] : `${OUTCOMES[outcome]} ${resultText(result)}`.trim(),
   event: {
-    sends: (node, message, to) => `${node} sent ${message} to ${to}`,
-    sendsField: (node, message, to, { name, value }) => `${node} sent ${message} to ${to} with ${name} = ${value}`,
-    forces: (node) => `${node} forced a write to disk`,
-    sendsFirst: (node) => `${node} sent a message before it forced its write to disk`,
-    sets: (node, timer, [min, max]) => `${node} set its timer “${timer}” to ${min === max ? '' : `${min}–`}${max} ms`,
-    has: (node, { name, value }) => `${node} has ${name} = ${value}`,
+    sends: (node: NodeId, message: string, to: NodeId) => `${node} sent ${message} to ${to}`,
+    sendsField: (node: NodeId, message: string, to: NodeId, { name, value }: Field) =>
+      `${node} sent ${message} to ${to} with ${name} = ${value}`,
+    forces: (node: NodeId) => `${node} forced a write to disk`,
+    sendsFirst: (node: NodeId) => `${node} sent a message before it forced its write to disk`,
+    sets: (node: NodeId, timer: string, [min, max]: readonly [Millis, Millis]) =>
+      `${node} set its timer “${timer}” to ${min === max ? '' : `${min}–`}${max} ms`,
+    has: (node: NodeId, { name, value }: Field) => `${node} has ${name} = ${value}`,
+    /** Describes run B, after the event in run A, when no shorter statement tells them apart. */
     otherwise: {
       disk: 'the same, but other data was written to disk',
       message: 'the same, but the messages that were sent differ',
@@ -38,70 +66,68 @@ export const en: ComparisonStrings = {
     },
   },
   milestone: {
-    violated: (property) => `“${property}” was violated`,
-    down: (node) => `${node} went down`,
-    seen: (property) => `“${property}” was seen`,
-    answered: (client, command, answer) => `${client}’s “${command}” ended with “${answer}”`,
+    violated: (property: string) => `“${property}” was violated`,
+    down: (node: NodeId) => `${node} went down`,
+    seen: (property: string) => `“${property}” was seen`,
+    answered: (client: NodeId, command: string, answer: string) => `${client}’s “${command}” ended with “${answer}”`,
     unanswered: 'it has no answer yet',
-    leads: (node) => `${node} became leader`,
+    leads: (node: NodeId) => `${node} became leader`,
     noLeader: 'no server has become leader yet',
-    decides: (node, value) => `${node} decided “${value}”`,
+    decides: (node: NodeId, value: string) => `${node} decided “${value}”`,
     undecided: 'nothing is decided yet',
   },
   title: {
-    whole: (protocol, parts) => [protocol, ...parts].join(' · '),
-    rule: (title, on) => `${on ? 'with' : 'without'} “${title}”`,
-    setting: (title, value, unit) =>
+    whole: (protocol: string, parts: readonly string[]) => [protocol, ...parts].join(' · '),
+    rule: (title: string, on: boolean) => `${on ? 'with' : 'without'} “${title}”`,
+    setting: (title: string, value: Plain, unit: string) =>
       `${title}: ${typeof value === 'boolean' ? onOff(value) : resultText(value) || 'empty'} ${unit}`.trim(),
-    choice: (line, at) => `${line} at ${millis(at)}`,
-    without: (choice) => `without ${choice}`,
+    choice: (line: string, at: Millis) => `${line} at ${millis(at)}`,
+    without: (choice: string) => `without ${choice}`,
   },
   table: {
     verdicts: 'Verdicts',
     costs: 'Costs',
-    clients: (listed, total) => `What clients were told${listed < total ? ` (${listed} of ${number(total)})` : ''}`,
-    measures: {
-      laws: { title: 'Laws' },
-      linearizable: { title: 'Linearizable' },
-      lostWrites: { title: 'Lost writes', hint: 'acknowledged, stored nowhere' },
-      messages: { title: 'Messages' },
-      roundTrips: { title: 'Round trips', hint: 'mean per successful operation' },
-      forcedWrites: { title: 'Forced writes' },
-      responseTime: { title: 'Response time', hint: 'mean per successful operation' },
-      withoutService: { title: 'Time without service', hint: 'longest wait with no success' },
-      operations: { title: 'Operations' },
-    },
-    properties: (violated) => `${violated === 0 ? 'none' : violated} violated`,
+    clients: (listed: number, total: number) =>
+      `What clients were told${listed < total ? ` (${listed} of ${number(total)})` : ''}`,
+    measures,
+    properties: (violated: number) => `${violated === 0 ? 'none' : violated} violated`,
     violated: 'violated',
-    linearizable: (verdict) => (verdict === 'unknown' ? 'not judged' : verdict ? 'yes' : 'no'),
+    linearizable: (verdict: boolean | 'unknown'): string =>
+      verdict === 'unknown' ? 'not judged' : verdict ? 'yes' : 'no',
     number,
     millis,
-    outcomes: (outcomes) =>
+    /** A null outcome means that the operation is pending. */
+    outcomes: (outcomes: readonly (Outcome | null)[]): string =>
       (['ok', 'fail', 'unknown', null] as const)
         .flatMap((kind) => {
           const { length } = outcomes.filter((outcome) => outcome === kind);
           return length === 0 ? [] : [`${number(length)} ${kind === null ? 'waiting' : OUTCOMES[kind]}`];
         })
         .join(', ') || 'none',
-    operation: (op, commands) => `${op} ${commands.join(' / ')}`,
+    /** There are two commands if the runs have different commands under that ID. */
+    operation: (op: OpId, commands: readonly string[]) => `${op} ${commands.join(' / ')}`,
     waiting: 'waiting',
     notSent: 'not sent',
   },
+  /** What two nodes may differ in, besides the fields that their protocol names. */
   fields: { status: 'status', role: 'role' },
   problems: {
-    onlyIn: (choice, run) => `“${choice}” was done in ${run} only.`,
-    notIn: (run, why) => (why === null ? `${run} has no such message, node or command.` : `In ${run}: ${why}`),
+    onlyIn: (choice: string, run: string) => `“${choice}” was done in ${run} only.`,
+    notIn: (run: string, why: string | null) =>
+      why === null ? `${run} has no such message, node or command.` : `In ${run}: ${why}`,
     notAll: 'Not all that you did could be repeated.',
-    leftOut: (run, lines) => {
+    leftOut: (run: string, lines: readonly string[]): string => {
       const quoted = lines.slice(0, QUOTED).map((line) => `“${line}”`);
       const more = lines.length > QUOTED ? ` and ${lines.length - QUOTED} more` : '';
       return `Not possible in ${run}, and left out there: ${quoted.join(', ')}${more}.`;
     },
     noDisks: 'B starts with empty disks: starting disks belong to one protocol.',
-    cannotStart: (why) => `B cannot start with these servers and settings: ${why}`,
+    cannotStart: (why: string) => `B cannot start with these servers and settings: ${why}`,
     secondRun: {
       link: 'Run B of this link could not be opened as it is.',
       file: 'Run B of this file could not be opened as it is.',
     },
   },
 };
+
+export type ComparisonStrings = typeof en;

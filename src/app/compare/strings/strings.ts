@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { ComparisonStrings } from './types.ts';
+import { en, type ComparisonStrings } from './en.ts';
 
 export const comparisonStrings: { readonly [language in Language]: ComparisonStrings } = { en };

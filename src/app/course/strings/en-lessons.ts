@@ -1,6 +1,14 @@
-import type { CourseStrings } from './types.ts';
+import type { LessonId } from '#app/course/course.ts';
 
-export const lessons: CourseStrings['lessons'] = {
+/** Title and aim are read before the question, and must not answer it. */
+export interface LessonTexts {
+  readonly title: string;
+  readonly aim: string;
+  /** The explanation after the run, of at most 60 words. */
+  readonly why: string;
+}
+
+export const lessons: { readonly [id in LessonId]: LessonTexts } = {
   'acknowledged-write': {
     title: 'An acknowledged write',
     aim: 'Learn what a store promises when it acknowledges a write.',

@@ -1,7 +1,11 @@
+import type { LessonId, PartId } from '#app/course/course.ts';
+import type { Guide } from '#model/guide.ts';
 import { lessons } from './en-lessons.ts';
-import type { CourseStrings } from './types.ts';
 
-export const en: CourseStrings = {
+/** Whatever a lesson omits comes from the guide of its scenario. */
+export type LessonGuides = { readonly [id in LessonId]?: Partial<Pick<Guide, 'question' | 'stops' | 'tasks'>> };
+
+export const en = {
   parts: {
     copies: 'Replicas and quorums',
     raft: 'Raft',
@@ -11,23 +15,28 @@ export const en: CourseStrings = {
     commit: 'Atomic commit',
     rings: 'Leaderless stores and placement',
     locks: 'Locks',
-  },
+  } satisfies Record<PartId, string>,
   lessons,
+  /** The lesson in the placement lab. Shares are percentages. */
   placement: {
     before: 'Four nodes hold 20,000 keys, placed once by a hash ring and once by hash mod N.',
     ask: 'A fifth node joins. About how many of the keys move?',
-    option: (ring, modulo) => `Ring ${ring}%, mod N ${modulo}%`,
+    option: (ring: number, modulo: number) => `Ring ${ring}%, mod N ${modulo}%`,
     task: 'Add a fifth node.',
     action: 'Add the node',
-    moved: (before, ring, modulo) =>
+    moved: (before: number, ring: number, modulo: number) =>
       `When N went from ${before} to ${before + 1}, the ring moved ${ring.toFixed(1)}% of the keys and mod N moved ${modulo.toFixed(1)}%.`,
   },
+  /** The name of the branch in which a lesson goes on after the reader has tried something else. */
   continued: 'back to the lesson',
   cannotOpen: 'This lesson cannot be opened.',
-  unknownLesson: (name) =>
+  unknownLesson: (name: string) =>
     `There is no lesson named “${name}”. Check the link, or choose one under “Learn” in the menu.`,
   notFetched: 'Its protocol could not be fetched. Check the connection and reload the page.',
   notProgress: 'this is not a progress file; choose one that was saved with “Export”',
-  badRecord: (where) => `the file is damaged at “${where}”; export it again`,
-  tooManyRecords: (where, most) => `“${where}” would have more than ${most} records; export the file again`,
+  badRecord: (where: string) => `the file is damaged at “${where}”; export it again`,
+  tooManyRecords: (where: string, most: number) =>
+    `“${where}” would have more than ${most} records; export the file again`,
 };
+
+export type CourseStrings = typeof en;

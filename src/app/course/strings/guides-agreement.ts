@@ -1,6 +1,6 @@
 /** The lessons on Paxos, ZAB and atomic commit. */
 import { task } from '#app/course/task.ts';
-import type { LessonGuides } from './types.ts';
+import type { LessonGuides } from './en.ts';
 
 export const agreementLessons: LessonGuides = {
   'second-proposer': {

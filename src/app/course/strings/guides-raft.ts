@@ -1,6 +1,6 @@
 /** The lessons on Raft's elections and its log. */
 import { task } from '#app/course/task.ts';
-import type { LessonGuides } from './types.ts';
+import type { LessonGuides } from './en.ts';
 
 export const raftLessons: LessonGuides = {
   election: {

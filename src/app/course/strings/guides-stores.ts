@@ -1,6 +1,6 @@
 /** The lessons on what the clients of a store see: quorums, reads, conflicts and locks. */
 import { task } from '#app/course/task.ts';
-import type { LessonGuides } from './types.ts';
+import type { LessonGuides } from './en.ts';
 
 const QUORUMS = 'set readQuorum 2; set writeQuorum 2';
 const READ_INDEX = 'without request c1>n1 get; at 1000 request c1>n1 get x read-index';

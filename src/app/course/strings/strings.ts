@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { CourseStrings } from './types.ts';
+import { en, type CourseStrings } from './en.ts';
 
 export const courseStrings: { readonly [language in Language]: CourseStrings } = { en };

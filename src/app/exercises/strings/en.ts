@@ -1,8 +1,11 @@
-import type { ExerciseStrings } from './types.ts';
+import type { ChallengeId } from '#app/exercises/challenges.ts';
+import type { StartChange } from '#app/exercises/start-change.ts';
+import type { Obstacle } from '#checks/goals/obstacles.ts';
+import type { Millis } from '#model/protocol.ts';
 
-export const en: ExerciseStrings = {
+export const en = {
   notOpened: 'The exercise could not be opened.',
-  noChallenge: (typed, meant, known) =>
+  noChallenge: (typed: string, meant: string | null, known: readonly string[]) =>
     `there is no challenge '${typed}'; ${meant === null ? `one of: ${known.join(', ')}` : `did you mean ${meant}?`}`,
   form: {
     nothing: 'write a question with options, a goal, or both',
@@ -11,15 +14,16 @@ export const en: ExerciseStrings = {
     sameOptions: 'two options have the same text',
     halfOption: 'an option needs both a text and a condition',
     noneRight: "no option comes true in this run; change one, or add one with the condition 'else'",
-    severalRight: (options) => `only one option may be right, but these come true together: ${options.join('; ')}`,
-    right: (option) => `the run answers: ${option}`,
+    severalRight: (options: readonly string[]) =>
+      `only one option may be right, but these come true together: ${options.join('; ')}`,
+    right: (option: string) => `the run answers: ${option}`,
     otherwise: 'right if no other option comes true',
-    comes: (at) => `comes true at ${at} ms`,
-    doesNotCome: (until) => `does not come true (played to ${until} ms)`,
+    comes: (at: Millis) => `comes true at ${at} ms`,
+    doesNotCome: (until: Millis) => `does not come true (played to ${until} ms)`,
     trueAtStart: "this already holds at the start; start earlier, or add a time such as 'for 1s'",
-    solvesItself: (at) => `reached at ${at} ms without any action: students only have to press Play`,
+    solvesItself: (at: Millis) => `reached at ${at} ms without any action: students only have to press Play`,
     unsolved: 'not reached by doing nothing, nor in your run; try the exercise to be sure that it can be solved',
-    solved: (at, actions) =>
+    solved: (at: Millis, actions: number) =>
       `your run reaches it at ${at} ms with ${actions} ${actions === 1 ? 'action' : 'actions'}; doing nothing does not`,
   },
   changes: {
@@ -28,14 +32,15 @@ export const en: ExerciseStrings = {
     settings: 'a setting was changed',
     plan: 'a planned event was moved or removed',
     past: 'the run was changed before the start of the task',
-  },
+  } satisfies Record<StartChange, string>,
   obstacles: {
     forbiddenAction: 'an action was used that the task does not allow',
     tooManyActions: 'more actions were used than the task allows',
     lawBroken: 'a law is broken',
     tooLate: 'the time limit has passed',
     forbiddenEvent: 'something has happened that the task rules out',
-  },
+  } satisfies Record<Obstacle, string>,
+  /** `why` is shown once the challenge is solved. */
   challenges: {
     'first-leader': {
       title: 'Choose the first leader',
@@ -157,5 +162,8 @@ export const en: ExerciseStrings = {
       hint: 'Try what worked before: partitions, pauses, power failures and wrong clocks.',
       why: 'There is no solution: with all rules on, Raft is safe under these faults. Explore checks every schedule within bounds, and says what it has not covered.',
     },
-  },
+  } satisfies Record<ChallengeId, Readonly<Record<'title' | 'task' | 'hint' | 'why', string>>>,
 };
+
+export type FormStrings = (typeof en)['form'];
+export type ExerciseStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { ExerciseStrings } from './types.ts';
+import { en, type ExerciseStrings } from './en.ts';
 
 export const exerciseStrings: { readonly [language in Language]: ExerciseStrings } = { en };

@@ -1,40 +1,53 @@
-import type { ExportStrings } from './types.ts';
+import type { Loss } from '#model/world.ts';
 
-export const en: ExportStrings = {
-  planned: (choice) => `plan: ${choice}`,
-  refused: (why) => `not carried out: ${why}`,
-  lost: (message, why) => `${message} (${why})`,
-  broken: (property, violation) => `${property} is broken: ${violation}`,
-  leads: (epoch) => `leads ${epoch}`,
-  epoch: (name, value) => `${name} ${value}`,
+export const en = {
+  planned: (choice: string) => `plan: ${choice}`,
+  refused: (why: string) => `not carried out: ${why}`,
+  /** A message that never arrived. */
+  lost: (message: string, why: Loss['why']) => `${message} (${why})`,
+  broken: (property: string, violation: string) => `${property} is broken: ${violation}`,
+  /** `epoch` is a phrase such as 'term 3'. */
+  leads: (epoch: string) => `leads ${epoch}`,
+  epoch: (name: string, value: string) => `${name} ${value}`,
   mermaid: {
     noHeartbeats: 'Heartbeats are left out: with them the run is too long for Mermaid.',
-    cut: (events) => `Mermaid draws no more. ${events} events follow.`,
-    otherExecutions: (count) => `The file has ${count} more ${count === 1 ? 'execution' : 'executions'}.`,
+    /** `events` is the number of events omitted at the end. */
+    cut: (events: number) => `Mermaid draws no more. ${events} events follow.`,
+    /** Shown when only one execution of an imported trace is drawn. */
+    otherExecutions: (count: number) => `The file has ${count} more ${count === 1 ? 'execution' : 'executions'}.`,
   },
-  firstStates: (states, all) =>
+  /** Shown when a run is too long for the format. */
+  firstStates: (states: number, all: number) =>
     `The file has the first ${states} of ${all} states: a longer one is of no use to any tool.`,
+  /** One sentence for each thing that a history cannot represent. */
   history: {
     noPromise: 'This protocol promises less than linearizability: a checker reports violations that it allows.',
     disks: 'The run starts from disks, and a history starts from nothing: reads of what was there look wrong.',
   },
   text: {
-    note: (title, text, source) => `why ${title}: ${text}${source === '' ? '' : ` [${source}]`}`,
-    sent: (message) => `send ${message}`,
-    lost: (message) => `lost ${message}`,
+    note: (title: string, text: string, source: string) =>
+      `why ${title}: ${text}${source === '' ? '' : ` [${source}]`}`,
+    sent: (message: string) => `send ${message}`,
+    lost: (message: string) => `lost ${message}`,
     persist: 'persist',
     write: 'write',
-    timer: (timer, min, max) => `timer ${timer} ${min === max ? '' : `${min}-`}${max}ms`,
-    timerOff: (timer) => `timer ${timer} off`,
+    /** `min` and `max` are in milliseconds. */
+    timer: (timer: string, min: number, max: number) => `timer ${timer} ${min === max ? '' : `${min}-`}${max}ms`,
+    timerOff: (timer: string) => `timer ${timer} off`,
     exit: 'stops',
-    invoke: (op, command) => `invoke ${op} ${command}`,
-    reply: (op, outcome, result) => `return ${op} ${outcome}${result === null ? '' : ` ${result}`}`,
-    failed: (node, error) => `${node} failed: ${error}`,
-    broken: (property, violation) => `BROKEN ${property}: ${violation}`,
-    leads: (epoch) => `fact leads ${epoch}`,
-    decides: (slot, value, epoch) => `fact decides ${slot} ${value} (${epoch})`,
-    claims: (claim, terms) => `fact ${claim} ${terms}`,
-    loop: (seq) => `from here it goes on for ever as from #${seq}`,
-    after: (seq, node, title) => `after #${seq} ${node} ${title}`,
+    invoke: (op: string, command: string) => `invoke ${op} ${command}`,
+    reply: (op: string, outcome: 'ok' | 'fail' | 'unknown', result: string | null) =>
+      `return ${op} ${outcome}${result === null ? '' : ` ${result}`}`,
+    failed: (node: string, error: string) => `${node} failed: ${error}`,
+    broken: (property: string, violation: string) => `BROKEN ${property}: ${violation}`,
+    leads: (epoch: string) => `fact leads ${epoch}`,
+    decides: (slot: string, value: string, epoch: string) => `fact decides ${slot} ${value} (${epoch})`,
+    claims: (claim: string, terms: string) => `fact ${claim} ${terms}`,
+    /** Shown at the end of an imported trace that loops. */
+    loop: (seq: number) => `from here it goes on for ever as from #${seq}`,
+    /** Names the event that caused an event in an imported trace. */
+    after: (seq: number, node: string, title: string) => `after #${seq} ${node} ${title}`,
   },
 };
+
+export type ExportStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { ExportStrings } from './types.ts';
+import { en, type ExportStrings } from './en.ts';
 
 export const exportStrings: { readonly [language in Language]: ExportStrings } = { en };

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { PlainStrings } from './types.ts';
+import { en, type PlainStrings } from './en.ts';
 
 export const plainStrings: { readonly [language in Language]: PlainStrings } = { en };

@@ -1,71 +1,96 @@
 /** English. */
-import type { ReviewStrings } from './types.ts';
+import type { Decisions } from '#app/review/decisions.ts';
+import type { RunQuestion } from '#app/review/question.ts';
+import type { Problem } from '#app/state.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
+import type { NodeId } from '#model/protocol.ts';
+
+/** The parameters that all notes of a decision share. */
+interface DecisionParams {
+  readonly vote: { candidate: NodeId; term: number };
+  readonly commit: { index: number };
+  readonly append: { from: NodeId; prevLogIndex: number };
+  readonly accept: { from: NodeId; ballot: number; value: string };
+  readonly value: { promises: readonly NodeId[]; earlier: readonly NodeId[] };
+  readonly sync: { learner: NodeId; peerZxid: number; min: number; max: number };
+}
 
 const list = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
-export const en: ReviewStrings = {
-  decisions: {
-    vote: {
-      given: (node, { candidate, term }) => `${candidate} asks ${node} for its vote in term ${term}.`,
-      ask: (node) => `Does ${node} grant it?`,
-      options: { grants: 'Yes', term: 'No: old term', voted: 'No: has voted', log: 'No: log behind' },
-    },
-    commit: {
-      given: (node, { index }) => `The leader ${node} is about to count the copies of entry ${index}. A quorum has it.`,
-      ask: (node) => `Does ${node} commit it now?`,
-      options: { commits: 'Yes', waits: 'No' },
-    },
-    append: {
-      given: (node, { from, prevLogIndex }) =>
-        `${from} sends ${node} an AppendEntries that continues after entry ${prevLogIndex}.`,
-      ask: (node) => `Does ${node} accept it?`,
-      options: { accepts: 'Yes', short: 'No: log too short', conflict: 'No: entry differs' },
-    },
-    accept: {
-      given: (node, { from, ballot, value }, strings) =>
-        `${from} asks ${node} to accept ${value} in ballot ${strings.epochText(ballot)}.`,
-      ask: (node) => `Does ${node} accept it?`,
-      options: { votes: 'Yes', refuses: 'No' },
-    },
-    value: {
-      given: (node, { promises, earlier }) =>
-        `${node} is about to end phase 1 with promises of ${list(promises)}. So far ${list(earlier) || 'nobody'} voted.`,
-      ask: (node) => `May ${node} choose the value freely?`,
-      options: { own: 'Yes', reported: 'No' },
-    },
-    sync: {
-      given: (node, { learner, peerZxid, min, max }, strings) =>
-        `The history of ${learner} ends at ${strings.slotText!(peerZxid)}. The leader ${node} keeps ${strings.slotText!(min)} to ${strings.slotText!(max)} in its log.`,
-      ask: (node) => `How does ${node} synchronise it?`,
-      options: { diff: 'DIFF', trunc: 'TRUNC', snap: 'SNAP' },
-    },
+const decisions: {
+  readonly [id in keyof Decisions]: {
+    readonly given: (node: NodeId, params: DecisionParams[id], protocolStrings: ProtocolStrings) => string;
+    readonly ask: (node: NodeId) => string;
+    readonly options: { readonly [option in keyof Decisions[id]['options']]: string };
+  };
+} = {
+  vote: {
+    given: (node, { candidate, term }) => `${candidate} asks ${node} for its vote in term ${term}.`,
+    ask: (node) => `Does ${node} grant it?`,
+    options: { grants: 'Yes', term: 'No: old term', voted: 'No: has voted', log: 'No: log behind' },
   },
+  commit: {
+    given: (node, { index }) => `The leader ${node} is about to count the copies of entry ${index}. A quorum has it.`,
+    ask: (node) => `Does ${node} commit it now?`,
+    options: { commits: 'Yes', waits: 'No' },
+  },
+  append: {
+    given: (node, { from, prevLogIndex }) =>
+      `${from} sends ${node} an AppendEntries that continues after entry ${prevLogIndex}.`,
+    ask: (node) => `Does ${node} accept it?`,
+    options: { accepts: 'Yes', short: 'No: log too short', conflict: 'No: entry differs' },
+  },
+  accept: {
+    given: (node, { from, ballot, value }, strings) =>
+      `${from} asks ${node} to accept ${value} in ballot ${strings.epochText(ballot)}.`,
+    ask: (node) => `Does ${node} accept it?`,
+    options: { votes: 'Yes', refuses: 'No' },
+  },
+  value: {
+    given: (node, { promises, earlier }) =>
+      `${node} is about to end phase 1 with promises of ${list(promises)}. So far ${list(earlier) || 'nobody'} voted.`,
+    ask: (node) => `May ${node} choose the value freely?`,
+    options: { own: 'Yes', reported: 'No' },
+  },
+  sync: {
+    given: (node, { learner, peerZxid, min, max }, strings) =>
+      `The history of ${learner} ends at ${strings.slotText!(peerZxid)}. The leader ${node} keeps ${strings.slotText!(min)} to ${strings.slotText!(max)} in its log.`,
+    ask: (node) => `How does ${node} synchronise it?`,
+    options: { diff: 'DIFF', trunc: 'TRUNC', snap: 'SNAP' },
+  },
+};
+
+/** `given` is shown before the question `ask`, and `outcome` after the answer. */
+export const en = {
+  decisions,
   leader: {
     given: 'No running server leads. Each ring shows what is left of an election timeout.',
     ask: 'Which server leads next?',
-    outcome: (node) => ({
+    outcome: (node: NodeId): RunQuestion['outcome'] => ({
       title: `${node} leads.`,
       text: `The election timeout of ${node} ran out first, and enough servers supported it.`,
     }),
   },
   entry: {
-    given: (node, index) => `${node} has appended a client’s request to its log, as entry ${index}.`,
-    ask: (node) => `Will ${node} commit it in this term?`,
+    given: (node: NodeId, index: number) => `${node} has appended a client’s request to its log, as entry ${index}.`,
+    ask: (node: NodeId) => `Will ${node} commit it in this term?`,
     commits: 'Yes',
     stepsDown: 'No',
   },
   transaction: {
-    given: (yes, no) => `${list(yes)} voted yes${no.length === 0 ? '' : `, ${list(no)} voted no`}.`,
-    ask: (node) => `What does ${node} do next?`,
+    given: (yes: readonly NodeId[], no: readonly NodeId[]) =>
+      `${list(yes)} voted yes${no.length === 0 ? '' : `, ${list(no)} voted no`}.`,
+    ask: (node: NodeId) => `What does ${node} do next?`,
     commits: 'Commit',
     aborts: 'Abort',
     waits: 'Ask and wait',
   },
   answer: {
-    unanswered: (command) => `${command} (not acknowledged)`,
-    given: (writes) => `Earlier requests: ${writes.join(', then ')}.`,
-    ask: (client, command, server) => `${client} has sent “${command}” to ${server}. What is it told?`,
-    outcome: (client, result) => `${client} is told ${result}.`,
+    unanswered: (command: string) => `${command} (not acknowledged)`,
+    given: (writes: readonly string[]) => `Earlier requests: ${writes.join(', then ')}.`,
+    ask: (client: NodeId, command: string, server: NodeId) =>
+      `${client} has sent “${command}” to ${server}. What is it told?`,
+    outcome: (client: NodeId, result: string) => `${client} is told ${result}.`,
     linearizable: 'The answers so far are linearizable: a single server could have given them.',
     notLinearizable:
       'This answer is not linearizable: after the earlier answers, a single server could not have given it.',
@@ -73,19 +98,21 @@ export const en: ReviewStrings = {
   property: {
     given: 'One of these laws breaks at the next event.',
     ask: 'Which one?',
-    outcome: (property) => `Violated: ${property}.`,
+    outcome: (property: string) => `Violated: ${property}.`,
   },
-  rulesOff: (titles) => `Switched off: ${titles.join('; ')}.`,
-  setting: (title, value) => `${title}: ${value}.`,
+  rulesOff: (titles: readonly string[]) => `Switched off: ${titles.join('; ')}.`,
+  setting: (title: string, value: string) => `${title}: ${value}.`,
   watch: 'Watch the run. A question follows.',
-  next: (left) => `Next question (${left} left)`,
+  next: (left: number) => `Next question (${left} left)`,
   back: 'Back to the lessons',
   noQuestion: {
     title: 'No question could be made from this scenario.',
     detail: 'Open one with an election, a transaction, or a read after two writes.',
   },
-  notLoaded: (why) => ({
+  notLoaded: (why: string): Omit<Problem, 'kind'> => ({
     title: 'The question could not be loaded.',
     detail: `Check the connection and reload the page. (${why})`,
   }),
 };
+
+export type ReviewStrings = typeof en;

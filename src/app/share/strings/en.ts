@@ -1,72 +1,81 @@
 import type { Plain, Setting } from '#model/protocol.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { ShareStrings } from './types.ts';
+import type { LoadError, LoadErrorKind } from './load-error.ts';
 
-export const en: ShareStrings = {
-  loadErrors: {
-    damaged: ({ detail }) => `it cannot be read: ${detail.en}`,
-    'too-large': ({ limit }) => `it is too large: more than ${limit.toLocaleString('en')} characters`,
-    'newer-version': ({ version, newest }) =>
-      `it was made by a newer version of the lab (format ${version}; this one reads formats up to ${newest})`,
-    'unknown-protocol': ({ name, known }) => `there is no protocol '${name}'; one of: ${known.join(', ')}`,
-    'absent-protocol': ({ name, why }) =>
-      `the code of '${name}' could not be loaded (${why}); try again, or reload the page`,
-    'unknown-rule': ({ name, known }) => `there is no rule '${name}'; one of: ${known.join(', ')}`,
-    'unknown-setting': ({ name, known }) => `there is no setting '${name}'; one of: ${known.join(', ')}`,
-    'bad-setting': ({ setting, value }) => `${text(value)} is no value for ${setting.key}; ${expected(setting)}`,
-    'bad-number': ({ field, value, min, max }) =>
-      `${text(value)} is no value for ${field}; ${numbers(field, min, max)}`,
-    'bad-name': ({ name }) =>
-      `'${name}' is no name for a node; write n1 or c1 (a letter, then at most 11 letters, digits or _)`,
-    'reserved-name': ({ name }) =>
-      `'${name}' is a reserved word and cannot name a node; choose another, such as n1 or c1`,
-    'taken-name': ({ name }) => `two nodes are called '${name}'`,
-    'bad-latency': ({ detail }) => detail.en,
-    'unfit-settings': ({ detail }) => `no cluster of the random tests works with these settings: ${detail.en}`,
-    'bad-disk': ({ node, detail }) => `the disk of ${node}: ${detail.en}`,
-    'bad-plan': ({ line, detail }) => `line ${line} of the plan: ${detail.en}`,
-    'bad-choice': ({ line, detail }) => `line ${line} of the script: ${detail.en}`,
-    'unknown-node': ({ line, seq, choice, why }) =>
-      `line ${line} of the script, '${choice}' after event ${seq}: ${explainRefusal(why, 'en')}`,
-    'unknown-packet': ({ line, seq, choice, why }) =>
-      `line ${line} of the script, '${choice}' after event ${seq}: ${explainRefusal(why, 'en')}`,
-    'impossible-choice': ({ line, seq, choice, why }) =>
-      `line ${line} of the script, '${choice}' after event ${seq}: ${explainRefusal(why, 'en')}`,
-    'ended-early': ({ seq, length }) => `nothing more happens after event ${seq}, and the run had ${length}`,
-    differs: ({ expected: was, actual }) =>
-      `the replay went another way than the run that was shared (checksum ${actual}, not ${was})`,
-  },
+const loadErrors: {
+  readonly [K in LoadErrorKind]: (loadError: Extract<LoadError, { readonly kind: K }>) => string;
+} = {
+  damaged: ({ detail }) => `it cannot be read: ${detail.en}`,
+  'too-large': ({ limit }) => `it is too large: more than ${limit.toLocaleString('en')} characters`,
+  'newer-version': ({ version, newest }) =>
+    `it was made by a newer version of the lab (format ${version}; this one reads formats up to ${newest})`,
+  'unknown-protocol': ({ name, known }) => `there is no protocol '${name}'; one of: ${known.join(', ')}`,
+  'absent-protocol': ({ name, why }) =>
+    `the code of '${name}' could not be loaded (${why}); try again, or reload the page`,
+  'unknown-rule': ({ name, known }) => `there is no rule '${name}'; one of: ${known.join(', ')}`,
+  'unknown-setting': ({ name, known }) => `there is no setting '${name}'; one of: ${known.join(', ')}`,
+  'bad-setting': ({ setting, value }) => `${text(value)} is no value for ${setting.key}; ${expected(setting)}`,
+  'bad-number': ({ field, value, min, max }) => `${text(value)} is no value for ${field}; ${numbers(field, min, max)}`,
+  'bad-name': ({ name }) =>
+    `'${name}' is no name for a node; write n1 or c1 (a letter, then at most 11 letters, digits or _)`,
+  'reserved-name': ({ name }) =>
+    `'${name}' is a reserved word and cannot name a node; choose another, such as n1 or c1`,
+  'taken-name': ({ name }) => `two nodes are called '${name}'`,
+  'bad-latency': ({ detail }) => detail.en,
+  'unfit-settings': ({ detail }) => `no cluster of the random tests works with these settings: ${detail.en}`,
+  'bad-disk': ({ node, detail }) => `the disk of ${node}: ${detail.en}`,
+  'bad-plan': ({ line, detail }) => `line ${line} of the plan: ${detail.en}`,
+  'bad-choice': ({ line, detail }) => `line ${line} of the script: ${detail.en}`,
+  'unknown-node': ({ line, seq, choice, why }) =>
+    `line ${line} of the script, '${choice}' after event ${seq}: ${explainRefusal(why, 'en')}`,
+  'unknown-packet': ({ line, seq, choice, why }) =>
+    `line ${line} of the script, '${choice}' after event ${seq}: ${explainRefusal(why, 'en')}`,
+  'impossible-choice': ({ line, seq, choice, why }) =>
+    `line ${line} of the script, '${choice}' after event ${seq}: ${explainRefusal(why, 'en')}`,
+  'ended-early': ({ seq, length }) => `nothing more happens after event ${seq}, and the run had ${length}`,
+  differs: ({ expected: was, actual }) =>
+    `the replay went another way than the run that was shared (checksum ${actual}, not ${was})`,
+};
+
+export const en = {
+  loadErrors,
+  /** The details that follow the colon in a load error. */
   details: {
     noRun: 'it carries no run (s=1.… is missing)',
     noVersion: 's= does not begin with a version, as in s=1.…',
     garbled: 'characters are missing or changed',
-    notJson: (why) => `it is not JSON (${why})`,
-    noField: (path) => `there is no field '${path}'`,
-    missingField: (path) => `the field '${path}' is missing`,
-    wrongField: (path, received, expected) =>
+    notJson: (why: string) => `it is not JSON (${why})`,
+    noField: (path: string) => `there is no field '${path}'`,
+    missingField: (path: string) => `the field '${path}' is missing`,
+    /** `path` is null for the whole document. `expected` is null if no particular value was expected. */
+    wrongField: (path: string | null, received: string, expected: string | null) =>
       `${path ?? 'the whole'} is ${received}, but should be ${expected ?? 'something else'}`,
-    noScriptLine: (line) => `'${line}' is no line of a script; write 231 1204ms crash n3`,
-    outOfOrder: (seq, before) => `event ${seq} does not come after event ${before}`,
-    backInTime: (at) => `${at}ms is earlier than the line before`,
-    slow: (latest) => `a latency is at most ${latest}ms`,
-    late: (at, latest) => `${at}ms is too late; the latest time is ${latest}ms`,
+    noScriptLine: (line: string) => `'${line}' is no line of a script; write 231 1204ms crash n3`,
+    outOfOrder: (seq: number, before: number) => `event ${seq} does not come after event ${before}`,
+    /** `at` is in virtual milliseconds. */
+    backInTime: (at: number) => `${at}ms is earlier than the line before`,
+    slow: (latest: number) => `a latency is at most ${latest}ms`,
+    late: (at: number, latest: number) => `${at}ms is too late; the latest time is ${latest}ms`,
     noSuchNode: 'there is no such node',
     planInPlan: 'a plan cannot carry out itself',
-    noNode: (node, known) => `there is no node ${node}; one of: ${known.join(', ')}`,
-    notAClient: (node, clients) => `${node} is not a client; one of: ${clients.join(', ')}`,
-    forServers: (client, command, server) =>
+    noNode: (node: string, known: readonly string[]) => `there is no node ${node}; one of: ${known.join(', ')}`,
+    notAClient: (node: string, clients: readonly string[]) => `${node} is not a client; one of: ${clients.join(', ')}`,
+    forServers: (client: string, command: string, server: string) =>
       `${client} is a client, and “${command}” is asked of a server itself: request ${server} ${command}`,
     twoGroups: 'a node stands in two groups',
   },
+  /** Shown after a load error, to say how much of the run was kept. */
   kept: {
     nothing: 'Nothing of it could be kept; the lab goes on without it.',
     scenario: 'The scenario was kept; the run starts from its beginning.',
-    upTo: (seq) => `The run was kept up to event ${seq}.`,
+    upTo: (seq: number) => `The run was kept up to event ${seq}.`,
     whole: 'The run is shown as it went here.',
   },
+  /** `length` is the length of the link in characters. */
   size: {
-    long: (length) => `This link has ${length.toLocaleString('en')} characters. Some programs cut links after 2,000`,
-    tooLong: (length) =>
+    long: (length: number) =>
+      `This link has ${length.toLocaleString('en')} characters. Some programs cut links after 2,000`,
+    tooLong: (length: number) =>
       `This run needs a link of ${length.toLocaleString('en')} characters, which many programs cut. Save it as a file instead`,
   },
 };
@@ -93,3 +102,6 @@ function numbers(field: string, min: number, max: number): string {
     ? 'a share such as 10%, at most 100%'
     : `a whole number from ${min} to ${max}`;
 }
+
+export type ShareStrings = typeof en;
+export type DetailStrings = (typeof en)['details'];

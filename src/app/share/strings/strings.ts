@@ -1,8 +1,7 @@
 import type { Language } from '#model/language.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
-import { en } from './en.ts';
+import { en, type ShareStrings, type DetailStrings } from './en.ts';
 import type { LoadError } from './load-error.ts';
-import type { ShareStrings, DetailStrings } from './types.ts';
 
 export const shareStrings: { readonly [language in Language]: ShareStrings } = { en };
 

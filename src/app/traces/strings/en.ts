@@ -1,8 +1,8 @@
 import type { TraceProblem } from '#checks/traces/trace-error.ts';
-import type { TraceStrings } from './types.ts';
 
-export const en: TraceStrings = {
-  wrong: (wrong) => `${said(wrong)}.`,
+export const en = {
+  /** One sentence that explains why a file is not a valid trace. */
+  wrong: (wrong: TraceProblem) => `${said(wrong)}.`,
 };
 
 function said(wrong: TraceProblem): string {
@@ -55,3 +55,5 @@ function said(wrong: TraceProblem): string {
 function short(text: string): string {
   return text.length > 80 ? `${text.slice(0, 79)}…` : text;
 }
+
+export type TraceStrings = typeof en;

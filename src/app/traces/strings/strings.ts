@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { TraceStrings } from './types.ts';
+import { en, type TraceStrings } from './en.ts';
 
 export const traceStrings: { readonly [language in Language]: TraceStrings } = { en };

@@ -1,5 +1,6 @@
-import type { GoalStrings } from './types.ts';
-
-export const en: GoalStrings = {
-  notAGoal: (goal, known) => `'${goal}' is not a goal; begin with one of: ${known.join(', ')}`,
+export const en = {
+  notAGoal: (goal: string, known: readonly string[]) =>
+    `'${goal}' is not a goal; begin with one of: ${known.join(', ')}`,
 };
+
+export type GoalStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { GoalStrings } from './types.ts';
+import { en, type GoalStrings } from './en.ts';
 
 export const goalStrings: { readonly [language in Language]: GoalStrings } = { en };

@@ -1,7 +1,7 @@
 /** What is said of a goal that cannot be read. */
 import { nearestName } from '#base/names.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import type { NameKind, SyntaxStrings } from './strings/types.ts';
+import type { NameKind, SyntaxStrings } from './strings/en.ts';
 import { syntaxStrings } from './strings/strings.ts';
 
 export function goalError(say: (strings: SyntaxStrings) => string): TextError {

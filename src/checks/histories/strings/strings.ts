@@ -1,7 +1,6 @@
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import { historyErrorsEnglish } from './en.ts';
-import type { HistoryErrorStrings } from './types.ts';
+import { historyErrorsEnglish, type HistoryErrorStrings } from './en.ts';
 
 export const historyErrorStrings: { readonly [language in Language]: HistoryErrorStrings } = {
   en: historyErrorsEnglish,

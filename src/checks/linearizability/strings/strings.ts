@@ -1,7 +1,6 @@
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import { pairingErrorsEnglish } from './en.ts';
-import type { PairingErrorStrings } from './types.ts';
+import { pairingErrorsEnglish, type PairingErrorStrings } from './en.ts';
 
 export const pairingErrorStrings: { readonly [language in Language]: PairingErrorStrings } = {
   en: pairingErrorsEnglish,

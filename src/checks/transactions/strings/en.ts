@@ -1,18 +1,26 @@
-import type { AnomalyStrings, TransactionErrorStrings } from './types.ts';
+import type { AnomalyName, CyclicAnomaly } from '#checks/transactions/consistency-models.ts';
+import type { EdgeKind } from '#checks/transactions/dependency-graph.ts';
+import type { Workload } from '#checks/transactions/workload.ts';
+
+/** `who` holds the labels T1, T2 and so on, in the order of the anomaly's transactions. */
+type Said = (who: readonly string[], key: string, values: readonly string[]) => string;
 
 const EXAMPLES = { 'list-append': '[[:r x nil] [:append x 1]]', 'rw-register': '[[:r x nil] [:w x 1]]' } as const;
 
-export const transactionErrorsEnglish: TransactionErrorStrings = {
-  noTransaction: (event, workload) =>
+/** Each error is one line without a full stop. Events are identified by their index. */
+export const transactionErrorsEnglish = {
+  noTransaction: (event: number, workload: Workload) =>
     `event ${event}: the value is not a transaction; for ${workload} it is a list such as ${EXAMPLES[workload]}`,
-  noPart: (event, part, workload) =>
+  noPart: (event: number, part: string, workload: Workload) =>
     `event ${event}: ${part} is not an operation of ${workload}; a transaction is a list such as ${EXAMPLES[workload]}`,
-  noList: (event, key, value) => `event ${event}: the read of ${key} returned ${value}, but list-append reads lists`,
-  twice: (event, value, key, before) =>
+  noList: (event: number, key: string, value: string) =>
+    `event ${event}: the read of ${key} returned ${value}, but list-append reads lists`,
+  /** `before` is the event that wrote the value first. */
+  twice: (event: number, value: string, key: string, before: number) =>
     `event ${event} writes ${value} to ${key}, as event ${before} did; every value of a key must be written only once, because reads are matched to writes by value`,
 };
 
-type Steps = AnomalyStrings['steps']['list-append'];
+type Steps = Record<EdgeKind, Said>;
 
 const ORDER: Pick<Steps, 'process' | 'realtime'> = {
   process: ([a, b]) => `${a} ended before ${b} began, in the same process`,
@@ -31,14 +39,14 @@ const names = {
 } as const;
 type Cycle = keyof typeof names;
 
-function withOrders(): AnomalyStrings['titles'] {
+function withOrders(): Record<AnomalyName, string> {
   const cycles = (Object.keys(names) as Cycle[]).flatMap((name) => [
     [name, names[name]],
     [`${name}-process`, `${names[name]}, with the order of a process`],
     [`${name}-realtime`, `${names[name]}, with the order in real time`],
   ]);
   return {
-    ...(Object.fromEntries(cycles) as AnomalyStrings['titles']),
+    ...(Object.fromEntries(cycles) as Record<AnomalyName, string>),
     'duplicate-elements': 'an element stands twice in a list',
     'cyclic-versions': 'versions without an order',
     'garbage-read': 'read of a value that was never written',
@@ -54,56 +62,67 @@ function withOrders(): AnomalyStrings['titles'] {
   };
 }
 
-export const anomaliesEnglish: AnomalyStrings = {
+const evidence: { readonly [name in Exclude<AnomalyName, CyclicAnomaly>]: Said } = {
+  'duplicate-elements': ([a], key, [list, twice]) => `${a} read ${key} = ${list}, with ${twice} more than once`,
+  'cyclic-versions': (who, key, values) =>
+    who.length === 1
+      ? `${who[0]!} appended ${values[0]!} to ${key} before ${values[1]!}, but they stand in the other order`
+      : `${who.map((one, at) => `${one} read ${key} = ${values.at(at - 1)!} and wrote ${values[at]!}`).join(', ')}: no order of the versions allows this`,
+  'garbage-read': ([a], key, values) =>
+    `${a} read ${key} = ${values[0]!}, but no transaction wrote ${values.at(-1)!} to ${key}`,
+  'incompatible-order': ([a, b], key, [one, other]) =>
+    `${a} read ${key} = ${one} and ${b} read ${other}: neither continues the other`,
+  'dirty-update': ([a, b], key, [aborted, next]) =>
+    `${a} was aborted, but its append of ${aborted} to ${key} stayed, and ${b} appended ${next} after it`,
+  G1a: ([a, b], key, values) =>
+    `${a} read ${key} = ${values[0]!}, but ${b}, which wrote ${values.at(-1)!}, was aborted`,
+  G1b: ([a, b], key, values) =>
+    `${a} read ${key} = ${values[0]!}, but ${b}, which wrote ${values.at(-1)!}, wrote ${key} again afterwards`,
+  'future-read': ([a], key, [list, value]) => `${a} read ${key} = ${list} and appended ${value} only afterwards`,
+  internal: ([a], key, [found, expected]) =>
+    `${a} read ${key} = ${found}, but by its own earlier reads and writes it had to be ${expected}`,
+  'no-serial-order': () => 'no order of the transactions explains everything that they read',
+  'no-serial-order-realtime': ([a]) =>
+    `no order of the transactions in real time explains everything that was read until ${a} ended`,
+  'lost-update': ([a, b], key, [value]) =>
+    `${a} and ${b} both read ${key} up to ${value} and then wrote it: one did not see the other's update`,
+};
+
+const steps: { readonly [workload in Workload]: { readonly [kind in EdgeKind]: Said } } = {
+  'list-append': {
+    ww: ([a, b], key, [old, next]) => `${b} appended ${next} to ${key} after ${a} appended ${old}`,
+    wr: ([a, b], key, [value]) => `${b} read ${a}'s append of ${value} to ${key}`,
+    rw: unread,
+    rwProcess: unread,
+    rwRealtime: unread,
+    ...ORDER,
+  },
+  'rw-register': {
+    ww: ([a, b], key, [old, next]) => `${b} replaced ${a}'s ${key} = ${old} with ${next}`,
+    wr: ([a, b], key, [value]) => `${b} read ${key} = ${value}, which ${a} wrote`,
+    rw: replaced,
+    rwProcess: ([a, b], key, [old, next]) =>
+      `${a} read ${key} = ${old}, and ${b} wrote ${next}, after its process had seen ${old}`,
+    rwRealtime: ([a, b], key, [old, next]) =>
+      `${a} read ${key} = ${old}, and ${b} wrote ${next}, beginning after ${old} had been seen`,
+    ...ORDER,
+  },
+};
+
+export const anomaliesEnglish = {
   nil: 'nil',
+  /** Why there is no verdict. */
   undecided: {
     unrelated: 'no transaction shows anything of another',
     limit: 'the search for cycles among the transactions ended at its limit',
   },
+  /** A short description of each anomaly. */
   titles: withOrders(),
-  evidence: {
-    'duplicate-elements': ([a], key, [list, twice]) => `${a} read ${key} = ${list}, with ${twice} more than once`,
-    'cyclic-versions': (who, key, values) =>
-      who.length === 1
-        ? `${who[0]!} appended ${values[0]!} to ${key} before ${values[1]!}, but they stand in the other order`
-        : `${who.map((one, at) => `${one} read ${key} = ${values.at(at - 1)!} and wrote ${values[at]!}`).join(', ')}: no order of the versions allows this`,
-    'garbage-read': ([a], key, values) =>
-      `${a} read ${key} = ${values[0]!}, but no transaction wrote ${values.at(-1)!} to ${key}`,
-    'incompatible-order': ([a, b], key, [one, other]) =>
-      `${a} read ${key} = ${one} and ${b} read ${other}: neither continues the other`,
-    'dirty-update': ([a, b], key, [aborted, next]) =>
-      `${a} was aborted, but its append of ${aborted} to ${key} stayed, and ${b} appended ${next} after it`,
-    G1a: ([a, b], key, values) =>
-      `${a} read ${key} = ${values[0]!}, but ${b}, which wrote ${values.at(-1)!}, was aborted`,
-    G1b: ([a, b], key, values) =>
-      `${a} read ${key} = ${values[0]!}, but ${b}, which wrote ${values.at(-1)!}, wrote ${key} again afterwards`,
-    'future-read': ([a], key, [list, value]) => `${a} read ${key} = ${list} and appended ${value} only afterwards`,
-    internal: ([a], key, [found, expected]) =>
-      `${a} read ${key} = ${found}, but by its own earlier reads and writes it had to be ${expected}`,
-    'no-serial-order': () => 'no order of the transactions explains everything that they read',
-    'no-serial-order-realtime': ([a]) =>
-      `no order of the transactions in real time explains everything that was read until ${a} ended`,
-    'lost-update': ([a, b], key, [value]) =>
-      `${a} and ${b} both read ${key} up to ${value} and then wrote it: one did not see the other's update`,
-  },
-  steps: {
-    'list-append': {
-      ww: ([a, b], key, [old, next]) => `${b} appended ${next} to ${key} after ${a} appended ${old}`,
-      wr: ([a, b], key, [value]) => `${b} read ${a}'s append of ${value} to ${key}`,
-      rw: unread,
-      rwProcess: unread,
-      rwRealtime: unread,
-      ...ORDER,
-    },
-    'rw-register': {
-      ww: ([a, b], key, [old, next]) => `${b} replaced ${a}'s ${key} = ${old} with ${next}`,
-      wr: ([a, b], key, [value]) => `${b} read ${key} = ${value}, which ${a} wrote`,
-      rw: replaced,
-      rwProcess: ([a, b], key, [old, next]) =>
-        `${a} read ${key} = ${old}, and ${b} wrote ${next}, after its process had seen ${old}`,
-      rwRealtime: ([a, b], key, [old, next]) =>
-        `${a} read ${key} = ${old}, and ${b} wrote ${next}, beginning after ${old} had been seen`,
-      ...ORDER,
-    },
-  },
+  /** The evidence for anomalies that are not cycles. */
+  evidence,
+  /** Why one transaction must precede another. */
+  steps,
 };
+
+export type TransactionErrorStrings = typeof transactionErrorsEnglish;
+export type AnomalyStrings = typeof anomaliesEnglish;

@@ -1,7 +1,6 @@
 import type { Language } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import { anomaliesEnglish, transactionErrorsEnglish } from './en.ts';
-import type { AnomalyStrings, TransactionErrorStrings } from './types.ts';
+import { anomaliesEnglish, transactionErrorsEnglish, type AnomalyStrings, type TransactionErrorStrings } from './en.ts';
 
 export const transactionErrorStrings: { readonly [language in Language]: TransactionErrorStrings } = {
   en: transactionErrorsEnglish,

@@ -7,7 +7,6 @@ import type { FieldKind } from '#protocols/attached/node/requests.ts';
 import type { NoteParams } from '#protocols/attached/node/state.ts';
 import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { propertyTexts } from '#protocols/kit/strings/texts.ts';
-import type { WorkloadStrings } from './workload-types.ts';
 
 const LONGEST = 200;
 const shrunk = (text: string) => (text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text);
@@ -107,46 +106,57 @@ export const workloadProperties = propertyTexts<PropertyParams>(
   },
 );
 
-export const workloadEnglish: WorkloadStrings = {
+const columns: readonly [name: string, value: string] = ['figure', 'value'];
+
+const columnsTexts: readonly [lastRead: string, lacks: string] = ['last read', 'acknowledged before it, and missing'];
+
+const pollColumns: readonly [lacks: string] = ['acknowledged, and beyond what its polls have returned'];
+
+export const workloadEnglish = {
+  /** What is wrong with a command. */
   requests: {
-    unknown: (type, workload, examples) =>
+    unknown: (type: string, workload: string, examples: readonly string[]) =>
       `${type === '' ? 'the request is missing' : `the workload ${workload} has no request "${type}"`}; write one such as ${examples.map((example) => `"${example}"`).join(', ')}, or a message body as JSON`,
-    misused: (type, fields, example) =>
+    misused: (type: string, fields: readonly (readonly [string, FieldKind])[], example: string) =>
       fields.length === 0
         ? `${type} takes nothing after it`
         : `${type} takes ${list(fields.map(([field, kind]) => `${field} (${FIELDS[kind]})`))}, as in "${example}"`,
-    notJson: (word) => `${shrunk(word)} is not valid JSON`,
-    notABody: (example) => `a message body is a JSON object with a "type", as in ${example}`,
+    notJson: (word: string) => `${shrunk(word)} is not valid JSON`,
+    notABody: (example: string) => `a message body is a JSON object with a "type", as in ${example}`,
   },
-  isolation: (model) => `Isolation: ${model}`,
+  /** The title of the property Isolation in a run with that model. */
+  isolation: (model: string) => `Isolation: ${model}`,
   figures: {
     title: 'Figures',
     empty: 'No operation has begun.',
-    columns: ['figure', 'value'],
+    columns,
     names: {
       operations: 'operations',
       messages: 'messages between servers',
       latency: 'latency',
       stableLatency: 'stable latency',
     },
-    operations: (begun, ok, fail, unknown) => {
+    operations: (begun: number, ok: number, fail: number, unknown: number): string => {
       const open = begun - ok - fail - unknown;
       return `${begun} (${ok} ok, ${fail} failed, ${unknown} unknown${open === 0 ? '' : `, ${open} open`})`;
     },
-    messages: (count, perOperation) => `${count} (${perOperation} per operation)`,
-    spread: (median, max) => `median ${median} ms, maximum ${max} ms`,
+    messages: (count: number, perOperation: number) => `${count} (${perOperation} per operation)`,
+    spread: (median: number, max: number) => `median ${median} ms, maximum ${max} ms`,
   },
   lacking: {
     title: 'What servers lack',
     empty: 'Nothing has been acknowledged.',
     server: 'server',
-    columns: ['last read', 'acknowledged before it, and missing'],
-    pollColumns: ['acknowledged, and beyond what its polls have returned'],
+    columns: columnsTexts,
+    pollColumns,
     notRead: 'none yet',
-    read: (op, at) => `${op} at ${at} ms`,
+    read: (op: string, at: number) => `${op} at ${at} ms`,
     nothing: 'nothing',
-    values: (values, more) => `${values.map(shrunk).join(', ')}${more === 0 ? '' : ` and ${more} more`}`,
-    record: (key, offset) => `key ${key} up to offset ${offset}`,
-    counter: (value, sum) => `it read ${value}; the sum was ${sum}`,
+    values: (values: readonly string[], more: number) =>
+      `${values.map(shrunk).join(', ')}${more === 0 ? '' : ` and ${more} more`}`,
+    record: (key: string, offset: number) => `key ${key} up to offset ${offset}`,
+    counter: (value: number, sum: number) => `it read ${value}; the sum was ${sum}`,
   },
 };
+
+export type WorkloadStrings = typeof workloadEnglish;

@@ -1,9 +1,33 @@
 /** English for attached programs. */
-import { CONSISTENCY_MODELS, TOPOLOGIES, WORKLOADS, type NoteParams } from '#protocols/attached/node/state.ts';
+import {
+  CONSISTENCY_MODELS,
+  TOPOLOGIES,
+  WORKLOADS,
+  type NoteParams,
+  type SETTINGS,
+} from '#protocols/attached/node/state.ts';
 import { asTyped, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
-import { viewEnglish } from './en-view.ts';
-import { malformedReply, workloadEnglish, workloadProperties } from './en-workloads.ts';
-import type { AttachedStrings } from './types.ts';
+import type { PropertyParams } from '#protocols/attached/verify/calls.ts';
+import type { StringsOf } from '#protocols/kit/strings/protocol-strings.ts';
+import { viewEnglish, type ViewStrings } from './en-view.ts';
+import { malformedReply, workloadEnglish, workloadProperties, type WorkloadStrings } from './en-workloads.ts';
+
+type All = StringsOf<{
+  rules: never;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: never;
+  settings: (typeof SETTINGS)[number]['key'];
+  values: string;
+  timers: 'timeout';
+  view: object;
+}>;
+
+export interface AttachedStrings extends Omit<All, 'client' | 'view'>, WorkloadStrings {
+  readonly view: ViewStrings;
+  readonly noDisks: string;
+  readonly noRandomTests: string;
+}
 
 export const attachedEnglish: AttachedStrings = {
   name: 'Attached programs',

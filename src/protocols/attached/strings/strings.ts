@@ -1,8 +1,7 @@
 /** The words of attached programs, in every language. */
 import type { Language } from '#model/language.ts';
 import { errorMaker } from '#protocols/kit/strings/errors.ts';
-import { attachedEnglish } from './en.ts';
-import type { AttachedStrings } from './types.ts';
+import { attachedEnglish, type AttachedStrings } from './en.ts';
 
 export const attachedStrings: { readonly [language in Language]: AttachedStrings } = { en: attachedEnglish };
 

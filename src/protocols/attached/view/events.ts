@@ -5,7 +5,7 @@ import { printJson } from '#protocols/attached/node/json.ts';
 import { addressOf, isProgram } from '#protocols/attached/node/names.ts';
 import { parseOutput } from '#protocols/attached/node/output.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
-import type { ViewStrings } from '#protocols/attached/strings/view-types.ts';
+import type { ViewStrings } from '#protocols/attached/strings/en-view.ts';
 import { clip } from './clip.ts';
 
 /** Characters. */

@@ -2,7 +2,7 @@
 import type { MessageView } from '#model/view.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Message } from '#protocols/attached/node/state.ts';
-import type { ViewStrings } from '#protocols/attached/strings/view-types.ts';
+import type { ViewStrings } from '#protocols/attached/strings/en-view.ts';
 import { clip } from './clip.ts';
 
 /** Characters. */

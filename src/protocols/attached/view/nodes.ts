@@ -6,7 +6,7 @@ import type { NodeRecord } from '#model/world.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import { addressOf, isProgram, isService } from '#protocols/attached/node/names.ts';
 import type { Durable, State } from '#protocols/attached/node/state.ts';
-import type { ViewStrings } from '#protocols/attached/strings/view-types.ts';
+import type { ViewStrings } from '#protocols/attached/strings/en-view.ts';
 import { clip } from './clip.ts';
 
 const PLAIN = { epoch: null, timer: null, votes: [], badges: [] } as const;

@@ -5,7 +5,7 @@ import type { Panel, TableCell, TablePanel } from '#model/panels.ts';
 import type { World } from '#model/world.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
-import type { ViewStrings } from '#protocols/attached/strings/view-types.ts';
+import type { ViewStrings } from '#protocols/attached/strings/en-view.ts';
 import { clip } from './clip.ts';
 import type { Line, Process, Processes } from './processes.ts';
 

@@ -2,7 +2,7 @@
 import type { View } from '#model/view.ts';
 import type { Observed } from '#protocols/attached/verify/observer.ts';
 import type { Durable, Message, State } from '#protocols/attached/node/state.ts';
-import type { AttachedStrings } from '#protocols/attached/strings/types.ts';
+import type { AttachedStrings } from '#protocols/attached/strings/en.ts';
 import { eventText } from './events.ts';
 import { messageView } from './messages.ts';
 import { nodeView } from './nodes.ts';

@@ -8,7 +8,7 @@ import { endOf, type Logs } from '#protocols/attached/verify/kafka.ts';
 import { figuresOf, type Figures, type Observed } from '#protocols/attached/verify/observer.ts';
 import type { SetMemory } from '#protocols/attached/verify/set.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
-import type { WorkloadStrings } from '#protocols/attached/strings/workload-types.ts';
+import type { WorkloadStrings } from '#protocols/attached/strings/en-workloads.ts';
 
 type Cells = TablePanel['rows'][number]['cells'];
 type LackingStrings = WorkloadStrings['lacking'];

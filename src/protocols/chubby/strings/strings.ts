@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { ChubbyStrings } from './types.ts';
+import { english, type ChubbyStrings } from './en.ts';
 
 export const chubbyStrings: { readonly [language in Language]: ChubbyStrings } = { en: english };

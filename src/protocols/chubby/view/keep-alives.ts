@@ -2,7 +2,7 @@
 import type { LockLine } from '#model/lock-chart.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { CellObserved } from '#protocols/chubby/verify/observer.ts';
-import type { ChubbyStrings } from '#protocols/chubby/strings/types.ts';
+import type { ChubbyStrings } from '#protocols/chubby/strings/en.ts';
 
 export function masterOf(own: CellObserved, epoch: number): LockLine['master'] {
   return epoch === own.epoch ? 'latest-master' : 'earlier-master';

@@ -1,6 +1,6 @@
 /** How the messages between clients and the master look. */
 import type { Event, Message } from '#protocols/chubby/node/messages.ts';
-import type { ChubbyStrings } from '#protocols/chubby/strings/types.ts';
+import type { ChubbyStrings } from '#protocols/chubby/strings/en.ts';
 import type { MessageLooks } from '#protocols/locks/view/service-view.ts';
 
 const [yes, no] = [() => 'yes' as const, () => 'no' as const];

@@ -5,7 +5,7 @@ import { masterIn, type Observed, type Span, type World } from '#protocols/chubb
 import { FREE } from '#protocols/chubby/node/database.ts';
 import { metadataOf, NO_FILE } from '#protocols/chubby/node/files.ts';
 import type { LibraryState } from '#protocols/chubby/node/state.ts';
-import type { ChubbyStrings } from '#protocols/chubby/strings/types.ts';
+import type { ChubbyStrings } from '#protocols/chubby/strings/en.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { clientOf, dueOf } from '#protocols/locks/verify/records.ts';
 import type { ServiceRow } from '#protocols/locks/view/service-view.ts';

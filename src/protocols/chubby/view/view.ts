@@ -2,7 +2,7 @@
 import { masterIn, type CellObserved } from '#protocols/chubby/verify/observer.ts';
 import { cell } from '#protocols/chubby/node/database.ts';
 import type { ChubbyTypes } from '#protocols/chubby/node/state.ts';
-import type { ChubbyStrings } from '#protocols/chubby/strings/types.ts';
+import type { ChubbyStrings } from '#protocols/chubby/strings/en.ts';
 import { titled } from '#protocols/kit/view/view.ts';
 import { serverOf, type LockRecord } from '#protocols/locks/verify/records.ts';
 import { endSessionActs } from '#protocols/locks/view/nodes.ts';

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { ConsulStrings } from './types.ts';
+import { english, type ConsulStrings } from './en.ts';
 
 export const consulStrings: { readonly [language in Language]: ConsulStrings } = { en: english };

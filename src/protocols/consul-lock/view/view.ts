@@ -4,7 +4,7 @@ import type { ConsulObserved } from '#protocols/consul-lock/verify/checker.ts';
 import { booleanSetting } from '#protocols/consul-lock/node/settings.ts';
 import type { ConsulTypes, Key } from '#protocols/consul-lock/node/state.ts';
 import { consulLog } from '#protocols/consul-lock/node/store.ts';
-import type { ConsulStrings } from '#protocols/consul-lock/strings/types.ts';
+import type { ConsulStrings } from '#protocols/consul-lock/strings/en.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
 import { grantNamed, type Ledger } from '#protocols/locks/verify/ledger.ts';

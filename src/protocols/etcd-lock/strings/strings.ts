@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { EtcdStrings } from './types.ts';
+import { english, type EtcdStrings } from './en.ts';
 
 export const etcdStrings: { readonly [language in Language]: EtcdStrings } = { en: english };

@@ -3,7 +3,7 @@ import type { EtcdObserved } from '#protocols/etcd-lock/verify/checker.ts';
 import { checkpointEvery } from '#protocols/etcd-lock/node/settings.ts';
 import { nameOf, type EtcdTypes } from '#protocols/etcd-lock/node/state.ts';
 import { etcdLog, modRevisionOf } from '#protocols/etcd-lock/node/store.ts';
-import type { EtcdStrings } from '#protocols/etcd-lock/strings/types.ts';
+import type { EtcdStrings } from '#protocols/etcd-lock/strings/en.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import { titled } from '#protocols/kit/view/view.ts';
 import type { LockObserved } from '#protocols/locks/verify/observed.ts';

@@ -2,9 +2,15 @@
 import { asTyped, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { CycleTimer } from '#protocols/locks/node/cycle.ts';
 import type { LockSetting } from '#protocols/locks/node/settings.ts';
+import type { ProtocolVocabulary, StringsOf } from '#protocols/kit/strings/protocol-strings.ts';
 import { englishProperties, englishRules } from './en-properties.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishView } from './en-view.ts';
+
+export type ServiceStrings<A extends ProtocolVocabulary> = Omit<
+  StringsOf<A>,
+  'client' | 'epoch' | 'epochText' | 'slotText'
+>;
 
 /** Every language has what English has. */
 export type LockStrings = typeof english;

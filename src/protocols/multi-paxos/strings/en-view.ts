@@ -166,3 +166,5 @@ export const englishView = {
     snapshot: 'snapshot',
   } satisfies { readonly [M in LegendMark]?: string },
 };
+
+export type ViewStrings = typeof englishView;

@@ -2,9 +2,26 @@
 import { asTyped, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
+import type { StringsOf, ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { NoteParams } from '#protocols/multi-paxos/node/notes.ts';
+import type { MULTI_PAXOS_SETTINGS, MultiPaxosSetting } from '#protocols/multi-paxos/node/settings.ts';
+import type { MultiPaxosTimer } from '#protocols/multi-paxos/node/state.ts';
+import type { ScenarioId } from '#protocols/multi-paxos/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/multi-paxos/verify/properties.ts';
+import type { MultiPaxosRule } from '#protocols/multi-paxos/verify/rules.ts';
 import { englishProperties, englishNotes } from './en-sentences.ts';
-import { englishView } from './en-view.ts';
-import type { MultiPaxosStrings } from './types.ts';
+import { englishView, type ViewStrings } from './en-view.ts';
+
+export type MultiPaxosStrings = StringsOf<{
+  rules: MultiPaxosRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: MultiPaxosSetting;
+  values: ValueOf<typeof MULTI_PAXOS_SETTINGS>;
+  timers: MultiPaxosTimer;
+  view: ViewStrings;
+}>;
 
 export const english: MultiPaxosStrings = {
   name: 'Multi-Paxos',

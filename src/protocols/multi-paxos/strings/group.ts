@@ -2,7 +2,7 @@
 import { groupStringsOf, type GroupStrings } from '#protocols/kit/strings/group.ts';
 import { multiPaxosGroupChecker } from '#protocols/multi-paxos/verify/group.ts';
 import { MULTI_PAXOS_GROUP } from '#protocols/multi-paxos/node/group.ts';
-import type { ViewStrings } from './types.ts';
+import type { ViewStrings } from './en-view.ts';
 import { multiPaxosStrings } from './strings.ts';
 
 export type MultiPaxosGroupStrings = GroupStrings<ViewStrings>;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { MultiPaxosStrings } from './types.ts';
+import { english, type MultiPaxosStrings } from './en.ts';
 
 export const multiPaxosStrings: { readonly [language in Language]: MultiPaxosStrings } = { en: english };

@@ -14,7 +14,7 @@ import type { Message, Proposal, ReportedVote, ServerDurable } from '#protocols/
 import type { ServerState, Snapshot, Value } from '#protocols/multi-paxos/node/state.ts';
 import { valueText } from '#protocols/multi-paxos/node/value-text.ts';
 import { multiPaxosCommands } from '#protocols/multi-paxos/text/commands.ts';
-import type { ViewStrings } from '#protocols/multi-paxos/strings/types.ts';
+import type { ViewStrings } from '#protocols/multi-paxos/strings/en-view.ts';
 
 const TONES = {
   leading: 'leading',

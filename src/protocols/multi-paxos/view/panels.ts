@@ -18,7 +18,7 @@ import type { Variant } from '#protocols/multi-paxos/node/settings.ts';
 import { inSlot, knownSlots, lastSlot, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { ServerState, Vote } from '#protocols/multi-paxos/node/state.ts';
 import { valueKey, valueText } from '#protocols/multi-paxos/node/value-text.ts';
-import type { ViewStrings } from '#protocols/multi-paxos/strings/types.ts';
+import type { ViewStrings } from '#protocols/multi-paxos/strings/en-view.ts';
 import { ballotShown, promisedShown, shortText, toneOf } from './marks.ts';
 
 /** How many slots are shown, the latest. */

@@ -21,7 +21,8 @@ import { knownSlots, type Slots } from '#protocols/multi-paxos/node/slots.ts';
 import type { Durable, Message, ServerDurable, ServerState, State, Vote } from '#protocols/multi-paxos/node/state.ts';
 import { valueText } from '#protocols/multi-paxos/node/value-text.ts';
 import { multiPaxosCommands } from '#protocols/multi-paxos/text/commands.ts';
-import type { MultiPaxosStrings, ViewStrings } from '#protocols/multi-paxos/strings/types.ts';
+import type { MultiPaxosStrings } from '#protocols/multi-paxos/strings/en.ts';
+import type { ViewStrings } from '#protocols/multi-paxos/strings/en-view.ts';
 import { votesShown, ballotShown, messageView, promisedShown, shownRole, toneOf } from './marks.ts';
 import { multiPaxosPanels } from './panels.ts';
 

@@ -162,3 +162,5 @@ export const englishView = {
     phase2: 'quorum of phase 2: a column',
   } satisfies { readonly [M in LegendMark]?: string },
 };
+
+export type ViewStrings = typeof englishView;

@@ -2,9 +2,26 @@
 import { asTyped, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
+import type { StringsOf, ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { NoteParams } from '#protocols/paxos/node/notes.ts';
+import type { PAXOS_SETTINGS, PaxosSetting } from '#protocols/paxos/node/settings.ts';
+import type { PaxosTimer } from '#protocols/paxos/node/state.ts';
+import type { ScenarioId } from '#protocols/paxos/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/paxos/verify/properties.ts';
+import type { PaxosRule } from '#protocols/paxos/verify/rules.ts';
 import { englishProperties, englishNotes } from './en-sentences.ts';
-import { englishView } from './en-view.ts';
-import type { PaxosStrings } from './types.ts';
+import { englishView, type ViewStrings } from './en-view.ts';
+
+export type PaxosStrings = StringsOf<{
+  rules: PaxosRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: PaxosSetting;
+  values: ValueOf<typeof PAXOS_SETTINGS>;
+  timers: PaxosTimer;
+  view: ViewStrings;
+}>;
 
 export const english: PaxosStrings = {
   name: 'Paxos',

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { PaxosStrings } from './types.ts';
+import { english, type PaxosStrings } from './en.ts';
 
 export const paxosStrings: { readonly [language in Language]: PaxosStrings } = { en: english };

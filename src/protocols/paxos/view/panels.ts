@@ -14,7 +14,7 @@ import type { BallotRecord, PaxosObserved, PaxosMoment, PaxosWorld } from '#prot
 import { isQuorum, type Phase } from '#protocols/paxos/node/roles.ts';
 import { leads } from '#protocols/paxos/node/leader.ts';
 import type { ServerState, Value } from '#protocols/paxos/node/state.ts';
-import type { ViewStrings } from '#protocols/paxos/strings/types.ts';
+import type { ViewStrings } from '#protocols/paxos/strings/en-view.ts';
 
 /** Only the latest ballots of a long duel are shown. */
 const COLUMNS = 40;

@@ -17,7 +17,8 @@ import { booleanSetting } from '#protocols/paxos/node/settings.ts';
 import { EMPTY_DISK, PHASE_TIMERS } from '#protocols/paxos/node/state.ts';
 import type { Durable, Message, PaxosTimer, ServerDurable, ServerState, State } from '#protocols/paxos/node/state.ts';
 import { paxosCommands } from '#protocols/paxos/text/commands.ts';
-import type { PaxosStrings, ViewStrings } from '#protocols/paxos/strings/types.ts';
+import type { PaxosStrings } from '#protocols/paxos/strings/en.ts';
+import type { ViewStrings } from '#protocols/paxos/strings/en-view.ts';
 import { paxosPanels, toneOf } from './panels.ts';
 
 export function paxosView(strings: PaxosStrings): View<State, Message, Durable, PaxosObserved> {

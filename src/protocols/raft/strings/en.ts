@@ -1,9 +1,26 @@
 /** English for Raft. */
 import { asTyped, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
+import type { StringsOf, ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { NoteParams } from '#protocols/raft/node/notes.ts';
+import type { RAFT_SETTINGS, RaftSetting } from '#protocols/raft/node/settings.ts';
+import type { RaftTimer } from '#protocols/raft/node/state.ts';
+import type { ScenarioId } from '#protocols/raft/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/raft/verify/properties.ts';
+import type { RaftRule } from '#protocols/raft/verify/rules.ts';
 import { englishProperties } from './en-properties.ts';
-import { englishView } from './en-view.ts';
-import type { RaftStrings } from './types.ts';
+import { englishView, type ViewStrings } from './en-view.ts';
+
+export type RaftStrings = StringsOf<{
+  rules: RaftRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: RaftSetting;
+  values: ValueOf<typeof RAFT_SETTINGS>;
+  timers: RaftTimer;
+  view: ViewStrings;
+}>;
 
 export const english: Omit<RaftStrings, 'notes'> = {
   name: 'Raft',

@@ -4,7 +4,8 @@ import { groupStringsOf, type GroupStrings } from '#protocols/kit/strings/group.
 import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
 import { RAFT_GROUP } from '#protocols/raft/node/group.ts';
 import { raftNoteStrings } from './notes.ts';
-import type { RaftStrings, ViewStrings } from './types.ts';
+import type { RaftStrings } from './en.ts';
+import type { ViewStrings } from './en-view.ts';
 import { raftStrings } from './strings.ts';
 
 export type RaftGroupStrings = GroupStrings<ViewStrings>;

@@ -4,7 +4,7 @@ import { messageViews } from '#protocols/kit/view/message-view.ts';
 import { configText, entryText } from '#protocols/raft/node/log.ts';
 import type { Entry, Message, Snapshot } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
-import type { ViewStrings } from '#protocols/raft/strings/types.ts';
+import type { ViewStrings } from '#protocols/raft/strings/en-view.ts';
 
 type Vote = { readonly granted: boolean };
 const VOTE = {

@@ -11,7 +11,7 @@ import { isVoter, quorumIndex } from '#protocols/raft/node/configuration.ts';
 import { entryText, lastIndex, termAt } from '#protocols/raft/node/log.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
 import type { Entry, ServerState } from '#protocols/raft/node/state.ts';
-import type { ViewStrings } from '#protocols/raft/strings/types.ts';
+import type { ViewStrings } from '#protocols/raft/strings/en-view.ts';
 
 export function raftPanels(moment: RaftMoment, observed: RaftObserved, strings: ViewStrings): readonly Panel[] {
   const { world } = moment;

@@ -9,7 +9,8 @@ import { votersOf } from '#protocols/raft/node/configuration.ts';
 import { configText, lastIndex } from '#protocols/raft/node/log.ts';
 import type { Durable, Message, ServerDurable, ServerState, State } from '#protocols/raft/node/state.ts';
 import { raftCommands } from '#protocols/raft/text/commands.ts';
-import type { RaftStrings, ViewStrings } from '#protocols/raft/strings/types.ts';
+import type { RaftStrings } from '#protocols/raft/strings/en.ts';
+import type { ViewStrings } from '#protocols/raft/strings/en-view.ts';
 import { entriesText, messageView } from './message-view.ts';
 import { decisionName, raftPanels, shownRole, TONES } from './panels.ts';
 

@@ -4,8 +4,22 @@ import { scenarioTexts, noteTexts, titledTexts } from '#protocols/kit/strings/te
 import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
 import type { ReplicationNotes } from '#protocols/redis-lock/node/notes.ts';
 import { redisStrings } from '#protocols/redis/strings/strings.ts';
+import type { ServiceStrings } from '#protocols/locks/strings/en.ts';
+import type { SETTINGS, TIMERS } from '#protocols/redis-lock/node/state.ts';
+import type { ScenarioId } from '#protocols/redis-lock/scenarios/scenarios.ts';
+import type { KeyNotes, LibraryNotes, SingleRule } from '#protocols/redis/node/notes.ts';
 import { englishView } from './en-view.ts';
-import type { RedisLockStrings } from './types.ts';
+
+export type RedisLockStrings = ServiceStrings<{
+  rules: SingleRule;
+  properties: object;
+  notes: KeyNotes & LibraryNotes & ReplicationNotes;
+  scenarios: ScenarioId;
+  settings: (typeof SETTINGS)[number]['key'];
+  values: never;
+  timers: (typeof TIMERS)[number];
+  view: typeof englishView;
+}>;
 
 const keysNamed = (locks: readonly string[]) =>
   locks.length === 0 ? 'no key' : `the ${locks.length === 1 ? 'key' : 'keys'} ${list(locks)}`;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { RedisLockStrings } from './types.ts';
+import { english, type RedisLockStrings } from './en.ts';
 
 export const redisLockStrings: { readonly [language in Language]: RedisLockStrings } = { en: english };

@@ -8,7 +8,7 @@ import { lockServers } from '#protocols/locks/node/cluster.ts';
 import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { isMaster, usesWallClock, type RedisLockTypes } from '#protocols/redis-lock/node/state.ts';
-import type { RedisLockStrings } from '#protocols/redis-lock/strings/types.ts';
+import type { RedisLockStrings } from '#protocols/redis-lock/strings/en.ts';
 import { endOfKey, type KeySpan, type KeySpans } from '#protocols/redis/verify/keys.ts';
 import {
   commandLooks,

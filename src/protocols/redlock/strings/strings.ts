@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { RedlockStrings } from './types.ts';
+import { english, type RedlockStrings } from './en.ts';
 
 export const redlockStrings: { readonly [language in Language]: RedlockStrings } = { en: english };

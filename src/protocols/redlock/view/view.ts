@@ -21,7 +21,7 @@ import {
 import { isSilent, keeps } from '#protocols/redlock/verify/properties.ts';
 import type { Observed, Seen, World } from '#protocols/redlock/verify/observer.ts';
 import { usesWallClock, type RedlockTypes } from '#protocols/redlock/node/state.ts';
-import type { RedlockStrings } from '#protocols/redlock/strings/types.ts';
+import type { RedlockStrings } from '#protocols/redlock/strings/en.ts';
 
 type Strings = RedlockStrings['view'];
 

@@ -3,7 +3,8 @@ import { clientEnglish } from '#protocols/client/strings/en.ts';
 import { scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { RingRule } from '#protocols/ring/verify/rules.ts';
 import type { ScenarioId } from '#protocols/ring/scenarios/scenarios.ts';
-import type { RingStrings } from './types.ts';
+import type { Titled } from '#protocols/kit/strings/protocol-strings.ts';
+import type { RingSetting } from '#protocols/ring/node/settings.ts';
 
 export const englishRules = titledTexts<RingRule>({
   'write-quorum': `Wait for W copies
@@ -44,7 +45,7 @@ export const englishRules = titledTexts<RingRule>({
     A server accepts only newer changes of the ring. Without this it accepts any ring that it receives, even an old one.`,
 });
 
-export const englishSettings: RingStrings['settings'] = {
+export const englishSettings: Record<RingSetting, Titled> = {
   giveUpAfter: clientEnglish.settings.giveUpAfter,
   ...titledTexts({
     retryAfter: `Client waits for

@@ -149,3 +149,5 @@ export const englishView = {
     lost: 'an acknowledged write is lost',
   },
 };
+
+export type ViewStrings = typeof englishView;

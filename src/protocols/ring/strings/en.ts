@@ -2,11 +2,28 @@
 import type { ClientNoteParams } from '#protocols/client/node/client.ts';
 import { asTyped, noteTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
+import type { StringsOf, ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { NoteParams } from '#protocols/ring/node/notes.ts';
+import type { RING_SETTINGS, RingSetting } from '#protocols/ring/node/settings.ts';
+import type { TimerKind } from '#protocols/ring/node/state.ts';
+import type { ScenarioId } from '#protocols/ring/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/ring/verify/properties.ts';
+import type { RingRule } from '#protocols/ring/verify/rules.ts';
 import { englishProperties } from './en-properties.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishScenarios, englishRules, englishSettings } from './en-texts.ts';
-import { englishView } from './en-view.ts';
-import type { RingStrings } from './types.ts';
+import { englishView, type ViewStrings } from './en-view.ts';
+
+export type RingStrings = StringsOf<{
+  rules: RingRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: RingSetting;
+  values: ValueOf<typeof RING_SETTINGS>;
+  timers: TimerKind;
+  view: ViewStrings;
+}>;
 
 export const english: RingStrings = {
   name: 'Hash ring (Dynamo)',

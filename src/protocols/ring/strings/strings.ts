@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { RingStrings } from './types.ts';
+import { english, type RingStrings } from './en.ts';
 
 export const ringStrings: { readonly [language in Language]: RingStrings } = { en: english };

@@ -9,7 +9,7 @@ import { answerOf, type Item } from '#protocols/ring/node/items.ts';
 import { statusOf, versionOf, type Membership } from '#protocols/ring/node/membership.ts';
 import type { Durable, Message, RingClientState, Slots, State } from '#protocols/ring/node/state.ts';
 import { ringCommands } from '#protocols/ring/text/commands.ts';
-import type { ViewStrings } from '#protocols/ring/strings/types.ts';
+import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
 
 const NOTHING = { store: {}, hints: {}, ring: {} };
 

@@ -10,7 +10,7 @@ import { answerOf, sameItem } from '#protocols/ring/node/items.ts';
 import { sameRing, statusOf, versionOf } from '#protocols/ring/node/membership.ts';
 import { CIRCLE, positionOf, routesOf, type Arc } from '#protocols/ring/node/routes.ts';
 import type { ServerState } from '#protocols/ring/node/state.ts';
-import type { ViewStrings } from '#protocols/ring/strings/types.ts';
+import type { ViewStrings } from '#protocols/ring/strings/en-view.ts';
 
 /** What panels ask for again and again: who has what, the newest ring, and all keys. null: nobody has a disk. */
 export function ringContents({ world }: RingMoment, observed: RingObserved) {

@@ -2,8 +2,23 @@
 import { asTyped, scenarioTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
 import type { NoteParams, RowRule } from '#protocols/row-lock/node/notes.ts';
+import type { ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { ServiceStrings } from '#protocols/locks/strings/en.ts';
+import type { ROW_SETTINGS } from '#protocols/row-lock/node/settings.ts';
+import type { ROW_TIMERS } from '#protocols/row-lock/node/state.ts';
+import type { ScenarioId } from '#protocols/row-lock/scenarios/scenarios.ts';
 import { englishView } from './en-view.ts';
-import type { RowStrings } from './types.ts';
+
+export type RowStrings = ServiceStrings<{
+  rules: RowRule;
+  properties: object;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: (typeof ROW_SETTINGS)[number]['key'];
+  values: ValueOf<typeof ROW_SETTINGS>;
+  timers: (typeof ROW_TIMERS)[number];
+  view: typeof englishView;
+}>;
 
 const notes = noteTexts<NoteParams, RowRule>({
   'row-taken': ({ client, lock, token, from, blind }, node) => `${node} gives the row ${lock} to ${client}

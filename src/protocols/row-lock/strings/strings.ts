@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { RowStrings } from './types.ts';
+import { english, type RowStrings } from './en.ts';
 
 export const rowStrings: { readonly [language in Language]: RowStrings } = { en: english };

@@ -8,7 +8,7 @@ import type { Report } from '#protocols/locks/view/report.ts';
 import type { ServiceView } from '#protocols/locks/view/service-view.ts';
 import { hasLease } from '#protocols/row-lock/node/settings.ts';
 import { databaseOf, type DatabaseDisk, type RowTypes } from '#protocols/row-lock/node/state.ts';
-import type { RowStrings } from '#protocols/row-lock/strings/types.ts';
+import type { RowStrings } from '#protocols/row-lock/strings/en.ts';
 
 /** In memory, or what a restart would find. */
 function rowsOf({ state, durable, unsynced }: LockRecord<RowTypes>): DatabaseDisk['rows'] {

@@ -7,7 +7,6 @@ import type { ShardedRule } from '#protocols/sharded/verify/rules.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { shardsText } from './en-view.ts';
-import type { ShardedStrings } from './types.ts';
 
 const BUSY = {
   pulling: 'the shard has not arrived yet',
@@ -152,4 +151,4 @@ const ofGroups = Object.keys(RAFT_NOTES).map((name) => {
   ];
 });
 
-export const englishNotes: ShardedStrings['notes'] = { ...Object.fromEntries(ofGroups), ...own };
+export const englishNotes: typeof own = { ...Object.fromEntries(ofGroups), ...own };

@@ -116,3 +116,5 @@ export const englishView = {
     differs: 'a key that is locked by a transaction',
   } satisfies { readonly [M in LegendMark]?: string },
 };
+
+export type ViewStrings = typeof englishView;

@@ -3,11 +3,28 @@ import { asTyped, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
 import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { numberIn } from '#protocols/sharded/node/layout.ts';
+import type { StringsOf, ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { NoteParams } from '#protocols/sharded/node/notes.ts';
+import type { SHARDED_SETTINGS, ShardedSetting } from '#protocols/sharded/node/settings.ts';
+import type { ScenarioId } from '#protocols/sharded/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/sharded/verify/properties.ts';
+import type { ShardedRule } from '#protocols/sharded/verify/rules.ts';
 import { englishProperties, englishRules } from './en-properties.ts';
 import { englishScenarios } from './en-scenarios.ts';
 import { englishNotes } from './en-notes.ts';
-import { englishView } from './en-view.ts';
-import type { ShardedStrings } from './types.ts';
+import { englishView, type ViewStrings } from './en-view.ts';
+
+export type ShardedStrings = StringsOf<{
+  rules: ShardedRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: ShardedSetting;
+  values: ValueOf<typeof SHARDED_SETTINGS>;
+  /** Raft provides the names of its own timers. */
+  timers: 'poll';
+  view: ViewStrings;
+}>;
 
 const { retryAfter, giveUpAfter } = clientEnglish.settings;
 

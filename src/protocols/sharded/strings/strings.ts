@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { ShardedStrings } from './types.ts';
+import { english, type ShardedStrings } from './en.ts';
 
 export const shardedStrings: { readonly [language in Language]: ShardedStrings } = { en: english };

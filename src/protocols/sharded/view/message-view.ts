@@ -7,7 +7,8 @@ import { colourOf } from '#protocols/sharded/node/layout.ts';
 import { configText, shortTid } from '#protocols/sharded/node/log-text.ts';
 import type { Config, Message } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
-import type { ShardedStrings, ViewStrings } from '#protocols/sharded/strings/types.ts';
+import type { ShardedStrings } from '#protocols/sharded/strings/en.ts';
+import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
 import { raftViewIn } from './raft.ts';
 

@@ -18,7 +18,7 @@ import { allGroups, colourOf, liveShards } from '#protocols/sharded/node/layout.
 import { ownersText, shortTid } from '#protocols/sharded/node/log-text.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
 import type { GroupId, Shard } from '#protocols/sharded/node/state.ts';
-import type { ViewStrings } from '#protocols/sharded/strings/types.ts';
+import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
 import { placementPanel } from './placement-panel.ts';
 import { raftViewIn } from './raft.ts';
 

@@ -9,7 +9,7 @@ import { shardOf, ringPosition } from '#protocols/sharded/node/layout.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { blockersOf } from '#protocols/sharded/node/shards.ts';
 import type { Config, Shard, ShardId } from '#protocols/sharded/node/state.ts';
-import type { ViewStrings } from '#protocols/sharded/strings/types.ts';
+import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
 
 export function placementPanel(world: ShardedWorld, observed: ShardedObserved, strings: ViewStrings): RingPanel {
   const config = newestConfig(world);

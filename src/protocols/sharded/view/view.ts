@@ -15,7 +15,8 @@ import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import { isMoving } from '#protocols/sharded/node/shards.ts';
 import type { ClientState, GroupId, Replica, ServerState } from '#protocols/sharded/node/state.ts';
 import { shardedCommands } from '#protocols/sharded/text/commands.ts';
-import type { ShardedStrings, ViewStrings } from '#protocols/sharded/strings/types.ts';
+import type { ShardedStrings } from '#protocols/sharded/strings/en.ts';
+import type { ViewStrings } from '#protocols/sharded/strings/en-view.ts';
 import { messageView } from './message-view.ts';
 import { decisionOf, shardedPanels, stateOf } from './panels.ts';
 

@@ -2,7 +2,24 @@
 import { allOn, propertyTexts, scenarioTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/skeleton/verify/properties.ts';
 import type { NoteParams, SkeletonRule } from '#protocols/skeleton/node/state.ts';
-import type { SkeletonStrings } from './types.ts';
+import type { StringsOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { ScenarioId } from '#protocols/skeleton/scenarios/scenarios.ts';
+
+type All = StringsOf<{
+  rules: SkeletonRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: never;
+  values: never;
+  timers: never;
+  view: object;
+}>;
+
+export interface SkeletonStrings extends Pick<All, 'name' | 'rules' | 'properties' | 'notes' | 'scenarios'> {
+  /** What is wrong with a command. */
+  readonly usage: string;
+}
 
 export const skeletonEnglish: SkeletonStrings = {
   name: 'Skeleton',

@@ -4,12 +4,15 @@ import { hasOrHave, isOrAre, list } from '#protocols/kit/strings/en-phrases.ts';
 import { DONE, rank, STATES } from './en-phrases.ts';
 import { propertyTexts, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import type { ThreePhaseStrings } from './types.ts';
+import type { Titled } from '#protocols/kit/strings/protocol-strings.ts';
+import type { ThreePhaseSetting } from '#protocols/three-phase/node/settings.ts';
+import type { ThreePhaseRule } from '#protocols/three-phase/verify/rules.ts';
+import type { ScenarioId } from '#protocols/three-phase/scenarios/scenarios.ts';
 
 const { retryAfter, giveUpAfter } = clientEnglish.settings;
 
 /** What each says, and what goes wrong without it. */
-export const englishRules: ThreePhaseStrings['rules'] = titledTexts({
+export const englishRules = titledTexts<ThreePhaseRule>({
   'terminate-by-protocol': `Decide by the termination protocol
     If the coordinator does not answer, the other sites elect a new one, which asks for their states. Without this each site decides after its own timeout: it aborts if it is uncertain, and commits if it is committable.`,
   unanimous: `Pre-commit only if all vote yes
@@ -119,7 +122,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
   },
 );
 
-export const englishSettings: ThreePhaseStrings['settings'] = {
+export const englishSettings: Record<ThreePhaseSetting, Titled> = {
   retryAfter,
   giveUpAfter,
   ...titledTexts({
@@ -136,7 +139,7 @@ export const englishSettings: ThreePhaseStrings['settings'] = {
   }),
 };
 
-export const englishScenarios: ThreePhaseStrings['scenarios'] = scenarioTexts({
+export const englishScenarios = scenarioTexts<ScenarioId>({
   steady: `Transactions, one after another
     Watch for the three phases of each: votes, pre-commits, commits. Some transactions wait for locks, and one in six is aborted because a site votes no.`,
   'three-phases': `The three phases

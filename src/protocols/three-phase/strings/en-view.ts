@@ -193,3 +193,5 @@ export const englishView = {
     decision: 'the first decision',
   } satisfies { readonly [M in LegendMark]?: string },
 };
+
+export type ViewStrings = typeof englishView;

@@ -2,10 +2,27 @@
 import { asTyped } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
 import { nameOf } from '#protocols/transactions/node/placement.ts';
+import type { StringsOf, ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { NoteParams } from '#protocols/three-phase/node/notes.ts';
+import type { THREE_PHASE_SETTINGS, ThreePhaseSetting } from '#protocols/three-phase/node/settings.ts';
+import type { SiteTimer } from '#protocols/three-phase/node/state.ts';
+import type { ScenarioId } from '#protocols/three-phase/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/three-phase/verify/properties.ts';
+import type { ThreePhaseRule } from '#protocols/three-phase/verify/rules.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishProperties, englishScenarios, englishRules, englishSettings } from './en-texts.ts';
-import { englishView } from './en-view.ts';
-import type { ThreePhaseStrings } from './types.ts';
+import { englishView, type ViewStrings } from './en-view.ts';
+
+export type ThreePhaseStrings = StringsOf<{
+  rules: ThreePhaseRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: ThreePhaseSetting;
+  values: ValueOf<typeof THREE_PHASE_SETTINGS>;
+  timers: SiteTimer;
+  view: ViewStrings;
+}>;
 
 export const english: ThreePhaseStrings = {
   name: 'Three-phase commit',

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { ThreePhaseStrings } from './types.ts';
+import { english, type ThreePhaseStrings } from './en.ts';
 
 export const threePhaseStrings: { readonly [language in Language]: ThreePhaseStrings } = { en: english };

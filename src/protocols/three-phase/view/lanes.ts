@@ -13,7 +13,7 @@ import { memoryOf, isOperational, writtenOf, type SiteWorld } from '#protocols/t
 import { isOver, EMPTY_LANE, wasDown, type SeenTransaction } from '#protocols/three-phase/verify/seen.ts';
 import { countsVotes, decidesAlone, quorumsOf } from '#protocols/three-phase/node/settings.ts';
 import type { StateLetter, ActiveTransaction, SiteState } from '#protocols/three-phase/node/state.ts';
-import type { ViewStrings } from '#protocols/three-phase/strings/types.ts';
+import type { ViewStrings } from '#protocols/three-phase/strings/en-view.ts';
 
 /** How long a finished transaction is shown after its end. */
 const TAIL: Millis = 40;

@@ -17,7 +17,7 @@ import {
   type ActiveTransaction,
   type Outcome,
 } from '#protocols/three-phase/node/state.ts';
-import type { ViewStrings } from '#protocols/three-phase/strings/types.ts';
+import type { ViewStrings } from '#protocols/three-phase/strings/en-view.ts';
 import { lanesPanel } from './lanes.ts';
 
 type Rows = TablePanel['rows'];

@@ -27,7 +27,8 @@ import type {
   State,
 } from '#protocols/three-phase/node/state.ts';
 import { threePhaseCommands } from '#protocols/three-phase/text/commands.ts';
-import type { ThreePhaseStrings, ViewStrings } from '#protocols/three-phase/strings/types.ts';
+import type { ThreePhaseStrings } from '#protocols/three-phase/strings/en.ts';
+import type { ViewStrings } from '#protocols/three-phase/strings/en-view.ts';
 import { operationsText } from '#protocols/transactions/node/operation-text.ts';
 import type { Operation, Reads } from '#protocols/transactions/node/operations.ts';
 import { colourOf } from '#protocols/transactions/node/placement.ts';

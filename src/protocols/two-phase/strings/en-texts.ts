@@ -4,12 +4,15 @@ import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { DONE, nth } from './en-phrases.ts';
 import { propertyTexts, scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
-import type { TwoPhaseStrings } from './types.ts';
+import type { Titled } from '#protocols/kit/strings/protocol-strings.ts';
+import type { TwoPhaseSetting } from '#protocols/two-phase/node/settings.ts';
+import type { TwoPhaseRule } from '#protocols/two-phase/verify/rules.ts';
+import type { ScenarioId } from '#protocols/two-phase/scenarios/scenarios.ts';
 
 const { retryAfter, giveUpAfter } = clientEnglish.settings;
 
 /** What each says, and what goes wrong without it. */
-export const englishRules: TwoPhaseStrings['rules'] = titledTexts({
+export const englishRules = titledTexts<TwoPhaseRule>({
   unanimous: `Commit only if all vote yes
     The coordinator commits only if no participant votes no. Without this a majority is enough, and it commits what a participant has aborted.`,
   'count-each-vote-once': `Count each vote once
@@ -146,7 +149,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
   },
 );
 
-export const englishSettings: TwoPhaseStrings['settings'] = {
+export const englishSettings: Record<TwoPhaseSetting, Titled> = {
   retryAfter,
   giveUpAfter,
   ...titledTexts({
@@ -179,7 +182,7 @@ export const englishSettings: TwoPhaseStrings['settings'] = {
   }),
 };
 
-export const englishScenarios: TwoPhaseStrings['scenarios'] = scenarioTexts({
+export const englishScenarios = scenarioTexts<ScenarioId>({
   'one-transaction': `One transaction, all vote yes
     Watch for the two phases: n1 asks n2 and n3 for their votes, and commits when both have voted yes.`,
   transactions: `Transactions over three servers

@@ -203,3 +203,5 @@ export const englishView = {
     decision: 'the transaction is decided',
   } satisfies { readonly [M in LegendMark]?: string },
 };
+
+export type ViewStrings = typeof englishView;

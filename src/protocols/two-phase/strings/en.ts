@@ -2,10 +2,27 @@
 import { asTyped } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
 import { nameOf } from '#protocols/transactions/node/placement.ts';
+import type { StringsOf, ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
+import type { TWO_PHASE_SETTINGS, TwoPhaseSetting } from '#protocols/two-phase/node/settings.ts';
+import type { TimerKind } from '#protocols/two-phase/node/state.ts';
+import type { ScenarioId } from '#protocols/two-phase/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/two-phase/verify/properties.ts';
+import type { TwoPhaseRule } from '#protocols/two-phase/verify/rules.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishProperties, englishScenarios, englishRules, englishSettings } from './en-texts.ts';
-import { englishView } from './en-view.ts';
-import type { TwoPhaseStrings } from './types.ts';
+import { englishView, type ViewStrings } from './en-view.ts';
+
+export type TwoPhaseStrings = StringsOf<{
+  rules: TwoPhaseRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: TwoPhaseSetting;
+  values: ValueOf<typeof TWO_PHASE_SETTINGS>;
+  timers: TimerKind;
+  view: ViewStrings;
+}>;
 
 export const english: TwoPhaseStrings = {
   name: 'Two-phase commit',

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { TwoPhaseStrings } from './types.ts';
+import { english, type TwoPhaseStrings } from './en.ts';
 
 export const twoPhaseStrings: { readonly [language in Language]: TwoPhaseStrings } = { en: english };

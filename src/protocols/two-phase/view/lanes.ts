@@ -13,7 +13,8 @@ import { memoryOf, type TwoPhaseMoment, type TwoPhaseWorld } from '#protocols/tw
 import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
 import { coordinates, participantsIn, presumedDecision, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import type { ServerState } from '#protocols/two-phase/node/state.ts';
-import type { TwoPhaseStrings, ViewStrings } from '#protocols/two-phase/strings/types.ts';
+import type { TwoPhaseStrings } from '#protocols/two-phase/strings/en.ts';
+import type { ViewStrings } from '#protocols/two-phase/strings/en-view.ts';
 
 /** Some time after the end, so that the last marks are not on the edge. */
 const MARGIN: Millis = 20;

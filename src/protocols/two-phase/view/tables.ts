@@ -15,7 +15,7 @@ import { logOf, memoryOf, writtenOf, type TwoPhaseMoment } from '#protocols/two-
 import type { Timeline } from '#protocols/two-phase/verify/timeline.ts';
 import { acceptorsIn, participantsIn, presumption, booleanSetting } from '#protocols/two-phase/node/settings.ts';
 import type { LogRecord } from '#protocols/two-phase/node/state.ts';
-import type { ViewStrings } from '#protocols/two-phase/strings/types.ts';
+import type { ViewStrings } from '#protocols/two-phase/strings/en-view.ts';
 import { measuredCost, costReasons, expectedCost, type Cost } from './costs.ts';
 
 type Rows = TablePanel['rows'];

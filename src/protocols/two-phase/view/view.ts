@@ -24,7 +24,8 @@ import type {
   State,
 } from '#protocols/two-phase/node/state.ts';
 import { twoPhaseCommands } from '#protocols/two-phase/text/commands.ts';
-import type { TwoPhaseStrings, ViewStrings } from '#protocols/two-phase/strings/types.ts';
+import type { TwoPhaseStrings } from '#protocols/two-phase/strings/en.ts';
+import type { ViewStrings } from '#protocols/two-phase/strings/en-view.ts';
 import { lanesPanels, toneOf } from './lanes.ts';
 import { recordsText, tables } from './tables.ts';
 

@@ -241,3 +241,5 @@ function syncReason({ kind, why, peerZxid, zxid: to, txns, lastProcessed, max }:
   };
   return reasons[why];
 }
+
+export type ViewStrings = typeof englishView;

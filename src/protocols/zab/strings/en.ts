@@ -2,11 +2,28 @@
 import { asTyped } from '#protocols/kit/strings/texts.ts';
 import { clientEnglish } from '#protocols/client/strings/en.ts';
 import { zxidText } from '#protocols/zab/node/zxid.ts';
+import type { StringsOf, ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
+import type { NoteParams } from '#protocols/zab/node/notes.ts';
+import type { ZAB_SETTINGS, ZabSetting } from '#protocols/zab/node/settings.ts';
+import type { ZabTimer } from '#protocols/zab/node/state.ts';
+import type { ScenarioId } from '#protocols/zab/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/zab/verify/properties.ts';
+import type { ZabRule } from '#protocols/zab/verify/rules.ts';
 import { englishProperties } from './en-properties.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishScenarios, englishRules, englishSettings } from './en-texts.ts';
-import { englishView } from './en-view.ts';
-import type { ZabStrings } from './types.ts';
+import { englishView, type ViewStrings } from './en-view.ts';
+
+export type ZabStrings = StringsOf<{
+  rules: ZabRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: ZabSetting;
+  values: ValueOf<typeof ZAB_SETTINGS>;
+  timers: ZabTimer;
+  view: ViewStrings;
+}>;
 
 export const english: ZabStrings = {
   name: 'ZAB',

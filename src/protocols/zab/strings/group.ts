@@ -2,7 +2,7 @@
 import { groupStringsOf, type GroupStrings } from '#protocols/kit/strings/group.ts';
 import { zabGroupChecker } from '#protocols/zab/verify/group.ts';
 import { ZAB_GROUP } from '#protocols/zab/node/group.ts';
-import type { ViewStrings } from './types.ts';
+import type { ViewStrings } from './en-view.ts';
 import { zabStrings } from './strings.ts';
 
 export type ZabGroupStrings = GroupStrings<ViewStrings>;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { ZabStrings } from './types.ts';
+import { english, type ZabStrings } from './en.ts';
 
 export const zabStrings: { readonly [language in Language]: ZabStrings } = { en: english };

@@ -12,7 +12,7 @@ import { quorumSize } from '#protocols/zab/node/settings.ts';
 import type { ServerState } from '#protocols/zab/node/state.ts';
 import { txnLabel, txnText } from '#protocols/zab/node/txn.ts';
 import { counterOf, epochOf, NO_ZXID, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
-import type { ViewStrings } from '#protocols/zab/strings/types.ts';
+import type { ViewStrings } from '#protocols/zab/strings/en-view.ts';
 import { toneOf } from './tone.ts';
 
 export function historyPanel(

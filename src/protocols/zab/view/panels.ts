@@ -10,7 +10,7 @@ import { isSynced } from '#protocols/zab/node/leader.ts';
 import type { ServerState, Following, Leading, Phase } from '#protocols/zab/node/state.ts';
 import { txnText, spanText } from '#protocols/zab/node/txn.ts';
 import { epochOf, NO_ZXID, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
-import type { ViewStrings } from '#protocols/zab/strings/types.ts';
+import type { ViewStrings } from '#protocols/zab/strings/en-view.ts';
 import { historyPanel } from './history-panel.ts';
 import { observersOf, isQuorum, quorumSize, votersOf, isVoter } from '#protocols/zab/node/settings.ts';
 import { toneOf } from './tone.ts';

@@ -18,7 +18,8 @@ import type {
 import { spanText, txnText, type Txn } from '#protocols/zab/node/txn.ts';
 import { NO_ZXID, zxidText, epochOf } from '#protocols/zab/node/zxid.ts';
 import { zabCommands } from '#protocols/zab/text/commands.ts';
-import type { ViewStrings, ZabStrings } from '#protocols/zab/strings/types.ts';
+import type { ViewStrings } from '#protocols/zab/strings/en-view.ts';
+import type { ZabStrings } from '#protocols/zab/strings/en.ts';
 import { zabPanels } from './panels.ts';
 import { toneOf } from './tone.ts';
 import type { Plain } from '#model/protocol.ts';

@@ -1,10 +1,26 @@
 /** English for a ZooKeeper lock. */
 import { scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
+import type { ServiceStrings } from '#protocols/locks/strings/en.ts';
+import type { NoteParams, ZookeeperRule } from '#protocols/zookeeper-lock/node/notes.ts';
+import type { ZOOKEEPER_SETTINGS } from '#protocols/zookeeper-lock/node/settings.ts';
+import type { CLIENT_TIMERS, SERVER_TIMERS } from '#protocols/zookeeper-lock/node/state.ts';
+import type { ScenarioId } from '#protocols/zookeeper-lock/scenarios/scenarios.ts';
+import type { PropertyParams } from '#protocols/zookeeper-lock/verify/properties.ts';
 import { englishProperties, englishRules } from './en-properties.ts';
 import { englishNotes } from './en-notes.ts';
 import { englishView } from './en-view.ts';
-import type { ZookeeperStrings } from './types.ts';
+
+export type ZookeeperStrings = ServiceStrings<{
+  rules: ZookeeperRule;
+  properties: PropertyParams;
+  notes: NoteParams;
+  scenarios: ScenarioId;
+  settings: (typeof ZOOKEEPER_SETTINGS)[number]['key'];
+  values: never;
+  timers: (typeof SERVER_TIMERS | typeof CLIENT_TIMERS)[number];
+  view: typeof englishView;
+}>;
 
 export const english: ZookeeperStrings = {
   name: 'ZooKeeper lock',

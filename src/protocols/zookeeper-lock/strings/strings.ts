@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { english } from './en.ts';
-import type { ZookeeperStrings } from './types.ts';
+import { english, type ZookeeperStrings } from './en.ts';
 
 export const zookeeperStrings: { readonly [language in Language]: ZookeeperStrings } = { en: english };

@@ -2,7 +2,7 @@
 import type { MessageLooks } from '#protocols/locks/view/service-view.ts';
 import { LEADER_NODE, type Message } from '#protocols/zookeeper-lock/node/state.ts';
 import { sequenceIn } from '#protocols/zookeeper-lock/node/tree.ts';
-import type { ZookeeperStrings } from '#protocols/zookeeper-lock/strings/types.ts';
+import type { ZookeeperStrings } from '#protocols/zookeeper-lock/strings/en.ts';
 
 const numberIn = (name: string | null) => (name === null ? null : sequenceIn(name));
 

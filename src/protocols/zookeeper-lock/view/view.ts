@@ -21,7 +21,7 @@ import {
   type Transaction,
   type Znode,
 } from '#protocols/zookeeper-lock/node/tree.ts';
-import type { ZookeeperStrings } from '#protocols/zookeeper-lock/strings/types.ts';
+import type { ZookeeperStrings } from '#protocols/zookeeper-lock/strings/en.ts';
 import { messageLooks } from './messages.ts';
 
 type World = LockWorld<ZookeeperTypes>;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { LiveStrings } from './types.ts';
+import { en, type LiveStrings } from './en.ts';
 
 export const liveStrings: { readonly [language in Language]: LiveStrings } = { en };

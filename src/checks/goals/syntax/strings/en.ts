@@ -1,20 +1,34 @@
-import type { SyntaxStrings } from './types.ts';
+export type NameKind =
+  | 'condition'
+  | 'law'
+  | 'rule'
+  | 'setting'
+  | 'value'
+  | 'note'
+  | 'node'
+  | 'client'
+  | 'action'
+  | 'outcome';
 
-export const en: SyntaxStrings = {
+export const en = {
   empty: "the goal is empty; write a condition such as 'leads n3'",
-  tooLong: (most) => `a goal has at most ${most} characters`,
-  missingAfter: (word) => `a condition is missing after '${word}'`,
-  missingBefore: (word) => `a condition is missing before '${word}'`,
-  unexpected: (word) => `'${word}' is not expected here; join conditions with 'and', 'or' or 'then'`,
-  unclosed: (sign) => `a closing ${sign} is missing`,
-  missingTime: (word) => `'${word}' needs a time, as in '${word} 500ms' or '${word} 2s'`,
-  malformed: (condition, examples) =>
+  tooLong: (most: number) => `a goal has at most ${most} characters`,
+  missingAfter: (word: string) => `a condition is missing after '${word}'`,
+  missingBefore: (word: string) => `a condition is missing before '${word}'`,
+  unexpected: (word: string) => `'${word}' is not expected here; join conditions with 'and', 'or' or 'then'`,
+  unclosed: (sign: string) => `a closing ${sign} is missing`,
+  missingTime: (word: string) => `'${word}' needs a time, as in '${word} 500ms' or '${word} 2s'`,
+  malformed: (condition: string, examples: readonly string[]) =>
     `'${condition}' cannot be read; write it like ${examples.map((example) => `'${example}'`).join(' or ')}`,
-  misspelt: (kind, typed, meant) => `there is no ${kind} '${typed}'; did you mean ${meant}?`,
-  unknown: (kind, typed, known) =>
+  misspelt: (kind: NameKind, typed: string, meant: string) => `there is no ${kind} '${typed}'; did you mean ${meant}?`,
+  unknown: (kind: NameKind, typed: string, known: readonly string[]) =>
     `there is no ${kind} '${typed}'; ${known.length === 0 ? 'this run has none' : `one of: ${known.join(', ')}`}`,
-  otherVerb: (typed, meant) => `'${typed}' never comes true; write '${meant}'`,
-  tooManyServers: (condition, servers) => `'${condition}' never comes true: the number of servers is ${servers}`,
+  /** `seen` was used with a property that can only be violated, or the other way round. */
+  otherVerb: (typed: string, meant: string) => `'${typed}' never comes true; write '${meant}'`,
+  tooManyServers: (condition: string, servers: number) =>
+    `'${condition}' never comes true: the number of servers is ${servers}`,
   onlyPlacement: "'moved' is a goal of the placement lab, not of a run",
   onlyMoved: "the placement lab has only goals such as 'moved <= 25%', joined by 'and', 'or' and 'not'",
 };
+
+export type SyntaxStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { SyntaxStrings } from './types.ts';
+import { en, type SyntaxStrings } from './en.ts';
 
 export const syntaxStrings: { readonly [language in Language]: SyntaxStrings } = { en };

@@ -1,5 +1,5 @@
 /** The words of the why card, but for what a choice did: see `app/choices`. */
-import type { ChoiceDescription } from '#app/choices/strings/types.ts';
+import type { ChoiceDescription } from '#app/choices/strings/en.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { MessageView } from '#model/view.ts';

@@ -14,7 +14,7 @@ import type { WhyStrings } from '#ui/run/panels/strings/why-types.ts';
 import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { choiceText } from '#app/choices/choice-text.ts';
-import type { ChoiceDescription } from '#app/choices/strings/types.ts';
+import type { ChoiceDescription } from '#app/choices/strings/en.ts';
 import type { Language } from '#model/language.ts';
 
 /** A rule that fired or refused, and where it stands in the paper. */

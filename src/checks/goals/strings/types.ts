@@ -1,4 +1,0 @@
-export interface GoalStrings {
-  /** `goal`: what was read. */
-  readonly notAGoal: (goal: string, known: readonly string[]) => string;
-}
