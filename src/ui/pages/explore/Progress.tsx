@@ -15,7 +15,7 @@ import { FindingCard } from './FindingCard.tsx';
 import { Liveness } from './Liveness.tsx';
 import { PropertyList } from './PropertyList.tsx';
 import styles from './explore.module.css';
-import type { ExplorePageStrings } from './strings/types.ts';
+import type { ExplorePageStrings } from './strings/en.ts';
 import { exploreStrings } from './strings/strings.ts';
 
 interface Props {

@@ -5,7 +5,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
 import { print } from '#model/text.ts';
-import type { ExplorePageStrings } from './strings/types.ts';
+import type { ExplorePageStrings } from './strings/en.ts';
 
 export interface StepText {
   readonly text: string;

@@ -9,7 +9,7 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './histories.module.css';
 import { verdictStringsOf } from './verdict-strings.ts';
 import { operationText, valueText } from './operation-text.ts';
-import type { HistoryStrings } from './strings/types.ts';
+import type { HistoryStrings } from './strings/en.ts';
 import { historyStrings } from './strings/strings.ts';
 
 /** How much more patience is offered where it ended. */

@@ -1,6 +1,6 @@
 /** The texts for a consistency level, of single operations or of transactions. */
 import type { Consistency, OpenedHistory } from '#app/histories/open-history.ts';
-import type { HistoryStrings, VerdictStrings } from './strings/types.ts';
+import type { HistoryStrings, VerdictStrings } from './strings/en.ts';
 
 type Promised = OpenedHistory['consistency'];
 

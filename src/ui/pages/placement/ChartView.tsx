@@ -9,7 +9,7 @@ import { useStrings } from '#ui/shared/use-lab.ts';
 import { PlacementChart } from './chart.ts';
 import type { Spot } from './geometry.ts';
 import styles from './placement.module.css';
-import type { PlacementViewStrings } from './strings/types.ts';
+import type { PlacementViewStrings } from './strings/en.ts';
 import { placementViewStrings } from './strings/strings.ts';
 
 export function ChartView({

@@ -6,7 +6,7 @@ import type { LogCell, Panel } from '#model/panels.ts';
 import type { OpenPart } from '#ui/run/open-part.ts';
 import { decidedAt } from '#ui/run/panels/decided.ts';
 import { rerun, withRuleToggled } from '#ui/run/panels/rules/rerun.ts';
-import type { TaskText, TourStrings } from './strings/types.ts';
+import type { TaskText, TourStrings } from './strings/en.ts';
 
 export interface Step extends TaskText {
   /** The parts that are not there yet, as `data-part` names them. */

@@ -19,7 +19,7 @@ import { actsOf, entriesOf, type Entry } from './entries.ts';
 import { learnEntries } from './learn-entries.ts';
 import styles from './palette.module.css';
 import { Finder } from './ranking.ts';
-import type { PaletteStrings } from './strings/types.ts';
+import type { PaletteStrings } from './strings/en.ts';
 import { paletteStrings } from './strings/strings.ts';
 
 /** This many are shown: for others one more word has to be typed. */

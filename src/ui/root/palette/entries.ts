@@ -14,7 +14,7 @@ import { shownKey } from '#ui/root/commands/time-commands.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import type { Findable } from './ranking.ts';
 import { showItem } from './show-item.ts';
-import type { FoundKind } from './strings/types.ts';
+import type { FoundKind } from './strings/en.ts';
 import { paletteStrings } from './strings/strings.ts';
 
 export interface Entry extends Findable {

@@ -9,7 +9,7 @@ import type { LabState } from '#app/state.ts';
 import { showClaimCard } from '#ui/shared/claim-address.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { WEIGHTS, type Entry } from './entries.ts';
-import type { FoundKind } from './strings/types.ts';
+import type { FoundKind } from './strings/en.ts';
 import { paletteStrings } from './strings/strings.ts';
 
 /** A frame has no such view. */

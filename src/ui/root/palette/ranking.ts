@@ -2,7 +2,8 @@
  * Finds things by what people type: words in any order, begun or misspelt, and the names that others have for the same
  * thing. All words must be found; where nothing has them all, those that have most.
  */
-import type { PaletteStrings, Synonym } from './strings/types.ts';
+import type { PaletteStrings } from './strings/en.ts';
+import type { Synonym } from './strings/en-synonyms.ts';
 
 export interface Findable {
   /** What it is called: a word here counts most. */

@@ -11,7 +11,7 @@ import { SpaceTime } from '#ui/run/timeline/SpaceTime.tsx';
 import { useProtocolStrings, useView, useStrings } from '#ui/shared/use-lab.ts';
 import { largeLayout } from './large-layout.ts';
 import styles from './presentation.module.css';
-import type { PresentationStrings } from './strings/types.ts';
+import type { PresentationStrings } from './strings/en.ts';
 import { presentationStrings } from './strings/strings.ts';
 
 const SentenceAndBars = lazyPart(async () => (await import('#ui/run/panels/kinds/locks/Locks.tsx')).SentenceAndBars);

@@ -1,22 +1,39 @@
-import type { ShellStrings } from './types.ts';
+import type { CommandId } from '#ui/root/commands/time-commands.ts';
 
-export const en: ShellStrings = {
-  nodes: (protocol, servers) => `${protocol} · ${servers} ${servers === 1 ? 'node' : 'nodes'}`,
-  size: (servers) => `· ${servers} ${servers === 1 ? 'node' : 'nodes'}`,
+const keyNames: { readonly [key: string]: string } = {
+  Control: 'Ctrl',
+  Shift: 'Shift',
+  Space: 'Space',
+  Home: 'Home',
+  End: 'End',
+  PageUp: 'PageUp',
+  PageDown: 'PageDown',
+  Left: 'Left',
+  Right: 'Right',
+  Enter: 'Enter',
+  Delete: 'Delete',
+};
+
+export const en = {
+  nodes: (protocol: string, servers: number) => `${protocol} · ${servers} ${servers === 1 ? 'node' : 'nodes'}`,
+  /** The short form, which follows the protocol's name. */
+  size: (servers: number) => `· ${servers} ${servers === 1 ? 'node' : 'nodes'}`,
   lockServices: 'Lock services',
   protocol: 'Protocol',
   protocols: 'Protocols',
   search: 'Explore',
+  /** Shown while a search is running. */
   searches: 'Search for violations: one is running',
   servers: 'Servers',
-  serversOf: (servers) => `${servers} ${servers === 1 ? 'server' : 'servers'}`,
+  serversOf: (servers: number) => `${servers} ${servers === 1 ? 'server' : 'servers'}`,
   scenario: 'Scenario',
   ownScenario: 'Your own scenario',
   breaks: 'a rule is off',
   transport: 'Time',
   speed: 'Speed',
-  speedOf: (speed) => (speed === Infinity ? 'Maximum' : speed >= 1 ? `${speed}×` : `1/${Math.round(1 / speed)}×`),
-  position: (event, of) => `event ${event} of ${of}`,
+  speedOf: (speed: number) =>
+    speed === Infinity ? 'Maximum' : speed >= 1 ? `${speed}×` : `1/${Math.round(1 / speed)}×`,
+  position: (event: number, of: number) => `event ${event} of ${of}`,
   share: 'Share',
   compare: 'Compare',
   more: 'More',
@@ -28,10 +45,11 @@ export const en: ShellStrings = {
   resizeAcross: 'Resize the details',
   resizeDown: 'Resize the time line',
   goOn: 'Continue from the last good moment',
-  loading: (percent) => `Replaying … ${percent} %`,
+  loading: (percent: number) => `Replaying … ${percent} %`,
   inPlace: 'The nodes run in this page, not in workers',
-  inPlaceWhy: (reason) => `The nodes run in this page, not in workers, because ${reason}. Everything else is the same.`,
-  workers: (living) => `${living} ${living === 1 ? 'worker' : 'workers'} alive: one for each node that is up`,
+  inPlaceWhy: (reason: string) =>
+    `The nodes run in this page, not in workers, because ${reason}. Everything else is the same.`,
+  workers: (living: number) => `${living} ${living === 1 ? 'worker' : 'workers'} alive: one for each node that is up`,
   dropHere: 'Drop a run, a history or a trace to open it',
   language: 'Language',
   theme: 'Theme',
@@ -45,19 +63,8 @@ export const en: ShellStrings = {
     foldHeartbeats: 'Draw heartbeats as thin lines',
     stopAtViolation: 'Stop where a law breaks',
   },
-  keyNames: {
-    Control: 'Ctrl',
-    Shift: 'Shift',
-    Space: 'Space',
-    Home: 'Home',
-    End: 'End',
-    PageUp: 'PageUp',
-    PageDown: 'PageDown',
-    Left: 'Left',
-    Right: 'Right',
-    Enter: 'Enter',
-    Delete: 'Delete',
-  },
+  /** The names of keys that are not letters. */
+  keyNames,
   commands: {
     toggle: 'Play or pause',
     back: 'Previous event',
@@ -107,6 +114,8 @@ export const en: ShellStrings = {
     effect: 'Go to the effect',
     firstWrong: 'Go to the first wrong operation',
     order: 'Time line: show the order of the operations',
-  },
+  } satisfies Record<CommandId, string>,
   stuck: 'Nothing more will happen. Send a request or change the cluster to continue.',
 };
+
+export type ShellStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { ShellStrings } from './types.ts';
+import { en, type ShellStrings } from './en.ts';
 
 export const shellStrings: { readonly [language in Language]: ShellStrings } = { en };

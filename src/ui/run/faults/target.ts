@@ -5,7 +5,7 @@ import { nodesOf } from '#model/choice-nodes.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LinkId, PacketId } from '#model/ids.ts';
 import { endsOf, type Packet } from '#model/world.ts';
-import type { FaultStrings } from './strings/types.ts';
+import type { FaultStrings } from './strings/en.ts';
 
 export type FaultTarget =
   | { readonly type: 'node'; readonly node: NodeId }

@@ -1,6 +1,6 @@
 import type { GuideState } from '#app/guide/guide-state.ts';
 import type { Guide } from '#model/guide.ts';
-import type { GuideStrings } from './strings/types.ts';
+import type { GuideStrings } from './strings/en.ts';
 
 /** What the reader said, and what the run answered to that; '': neither. */
 export function verdictOf(

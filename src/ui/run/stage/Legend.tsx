@@ -11,7 +11,7 @@ import { Cylinder, Padlock, Bars, Cross, Crown, Ending, PauseBars, VoteDot, Scis
 import { Answer, Shape } from './messages/MessageSign.tsx';
 import styles from './Legend.module.css';
 import stage from './stage.module.css';
-import type { StageMark, StageStrings } from './strings/types.ts';
+import type { StageMark, StageStrings } from './strings/en.ts';
 
 const LINES = 'M-5 5L5 -5M-7 1L1 -7M-1 7L7 -1';
 

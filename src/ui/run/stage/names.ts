@@ -2,7 +2,7 @@
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeView } from '#model/view.ts';
 import type { Link, NodeRecord } from '#model/world.ts';
-import type { StageStrings } from './strings/types.ts';
+import type { StageStrings } from './strings/en.ts';
 
 export function serverName(
   strings: StageStrings,

@@ -20,7 +20,7 @@ import { measureStrings } from '#ui/shared/format/strings/strings.ts';
 import styles from './Strip.module.css';
 import { waitingReason } from './waiting.ts';
 import { Verdict } from './Verdict.tsx';
-import type { StripStrings } from './strings/types.ts';
+import type { StripStrings } from './strings/en.ts';
 import { stripStrings } from './strings/strings.ts';
 
 const SummaryPopover = lazyPart(async () => (await import('./SummaryPopover.tsx')).SummaryPopover);

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '#model/protocol.ts';
 import { linkId, type Moment, type Packet, type World } from '#model/world.ts';
-import type { WaitingStrings } from './strings/types.ts';
+import type { WaitingStrings } from './strings/en.ts';
 
 /** How far back the client's last message is looked for, in moments. */
 const LOOK_BACK = 20_000;

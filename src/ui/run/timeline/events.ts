@@ -7,7 +7,7 @@ import type { MessageView, View } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';
 import { flagOf } from './tracks/faults.ts';
 import { matchesOf, type Matches } from './filter.ts';
-import type { TimelineStrings } from './strings/types.ts';
+import type { TimelineStrings } from './strings/en.ts';
 
 export interface EventRow {
   readonly seq: number;

@@ -1,8 +1,6 @@
-import type { LearnStrings } from './types.ts';
-
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-export const en: LearnStrings = {
+export const en = {
   title: 'Learn',
   text: 'Predict what a run will do, watch it, and read why.',
   close: 'Back to the run',
@@ -10,14 +8,14 @@ export const en: LearnStrings = {
   list: {
     title: 'Lessons',
     text: 'Each lesson stops a run and asks one question, which the run then answers. Take them in any order.',
-    start: (title) => `Start: ${title}`,
-    continue: (title) => `Continue: ${title}`,
+    start: (title: string) => `Start: ${title}`,
+    continue: (title: string) => `Continue: ${title}`,
     core: 'Short course',
-    coreOnly: (count) => `Short course only (${count} lessons)`,
+    coreOnly: (count: number) => `Short course only (${count} lessons)`,
     finished: 'Finished',
-    count: (finished, of) => `${finished} of ${of} finished`,
+    count: (finished: number, of: number) => `${finished} of ${of} finished`,
     known: 'I know this',
-    knownPart: (part) => `I know this: go to the last question of “${part}”`,
+    knownPart: (part: string) => `I know this: go to the last question of “${part}”`,
   },
   progress: {
     title: 'Your progress',
@@ -25,9 +23,9 @@ export const en: LearnStrings = {
     notStored: 'Nothing can be stored here, so your progress lasts until you close the page. Export it to keep it.',
     export: 'Export',
     import: 'Import',
-    imported: (lessons, challenges) =>
+    imported: (lessons: number, challenges: number) =>
       `Imported ${counted(lessons, 'lesson')} and ${counted(challenges, 'challenge')}.`,
-    notImported: (file, why) => `“${file}” was not imported: ${why}. Your progress is unchanged.`,
+    notImported: (file: string, why: string) => `“${file}” was not imported: ${why}. Your progress is unchanged.`,
     forget: 'Forget',
     confirm: 'Forget all progress in this browser? This cannot be undone.',
     forgetAll: 'Forget everything',
@@ -35,3 +33,5 @@ export const en: LearnStrings = {
     forgotten: 'Your progress is forgotten.',
   },
 };
+
+export type LearnStrings = typeof en;

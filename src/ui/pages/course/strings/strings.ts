@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { LearnStrings } from './types.ts';
+import { en, type LearnStrings } from './en.ts';
 
 export const learnStrings: { readonly [language in Language]: LearnStrings } = { en };

@@ -2,7 +2,7 @@
 import type { LogRows } from '#ui/run/panels/logs/log-table.ts';
 import type { Picture } from '#ui/run/pictures/svg.ts';
 import type { Block, Page } from './pages.ts';
-import type { WorksheetStrings } from './strings/types.ts';
+import type { WorksheetStrings } from './strings/en.ts';
 
 const PAGE_BREAK = '<div style="break-after: page"></div>';
 const LINE = '\\_'.repeat(60);

@@ -2,7 +2,7 @@
 import type { LogRows } from '#ui/run/panels/logs/log-table.ts';
 import type { Picture } from '#ui/run/pictures/svg.ts';
 import type { Sheet } from './sheet.ts';
-import type { WorksheetStrings } from './strings/types.ts';
+import type { WorksheetStrings } from './strings/en.ts';
 
 export type Block =
   | { readonly type: 'text' | 'strong' | 'name'; readonly text: string }

@@ -1,4 +1,6 @@
-import type { ExplorePageStrings } from './types.ts';
+import type { FaultKind } from '#app/explore/explore.ts';
+import type { Job, Order, SearchRequest } from '#app/explore/job.ts';
+import type { Bounds } from '#model/search-config.ts';
 
 const count = (value: number): string => value.toLocaleString('en');
 const many = (value: number, one: string, more: string): string => `${count(value)} ${value === 1 ? one : more}`;
@@ -19,7 +21,19 @@ const FAULTS = {
   partitions: 'partitions',
 };
 
-export const en: ExplorePageStrings = {
+const bound: { readonly [bound in keyof Bounds]: (epoch: string) => string } = {
+  epochs: (epoch) => `Highest ${epoch}`,
+  timeouts: () => 'Timeouts',
+  crashes: () => 'Crashes',
+  tears: () => 'Torn steps',
+  drops: () => 'Lost messages',
+  duplicates: () => 'Duplicated messages',
+  partitions: () => 'Partitions',
+  requests: () => 'Commands',
+  inflight: () => 'Messages in flight',
+};
+
+export const en = {
   title: 'Explore',
   text: 'Try every schedule within bounds, or random tests, on the code that runs in the lab. A schedule that breaks a law opens as a run.',
   close: 'Back to the run',
@@ -35,41 +49,34 @@ export const en: ExplorePageStrings = {
       name: 'Random tests',
       text: 'Random clusters with random faults, one after another until you stop. They find errors but prove nothing. A run that breaks a law is shortened as far as possible.',
     },
-  },
+  } satisfies Record<SearchRequest['kind'], { readonly name: string; readonly text: string }>,
   variant: 'Settings',
   usualVariant: 'the usual ones',
   servers: 'Servers',
   clients: 'Clients',
   commands: 'Clients ask, in this order',
   commandsText: 'One command a line.',
-  noCommand: (command, why) => `“${command}”: ${why}`,
+  noCommand: (command: string, why: string) => `“${command}”: ${why}`,
   bounds: 'At most, in one schedule',
   boundsText: 'Each step up multiplies the states.',
   tooLarge: 'These bounds are too large together. Lower some of them.',
-  bound: {
-    epochs: (epoch) => `Highest ${epoch}`,
-    timeouts: () => 'Timeouts',
-    crashes: () => 'Crashes',
-    tears: () => 'Torn steps',
-    drops: () => 'Lost messages',
-    duplicates: () => 'Duplicated messages',
-    partitions: () => 'Partitions',
-    requests: () => 'Commands',
-    inflight: () => 'Messages in flight',
-  },
+  /** `epoch` is the protocol's word for it, such as 'term'. */
+  bound,
   order: 'Order',
-  orders: { breadth: 'Shortest first', depth: 'Deepest first', random: 'At random' },
+  orders: { breadth: 'Shortest first', depth: 'Deepest first', random: 'At random' } satisfies Record<Order, string>,
   symmetry: 'Treat identical servers as one',
   symmetryText: 'States that differ only in the names of identical servers count as one.',
-  toldApart: (servers) =>
+  /** Shown when there are too many interchangeable servers for symmetry reduction. */
+  toldApart: (servers: number) =>
     `Not possible here: ${servers} identical servers have ${count(Array.from({ length: servers }, (_, i) => i + 1).reduce((product, i) => product * i, 1))} orders, too many to try.`,
   workers: 'Workers',
   seed: 'First seed',
   rules: 'Safety rules',
-  rulesState: (off) => (off === 0 ? 'all on' : `${off} off`),
+  rulesState: (off: number) => (off === 0 ? 'all on' : `${off} off`),
+  /** The options for random tests. The seed decides whatever is left empty. */
   shape: {
     title: 'Shape of the tests',
-    state: (shaped) => (shaped === 0 ? 'by the seeds' : `${shaped} chosen`),
+    state: (shaped: number) => (shaped === 0 ? 'by the seeds' : `${shaped} chosen`),
     faults: 'Only these faults',
     kinds: {
       crash: 'Crashes',
@@ -84,12 +91,12 @@ export const en: ExplorePageStrings = {
       clock: 'Wrong clocks',
       fire: 'Early timeouts',
       reset: 'Reset connections',
-    },
+    } satisfies Record<FaultKind, string>,
     every: 'A fault every … ms',
     bySeed: 'by the seed',
     settings: 'Fixed settings',
     fix: 'Fix a setting …',
-    release: (setting) => `Leave “${setting}” to the seeds`,
+    release: (setting: string) => `Leave “${setting}” to the seeds`,
     plan: 'Every run begins with this plan',
     planHint: '300ms crash n1\n500ms cut n2>n3',
   },
@@ -100,7 +107,13 @@ export const en: ExplorePageStrings = {
   resume: 'Resume',
   stop: 'Stop',
   idle: 'Choose what to search, then start. The search runs in workers, so the page stays responsive.',
-  status: { running: 'Searching', paused: 'Paused', done: 'Done', stopped: 'Stopped', failed: 'Failed' },
+  status: {
+    running: 'Searching',
+    paused: 'Paused',
+    done: 'Done',
+    stopped: 'Stopped',
+    failed: 'Failed',
+  } satisfies Record<Job['status'], string>,
   figures: {
     distinct: 'Distinct states',
     perSecond: 'States a second',
@@ -113,26 +126,32 @@ export const en: ExplorePageStrings = {
     eventsPerSecond: 'Events a second',
     time: 'Time',
   },
-  generated: (generated) => `${count(generated)} generated`,
-  perState: (bytes) => `${count(Math.round(bytes))} bytes a state`,
+  generated: (generated: number) => `${count(generated)} generated`,
+  perState: (bytes: number) => `${count(Math.round(bytes))} bytes a state`,
   count,
-  bytes: (bytes) =>
+  bytes: (bytes: number) =>
     bytes < 1e6
       ? `${Math.round(bytes / 1e3)} KB`
       : bytes < 1e9
         ? `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`
         : `${(bytes / 1e9).toFixed(1)} GB`,
-  hours: (ms) =>
+  /** `ms` is simulated time. */
+  hours: (ms: number) =>
     ms < 60_000
       ? `${Math.round(ms / 1000)} s`
       : ms < 3_600_000
         ? `${(ms / 60_000).toFixed(1)} min`
         : `${(ms / 3_600_000).toFixed(1)} h`,
-  seconds: (seconds) =>
+  seconds: (seconds: number) =>
     seconds < 60 ? `${seconds.toFixed(1)} s` : `${Math.floor(seconds / 60)} min ${Math.round(seconds % 60)} s`,
-  covered: (bounds, states) => `Every schedule with ${bounds}: ${count(states)} states.`,
-  sofar: (bounds, states) => `Of the schedules with ${bounds}: ${count(states)} states so far.`,
-  within: (servers, { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests }, epoch) =>
+  /** What was covered, as a sentence. */
+  covered: (bounds: string, states: number) => `Every schedule with ${bounds}: ${count(states)} states.`,
+  sofar: (bounds: string, states: number) => `Of the schedules with ${bounds}: ${count(states)} states so far.`,
+  within: (
+    servers: number,
+    { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests }: Bounds,
+    epoch: string,
+  ) =>
     [
       many(servers, 'server', 'servers'),
       `${epoch} up to ${epochs}`,
@@ -144,26 +163,31 @@ export const en: ExplorePageStrings = {
       ...(duplicates > 0 ? [many(duplicates, 'duplicated message', 'duplicated messages')] : []),
       ...(partitions > 0 ? [many(partitions, 'partition', 'partitions')] : []),
     ].join(', '),
-  randomTests: (runs, events) => `${many(runs, 'random test', 'random tests')}, ${many(events, 'event', 'events')}.`,
-  allHold: (properties, untried) =>
+  randomTests: (runs: number, events: number) =>
+    `${many(runs, 'random test', 'random tests')}, ${many(events, 'event', 'events')}.`,
+  /** `untried` counts the properties that had nothing to check. */
+  allHold: (properties: number, untried: number) =>
     untried === 0
       ? `All ${properties} laws hold.`
       : `${many(properties, 'law holds', 'laws hold')}, ${untried} had nothing to judge.`,
+  /** What “every schedule” leaves out. */
   uncovered: {
     title: 'What this does not cover',
     time: 'Time stands still: a timer may fire at any moment, and no clock runs. What a law says of leases, clocks or how long things take is not tried here; random tests do.',
-    timers: (kinds) =>
+    timers: (kinds: readonly string[]) =>
       kinds.length === 0
         ? 'No timer of a server fires.'
         : `Of the servers’ timers only these fire: ${kinds.join(', ')}.`,
-    bounds: (absent) =>
+    /** `absent` lists the faults that the bounds rule out. */
+    bounds: (absent: readonly ('crashes' | 'tears' | 'drops' | 'duplicates' | 'partitions')[]) =>
       absent.length === 0
         ? 'Schedules with more than the bounds allow were not tried.'
         : `Schedules with more than the bounds allow were not tried. There were no ${absent.map((fault) => FAULTS[fault]).join(', no ')}.`,
     symmetry: 'States that differ only in the names of identical servers were counted as one.',
   },
-  found: (property) => `${property} breaks`,
-  length: (events, choices) => `${many(events, 'event', 'events')}, ${many(choices, 'choice', 'choices')}`,
+  found: (property: string) => `${property} breaks`,
+  length: (events: number, choices: number) =>
+    `${many(events, 'event', 'events')}, ${many(choices, 'choice', 'choices')}`,
   shrinking: 'being shortened',
   shortest: 'No shorter schedule breaks a law within these bounds.',
   watch: 'Watch it',
@@ -171,27 +195,31 @@ export const en: ExplorePageStrings = {
   copyLink: 'Copy link',
   copied: 'Copied',
   properties: 'Laws',
-  holds: (cases) => `holds so far${inCases(cases)}`,
-  proven: (cases) => `holds${inCases(cases)}`,
+  /** `cases` is the number of cases that were checked, or true if they were not counted. */
+  holds: (cases: number | true) => `holds so far${inCases(cases)}`,
+  /** Shown when the search is complete within its bounds. */
+  proven: (cases: number | true) => `holds${inCases(cases)}`,
   nothingToJudge: 'nothing to judge',
   broken: 'broken',
   seen: 'seen',
   unseen: 'not seen yet',
+  /** Shown for a timed property in an exhaustive search. */
   notTried: 'not tried: time stands still in a search',
   coverage: 'Rules that applied',
   coverageText:
     'Notes that nodes wrote during the search. Where a note never appears, the search did not try its rule.',
-  fired: (fired, of) => `${fired} of ${of}`,
+  fired: (fired: number, of: number) => `${fired} of ${of}`,
   never: 'never',
-  times: (times) => `${count(times)} ×`,
+  times: (times: number) => `${count(times)} ×`,
   graph: {
     title: 'All states',
-    size: (states, steps) => `${many(states, 'state', 'states')}, ${many(steps, 'step', 'steps')}`,
+    size: (states: number, steps: number) => `${many(states, 'state', 'states')}, ${many(steps, 'step', 'steps')}`,
     keys: 'Arrow keys walk along the steps and between states of the same depth. Plus and minus zoom, F shows all.',
-    deliver: (type, from, to) => `${type} from ${from} arrives at ${to}`,
-    drop: (type, from, to) => `${type} from ${from} to ${to} is lost`,
-    duplicate: (type, from, to) => `${type} from ${from} to ${to} is duplicated`,
-    fire: (timer, node) => `${timer} of ${node} fires`,
+    /** Edge labels. `torn` means that the node crashes in the middle of the step. */
+    deliver: (type: string, from: string, to: string) => `${type} from ${from} arrives at ${to}`,
+    drop: (type: string, from: string, to: string) => `${type} from ${from} to ${to} is lost`,
+    duplicate: (type: string, from: string, to: string) => `${type} from ${from} to ${to} is duplicated`,
+    fire: (timer: string, node: string) => `${timer} of ${node} fires`,
     torn: 'torn: the node goes down in the middle of the step',
     zoomIn: 'Zoom in (+)',
     zoomOut: 'Zoom out (−)',
@@ -200,28 +228,31 @@ export const en: ExplorePageStrings = {
     breaks: 'breaks a law',
     draw: 'Draw all states',
     drawing: 'Drawing',
-    failed: (why) => `The picture could not be made: ${why}.`,
+    failed: (why: string) => `The picture could not be made: ${why}.`,
     final: 'No step leads on from it.',
   },
+  /** `goal` holds the titles of properties, any one of which is enough. */
   forever: {
     ask: 'Can it go on for ever without a result?',
     asking: 'Asking',
-    failed: (why) => `The question could not be answered: ${why}.`,
-    reached: (goal, states) =>
+    failed: (why: string) => `The question could not be answered: ${why}.`,
+    reached: (goal: readonly string[], states: number) =>
       `Every fair run reaches: ${goal.join(' or ')}. ${count(states)} states, all there are. Timers fire when nothing else is left to happen; the faults are those of the bounds.`,
-    unknown: (goal, states) =>
+    unknown: (goal: readonly string[], states: number) =>
       `It is unknown whether every fair run reaches: ${goal.join(' or ')}. In ${count(states)} states there is no run that loops without it, but there are more states.`,
-    lasso: (goal) => `It can loop for ever without: ${goal.join(' or ')}`,
-    ends: (goal) => `It can stop without: ${goal.join(' or ')}`,
+    lasso: (goal: readonly string[]) => `It can loop for ever without: ${goal.join(' or ')}`,
+    ends: (goal: readonly string[]) => `It can stop without: ${goal.join(' or ')}`,
     patient: 'Every message arrives, and every timer that runs fires in the end, when nothing else is left to happen.',
     early:
       'Every message arrives, and timers fire at any moment: no protocol ends for certain where nobody knows how long things take. With timers that wait until nothing else is left, nothing like it was found.',
-    length: (stem, loop) =>
+    length: (stem: number, loop: number) =>
       loop === 0
         ? `${many(stem, 'step', 'steps')}, and then nothing that must happen`
         : `${many(stem, 'step', 'steps')}, and then ${many(loop, 'step', 'steps')} again and again: the run has them twice`,
   },
   full: 'The search reached its memory limit. What it covered is listed below. With smaller bounds it can complete.',
-  failed: (why) => `The search failed: ${why}. What it had found is kept.`,
+  failed: (why: string) => `The search failed: ${why}. What it had found is kept.`,
   coming: 'This protocol is being loaded.',
 };
+
+export type ExplorePageStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { ExplorePageStrings } from './types.ts';
+import { en, type ExplorePageStrings } from './en.ts';
 
 export const exploreStrings: { readonly [language in Language]: ExplorePageStrings } = { en };

@@ -1,12 +1,22 @@
-import type { HistoryStrings, TransactionStrings } from './types.ts';
+import type { Consistency, ConsistencyModel, HistoryProgress, OpenedHistory } from '#app/histories/open-history.ts';
+
+/** The verdicts for one consistency guarantee. */
+export interface VerdictStrings {
+  readonly name: string;
+  readonly holds: string;
+  readonly broken: string;
+  readonly unknown: string;
+  readonly means: string;
+}
 
 const number = (count: number): string => count.toLocaleString('en');
 const counted = (count: number, one: string, many: string): string => `${number(count)} ${count === 1 ? one : many}`;
 const either = (texts: readonly string[]): string =>
   texts.length < 2 ? texts.join('') : `${texts.slice(0, -1).join(', ')} or ${texts.at(-1)!}`;
 
-const transactions: TransactionStrings = {
-  verdict: (promise) => {
+/** Texts for transaction histories. */
+const transactions = {
+  verdict: (promise: ConsistencyModel): VerdictStrings => {
     const said = promise.endsWith('serializable') ? promise : `consistent with ${promise}`;
     return {
       name: promise,
@@ -17,23 +27,44 @@ const transactions: TransactionStrings = {
         'Judged by the anomalies that the transactions show, under the names of Elle (Kingsbury and Alvaro 2020; Adya 1999).',
     };
   },
-  clean: (count, ms) =>
+  clean: (count: number, ms: number) =>
     `${counted(count, 'transaction shows', 'transactions show')} no anomaly. ${ms < 1 ? 'Less than 1' : number(Math.round(ms))} ms.`,
-  ruledOut: (not) => `The anomalies rule out ${not.join(', ')} and every stronger promise.`,
+  /** `not` lists the weakest guarantees that do not hold. */
+  ruledOut: (not: readonly string[]) => `The anomalies rule out ${not.join(', ')} and every stronger promise.`,
   unknown: {
     unrelated: 'No transaction read or replaced what another wrote. Nothing is claimed.',
     limit: 'There are too many cycles to look at them all. Nothing is claimed.',
   },
   anomalies: 'Anomalies',
-  before: (one, other) => `${one} before ${other}:`,
-  place: (event, line) => `event ${event}${line === null ? '' : `, line ${line}`}`,
+  /** Why one transaction comes before the other. */
+  before: (one: string, other: string) => `${one} before ${other}:`,
+  /** `line` is null if it is unknown. */
+  place: (event: number, line: number | null) => `event ${event}${line === null ? '' : `, line ${line}`}`,
 };
 
-export const en: HistoryStrings = {
+const models: { readonly [model: string]: string } = {
+  register: 'Register',
+  'cas-register': 'Register with compare and set',
+  'cas-register-strict': 'The same, a failed compare saw another value',
+  'key-value': 'Key-value store',
+  mutex: 'Lock',
+  'multi-register': 'Several registers, transactions',
+  'list-append': 'Lists, transactions (Elle)',
+  'rw-register': 'Registers, transactions (Elle)',
+  set: 'Set',
+  'fifo-queue': 'Queue, first in first out',
+  'unordered-queue': 'Queue without order',
+  'transactional-store': 'Store with transactions',
+  consensus: 'Consensus, one decision',
+  'get-and-append': 'List that is read and appended to in one step',
+};
+
+export const en = {
   transactions,
   title: 'A history',
+  /** Shown under the title until a history is opened. */
   text: 'What clients of a system requested and received, checked for consistency. Drop a file or choose one.',
-  about: (name, format, operations, processes) =>
+  about: (name: string, format: string, operations: number, processes: number) =>
     `${name} · ${format} · ${counted(operations, 'operation', 'operations')} of ${counted(processes, 'process', 'processes')}`,
   formats: {
     'jepsen-text': 'Jepsen log',
@@ -42,20 +73,20 @@ export const en: HistoryStrings = {
     kv: 'key-value log',
     jsonl: 'JSON lines',
     porcupine: 'Porcupine',
-  },
+  } satisfies Record<OpenedHistory['format'], string>,
   close: 'Close',
   open: 'Open a file…',
   none: 'No history is open.',
   formatsKnown:
     'Drop a file anywhere on this page: a Jepsen log, a history in EDN or JSON as Jepsen and Knossos write it, a key-value log, a page or data of Porcupine, or a history that this lab has exported. It stays on this computer.',
-  progress: (progress) =>
+  progress: (progress: HistoryProgress) =>
     progress.part === 'reading'
       ? `Reading: ${Math.round(progress.share * 100)} %`
       : progress.steps === 0
         ? 'Judging'
         : `Judging: ${number(progress.steps)} configurations`,
   stop: 'Stop',
-  failed: (name) => `${name} could not be judged.`,
+  failed: (name: string) => `${name} could not be judged.`,
   verdicts: {
     linearizable: {
       name: 'Linearizable',
@@ -97,37 +128,25 @@ export const en: HistoryStrings = {
       means:
         'Sequentially consistent key by key: for every key by itself one order explains every result and keeps the order of each process.',
     },
-  },
+  } satisfies Record<Consistency, VerdictStrings>,
   weaker: 'Weaker promises',
   holds: 'holds',
   violated: 'violated',
-  holdsText: (operations, steps, ms) =>
+  holdsText: (operations: number, steps: number, ms: number) =>
     `${operations === 1 ? 'The one operation' : `All ${number(operations)} operations`} can be explained. ${counted(steps, 'configuration', 'configurations')}, ${ms < 1 ? 'less than 1' : number(Math.round(ms))} ms.`,
-  violatedText: (process, operation, event, states) =>
+  /** `states` lists the possible states of the object just before, and is empty if they are unknown. */
+  violatedText: (process: string, operation: string, event: number, states: readonly string[]) =>
     `${operation} of process ${process} (event ${event}) is the first operation that no order explains.${states.length === 0 ? '' : ` Just before it the state can only have been ${either(states)}.`}`,
-  unknownText: (steps) =>
+  unknownText: (steps: number) =>
     `Neither an order nor a contradiction within ${counted(steps, 'configuration', 'configurations')}. Nothing is claimed.`,
   weakViolated: 'No order that this promise allows explains every result.',
   weakUnknown:
     'There are too many orders to try: weaker promises are decided for small histories only. Nothing is claimed.',
-  continue: (times) => `Look at ${times} times as many`,
+  continue: (times: number) => `Look at ${times} times as many`,
   model: 'Object',
-  models: {
-    register: 'Register',
-    'cas-register': 'Register with compare and set',
-    'cas-register-strict': 'The same, a failed compare saw another value',
-    'key-value': 'Key-value store',
-    mutex: 'Lock',
-    'multi-register': 'Several registers, transactions',
-    'list-append': 'Lists, transactions (Elle)',
-    'rw-register': 'Registers, transactions (Elle)',
-    set: 'Set',
-    'fifo-queue': 'Queue, first in first out',
-    'unordered-queue': 'Queue without order',
-    'transactional-store': 'Store with transactions',
-    consensus: 'Consensus, one decision',
-    'get-and-append': 'List that is read and appended to in one step',
-  },
+  models,
+  /** Display names of models. A model without one is shown by its ID. */
+  /** What the object holds before the first operation. */
   initial: 'Starts with',
   initialHint: 'nothing',
   promise: 'Promise',
@@ -142,8 +161,8 @@ export const en: HistoryStrings = {
   zoomOut: 'Zoom out (S)',
   find: 'Find operations (/)',
   findHint: 'Find: read 4, p7 …',
-  found: (count) => `${number(count)} found`,
-  tick: (axis, at, step) =>
+  found: (count: number) => `${number(count)} found`,
+  tick: (axis: 'order' | 'time', at: number, step: number) =>
     axis === 'order'
       ? Number.isInteger(at)
         ? number(at)
@@ -151,19 +170,19 @@ export const en: HistoryStrings = {
       : step >= 1_000
         ? `${number(at / 1_000)} s`
         : `${number(Math.round(at * 1_000) / 1_000)} ms`,
-  picture: (processes, operations) =>
+  picture: (processes: number, operations: number) =>
     `${counted(operations, 'operation', 'operations')} of ${counted(processes, 'process', 'processes')} as bars from call to return. The list of operations says the same in words.`,
   operations: 'Operations in the order of their calls',
-  row: (process, operation, event, wrong) =>
+  row: (process: string, operation: string, event: number, wrong: boolean) =>
     `process ${process}: ${operation}, called in event ${event}${wrong ? ', first wrong operation' : ''}`,
-  process: (process) => `process ${process}`,
-  called: (event) => `called in event ${event}`,
-  returned: (event) => `returned in event ${event}`,
+  process: (process: string) => `process ${process}`,
+  called: (event: number) => `called in event ${event}`,
+  returned: (event: number) => `returned in event ${event}`,
   neverReturned: 'never returned: it may take effect at any later time, or never',
-  failedOperation: (operation) => `${operation}, failed`,
+  failedOperation: (operation: string) => `${operation}, failed`,
   firstWrong: 'first wrong operation',
   statesBefore: 'States that were possible just before it',
-  place: (place) => `takes effect as number ${number(place)} of the order`,
+  place: (place: number) => `takes effect as number ${number(place)} of the order`,
   keys: 'The wheel zooms, dragging moves, Shift and the wheel go through time.',
   legend: {
     reads: 'reads',
@@ -174,3 +193,5 @@ export const en: HistoryStrings = {
     band: 'faults',
   },
 };
+
+export type HistoryStrings = typeof en;

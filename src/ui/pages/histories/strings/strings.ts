@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { HistoryStrings } from './types.ts';
+import { en, type HistoryStrings } from './en.ts';
 
 export const historyStrings: { readonly [language in Language]: HistoryStrings } = { en };

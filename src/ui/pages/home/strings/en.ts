@@ -1,9 +1,9 @@
-import type { HomeStrings } from './types.ts';
-
-export const en: HomeStrings = {
+export const en = {
   title: 'Protocols',
-  text: (times) =>
+  /** `times` is the factor by which the runs are slowed down. */
+  text: (times: number) =>
     `In each picture a cluster runs right now, ${times} times slower than its own clock. Choose one to take it apart.`,
+  /** Replaces `text` when motion is reduced. */
   stillText: 'Each picture is a moment of a real run. Choose one to take it apart.',
   close: 'Back to the run',
   learn: 'Learn',
@@ -13,10 +13,12 @@ export const en: HomeStrings = {
   survives: 'Survives',
   fails: 'Does not survive',
   open: 'Open',
-  openNamed: (protocol) => `Open ${protocol}`,
-  scenarios: (count) => `${count} ${count === 1 ? 'scenario' : 'scenarios'}`,
+  /** The button's label for screen readers. */
+  openNamed: (protocol: string) => `Open ${protocol}`,
+  scenarios: (count: number) => `${count} ${count === 1 ? 'scenario' : 'scenarios'}`,
   breaks: 'a rule is off',
-  picture: (protocol, servers, clients, scenario) =>
+  /** The picture's description for screen readers. */
+  picture: (protocol: string, servers: number, clients: number, scenario: string) =>
     `${protocol}: ${servers} ${servers === 1 ? 'server' : 'servers'} and ${clients} ${clients === 1 ? 'client' : 'clients'} exchange messages. Scenario: ${scenario}`,
   locks: {
     title: 'Lock services',
@@ -39,3 +41,5 @@ export const en: HomeStrings = {
   failed: 'This protocol could not be loaded.',
   again: 'Try again',
 };
+
+export type HomeStrings = typeof en;

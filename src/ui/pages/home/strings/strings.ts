@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { HomeStrings } from './types.ts';
+import { en, type HomeStrings } from './en.ts';
 
 export const homeStrings: { readonly [language in Language]: HomeStrings } = { en };

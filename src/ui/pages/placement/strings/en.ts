@@ -1,18 +1,23 @@
 /** English. */
-import type { PlacementViewStrings } from './types.ts';
+import type { ExampleId } from '#app/placement/examples.ts';
+import type { KeyPlan } from '#placement/lab/keys.ts';
+import type { Change, Plan } from '#placement/lab/plan.ts';
 
 const number = (value: number): string => value.toLocaleString('en-US');
 const percent = (share: number): string => `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}\u00a0%`;
 
-export const en: PlacementViewStrings = {
+export const en = {
   title: 'Placement',
   text: 'Which node keeps which key: hash rings, tables and ranges as real systems compute them. Add a node and see what moves.',
   close: 'Back to the run',
   copy: 'Copy the link',
   copyLesson: 'Copy the link with your answer',
   copied: 'Copied',
-  badLink: (why) => `The link could not be opened: ${why}. What is on screen stays as it is; ask for the link again.`,
-  exampleTitle: (title) => `${title}.`,
+  /** `why` is a clause that follows a colon. */
+  badLink: (why: string) =>
+    `The link could not be opened: ${why}. What is on screen stays as it is; ask for the link again.`,
+  /** Precedes the hint on what to watch for. */
+  exampleTitle: (title: string) => `${title}.`,
   examples: 'Open an example',
   example: {
     first: {
@@ -91,12 +96,12 @@ export const en: PlacementViewStrings = {
       title: 'Copies on three racks',
       watch: 'A node is down: whoever comes next along the ring stands in for it, on a rack that has no copy yet.',
     },
-  },
+  } satisfies Record<ExampleId, { readonly title: string; readonly watch: string }>,
   form: 'What is placed, and how',
   first: 'Scheme',
   second: 'Beside it',
   nobody: 'Nothing',
-  source: (source) => `After ${source}.`,
+  source: (source: string) => `After ${source}.`,
   promises: 'Promises:',
   lacks: 'Does not:',
   keys: {
@@ -106,7 +111,7 @@ export const en: PlacementViewStrings = {
       sequential: 'key-0, key-1, …',
       zipf: 'Requests, few keys get most',
       pasted: 'My own',
-    },
+    } satisfies Record<KeyPlan['kind'], string>,
     count: 'How many',
     seed: 'Seed',
     distinct: 'Different keys',
@@ -116,9 +121,12 @@ export const en: PlacementViewStrings = {
   },
   replicas: 'Copies of a key',
   apart: 'Not on the same',
-  aparts: { nothing: 'node', rack: 'rack', zone: 'zone', hdfs: 'rack, as HDFS does' },
+  aparts: { nothing: 'node', rack: 'rack', zone: 'zone', hdfs: 'rack, as HDFS does' } satisfies Record<
+    Plan['apart'],
+    string
+  >,
   members: {
-    title: (count) => `Nodes (${number(count)})`,
+    title: (count: number) => `Nodes (${number(count)})`,
     add: 'Add a node',
     addNamed: 'Add the one of this name',
     many: 'Nodes',
@@ -127,11 +135,11 @@ export const en: PlacementViewStrings = {
     nameHint: 'Name of the next one',
     racks: 'Racks',
     set: 'Begin with these',
-    row: (id, share, up) => `${id}, ${up ? share : 'down'}`,
+    row: (id: string, share: string, up: boolean) => `${id}, ${up ? share : 'down'}`,
   },
   selected: {
     none: 'Click a node, its arc or its bar: then it can be weighed, failed and removed.',
-    title: (id) => `Node ${id}`,
+    title: (id: string) => `Node ${id}`,
     weight: 'Weight',
     lighter: 'Less weight',
     heavier: 'More weight',
@@ -140,14 +148,14 @@ export const en: PlacementViewStrings = {
     fail: 'Fail',
     restore: 'Restore',
     remove: 'Remove',
-    load: (keys, times) => `${number(keys)} requests, ${times} × due`,
+    load: (keys: number, times: string) => `${number(keys)} requests, ${times} × due`,
   },
   history: {
     title: 'What happened',
     beginning: 'Beginning',
     back: 'One change back',
     on: 'One change on',
-    change: (change) => {
+    change: (change: Change): string => {
       switch (change.type) {
         case 'add':
           return `+ ${change.member.id}`;
@@ -168,58 +176,63 @@ export const en: PlacementViewStrings = {
   },
   numbers: {
     moved: 'Moved',
-    movedOf: (moved, keys) => `${number(moved)} of ${number(keys)} keys.`,
+    movedOf: (moved: number, keys: number) => `${number(moved)} of ${number(keys)} keys.`,
     least: 'Fewest possible',
-    leastOf: (even) =>
+    /** What “least” is, and the share that would move if loads followed the weights exactly. */
+    leastOf: (even: number) =>
       `Fewest possible: as many as the nodes have gained. With loads exactly by weight it would be ${percent(even)}.`,
     modulo: 'Hash mod N',
-    needless: (keys) =>
+    /** Counts the keys that moved between nodes that did not change. */
+    needless: (keys: number) =>
       keys === 0
         ? 'None between nodes to which nothing happened.'
         : `${number(keys)} of them between nodes to which nothing happened.`,
     nothingYet: 'Change something, and what moves is counted here.',
     max: 'Most / mean',
     cv: 'Variation (cv)',
-    theory: (cv) => `theory ${cv}`,
+    theory: (cv: string) => `theory ${cv}`,
     memory: 'Memory',
     probes: 'Lookup cost',
     times: 'Computed in',
-    timesOf: (build, assign) => `${build} + ${assign}`,
+    timesOf: (build: string, assign: string) => `${build} + ${assign}`,
     histogram: 'Load of the nodes',
-    histogramOf: (members) => `How many of ${number(members)} nodes carry how many times their share`,
+    histogramOf: (members: number) => `How many of ${number(members)} nodes carry how many times their share`,
     axis: '× its share',
     expected: 'theory',
     counted: 'nodes',
   },
-  picture: (scheme, shape, members, keys) =>
+  picture: (scheme: string, shape: string, members: number, keys: number) =>
     `${scheme}: ${shape}, ${number(members)} ${members === 1 ? 'node' : 'nodes'}, ${number(keys)} different keys`,
   shapes: {
-    ring: (points) => `a ring of ${number(points)} ${points === 1 ? 'point' : 'points'}`,
-    slots: (slots) => `${number(slots)} ${slots === 1 ? 'slot' : 'slots'}`,
-    ranges: (ranges) => `${number(ranges)} ${ranges === 1 ? 'range' : 'ranges'}`,
+    ring: (points: number) => `a ring of ${number(points)} ${points === 1 ? 'point' : 'points'}`,
+    slots: (slots: number) => `${number(slots)} ${slots === 1 ? 'slot' : 'slots'}`,
+    ranges: (ranges: number) => `${number(ranges)} ${ranges === 1 ? 'range' : 'ranges'}`,
     scores: 'a score for every node and key',
   },
-  tip: (id, keys, times) => `${id}: ${number(keys)} requests, ${times} × its share`,
+  tip: (id: string, keys: number, times: string) => `${id}: ${number(keys)} requests, ${times} × its share`,
   follow: {
     title: 'Follow a key',
     label: 'Key',
     hint: 'user:42',
     none: 'Type a key to see how it is looked up, step by step.',
-    copies: (ids) => (ids.length === 0 ? 'Nobody is up.' : `Copies: ${ids.join(', ')}`),
+    copies: (ids: readonly string[]) => (ids.length === 0 ? 'Nobody is up.' : `Copies: ${ids.join(', ')}`),
     stop: 'Stop following',
   },
   lit: 'Light up what moved',
+  /** Under a share, in the middle of a ring. */
   inRing: 'of keys moved',
   working: 'Computing…',
-  failed: (why) => `Nothing can be computed here: ${why}.`,
+  failed: (why: string) => `Nothing can be computed here: ${why}.`,
   percent,
   number,
-  decimal: (value, digits) => value.toFixed(digits),
-  bytes: (value) =>
+  decimal: (value: number, digits: number) => value.toFixed(digits),
+  bytes: (value: number) =>
     value < 1_000
       ? `${Math.round(value)} B`
       : value < 1_000_000
         ? `${(value / 1_000).toFixed(1)} kB`
         : `${(value / 1_000_000).toFixed(1)} MB`,
-  milliseconds: (value) => `${value < 10 ? value.toFixed(1) : Math.round(value)} ms`,
+  milliseconds: (value: number) => `${value < 10 ? value.toFixed(1) : Math.round(value)} ms`,
 };
+
+export type PlacementViewStrings = typeof en;

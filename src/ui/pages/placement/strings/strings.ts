@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { PlacementViewStrings } from './types.ts';
+import { en, type PlacementViewStrings } from './en.ts';
 
 export const placementViewStrings: { readonly [language in Language]: PlacementViewStrings } = { en };

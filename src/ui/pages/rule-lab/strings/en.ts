@@ -1,33 +1,42 @@
-import type { RuleLabStrings } from './types.ts';
+import type { KnownViolation } from '#app/rule-lab/violation.ts';
 
-export const en: RuleLabStrings = {
+export const en = {
   title: 'Rule lab',
   text: 'Every safety rule of every protocol, the law that it guards, and the shortest run known that breaks it once the rule is switched off.',
   close: 'Back to the run',
   search: 'Search rules, laws, sources',
   all: 'All',
-  shown: (rules, of) => (rules === of ? `${of} rules` : `${rules} of ${of} rules`),
-  violated: (rules, of) => (rules === of ? 'a violation of each is known' : `a violation of ${rules} is known`),
+  shown: (rules: number, of: number) => (rules === of ? `${of} rules` : `${rules} of ${of} rules`),
+  /** Counts the rules with a known violation. */
+  violated: (rules: number, of: number) =>
+    rules === of ? 'a violation of each is known' : `a violation of ${rules} is known`,
   none: 'No rule has all of these words.',
   columns: { rule: 'Rule', property: 'Law that breaks', violation: 'Shortest violation known' },
   also: 'also guards',
-  events: (events) => `${events.toLocaleString('en')} ${events === 1 ? 'event' : 'events'}`,
-  choices: (choices) => `${choices.toLocaleString('en')} ${choices === 1 ? 'choice' : 'choices'}`,
-  found: { search: 'exhaustive search', fuzz: 'fuzzing', lesson: 'a scenario varied', plan: 'a plan by hand' },
+  events: (events: number) => `${events.toLocaleString('en')} ${events === 1 ? 'event' : 'events'}`,
+  choices: (choices: number) => `${choices.toLocaleString('en')} ${choices === 1 ? 'choice' : 'choices'}`,
+  found: {
+    search: 'exhaustive search',
+    fuzz: 'fuzzing',
+    lesson: 'a scenario varied',
+    plan: 'a plan by hand',
+  } satisfies Record<KnownViolation['found'], string>,
   foundText: {
     search: 'Every shorter schedule within the bounds of the search was tried.',
     fuzz: 'Found in a random test by chance, then made as small as it would go.',
     lesson: 'Found by varying a scenario of the lab, then made as small as it would go.',
     plan: 'Written by hand, then made as small as it would go.',
-  },
-  seconds: (seconds) => (seconds < 1 ? 'in under a second' : `in ${Math.round(seconds)} s`),
-  seed: (seed) => `seed ${seed}`,
+  } satisfies Record<KnownViolation['found'], string>,
+  seconds: (seconds: number) => (seconds < 1 ? 'in under a second' : `in ${Math.round(seconds)} s`),
+  seed: (seed: number) => `seed ${seed}`,
   unknown: 'None known yet: search for one.',
   watch: 'Watch',
-  watchNamed: (rule) => `Watch the violation without “${rule}”`,
+  watchNamed: (rule: string) => `Watch the violation without “${rule}”`,
   searchNow: 'Search now',
-  searchNamed: (rule) => `Search for a violation without “${rule}”`,
+  searchNamed: (rule: string) => `Search for a violation without “${rule}”`,
   coming: 'This protocol is being loaded.',
   failed: 'This protocol could not be loaded.',
   again: 'Try again',
 };
+
+export type RuleLabStrings = typeof en;

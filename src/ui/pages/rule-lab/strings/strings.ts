@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { RuleLabStrings } from './types.ts';
+import { en, type RuleLabStrings } from './en.ts';
 
 export const ruleLabStrings: { readonly [language in Language]: RuleLabStrings } = { en };

@@ -1,9 +1,9 @@
-import type { TraceViewStrings } from './types.ts';
+import type { TraceFormat } from '#app/traces/trace.ts';
 
 const counted = (count: number, one: string, many = `${one}s`): string =>
   `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
 
-export const en: TraceViewStrings = {
+export const en = {
   title: 'Trace of another program',
   text: 'Logs of servers, traces of etcd-raft, Apalache, Quint and TLC, drawn as runs of the lab are.',
   close: 'Back to the run',
@@ -14,20 +14,22 @@ export const en: TraceViewStrings = {
     'etcd-raft': 'etcd-raft trace',
     itf: 'Trace of states (ITF)',
     tlc: 'Trace of TLC',
-  },
+  } satisfies Record<TraceFormat, string>,
   empty: {
     title: 'No trace is open',
     text: 'Drop a file anywhere on the page, or choose one: a log of servers, with vector clocks (ShiViz, GoVector) or without, an etcd-raft trace, an ITF trace of Apalache or Quint, or an error trace of TLC.',
   },
   reading: 'Reading the file…',
-  size: (events, lanes, arrows) =>
+  /** What is on screen, in a line. */
+  size: (events: number, lanes: number, arrows: number) =>
     `${counted(events, 'event')} on ${counted(lanes, 'lane')}${arrows === 0 ? '' : `, ${counted(arrows, 'arrow')}`}`,
-  loop: (state) => `After the last state it goes on for ever from state ${state}.`,
+  /** Shown for a trace that loops. */
+  loop: (state: number) => `After the last state it goes on for ever from state ${state}.`,
   execution: 'Execution',
-  unnamed: (number) => `number ${number}`,
+  unnamed: (number: number) => `number ${number}`,
   search: 'Search: words, or field:value; all must fit',
   searchHint: 'Search',
-  found: (count, of) => `${count.toLocaleString('en')} of ${of.toLocaleString('en')}`,
+  found: (count: number, of: number) => `${count.toLocaleString('en')} of ${of.toLocaleString('en')}`,
   nextFound: 'Next that fits (N)',
   previousFound: 'One that fits before (Shift+N)',
   collapse: 'Fold quiet runs',
@@ -35,24 +37,26 @@ export const en: TraceViewStrings = {
   zoomOut: 'Zoom out (-)',
   fit: 'Show the whole (F)',
   expression: 'Expression',
-  picture: (events, lanes) =>
+  picture: (events: number, lanes: readonly string[]) =>
     `Space-time diagram of ${counted(events, 'event')} on the lanes ${lanes.slice(0, 12).join(', ')}${lanes.length > 12 ? ' and others' : ''}.`,
+  /** The label of the event slider. */
   walk: 'Event',
   keys: 'Arrow keys go from event to event, [ and ] to causes and effects; + and - zoom, F shows the whole, C folds quiet runs, / searches.',
   nothing: 'no event chosen',
   details: {
     title: 'Details',
     none: 'Choose an event to see all that the file says of it.',
-    at: (lane, place, line) => `${lane}, step ${place}${line > 0 ? `, line ${line}` : ''}`,
-    run: (count, lane) => `${counted(count, 'quiet event')} of ${lane}`,
+    at: (lane: string, place: number, line: number) => `${lane}, step ${place}${line > 0 ? `, line ${line}` : ''}`,
+    run: (count: number, lane: string) => `${counted(count, 'quiet event')} of ${lane}`,
     apart: 'Show them one by one',
     heardFrom: 'After hearing from',
     heardBy: 'Heard of by',
-    shows: (lane, title) => `${lane}: ${title}`,
+    shows: (lane: string, title: string) => `${lane}: ${title}`,
   },
+  /** Texts for state traces. */
   state: {
-    title: (at) => `State ${at}`,
-    was: (text) => `was ${text}`,
+    title: (at: number) => `State ${at}`,
+    was: (text: string) => `was ${text}`,
     new: 'new',
     gone: 'gone',
   },
@@ -76,8 +80,11 @@ export const en: TraceViewStrings = {
     executionsHint: 'Empty if there is one. Its group trace is the name.',
     read: 'Read the log',
     reading: 'Reading…',
+    /** Shown when a slow regular expression cannot be interrupted. */
     unguarded:
       'This page may not have workers here: an expression that takes too long holds it up, and it must be closed then.',
     cancel: 'Cancel',
   },
 };
+
+export type TraceViewStrings = typeof en;

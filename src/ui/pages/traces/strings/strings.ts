@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { TraceViewStrings } from './types.ts';
+import { en, type TraceViewStrings } from './en.ts';
 
 export const traceViewStrings: { readonly [language in Language]: TraceViewStrings } = { en };

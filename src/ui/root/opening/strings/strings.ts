@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { OpeningStrings } from './types.ts';
+import { en, type OpeningStrings } from './en.ts';
 
 export const openingStrings: { readonly [language in Language]: OpeningStrings } = { en };

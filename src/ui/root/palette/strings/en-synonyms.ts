@@ -1,5 +1,11 @@
 /** What people who run or study such systems say, and how the lab says it. */
-import type { Synonym } from './types.ts';
+
+export interface Synonym {
+  /** What people type. */
+  readonly said: readonly string[];
+  /** The terms that the lab uses, with the most likely one first. */
+  readonly means: readonly string[];
+}
 
 const synonym = (said: string, means: string): Synonym => ({ said: said.split(', '), means: means.split(', ') });
 

@@ -1,10 +1,12 @@
 import { synonyms } from './en-synonyms.ts';
-import type { PaletteStrings } from './types.ts';
 
-export const en: PaletteStrings = {
+export type FoundKind = 'protocol' | 'scenario' | 'rule' | 'law' | 'setting' | 'lesson' | 'challenge' | 'claim';
+
+export const en = {
   title: 'Find anything',
   placeholder: 'stale read, crash n2, 500ms cut n1>n2 …',
   empty: 'Nothing found. Try another word for it.',
+  /** Other protocols are still being loaded. */
   coming: 'Other protocols are being loaded …',
   failed: 'Some protocols could not be loaded.',
   again: 'Try again',
@@ -17,12 +19,16 @@ export const en: PaletteStrings = {
     lesson: 'Lesson',
     challenge: 'Challenge',
     claim: 'Common claim',
-  },
-  now: (line) => `Do now: ${line}`,
-  at: (time, line) => `Do at ${time} ms: ${line}`,
+  } satisfies Record<FoundKind, string>,
+  /** A typed plan line, which runs now or at a time in milliseconds. */
+  now: (line: string) => `Do now: ${line}`,
+  at: (time: number, line: string) => `Do at ${time} ms: ${line}`,
+  /** Stop words, which the search ignores. */
   fillers:
     'a an and are can do does for from how i if in is it its my of on or that the there to what when why with'.split(
       ' ',
     ),
   synonyms,
 };
+
+export type PaletteStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { PaletteStrings } from './types.ts';
+import { en, type PaletteStrings } from './en.ts';
 
 export const paletteStrings: { readonly [language in Language]: PaletteStrings } = { en };

@@ -1,6 +1,4 @@
-import type { PresentationStrings } from './types.ts';
-
-export const en: PresentationStrings = {
+export const en = {
   view: 'View',
   views: {
     locks: 'Cluster, locks',
@@ -10,8 +8,11 @@ export const en: PresentationStrings = {
     timeline: 'Time line',
     table: 'Table',
   },
-  logs: (title, epoch) => (epoch === null ? title : `${title} (${epoch} in bold)`),
+  /** `epoch` is the protocol's word for it, such as 'term'. */
+  logs: (title: string, epoch: string | null) => (epoch === null ? title : `${title} (${epoch} in bold)`),
   results: 'Results',
   resultsHint: 'Show or hide the results (Y)',
   leave: 'Leave the presentation (Z)',
 };
+
+export type PresentationStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { PresentationStrings } from './types.ts';
+import { en, type PresentationStrings } from './en.ts';
 
 export const presentationStrings: { readonly [language in Language]: PresentationStrings } = { en };

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { AttachedStrings } from './types.ts';
+import { en, type AttachedStrings } from './en.ts';
 
 export const attachedStrings: { readonly [language in Language]: AttachedStrings } = { en };

@@ -1,11 +1,9 @@
-import type { CompareStrings } from './types.ts';
-
-export const en: CompareStrings = {
+export const en = {
   comparison: 'Comparison',
-  run: (letter) => `Run ${letter}`,
+  run: (letter: string) => `Run ${letter}`,
   violated: 'Violation',
-  keep: (letter) => `Only ${letter}`,
-  keepHint: (letter) => `End the comparison and continue with run ${letter}`,
+  keep: (letter: string) => `Only ${letter}`,
+  keepHint: (letter: string) => `End the comparison and continue with run ${letter}`,
   close: 'End the comparison',
   searching: 'Looking for the first difference …',
   isFirst: 'First difference.',
@@ -16,10 +14,10 @@ export const en: CompareStrings = {
   lockedHint: 'Faults and requests go to both runs. Press to act on one run at a time.',
   unlockedHint: 'Faults and requests go to one run only. Press to act on both.',
   both: 'Both runs',
-  details: (letter) => `Details of ${letter}`,
-  at: (time) => `At ${time}`,
+  details: (letter: string) => `Details of ${letter}`,
+  at: (time: string) => `At ${time}`,
   nodes: 'Where the nodes differ',
-  field: (node, field) => `${node} ${field}`,
+  field: (node: string, field: string) => `${node} ${field}`,
   dialog: {
     title: 'Compare with',
     text: 'This run stays as A. A second run, B, plays beside it on the same clock.',
@@ -27,9 +25,10 @@ export const en: CompareStrings = {
     kinds: { rule: 'Rule', setting: 'Setting', protocol: 'Protocol', branch: 'Branch' },
     submit: 'Compare',
     replace: 'Change this run instead',
-    switched: (isOn) => (isOn ? 'The rule is on in A and off in B.' : 'The rule is off in A and on in B.'),
-    valueIn: (letter) => `Value in ${letter}`,
-    onIn: (letter) => `On in ${letter}`,
+    switched: (isOn: boolean): string =>
+      isOn ? 'The rule is on in A and off in B.' : 'The rule is off in A and on in B.',
+    valueIn: (letter: string) => `Value in ${letter}`,
+    onIn: (letter: string) => `On in ${letter}`,
     sameValue: 'Enter a value that differs from the one in A.',
     sameScript:
       'B gets the same nodes, network, requests and faults. A line such as “crash leader”, in the plan or typed into “Find anything”, means each run’s own leader.',
@@ -40,3 +39,5 @@ export const en: CompareStrings = {
       'This run has no other branch yet. To make one, go back in time and do something else, such as crashing a server.',
   },
 };
+
+export type CompareStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { CompareStrings } from './types.ts';
+import { en, type CompareStrings } from './en.ts';
 
 export const compareStrings: { readonly [language in Language]: CompareStrings } = { en };

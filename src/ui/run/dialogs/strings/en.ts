@@ -1,6 +1,15 @@
-import type { DialogStrings } from './types.ts';
+const formats: { readonly [name: string]: string } = {
+  ndjson: 'Events, a line of JSON each',
+  text: 'Events to read',
+  mermaid: 'Mermaid sequence diagram',
+  shiviz: 'ShiViz log',
+  itf: 'ITF states (Apalache, Quint)',
+  edn: 'What clients saw, EDN (Jepsen, Knossos)',
+  json: 'What clients saw, JSON (elle-cli)',
+  'etcd-raft': 'etcd-raft trace (for its TLA+ specification)',
+};
 
-export const en: DialogStrings = {
+export const en = {
   request: {
     title: 'Send a client request',
     text: 'The client retries and follows redirects until it has an answer or gives up.',
@@ -8,23 +17,25 @@ export const en: DialogStrings = {
     command: 'Command',
     server: 'Ask first',
     anyServer: 'the server that the client would choose',
-    side: (servers, of) => (2 * servers > of ? `Majority: ${servers} of ${of}` : `Cut off: ${servers} of ${of}`),
+    /** Describes one side of a partition. */
+    side: (servers: number, of: number) =>
+      2 * servers > of ? `Majority: ${servers} of ${of}` : `Cut off: ${servers} of ${of}`,
     send: 'Send',
     examples: 'Examples',
   },
   clock: {
-    title: (node) => `The clock of ${node}`,
+    title: (node: string) => `The clock of ${node}`,
     text: 'Its timers and leases use this clock. The other nodes cannot see that it is wrong.',
     rate: 'Rate (1 is correct)',
     jump: 'Jump ahead by (ms)',
     slow: 'Half speed',
     fast: 'Double speed',
   },
-  delay: { title: (packet) => `Delay ${packet}`, by: 'By (ms)' },
+  delay: { title: (packet: string) => `Delay ${packet}`, by: 'By (ms)' },
   link: {
-    title: (a, b) => `The link between ${a} and ${b}`,
+    title: (a: string, b: string) => `The link between ${a} and ${b}`,
     text: 'Slower or lossier than the rest of the network.',
-    there: (a, b) => `Only from ${a} to ${b}`,
+    there: (a: string, b: string) => `Only from ${a} to ${b}`,
     latency: 'Latency (ms)',
     loss: 'Loss (%)',
     asNetwork: 'As the network',
@@ -35,7 +46,7 @@ export const en: DialogStrings = {
   partition: {
     title: 'Partition the cluster',
     text: 'Messages pass inside a group and are lost between groups.',
-    group: (letter) => `Group ${letter}`,
+    group: (letter: string) => `Group ${letter}`,
     shapes: 'Shapes that Jepsen names',
     shape: {
       one: 'One alone',
@@ -46,7 +57,7 @@ export const en: DialogStrings = {
     },
     cut: 'Partition',
     oneGroup: 'Put at least one node into another group.',
-    assign: (node) => `Group of ${node}`,
+    assign: (node: string) => `Group of ${node}`,
     clientsNote: 'Clients keep all their links.',
   },
   network: {
@@ -68,16 +79,18 @@ export const en: DialogStrings = {
     clients: 'Clients',
     seed: 'Seed',
     plan: 'Plan',
-    planHint: (command) => `1500ms request c1 ${command}\n2s crash n1\n3s restart n1`,
-    misfit: (line, why) => `Line ${line}: ${why}`,
-    noTimer: (name, known) => `there is no timer ${name}; one of: ${known.join(', ')}`,
-    setAside: (lines) => (lines === 1 ? 'Turn this line into a comment' : `Turn these ${lines} lines into comments`),
+    planHint: (command: string) => `1500ms request c1 ${command}\n2s crash n1\n3s restart n1`,
+    /** A plan line that the protocol does not understand. */
+    misfit: (line: number, why: string) => `Line ${line}: ${why}`,
+    noTimer: (name: string, known: readonly string[]) => `there is no timer ${name}; one of: ${known.join(', ')}`,
+    setAside: (lines: number) =>
+      lines === 1 ? 'Turn this line into a comment' : `Turn these ${lines} lines into comments`,
     start: 'Start',
     invalid: 'This cannot start yet',
     settings: 'Settings',
-    changed: (count) => (count === 0 ? '' : `${count} changed`),
+    changed: (count: number) => (count === 0 ? '' : `${count} changed`),
     rules: 'Safety rules',
-    off: (count) => (count === 0 ? 'all on' : `${count} off`),
+    off: (count: number) => (count === 0 ? 'all on' : `${count} off`),
     coming: 'This protocol is being loaded …',
     failed: 'This protocol could not be loaded.',
     again: 'Try again',
@@ -91,37 +104,31 @@ export const en: DialogStrings = {
     copy: 'Copy',
     copied: 'Copied',
     working: 'Making the link …',
-    length: (characters) => `${characters.toLocaleString('en')} characters`,
+    length: (characters: number) => `${characters.toLocaleString('en')} characters`,
     long: 'This link is long; some programs cut links over 2,000 characters. A file is safer.',
     tooLong: 'This run is too long for a link. Save it as a file and send that.',
     save: 'Save as a file',
     picture: 'Save a picture…',
     embed: 'Copy HTML to embed',
+    /** A format that is missing from `formats` is shown by its name. */
     exports: {
       label: 'For other programs',
       run: 'Run to export',
       oneRun: 'The link and the file hold both runs. An export for another program holds one.',
-      runNamed: (letter, title) => `${letter}: ${title}`,
+      runNamed: (letter: string, title: string) => `${letter}: ${title}`,
       save: 'Export',
       failed: 'This format could not be made. Try again.',
       expression: 'Regular expression that ShiViz asks for',
       copyExpression: 'Copy the expression',
-      formats: {
-        ndjson: 'Events, a line of JSON each',
-        text: 'Events to read',
-        mermaid: 'Mermaid sequence diagram',
-        shiviz: 'ShiViz log',
-        itf: 'ITF states (Apalache, Quint)',
-        edn: 'What clients saw, EDN (Jepsen, Knossos)',
-        json: 'What clients saw, JSON (elle-cli)',
-        'etcd-raft': 'etcd-raft trace (for its TLA+ specification)',
-      },
+      formats,
     },
   },
   branches: {
     title: 'Names of the branches',
     text: 'A branch begins where you change the past. The old future is kept.',
-    name: (id) => `Branch ${id}`,
+    name: (id: number) => `Branch ${id}`,
     first: 'original run',
   },
 };
+
+export type DialogStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { DialogStrings } from './types.ts';
+import { en, type DialogStrings } from './en.ts';
 
 export const dialogStrings: { readonly [language in Language]: DialogStrings } = { en };

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { FaultStrings } from './types.ts';
+import { en, type FaultStrings } from './en.ts';
 
 export const faultStrings: { readonly [language in Language]: FaultStrings } = { en };

@@ -1,22 +1,28 @@
-import type { GuideStrings } from './types.ts';
-
-export const en: GuideStrings = {
+export const en = {
   guide: 'Guide',
-  step: (step, of) => `Step ${step} of ${of}`,
+  step: (step: number, of: number) => `Step ${step} of ${of}`,
   next: 'Next',
+  /** While the guide is paused, each sentence stays until the reader continues. */
   pause: 'Pause',
   goOn: 'Go on',
   leave: 'Close the guide',
+  /** Shown on a phone, where the guide is collapsed while something is selected. */
   unfold: 'Back to the guide',
   showMe: 'Show me',
-  youSaid: (answer) => `You say ${answer}.`,
+  youSaid: (answer: string) => `You say ${answer}.`,
   right: 'You were right.',
-  wrong: (answer, right) => `You said ${answer}. It was ${right}.`,
-  on: (action, node) => (/\d$/.test(action) ? `${action} on ${node}` : `${action} ${node}`),
-  forTouch: (text) => text.replaceAll('Click', 'Tap'),
+  wrong: (answer: string, right: string) => `You said ${answer}. It was ${right}.`,
+  /** An action with its target: "Crash n1", "Write x = 1 on n1". */
+  on: (action: string, node: string) => (/\d$/.test(action) ? `${action} on ${node}` : `${action} ${node}`),
+  /** Adapts a sentence to touch screens: "Click" becomes "Tap". */
+  forTouch: (text: string) => text.replaceAll('Click', 'Tap'),
   elsewhere: 'After what you did, this run goes another way.',
   back: 'Back to the scenario',
   saw: 'What you saw',
+  /** Replaces content that would give away the answer. */
   hidden: 'Hidden until you answer or go on',
+  /** Marks a scenario that has a question or a task. */
   handsOn: 'hands-on',
 };
+
+export type GuideStrings = typeof en;

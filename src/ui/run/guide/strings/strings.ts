@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { GuideStrings } from './types.ts';
+import { en, type GuideStrings } from './en.ts';
 
 export const guideStrings: { readonly [language in Language]: GuideStrings } = { en };

@@ -10,7 +10,7 @@ import type { OpId } from '#model/protocol.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useTimeline, useStrings } from '#ui/shared/use-lab.ts';
 import { useNow } from '#ui/run/now.ts';
-import type { VerdictStrings } from '#ui/run/panels/strings/types.ts';
+import type { VerdictStrings } from '#ui/run/panels/strings/en-tabs.ts';
 import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 import { goToFirstWrong } from './first-wrong.ts';
 import { OperationEvents } from './OperationEvents.tsx';

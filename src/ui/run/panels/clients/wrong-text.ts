@@ -1,7 +1,7 @@
 /** What the first wrong operation did, and what it would have done. */
 import type { WrongOperation } from '#app/verdicts/verdict.ts';
 import { resultText } from '#model/result.ts';
-import type { VerdictStrings } from '#ui/run/panels/strings/types.ts';
+import type { VerdictStrings } from '#ui/run/panels/strings/en-tabs.ts';
 
 export function wrongText(
   { client, command, result, refused, instead }: WrongOperation,

@@ -6,7 +6,7 @@ import { endsOf, linkId, type Link, type World } from '#model/world.ts';
 import { FaultButtons } from '#ui/run/faults/FaultButtons.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { useNow } from '#ui/run/now.ts';
-import type { SelectedStrings } from '#ui/run/panels/strings/types.ts';
+import type { SelectedStrings } from '#ui/run/panels/strings/en-tabs.ts';
 import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 import { Group, Pair, Pairs } from './Parts.tsx';
 

@@ -3,7 +3,7 @@ import type { PacketId } from '#model/ids.ts';
 import type { Packet } from '#model/world.ts';
 import { endOf } from '#ui/run/timeline/causes.ts';
 import type { Now } from '#ui/run/now.ts';
-import type { LossReason } from '#ui/run/panels/strings/why-types.ts';
+import type { LossReason } from '#ui/run/panels/strings/en-why.ts';
 
 export type Fate =
   | { readonly type: 'future' }

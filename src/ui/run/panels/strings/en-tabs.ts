@@ -1,12 +1,12 @@
 /** The tabs in English. */
-import type { ClientStrings, PropertyStrings, LogStrings, RuleStrings, SelectedStrings, TermStrings } from './types.ts';
+import type { NodeId } from '#model/protocol.ts';
 
-export const logs: LogStrings = {
-  grid: (title) => `${title}: a row for each node, a column for each index`,
+export const logs = {
+  grid: (title: string) => `${title}: a row for each node, a column for each index`,
   help: 'Arrow keys move from entry to entry.',
   nodes: 'Node',
-  entry: (node, text, state) => `${node}, ${text}, ${state}`,
-  nothing: (node, index) => `${node} has no entry at index ${index}`,
+  entry: (node: NodeId, text: string, state: string) => `${node}, ${text}, ${state}`,
+  nothing: (node: NodeId, index: number) => `${node} has no entry at index ${index}`,
   states: {
     local: 'only here so far',
     unsynced: 'not yet on this node’s disk',
@@ -14,40 +14,41 @@ export const logs: LogStrings = {
     applied: 'committed and applied',
     doomed: 'about to be overwritten',
   },
-  snapshot: (node, index, text) => `${node}: entries up to ${index} are in a snapshot: ${text}`,
-  snapshotTo: (index) => `snapshot to ${index}`,
-  snapshotLabel: (index) => `≤ ${index}`,
-  match: (leader, node, index) => `${leader} knows that ${node} matches up to ${index}`,
-  next: (leader, node, index) => `${leader} will send ${node} index ${index} next`,
+  snapshot: (node: NodeId, index: number, text: string) => `${node}: entries up to ${index} are in a snapshot: ${text}`,
+  snapshotTo: (index: number) => `snapshot to ${index}`,
+  snapshotLabel: (index: number) => `≤ ${index}`,
+  match: (leader: NodeId, node: NodeId, index: number) => `${leader} knows that ${node} matches up to ${index}`,
+  next: (leader: NodeId, node: NodeId, index: number) => `${leader} will send ${node} index ${index} next`,
   compared: 'compared',
-  quorum: (index) => `a majority holds index ${index}`,
+  quorum: (index: number) => `a majority holds index ${index}`,
   legend: 'Legend',
-  colour: (epoch) => `number and colour: the entry’s ${epoch}`,
+  /** What an entry's number and colour are. */
+  colour: (epoch: string) => `number and colour: the entry’s ${epoch}`,
   newest: 'newest',
   empty: 'The logs are empty: nobody leads yet.',
 };
 
-export const terms: TermStrings = {
-  chart: (epoch) => `The ${epoch} and the role of every node over time; select a place to travel there`,
-  lead: (epoch) => `Each line is a node: its height is its ${epoch}, a thick line leads.`,
-  spans: (epochs) => `${epochs} and roles as a table`,
+export const terms = {
+  chart: (epoch: string) => `The ${epoch} and the role of every node over time; select a place to travel there`,
+  lead: (epoch: string) => `Each line is a node: its height is its ${epoch}, a thick line leads.`,
+  spans: (epochs: string) => `${epochs} and roles as a table`,
   columns: { node: 'Node', role: 'Role', from: 'From', to: 'To' },
   legend: { leading: 'leads', seeking: 'seeks to lead', following: 'follows', down: 'down' },
-  limited: (shown) => `Only the last ${shown} changes are drawn.`,
+  limited: (shown: number) => `Only the last ${shown} changes are drawn.`,
 };
 
 const result = (text: string): string => (text === '' ? 'nothing' : text);
 
-export const clients: ClientStrings = {
+export const clients = {
   verdict: {
     name: 'Verdict on what clients saw',
-    holds: (operations) =>
+    holds: (operations: number) =>
       operations === 0
         ? 'Linearizable so far: no operation has returned yet'
         : `Linearizable so far (${operations === 1 ? '1 operation' : `${operations} operations`})`,
     wrong: 'Not linearizable',
     asking: 'Checking the whole run',
-    askingText: (ways) =>
+    askingText: (ways: number) =>
       `More than ${ways.toLocaleString('en')} orders of the operations are possible here, too many to follow while the run plays. A search over the whole run decides.`,
     lost: 'Unknown from here on',
     lostText: 'The search over the whole run reached its limit: there are too many orders to try.',
@@ -56,9 +57,10 @@ export const clients: ClientStrings = {
       'starting-disks': 'This run began with disks that do not say what clients had been told before.',
       'no-specification': 'This protocol does not say what clients should see.',
     },
-    returned: (client, command, was, instead) =>
+    /** `instead` lists the results that it could have returned. */
+    returned: (client: NodeId, command: string, was: string, instead: readonly string[]) =>
       `${command} of ${client} returned ${result(was)}. ${instead.length === 0 ? 'No order of the operations explains that' : `In every order that explains the operations before it, it returns ${instead.map(result).join(' or ')}`}.`,
-    refused: (client, command) =>
+    refused: (client: NodeId, command: string) =>
       `${command} of ${client} is said not to have happened, but what was returned before cannot be explained without it.`,
     promised:
       'This run promises its clients linearizability: one operation at a time, each between its call and its return.',
@@ -69,8 +71,9 @@ export const clients: ClientStrings = {
     convergent:
       'Linearizability is not promised here. Promised is convergence: once nobody writes and nothing fails, all copies of a key become equal.',
     convergence: { true: 'Convergence: holds', false: 'Convergence: violated' },
-    toDifference: (seq) => `Go to the violation, event ${seq}`,
-    lostWrites: (count) =>
+    toDifference: (seq: number) => `Go to the violation, event ${seq}`,
+    /** Writes that were acknowledged. */
+    lostWrites: (count: number) =>
       count === 1
         ? 'An acknowledged write is lost: no read can ever return it.'
         : `${count} acknowledged writes are lost: no read can ever return them.`,
@@ -81,8 +84,8 @@ export const clients: ClientStrings = {
       false: 'Sequentially consistent: violated',
       unknown: 'Sequentially consistent: unknown, there are too many orders to try',
     },
-    toWrong: (seq) => `Go to the first wrong operation, event ${seq}`,
-    wrongLater: (seq) => `Will not be linearizable from event ${seq} on`,
+    toWrong: (seq: number) => `Go to the first wrong operation, event ${seq}`,
+    wrongLater: (seq: number) => `Will not be linearizable from event ${seq} on`,
     showOrder: 'Show the order',
     orderHint: 'Draws an order that explains the operations as a line through them in the time line',
     inside: 'What happened inside it',
@@ -90,10 +93,10 @@ export const clients: ClientStrings = {
   },
   none: 'This scenario has no client.',
   request: 'Request…',
-  requestOf: (client) => `Send a request from ${client}`,
-  operations: (count) => (count === 1 ? '1 operation' : `${count} operations`),
+  requestOf: (client: NodeId) => `Send a request from ${client}`,
+  operations: (count: number) => (count === 1 ? '1 operation' : `${count} operations`),
   noOperations: 'No operation yet.',
-  waiting: (since) => `waiting for ${since}`,
+  waiting: (since: string) => `waiting for ${since}`,
   outcomes: { ok: 'ok', fail: 'failed', unknown: 'unknown' },
   outcomeTexts: {
     ok: 'it happened',
@@ -102,7 +105,7 @@ export const clients: ClientStrings = {
   },
 };
 
-export const selected: SelectedStrings = {
+export const selected = {
   nothing: 'Select a node, a message, a link or an operation: on the stage, in the time line, or with the keyboard.',
   details: 'Details',
   clear: 'Clear the selection',
@@ -111,39 +114,40 @@ export const selected: SelectedStrings = {
   memory: 'In memory',
   lostMemory: 'Lost in the crash.',
   noFields: 'Nothing.',
-  unsynced: (writes) =>
+  unsynced: (writes: number) =>
     `${writes === 1 ? '1 write is' : `${writes} writes are`} not forced to disk yet: a power failure may lose ${writes === 1 ? 'it' : 'them'}.`,
   timers: 'Timers',
   noTimers: 'None is running.',
-  remaining: (remaining) => `${remaining} left`,
-  overdue: (by) => `${by} overdue`,
+  remaining: (remaining: string) => `${remaining} left`,
+  overdue: (by: string) => `${by} overdue`,
   clock: 'Own clock',
-  clockReads: (reading, rate) => (rate === 1 ? reading : `${reading}, runs at ${rate} ×`),
-  boots: (boots) => (boots === 1 ? 'started once' : `started ${boots} times`),
-  was: (value) => `was ${value}`,
+  clockReads: (reading: string, rate: number) => (rate === 1 ? reading : `${reading}, runs at ${rate} ×`),
+  boots: (boots: number) => (boots === 1 ? 'started once' : `started ${boots} times`),
+  was: (value: string) => `was ${value}`,
   changed: 'changed in this event',
   threw: 'Its own code threw an error',
-  message: (type, from, to) => `${type} from ${from} to ${to}`,
+  message: (type: string, from: NodeId, to: NodeId) => `${type} from ${from} to ${to}`,
   fields: 'Fields',
-  resetName: (from, to) => `${to}: connection to ${from} lost`,
-  reset: (from, to) =>
+  resetName: (from: NodeId, to: NodeId) => `${to}: connection to ${from} lost`,
+  /** Notifies `to` that its connection to `from` was lost. */
+  reset: (from: NodeId, to: NodeId) =>
     `Not sent by ${from}: the network tells ${to} that its connection to ${from} is lost, and with it all that was still on its way there.`,
-  sent: (at, seq) => `sent at ${at}, event ${seq}`,
-  due: (at, remaining) => `arrives at ${at}, in ${remaining}`,
+  sent: (at: string, seq: number) => `sent at ${at}, event ${seq}`,
+  due: (at: string, remaining: string) => `arrives at ${at}, in ${remaining}`,
   heldFate: 'held: it stays in flight until it is released',
-  notSentYet: (seq) => `not sent yet: event ${seq} will send it`,
-  arrived: (seq) => `delivered in event ${seq}`,
-  lostAt: (seq, reason) => `lost in event ${seq}: ${reason}`,
+  notSentYet: (seq: number) => `not sent yet: event ${seq} will send it`,
+  arrived: (seq: number) => `delivered in event ${seq}`,
+  lostAt: (seq: number, reason: string) => `lost in event ${seq}: ${reason}`,
   unknownFate: 'no longer in flight',
-  link: (a, b) => `Link ${a} – ${b}`,
-  direction: (from, to) => `${from} → ${to}`,
+  link: (a: NodeId, b: NodeId) => `Link ${a} – ${b}`,
+  direction: (from: NodeId, to: NodeId) => `${from} → ${to}`,
   healthy: 'healthy',
   cut: 'cut',
   heldLink: 'held',
-  slow: (latency) => `takes ${latency}`,
-  lossy: (percent) => `loses ${percent}`,
-  inFlight: (count) => (count === 1 ? '1 message in flight' : `${count} messages in flight`),
-  operation: (client, command) => `${client}: ${command}`,
+  slow: (latency: string) => `takes ${latency}`,
+  lossy: (percent: string) => `loses ${percent}`,
+  inFlight: (count: number) => (count === 1 ? '1 message in flight' : `${count} messages in flight`),
+  operation: (client: NodeId, command: string) => `${client}: ${command}`,
   called: 'Called',
   returned: 'Returned',
   outcome: 'Outcome',
@@ -151,10 +155,10 @@ export const selected: SelectedStrings = {
   took: 'Took',
   stillWaiting: 'still waiting',
   notCalledYet: 'At the moment on screen it has not been called yet.',
-  at: (time, seq) => `${time}, event ${seq}`,
+  at: (time: string, seq: number) => `${time}, event ${seq}`,
 };
 
-export const rules: RuleStrings = {
+export const rules = {
   search: 'Search for a violation',
   lab: 'Rule lab',
   intro:
@@ -165,22 +169,26 @@ export const rules: RuleStrings = {
   guards: 'Guards',
   on: 'on',
   off: 'off',
-  ofDefault: (value) => `default ${value}`,
-  outOfRange: (min, max, unit) => `From ${min} to ${max} ${unit}`,
+  ofDefault: (value: string) => `default ${value}`,
+  outOfRange: (min: number, max: number, unit: string) => `From ${min} to ${max} ${unit}`,
   rerun: 'Runs the same scenario again',
   refused: 'The run did not go all the way again',
 };
 
-export const properties: PropertyStrings = {
+export const properties = {
   holds: 'holds',
   broken: 'violated',
   excused: 'did not hold, and is not promised in this run',
   sighted: 'seen',
   unseen: 'not seen yet',
-  violatedAt: (seq) => `Go to the violation, event ${seq}`,
-  sightedAt: (seq) => `Go to where it was seen, event ${seq}`,
-  violatedLater: (seq) => `It will be violated in event ${seq}`,
-  toOperation: (client, command) => `Go to ${command} of ${client}`,
-  summary: (holding, of) =>
+  violatedAt: (seq: number) => `Go to the violation, event ${seq}`,
+  sightedAt: (seq: number) => `Go to where it was seen, event ${seq}`,
+  violatedLater: (seq: number) => `It will be violated in event ${seq}`,
+  /** Links to an operation that is involved in a violation. */
+  toOperation: (client: NodeId, command: string) => `Go to ${command} of ${client}`,
+  summary: (holding: number, of: number) =>
     holding === of ? `All ${of} laws hold at this moment.` : `${holding} of ${of} laws hold at this moment.`,
 };
+
+export type VerdictStrings = (typeof clients)['verdict'];
+export type SelectedStrings = typeof selected;

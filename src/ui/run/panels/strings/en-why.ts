@@ -1,22 +1,28 @@
 /** The why card in English. */
-import { list } from '#app/choices/strings/en.ts';
+import { list, type ChoiceDescription } from '#app/choices/strings/en.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { WhyStrings } from './why-types.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { Refusal } from '#model/refusal.ts';
+import type { MessageView } from '#model/view.ts';
+import type { Loss } from '#model/world.ts';
 
-export const why: WhyStrings = {
+export type LossReason = Loss['why'];
+
+export const why = {
   card: 'Why',
+  /** The label of the resize handle. */
   resize: 'Resize the explanation',
   contradicts: 'A common claim says otherwise:',
   beginning: { title: 'The beginning', text: 'No node has started yet. Press play, or step on.' },
   manual: 'by hand',
   planned: 'planned by the scenario',
-  refusedPlan: (reason) => ({
+  refusedPlan: (reason: Refusal): ChoiceDescription => ({
     title: 'A line of the plan could not be carried out',
     text: `${explainRefusal(reason, 'en')}. The run goes on without it.`,
   }),
-  torn: (node, effects) =>
+  torn: (node: NodeId, effects: number) =>
     `${node} died in the middle of this step, after ${effects === 1 ? 'its first effect' : `${effects} of its effects`}: what came later never happened.`,
-  threw: (node) => `The code of ${node} threw an error, so ${node} crashed:`,
+  threw: (node: NodeId) => `The code of ${node} threw an error, so ${node} crashed:`,
   losses: {
     loss: 'lost on the way',
     cut: 'the link is cut',
@@ -24,28 +30,33 @@ export const why: WhyStrings = {
     drop: 'dropped by hand',
     reset: 'its connection is lost',
     limit: 'too many messages are in flight',
-  },
-  lost: (what, reason) => `${what} will never arrive: ${reason}.`,
-  sent: (type, to) => `Sent ${type} to ${list(to)}.`,
-  changed: (node, field, was, is) => (was === '' ? `${node}, ${field}: ${is}.` : `${node}, ${field}: ${was} → ${is}.`),
-  taken: (kind, from, to, noted) => {
+  } satisfies Record<LossReason, string>,
+  lost: (what: string, reason: string) => `${what} will never arrive: ${reason}.`,
+  sent: (type: string, to: readonly NodeId[]) => `Sent ${type} to ${list(to)}.`,
+  changed: (node: NodeId, field: string, was: string, is: string) =>
+    was === '' ? `${node}, ${field}: ${is}.` : `${node}, ${field}: ${was} → ${is}.`,
+  /** A message that caused no note, response or visible change. `noted` is true if the node's state changed anyway. */
+  taken: (kind: MessageView['kind'], from: NodeId, to: NodeId, noted: boolean): string => {
     if (kind === 'heartbeat' || kind === 'heartbeatReply')
       return `${to} has heard from ${from}. The message says nothing else that is new to it.`;
     return noted
       ? `${to} notes what ${from} says. Nothing else follows from it now.`
       : `It says nothing that is new to ${to}, so ${to} changes nothing and sends nothing.`;
   },
-  idle: (node) => `${node} had nothing to do.`,
-  startsAgain: (node, timer) => `${node} starts its timer again: ${timer}.`,
+  /** A timer that had no visible effect. */
+  idle: (node: NodeId) => `${node} had nothing to do.`,
+  startsAgain: (node: NodeId, timer: string) => `${node} starts its timer again: ${timer}.`,
   ruleOn: 'rule on · toggle to see what breaks',
   ruleOff: 'rule off · switch it on again',
-  ruleTitle: (rule) => `Run the same scenario again with “${rule}” switched over`,
+  ruleTitle: (rule: string) => `Run the same scenario again with “${rule}” switched over`,
   cause: 'To cause',
   effect: 'To effect',
   noCause: 'There is none',
-  violated: (property) => `Violated: ${property}`,
+  violated: (property: string) => `Violated: ${property}`,
   stuck: {
     title: 'Nothing can happen any more',
     text: 'No message is in flight and no timer runs. Restart a node, heal the network, or travel back.',
   },
 };
+
+export type WhyStrings = typeof why;

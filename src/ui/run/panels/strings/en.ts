@@ -1,27 +1,30 @@
 /** The panels in English. */
+import type { NodeId } from '#model/protocol.ts';
+import type { NodeRecord } from '#model/world.ts';
 import { clients, properties, logs, rules, selected, terms } from './en-tabs.ts';
 import { why } from './en-why.ts';
-import type { PanelStrings } from './types.ts';
 
 const plural = (word: string) => `${word.charAt(0).toUpperCase()}${word.slice(1)}s`;
 
-export const en: PanelStrings = {
+export const en = {
   panels: 'What is inside',
   tabs: {
     tables: 'State',
-    terms: (epoch) => plural(epoch),
+    terms: (epoch: string) => plural(epoch),
+    /** Replaces `terms` if the plugin has its own tab with that name. */
     overTime: 'Over time',
     clients: 'Clients',
     selected: 'Selected',
     rules: 'Rules',
     laws: 'Laws',
   },
-  event: (seq) => `event ${seq}`,
-  toEvent: (seq) => `Go to event ${seq}`,
+  event: (seq: number) => `event ${seq}`,
+  toEvent: (seq: number) => `Go to event ${seq}`,
   show: 'Show',
-  more: (count) => `and ${count} more`,
-  node: (id) => `Node ${id}`,
+  more: (count: number) => `and ${count} more`,
+  node: (id: NodeId) => `Node ${id}`,
   down: 'down',
+  /** The rows of the table of costs. */
   costs: {
     sent: 'Messages sent',
     delivered: 'Messages delivered',
@@ -33,8 +36,9 @@ export const en: PanelStrings = {
     writesPer: 'Forced writes per entry',
     bytesPer: 'Bytes per entry',
   },
-  status: { up: 'running', down: 'down', paused: 'paused' },
-  epochOf: (epoch, value) => `${epoch} ${value}`,
+  status: { up: 'running', down: 'down', paused: 'paused' } satisfies Record<NodeRecord['status'], string>,
+  /** For example 'term 3'. `value` is already formatted by the plugin. */
+  epochOf: (epoch: string, value: string) => `${epoch} ${value}`,
   logs,
   terms,
   clients,
@@ -43,3 +47,5 @@ export const en: PanelStrings = {
   properties,
   why,
 };
+
+export type PanelStrings = typeof en;

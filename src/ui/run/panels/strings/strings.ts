@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { PanelStrings } from './types.ts';
+import { en, type PanelStrings } from './en.ts';
 
 export const panelStrings: { readonly [language in Language]: PanelStrings } = { en };

@@ -10,7 +10,7 @@ import type { View, Why } from '#model/view.ts';
 import type { Packet } from '#model/world.ts';
 import { markChanges } from '#ui/run/panels/selected/changed.ts';
 import type { Now } from '#ui/run/now.ts';
-import type { WhyStrings } from '#ui/run/panels/strings/why-types.ts';
+import type { WhyStrings } from '#ui/run/panels/strings/en-why.ts';
 import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 import { viewOf } from '#app/plugins/plugin-view.ts';
 import { choiceText } from '#app/choices/choice-text.ts';

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { PictureStrings } from './types.ts';
+import { en, type PictureStrings } from './en.ts';
 
 export const pictureStrings: { readonly [language in Language]: PictureStrings } = { en };

@@ -5,7 +5,7 @@ import type { Layout } from '#ui/run/stage/geometry/layout.ts';
 import { bearing, laneBetween, type Place, type Point } from '#ui/run/stage/geometry/lane.ts';
 import styles from '#ui/run/stage/stage.module.css';
 import type { Draft } from './use-draw.ts';
-import type { StageStrings } from '#ui/run/stage/strings/types.ts';
+import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 
 function path(points: readonly Point[]): string {
   return points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x},${y}`).join('');

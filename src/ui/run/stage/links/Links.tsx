@@ -12,7 +12,7 @@ import type { Layout } from '#ui/run/stage/geometry/layout.ts';
 import { linkName, linkDeviations } from '#ui/run/stage/names.ts';
 import styles from '#ui/run/stage/stage.module.css';
 import { keyOf } from '#ui/run/stage/interaction/stops.ts';
-import type { StageStrings } from '#ui/run/stage/strings/types.ts';
+import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 
 export type Pair = readonly [NodeId, NodeId];
 

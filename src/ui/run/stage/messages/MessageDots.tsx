@@ -10,7 +10,7 @@ import { laneOf, type Layout } from '#ui/run/stage/geometry/layout.ts';
 import { lookOfMessage } from '#ui/run/looks.ts';
 import { useMoving } from '#ui/run/stage/motion.ts';
 import styles from '#ui/run/stage/stage.module.css';
-import type { StageStrings } from '#ui/run/stage/strings/types.ts';
+import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 
 interface Props {
   readonly flights: readonly Flight[];

@@ -9,7 +9,7 @@ import type { Lane, Point } from '#ui/run/stage/geometry/lane.ts';
 import type { Layout } from '#ui/run/stage/geometry/layout.ts';
 import { MessageSign } from './MessageSign.tsx';
 import styles from '#ui/run/stage/stage.module.css';
-import type { StageStrings } from '#ui/run/stage/strings/types.ts';
+import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 
 /** What of a mark changes with time: written straight to the document. */
 export interface MarkParts {

@@ -13,7 +13,7 @@ import { lookOfMessage } from '#ui/run/looks.ts';
 import { MessageMark, type MarkParts } from './MessageMark.tsx';
 import { useMoving, useReducedMotion } from '#ui/run/stage/motion.ts';
 import { keyOf } from '#ui/run/stage/interaction/stops.ts';
-import type { StageStrings } from '#ui/run/stage/strings/types.ts';
+import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 
 const Crowd = lazyPart(async () => (await import('./MessageDots.tsx')).MessageDots);
 

@@ -11,7 +11,7 @@ import { hasNotStarted, stateName } from '#ui/run/stage/names.ts';
 import { shortResult, type Operation } from './operations.ts';
 import styles from '#ui/run/stage/stage.module.css';
 import { keyOf } from '#ui/run/stage/interaction/stops.ts';
-import type { StageStrings } from '#ui/run/stage/strings/types.ts';
+import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 
 interface Props {
   readonly place: Place;

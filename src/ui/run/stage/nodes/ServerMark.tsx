@@ -14,7 +14,7 @@ import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { hasNotStarted, stateName } from '#ui/run/stage/names.ts';
 import styles from '#ui/run/stage/stage.module.css';
 import { keyOf } from '#ui/run/stage/interaction/stops.ts';
-import type { StageStrings } from '#ui/run/stage/strings/types.ts';
+import type { StageStrings } from '#ui/run/stage/strings/en.ts';
 
 interface Props {
   readonly place: Place;

@@ -1,6 +1,24 @@
-import type { StageStrings } from './types.ts';
+import type { Loss, NodeRecord } from '#model/world.ts';
 
-export const en: StageStrings = {
+/** Marks that the stage draws for every protocol. */
+export type StageMark =
+  | 'down'
+  | 'paused'
+  | 'blocked'
+  | 'held'
+  | 'lost'
+  | 'reset'
+  | 'answerYes'
+  | 'answerNo'
+  | 'crowd'
+  | 'cut'
+  | 'cutOneWay'
+  | 'heldLink'
+  | 'slow'
+  | 'lossy'
+  | 'partition';
+
+export const en = {
   stage: 'Nodes and messages. Arrow keys move between nodes, messages and links; Shift+F10 opens what can be done.',
   hint: 'Drag from node to node to cut · draw a line to partition · click a message to hold · right-click for more',
   hintTouch: 'Drag to cut or partition · hold for more',
@@ -22,11 +40,17 @@ export const en: StageStrings = {
     slow: 'slow link',
     lossy: 'lossy link',
     partition: 'partition: who can still hear whom',
-  },
-  state: { down: 'down', paused: 'paused', unborn: 'not started' },
-  node: (id, ...parts) => [`node ${id}`, ...parts.filter((part) => part !== null)].join(', '),
-  clientLabel: (id) => `client ${id}`,
-  client: (id, state, waiting, queue, holds) =>
+  } satisfies Record<StageMark, string>,
+  /** A node's state, if it is not simply up. */
+  state: { down: 'down', paused: 'paused', unborn: 'not started' } satisfies Record<
+    Exclude<NodeRecord['status'], 'up'> | 'unborn',
+    string
+  >,
+  /** `parts` holds the role, the state and the term, in this order. */
+  node: (id: string, ...parts: readonly (string | null)[]) =>
+    [`node ${id}`, ...parts.filter((part) => part !== null)].join(', '),
+  clientLabel: (id: string) => `client ${id}`,
+  client: (id: string, state: string | null, waiting: string | null, queue: readonly string[], holds?: string) =>
     [
       `client ${id}`,
       ...(state === null ? [] : [state]),
@@ -34,18 +58,23 @@ export const en: StageStrings = {
       waiting === null ? 'idle' : `waiting for ${waiting}`,
       ...queue.map((command) => `then ${command}`),
     ].join(', '),
-  queue: ([first, ...more]) => `then ${first}${more.length === 0 ? '' : `, ${more.length} more`}`,
-  clock: (rate) => `clock ×${rate}`,
-  votes: (role, have, of) => `${role} · ${have}/${of}`,
-  message: (type, from, to, held) => `message ${type} from ${from} to ${to}${held ? ', held' : ''}`,
-  reset: (from, to, held) => `news to ${to} that its connection to ${from} is lost${held ? ', held' : ''}`,
-  link: (a, b, conditions) => [`link between ${a} and ${b}`, ...conditions].join(', '),
+  /** Lists the commands that a client has queued. There is at least one. */
+  queue: ([first, ...more]: readonly string[]) => `then ${first}${more.length === 0 ? '' : `, ${more.length} more`}`,
+  clock: (rate: number) => `clock ×${rate}`,
+  votes: (role: string, have: number, of: number) => `${role} · ${have}/${of}`,
+  message: (type: string, from: string, to: string, held: boolean) =>
+    `message ${type} from ${from} to ${to}${held ? ', held' : ''}`,
+  /** Notifies `to` that its connection to `from` was lost. */
+  reset: (from: string, to: string, held: boolean) =>
+    `news to ${to} that its connection to ${from} is lost${held ? ', held' : ''}`,
+  link: (a: string, b: string, conditions: readonly string[]) =>
+    [`link between ${a} and ${b}`, ...conditions].join(', '),
   conditions: {
     cut: 'cut',
-    cutOneWay: (from, to) => `cut from ${from} to ${to}`,
+    cutOneWay: (from: string, to: string) => `cut from ${from} to ${to}`,
     held: 'held',
-    slow: (min, max) => (min === max ? `${min} ms` : `${min}–${max} ms`),
-    lossy: (percent) => `${percent} % lost`,
+    slow: (min: number, max: number) => (min === max ? `${min} ms` : `${min}–${max} ms`),
+    lossy: (percent: number) => `${percent} % lost`,
   },
   lost: {
     loss: 'lost on the way',
@@ -54,20 +83,22 @@ export const en: StageStrings = {
     drop: 'dropped',
     reset: 'connection lost',
     limit: 'too many in flight',
-  },
-  waiting: (command, millis) => `${command} … ${millis} ms`,
-  returned: (command, outcome) => `${command} → ${outcome}`,
+  } satisfies Record<Loss['why'], string>,
+  waiting: (command: string, millis: number) => `${command} … ${millis} ms`,
+  returned: (command: string, outcome: string) => `${command} → ${outcome}`,
   outcome: { ok: 'ok', fail: 'failed', unknown: 'unknown' },
-  crowd: (more) => `and ${more.toLocaleString('en')} more messages in flight`,
-  groups: (sizes) => `Partition ${sizes}`,
+  crowd: (more: number) => `and ${more.toLocaleString('en')} more messages in flight`,
+  groups: (sizes: string) => `Partition ${sizes}`,
   heal: 'Heal',
   draft: {
-    cut: (a, b) => `Cut ${a} – ${b}`,
-    mend: (a, b) => `Mend ${a} – ${b}`,
-    cutOneWay: (from, to) => `Cut ${from} → ${to} only`,
-    mendOneWay: (from, to) => `Mend ${from} → ${to} only`,
-    cutMany: (links) => (links === 1 ? 'Cut 1 link' : `Cut ${links} links`),
-    partition: (groups) => `Partition ${groups}`,
+    cut: (a: string, b: string) => `Cut ${a} – ${b}`,
+    mend: (a: string, b: string) => `Mend ${a} – ${b}`,
+    cutOneWay: (from: string, to: string) => `Cut ${from} → ${to} only`,
+    mendOneWay: (from: string, to: string) => `Mend ${from} → ${to} only`,
+    cutMany: (links: number) => (links === 1 ? 'Cut 1 link' : `Cut ${links} links`),
+    partition: (groups: string) => `Partition ${groups}`,
     start: 'Esc cancels',
   },
 };
+
+export type StageStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { StageStrings } from './types.ts';
+import { en, type StageStrings } from './en.ts';
 
 export const stageStrings: { readonly [language in Language]: StageStrings } = { en };

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { StripStrings } from './types.ts';
+import { en, type StripStrings } from './en.ts';
 
 export const stripStrings: { readonly [language in Language]: StripStrings } = { en };

@@ -20,7 +20,7 @@ import type { Scene } from './scene.ts';
 import { sceneOf } from './scene-of.ts';
 import { extendTracks, tracksOf, type Tracks } from '#ui/run/timeline/tracks/tracks.ts';
 import { clamped, following, panned, SCALE, timeAt, zoomed } from '#ui/shared/drawing/viewport.ts';
-import type { TimelineStrings } from '#ui/run/timeline/strings/types.ts';
+import type { TimelineStrings } from '#ui/run/timeline/strings/en.ts';
 import { alongOf } from '#ui/shared/drawing/sheet.ts';
 
 /** Longest time a frame may spend on taking in moments, real ms. */

@@ -6,7 +6,7 @@ import { guaranteeOf, type Branch } from '#app/run/branch.ts';
 import { lostAt } from '#app/verdicts/verdict.ts';
 import { resultText } from '#model/result.ts';
 import { fading, hatch } from '#ui/shared/drawing/strokes.ts';
-import type { TimelineStrings } from '#ui/run/timeline/strings/types.ts';
+import type { TimelineStrings } from '#ui/run/timeline/strings/en.ts';
 import { laneAt } from '#ui/shared/drawing/layout.ts';
 import type { Scene } from './scene.ts';
 import type { Bar } from '#ui/run/timeline/tracks/tracks.ts';

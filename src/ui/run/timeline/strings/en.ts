@@ -1,10 +1,48 @@
 import { explainRefusal } from '#model/strings/strings.ts';
-import type { TimelineStrings } from './types.ts';
+import type { Refusal } from '#model/refusal.ts';
+import type { Loss } from '#model/world.ts';
+
+export type LegendMark =
+  | 'leading'
+  | 'seeking'
+  | 'following'
+  | 'learning'
+  | 'request'
+  | 'reply'
+  | 'heartbeat'
+  | 'lost'
+  | 'reset'
+  | 'held'
+  | 'down'
+  | 'paused'
+  | 'band'
+  | 'trouble'
+  | 'ok'
+  | 'fail'
+  | 'unknown'
+  | 'waiting'
+  | 'wrong'
+  | 'involved'
+  | 'order'
+  | 'decided'
+  | 'flag'
+  | 'violation'
+  | 'marker'
+  | 'density';
 
 const ms = (time: number): string => `${Math.round(time)} ms`;
 const list = (names: readonly string[]): string => names.join(', ');
 
-export const en: TimelineStrings = {
+const fates: { readonly [why in Loss['why']]: (ms: number, to: string) => string } = {
+  loss: () => 'lost on the way',
+  cut: (time) => `lost: the link is cut, ${ms(time)}`,
+  down: (time, to) => `lost: ${to} was down at ${ms(time)}`,
+  drop: (time) => `dropped by hand at ${ms(time)}`,
+  limit: () => 'lost: too many messages in flight',
+  reset: (time) => `lost with its connection, ${ms(time)}`,
+};
+
+export const en = {
   toolbar: 'Space-time diagram: tools',
   zoomIn: 'Zoom in (W)',
   zoomOut: 'Zoom out (S)',
@@ -17,53 +55,59 @@ export const en: TimelineStrings = {
   clear: 'Clear the search',
   hideHeartbeats: 'Hide heartbeats',
   legend: 'Legend',
-  summary: (nodes, events, time) =>
+  /** The picture's description for screen readers. */
+  summary: (nodes: readonly string[], events: number, time: number) =>
     `Space-time diagram: ${list(nodes)} as lanes, ${events} events from 0 to ${ms(time)}. The table of events says the same in words.`,
   scrubber: 'Position in the run',
-  position: (event, last, time) => `event ${event} of ${last}, ${ms(time)}`,
-  tick: (time, step) => (step >= 1_000 ? `${time / 1_000} s` : `${Math.round(time * 100) / 100} ms`),
+  position: (event: number, last: number, time: number) => `event ${event} of ${last}, ${ms(time)}`,
+  /** A tick on the time axis. `step` is the distance between ticks in milliseconds. */
+  tick: (time: number, step: number) => (step >= 1_000 ? `${time / 1_000} s` : `${Math.round(time * 100) / 100} ms`),
   ms,
-  epoch: (word, epoch) => `${word} ${epoch}`,
-  epochShort: (word, epoch) => (epoch.length > 2 ? epoch : `${word.slice(0, 1)}${epoch}`),
-  elected: (node) => `${node} leads`,
-  decided: (slot) => `decision ${slot}`,
-  broken: (property) => `broken: ${property}`,
+  /** `epoch` is already formatted by the plugin. */
+  epoch: (word: string, epoch: string) => `${word} ${epoch}`,
+  /** The shortest form: 't2', '3:n2'. */
+  epochShort: (word: string, epoch: string) => (epoch.length > 2 ? epoch : `${word.slice(0, 1)}${epoch}`),
+  elected: (node: string) => `${node} leads`,
+  decided: (slot: string) => `decision ${slot}`,
+  broken: (property: string) => `broken: ${property}`,
   order: 'Show an order of the operations that explains them (O)',
-  troubles: { down: (node) => `${node} down`, paused: (node) => `${node} paused`, clock: (node) => `${node}: clock` },
-  firstWrong: 'the first operation that no order explains',
-  lostWrite: (text) => `${text}, lost`,
-  lostWriteText: 'acknowledged, but lost: no read can ever return it',
-  message: (type, from, to) => `message ${type} from ${from} to ${to}`,
-  reset: (from, to) => `news to ${to} that its connection to ${from} is lost`,
-  sentAt: (time) => `sent at ${ms(time)}`,
-  fates: {
-    loss: () => 'lost on the way',
-    cut: (time) => `lost: the link is cut, ${ms(time)}`,
-    down: (time, to) => `lost: ${to} was down at ${ms(time)}`,
-    drop: (time) => `dropped by hand at ${ms(time)}`,
-    limit: () => 'lost: too many messages in flight',
-    reset: (time) => `lost with its connection, ${ms(time)}`,
+  /** Server faults, shown above the clients' lanes. */
+  troubles: {
+    down: (node: string) => `${node} down`,
+    paused: (node: string) => `${node} paused`,
+    clock: (node: string) => `${node}: clock`,
   },
-  received: (time, took) => `received at ${ms(time)}, after ${ms(took)}`,
-  inFlight: (time) => `in flight, due at ${ms(time)}`,
-  held: (time) => `held since ${ms(time)}`,
+  firstWrong: 'the first operation that no order explains',
+  /** `text` describes the write and its outcome. */
+  lostWrite: (text: string) => `${text}, lost`,
+  lostWriteText: 'acknowledged, but lost: no read can ever return it',
+  message: (type: string, from: string, to: string) => `message ${type} from ${from} to ${to}`,
+  /** Notifies `to` that its connection to `from` was lost. */
+  reset: (from: string, to: string) => `news to ${to} that its connection to ${from} is lost`,
+  sentAt: (time: number) => `sent at ${ms(time)}`,
+  fates,
+  received: (time: number, took: number) => `received at ${ms(time)}, after ${ms(took)}`,
+  inFlight: (time: number) => `in flight, due at ${ms(time)}`,
+  held: (time: number) => `held since ${ms(time)}`,
   waits: 'has arrived, but cannot be received yet',
-  node: (id, role, epoch) => `node ${[id, role, epoch].filter((part) => part !== null && part !== '').join(', ')}`,
+  node: (id: string, role: string, epoch: string | null) =>
+    `node ${[id, role, epoch].filter((part) => part !== null && part !== '').join(', ')}`,
   status: { down: 'down', paused: 'paused', unborn: 'not started' },
-  operation: (command, outcome) => `${command} → ${outcome}`,
+  operation: (command: string, outcome: string) => `${command} → ${outcome}`,
   outcomes: { ok: 'ok', fail: 'failed', unknown: 'unknown', waiting: 'waiting' },
   nothing: 'none',
   flags: 'What was done to the run',
-  flag: (text, time) => `${text}, at ${ms(time)}`,
+  flag: (text: string, time: number) => `${text}, at ${ms(time)}`,
   flagHint: 'Enter opens; Shift with the arrow keys moves it in time',
-  faults: (count) => `${count} actions`,
-  refused: (why) => `not done: ${explainRefusal(why, 'en')}`,
-  failed: (error) => `not done: ${error}`,
+  faults: (count: number) => `${count} actions`,
+  refused: (why: Refusal) => `not done: ${explainRefusal(why, 'en')}`,
+  /** The node's code threw an error. */
+  failed: (error: string) => `not done: ${error}`,
   goThere: 'Go there',
   moveTo: 'Move to, ms',
   move: 'Move',
-  moving: (text, time) => `${text}: to ${ms(time)}, Enter moves it, Escape leaves it`,
-  marker: (time) => `marker at ${ms(time)}`,
+  moving: (text: string, time: number) => `${text}: to ${ms(time)}, Enter moves it, Escape leaves it`,
+  marker: (time: number) => `marker at ${ms(time)}`,
   table: {
     caption: 'Events of the run',
     event: 'Event',
@@ -72,14 +116,14 @@ export const en: TimelineStrings = {
     happened: 'What happened',
     came: 'Result',
     beginning: 'the beginning',
-    boot: (node) => `${node} starts`,
-    fires: (timer) => `${timer} fires`,
+    boot: (node: string) => `${node} starts`,
+    fires: (timer: string) => `${timer} fires`,
     torn: 'torn: the node goes down in the middle of the step',
-    sends: (type, to) => `sends ${type} to ${list(to)}`,
-    loses: (type, to, why) => `${type} to ${to} is lost: ${why}`,
-    becomes: (role) => `becomes ${role}`,
+    sends: (type: string, to: readonly string[]) => `sends ${type} to ${list(to)}`,
+    loses: (type: string, to: string, why: string) => `${type} to ${to} is lost: ${why}`,
+    becomes: (role: string) => `becomes ${role}`,
     none: 'No event fits the search.',
-    goTo: (event) => `Go to event ${event}`,
+    goTo: (event: number) => `Go to event ${event}`,
   },
   whys: {
     loss: 'the network loses it',
@@ -88,8 +132,12 @@ export const en: TimelineStrings = {
     drop: 'dropped by hand',
     reset: 'its connection is lost',
     limit: 'too many messages in flight',
-  },
-  legends: (epoch, said) => [
+  } satisfies Record<Loss['why'], string>,
+  /** `said` holds the plugin's own descriptions of marks. */
+  legends: (
+    epoch: string,
+    said: (mark: LegendMark) => string | null,
+  ): readonly { readonly mark: LegendMark; readonly text: string }[] => [
     { mark: 'leading', text: `${said('leading') ?? 'leader'}, with its ${epoch}; the colour is the ${epoch}` },
     { mark: 'seeking', text: said('seeking') ?? 'seeks to lead' },
     { mark: 'following', text: said('following') ?? 'follows' },
@@ -118,3 +166,5 @@ export const en: TimelineStrings = {
     { mark: 'density', text: 'zoomed out: how much happens' },
   ],
 };
+
+export type TimelineStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { TimelineStrings } from './types.ts';
+import { en, type TimelineStrings } from './en.ts';
 
 export const timelineStrings: { readonly [language in Language]: TimelineStrings } = { en };

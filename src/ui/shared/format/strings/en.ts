@@ -1,19 +1,25 @@
-import type { MeasureStrings } from './types.ts';
+import type { Millis } from '#model/protocol.ts';
 
 const trimmed = (value: number, digits: number): string => String(Number(value.toFixed(digits)));
 
-export const en: MeasureStrings = {
-  duration: (millis) => {
+export const en = {
+  /** '640 ms', '1.284 s', '2 min 5 s'. */
+  duration: (millis: Millis): string => {
     const whole = Math.round(millis);
     if (Math.abs(whole) < 1_000) return `${whole} ms`;
     if (Math.abs(whole) < 120_000) return `${trimmed(whole / 1_000, 3)} s`;
     return `${Math.floor(whole / 60_000)} min ${Math.round((whole % 60_000) / 1_000)} s`;
   },
-  clock: (millis) => `${(millis / 1_000).toFixed(3)} s`,
-  bytes: (count) => {
+  /** A fixed number of digits, for the running clock: '1.280 s'. */
+  clock: (millis: Millis) => `${(millis / 1_000).toFixed(3)} s`,
+  /** '812 B', '31 kB', '2.4 MB'. */
+  bytes: (count: number): string => {
     if (count < 1_000) return `${count} B`;
     if (count < 1_000_000) return `${trimmed(count / 1_000, count < 10_000 ? 1 : 0)} kB`;
     return `${trimmed(count / 1_000_000, 1)} MB`;
   },
-  ratio: (count, by) => (by === 0 ? '–' : trimmed(count / by, count / by < 10 ? 1 : 0)),
+  /** '12', '3.4'; '–' when there is nothing to divide by. */
+  ratio: (count: number, by: number) => (by === 0 ? '–' : trimmed(count / by, count / by < 10 ? 1 : 0)),
 };
+
+export type MeasureStrings = typeof en;

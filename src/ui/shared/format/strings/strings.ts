@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { MeasureStrings } from './types.ts';
+import { en, type MeasureStrings } from './en.ts';
 
 export const measureStrings: { readonly [language in Language]: MeasureStrings } = { en };

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { ReferenceStrings } from './types.ts';
+import { en, type ReferenceStrings } from './en.ts';
 
 export const referenceStrings: { readonly [language in Language]: ReferenceStrings } = { en };

@@ -1,32 +1,32 @@
-import type { ExercisePageStrings } from './types.ts';
-
 const actions = (count: number) => `${count} ${count === 1 ? 'action' : 'actions'}`;
 
-export const en: ExercisePageStrings = {
+export const en = {
   list: {
     title: 'Challenges',
     text: 'A prepared run and a goal. Reach it with as few actions as you can.',
-    best: (count) => `Best known: ${actions(count)}`,
-    yours: (count) => `Yours: ${count}`,
+    best: (count: number) => `Best known: ${actions(count)}`,
+    yours: (count: number) => `Yours: ${count}`,
     finished: 'Finished',
   },
   bar: {
     exercise: 'Exercise',
-    challenge: (number) => `Challenge ${number}`,
-    actions: (count) => `Actions: ${count}`,
-    best: (count) => `Best known: ${count}`,
-    reach: (goal) => `Reach the goal: ${goal}`,
+    challenge: (number: number) => `Challenge ${number}`,
+    actions: (count: number) => `Actions: ${count}`,
+    best: (count: number) => `Best known: ${count}`,
+    reach: (goal: string) => `Reach the goal: ${goal}`,
+    /** A presentation has no card for the selection. */
     howPresented: 'Right-click or hold a node or a message to act on it.',
     how: 'Select a node or a message to act on it, then let the run continue.',
-    yourAnswer: (option) => `Your answer: ${option}`,
-    right: (option) => `Correct. The run shows: ${option}`,
-    shows: (option) => `The run shows: ${option}`,
-    solved: (count) => `Solved with ${actions(count)}.`,
+    yourAnswer: (option: string) => `Your answer: ${option}`,
+    right: (option: string) => `Correct. The run shows: ${option}`,
+    shows: (option: string) => `The run shows: ${option}`,
+    solved: (count: number) => `Solved with ${actions(count)}.`,
     equalsBest: 'No shorter solution is known.',
     beatsBest: 'That is shorter than the best known solution.',
-    outOfReach: (why) => `The goal is out of reach: ${why}. Undo, or start over.`,
-    doesNotCount: (why) => `This run does not count: ${why}. Start over to try again.`,
-    solutionIs: (steps) => `One solution, to type line by line into Find anything: ${steps.join('; ')}`,
+    outOfReach: (why: string) => `The goal is out of reach: ${why}. Undo, or start over.`,
+    doesNotCount: (why: string) => `This run does not count: ${why}. Start over to try again.`,
+    solutionIs: (steps: readonly string[]) =>
+      `One solution, to type line by line into Find anything: ${steps.join('; ')}`,
     showResult: 'Show the result',
     toTask: 'Go to the task',
     run: 'Run',
@@ -47,16 +47,16 @@ export const en: ExercisePageStrings = {
     title: 'Title',
     start: 'Students start at',
     starts: {
-      exercise: (at) => `The start of this exercise (${at} ms)`,
-      screen: (at) => `The moment on screen (${at} ms)`,
-      action: (at) => `Before your first action (${at} ms)`,
-      beginning: (at) => `The beginning (${at} ms)`,
+      exercise: (at: number) => `The start of this exercise (${at} ms)`,
+      screen: (at: number) => `The moment on screen (${at} ms)`,
+      action: (at: number) => `Before your first action (${at} ms)`,
+      beginning: (at: number) => `The beginning (${at} ms)`,
     },
     predict: 'Predict',
     question: 'Question',
     questionExample: 'Who will lead next?',
-    option: (number) => `Option ${number}`,
-    condition: (number) => `Option ${number} is right if`,
+    option: (number: number) => `Option ${number}`,
+    condition: (number: number) => `Option ${number} is right if`,
     addOption: 'Add an option',
     solve: 'Solve',
     task: 'Task',
@@ -88,3 +88,5 @@ export const en: ExercisePageStrings = {
     operations: 'Operations in this run',
   },
 };
+
+export type ExercisePageStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { ExercisePageStrings } from './types.ts';
+import { en, type ExercisePageStrings } from './en.ts';
 
 export const exercisePageStrings: { readonly [language in Language]: ExercisePageStrings } = { en };

@@ -1,6 +1,4 @@
-import type { WorksheetStrings } from './types.ts';
-
-export const en: WorksheetStrings = {
+export const en = {
   button: 'Worksheet…',
   title: 'Worksheet',
   text: 'One page for each question. The answers follow on pages of their own.',
@@ -8,20 +6,22 @@ export const en: WorksheetStrings = {
   lessons: 'Lessons',
   all: 'All lessons',
   core: 'The short course',
-  part: (title) => `${title}: all lessons`,
+  part: (title: string) => `${title}: all lessons`,
   pages: 'Pages',
   contents: { both: 'Questions and answers', questions: 'Questions only', answers: 'Answers only' },
   print: 'Print',
   markdown: 'Save as Markdown',
   working: 'Preparing …',
-  count: (pages) => `${pages} ${pages === 1 ? 'page' : 'pages'}`,
-  failed: (why) => `The worksheet could not be made (${why}). Check the connection, go back and try again.`,
+  count: (pages: number) => `${pages} ${pages === 1 ? 'page' : 'pages'}`,
+  failed: (why: string) => `The worksheet could not be made (${why}). Check the connection, go back and try again.`,
 
-  lesson: (number, title) => `Lesson ${number}: ${title}`,
+  lesson: (number: number, title: string) => `Lesson ${number}: ${title}`,
+  /** The default title. */
   exercise: 'Exercise',
-  answer: (title) => `Answer · ${title}`,
+  answer: (title: string) => `Answer · ${title}`,
   name: 'Name:',
-  option: (index, text) => `(${String.fromCharCode(97 + index)}) ${text}`,
+  /** `index` starts at 0. */
+  option: (index: number, text: string) => `(${String.fromCharCode(97 + index)}) ${text}`,
   reason: 'Your reason:',
   steps: 'Your steps:',
   reasonAndSteps: 'Your reason and your steps:',
@@ -34,8 +34,11 @@ export const en: WorksheetStrings = {
     placed: 'The keys of each node under both schemes',
     moved: 'The same after the change; keys that stayed are pale',
   },
-  moved: (scheme, share) => `${scheme}: ${share} of the keys moved`,
-  logs: (title, epoch) => `${title} by index${epoch === null ? '' : `, ${epoch} in bold`}.`,
+  moved: (scheme: string, share: string) => `${scheme}: ${share} of the keys moved`,
+  logs: (title: string, epoch: string | null) => `${title} by index${epoch === null ? '' : `, ${epoch} in bold`}.`,
+  /** How the state of an entry is shown on paper, and in Markdown. */
   edges: 'Filled: known there to be committed. Dashed: stored. Dotted and shaded: not yet on disk. “…”: in a snapshot.',
   marks: '✓: known there to be committed. ◌: not yet on disk. “…”: in a snapshot.',
 };
+
+export type WorksheetStrings = typeof en;

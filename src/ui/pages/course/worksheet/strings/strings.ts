@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { WorksheetStrings } from './types.ts';
+import { en, type WorksheetStrings } from './en.ts';
 
 export const worksheetStrings: { readonly [language in Language]: WorksheetStrings } = { en };

@@ -1,14 +1,29 @@
 import { namesNode } from '#ui/run/panels/kinds/parts/about.ts';
-import type { KindStrings } from './types.ts';
+import type {
+  Field,
+  GridCell,
+  Lane,
+  LaneMark,
+  LanesPanel,
+  MatrixCell,
+  Rung,
+  Severity,
+  Span,
+  Tone,
+} from '#model/panels.ts';
+import type { NodeId } from '#model/protocol.ts';
+
+export type RungMark = Rung['marks'][number]['kind'];
 
 /** 'n1: promised 2:n1', unless the text says whose it is. */
 const named = (node: string, text: string) => (namesNode(text, node) ? text : `${node}: ${text}`);
 const said = (node: string, what: string, text: string) =>
   namesNode(text, node) ? text : `${node} ${what}${text === '' ? '' : `: ${text}`}`;
 
-export const en: KindStrings = {
+export const en = {
   legend: 'Legend',
-  moods: { plain: '', good: '', warn: 'Attention:', bad: 'Problem:', muted: '' },
+  /** Screen readers announce this in place of the icon. It may be empty. */
+  moods: { plain: '', good: '', warn: 'Attention:', bad: 'Problem:', muted: '' } satisfies Record<Severity, string>,
   tones: {
     idle: 'idle',
     following: 'follows',
@@ -17,49 +32,63 @@ export const en: KindStrings = {
     learning: 'learns',
     blocked: 'blocked',
     down: 'down',
-  },
-  on: { disk: 'on disk', memory: 'in memory' },
+  } satisfies Record<Tone | 'down', string>,
+  on: { disk: 'on disk', memory: 'in memory' } satisfies Record<Field['on'], string>,
   matrix: {
-    grid: (title, columns) => `${title}: a row for each node, a column for each ${columns}`,
+    /** `columns` is a noun such as 'slot'. */
+    grid: (title: string, columns: string) => `${title}: a row for each node, a column for each ${columns}`,
     help: 'Arrow keys move from cell to cell.',
     nodes: 'Node',
-    column: (corner, label) => `${corner} ${label}`,
-    chosenIn: (corner, label, text) => `${corner} ${label}, chosen: ${text}`,
-    nothingChosen: (corner, label) => `${corner} ${label}, nothing chosen yet`,
+    column: (corner: string, label: string) => `${corner} ${label}`,
+    chosenIn: (corner: string, label: string, text: string) => `${corner} ${label}, chosen: ${text}`,
+    nothingChosen: (corner: string, label: string) => `${corner} ${label}, nothing chosen yet`,
     chosen: 'chosen',
-    cell: (node, text, state) => `${named(node, text)}, ${state}`,
-    nothing: (node, corner, label) => `${node} has accepted nothing in ${corner} ${label}`,
+    cell: (node: NodeId, text: string, state: string) => `${named(node, text)}, ${state}`,
+    nothing: (node: NodeId, corner: string, label: string) => `${node} has accepted nothing in ${corner} ${label}`,
     states: {
       accepted: 'accepted, not chosen so far',
       chosen: 'chosen, which this node does not know',
       learned: 'chosen and learned',
       applied: 'chosen, learned and applied',
       doomed: 'accepted, but another value is chosen',
-    },
-    promised: (node, text) => named(node, text),
-    promisedLabel: (epoch) => `promised ${epoch}`,
-    snapshot: (node, text) => named(node, text),
-    snapshotLabel: (upTo) => `≤ ${upTo}`,
+    } satisfies Record<MatrixCell['state'], string>,
+    promised: (node: NodeId, text: string) => named(node, text),
+    /** Used in the bar when the plugin provides only the epoch. */
+    promisedLabel: (epoch: string) => `promised ${epoch}`,
+    snapshot: (node: NodeId, text: string) => named(node, text),
+    snapshotLabel: (upTo: number) => `≤ ${upTo}`,
     arrows: 'Votes that force a value',
   },
   ladder: {
-    rung: (ballot, owner, value, state) => `${ballot} of ${owner}, ${value}, ${state}`,
+    rung: (ballot: string, owner: NodeId, value: string, state: string) => `${ballot} of ${owner}, ${value}, ${state}`,
     open: 'value still open',
-    by: (owner) => `by ${owner}`,
-    states: { preparing: 'collects promises', accepting: 'asks for votes', chosen: 'chosen', abandoned: 'abandoned' },
-    marks: { promised: 'promised', accepted: 'accepted', refused: 'refused', silent: 'has not answered' },
+    by: (owner: NodeId) => `by ${owner}`,
+    states: {
+      preparing: 'collects promises',
+      accepting: 'asks for votes',
+      chosen: 'chosen',
+      abandoned: 'abandoned',
+    } satisfies Record<Rung['state'], string>,
+    marks: {
+      promised: 'promised',
+      accepted: 'accepted',
+      refused: 'refused',
+      silent: 'has not answered',
+    } satisfies Record<RungMark, string>,
     mark: said,
-    safe: (values) => `safe here: ${values}`,
+    safe: (values: string) => `safe here: ${values}`,
   },
   phases: {
     phases: 'Phase',
     inNone: 'in no phase',
-    row: (node, phase, ...more) => `${node}: ${[phase, ...more.filter((part) => part !== '')].join(', ')}`,
-    figure: (label, text, on) => `${label} ${text} ${on}`,
+    /** 'n2: SYNCHRONIZATION, waits for n1'. */
+    row: (node: NodeId, phase: string, ...more: readonly string[]) =>
+      `${node}: ${[phase, ...more.filter((part) => part !== '')].join(', ')}`,
+    figure: (label: string, text: string, on: string) => `${label} ${text} ${on}`,
   },
   lanes: {
     help: 'Arrow keys move along a lane and from lane to lane.',
-    lane: (node, role) => (role === '' ? node : `${node}, ${role}`),
+    lane: (node: NodeId, role: string) => (role === '' ? node : `${node}, ${role}`),
     spans: {
       working: 'working',
       inDoubt: 'in doubt',
@@ -68,7 +97,7 @@ export const en: KindStrings = {
       committed: 'committed',
       aborted: 'aborted',
       down: 'down',
-    },
+    } satisfies Record<Span['kind'], string>,
     marks: {
       forced: 'forced write',
       unforced: 'unforced write',
@@ -78,19 +107,27 @@ export const en: KindStrings = {
       readOnly: 'votes read-only',
       heuristic: 'heuristic decision',
       damage: 'heuristic damage',
-    },
-    locks: { held: 'holds lock', waiting: 'waits for lock' },
-    stretch: (node, what, from, took, over, text) =>
+    } satisfies Record<LaneMark['kind'], string>,
+    locks: { held: 'holds lock', waiting: 'waits for lock' } satisfies Record<Lane['locks'][number]['state'], string>,
+    /** 'n2, in doubt, from 80 ms for 1.2 s so far: …'. */
+    stretch: (node: NodeId, what: string, from: string, took: string, over: boolean, text: string) =>
       `${node}, ${what}, from ${from} ${over ? `for ${took}` : `on, ${took} so far`}${text === '' ? '' : `: ${text}`}`,
-    point: (node, what, at, text) => `${node}, ${what} at ${at}${text === '' ? '' : `: ${text}`}`,
-    decision: { commit: 'commit', abort: 'abort' },
-    decided: (outcome, at, text) => `decision ${outcome} at ${at}: ${text}`,
+    point: (node: NodeId, what: string, at: string, text: string) =>
+      `${node}, ${what} at ${at}${text === '' ? '' : `: ${text}`}`,
+    decision: { commit: 'commit', abort: 'abort' } satisfies Record<
+      NonNullable<LanesPanel['decision']>['outcome'],
+      string
+    >,
+    decided: (outcome: string, at: string, text: string) => `decision ${outcome} at ${at}: ${text}`,
   },
   grid: {
     cell: said,
-    states: { promised: 'promised', accepted: 'accepted', refused: 'refused', silent: 'silent' },
+    states: { promised: 'promised', accepted: 'accepted', refused: 'refused', silent: 'silent' } satisfies Record<
+      GridCell['state'],
+      string
+    >,
     quorums: 'Quorums',
-    quorum: (phase, nodes) => `phase ${phase}: ${nodes.join(' ')}`,
+    quorum: (phase: 1 | 2, nodes: readonly NodeId[]) => `phase ${phase}: ${nodes.join(' ')}`,
     reached: 'reached',
     open: 'not reached',
   },
@@ -101,7 +138,11 @@ export const en: KindStrings = {
     owners: 'Owners',
     share: 'share',
     load: 'load',
-    percent: (share) => `${Math.round(share * 100)} %`,
+    /** A share from 0 to 1. */
+    percent: (share: number) => `${Math.round(share * 100)} %`,
+    /** Shown when there is nothing to count. */
     unknown: '–',
   },
 };
+
+export type KindStrings = typeof en;

@@ -1,5 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { en } from './en.ts';
-import type { KindStrings } from './types.ts';
+import { en, type KindStrings } from './en.ts';
 
 export const kindStrings: { readonly [language in Language]: KindStrings } = { en };
