@@ -9,7 +9,7 @@ export function buildId() {
   const hash = createHash('sha256');
   const files = ['src', 'public'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => folder === 'public' || /(?<!\.test)\.(tsx?|css|mjs)$/.test(name))
+      .filter((name) => folder === 'public' || /(?<!\.test)\.(tsx?|css|mjs)$|(?<!testdata.*)\.json$/.test(name))
       .map((name) => `${folder}/${name.replaceAll('\\', '/')}`),
   );
   for (const name of ['package-lock.json', 'vite.config.ts', 'index.html', ...files.toSorted()])

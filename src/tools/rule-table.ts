@@ -1,9 +1,11 @@
 /**
- * `npm run rules`: the shortest violation known of every rule that can be switched off, for the rule lab. Fuzzes each
- * rule, makes what it finds small, does the same with the scenarios that switch the rule off, and keeps whichever is the
- * shortest, what was known before included. `npm run rules -- raft paxos/back-off` does only those; with a link
- * (`zab/truncate=#s=…`) it takes that run, a plan written by hand, if nothing else is known, and does not hunt.
- * `npm run rules -- recheck raft`, when a protocol has a new rule: hunts only where what is known breaks nothing with it on.
+ * `npm run rules` writes the table of the rule lab: the shortest known violation for every rule that can be switched off.
+ * It searches and fuzzes with each rule off, varies the scenarios that switch the rule off, shrinks what it finds, and
+ * keeps the shortest run, which may be the one already in the table.
+ *
+ * - `npm run rules -- raft paxos/back-off` handles only these protocols and rules.
+ * - `npm run rules -- 'zab/truncate=#s=…'` does not search. It uses the run of this link if no other run is known.
+ * - `npm run rules -- recheck raft`, after a protocol gains a rule, searches only where the stored run no longer fails.
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -15,11 +17,11 @@ import type { RuleTask } from './rule-worker.ts';
 import { workerThread } from '#cli/thread.ts';
 import { violationsFile } from './violations-file.ts';
 
-const FILE = new URL('../app/rule-lab/violations.ts', import.meta.url);
+const FILE = new URL('../app/rule-lab/violations.json', import.meta.url);
 
 const recheck = process.argv.includes('recheck');
 
-/** Every rule there is, in the order of the plugins and of each one's own list. */
+/** All rules, in the order of the plugins and of each plugin's list. */
 async function allRules(): Promise<readonly RuleTask[]> {
   const loaded = await Promise.all(plugins.map(({ load }) => load()));
   return loaded.flatMap(({ protocol: { name }, rules }) =>

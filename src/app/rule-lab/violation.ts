@@ -13,8 +13,8 @@ export interface KnownViolation {
   /** Choices that the default scheduler would not have made: lines of the plan and of the script. */
   readonly choices: number;
   /**
-   * search: exhaustive, so that no shorter one exists within its bounds; fuzz: random tests by the seed; scenario: a scenario of
-   * the plugin, or a variation of one; plan: written by hand, and shrunk.
+   * How the run was found. `search`: by model checking, so no shorter run exists within its bounds. `fuzz`: by a random
+   * test. `lesson`: from one of the protocol's scenarios or a variation of it. `plan`: written manually and then shrunk.
    */
   readonly found: 'search' | 'fuzz' | 'lesson' | 'plan';
   /** Seconds that it took to find on two cores, before it was shrunk. */
