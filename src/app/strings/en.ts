@@ -1,3 +1,4 @@
+import { capitalise, formatNumber } from '#base/english.ts';
 import type { NODE_THREW } from '#checks/fuzz/run.ts';
 import type { PROMISES } from '#checks/properties.ts';
 import type { Fallback } from '#hosts/nodes/open-host.ts';
@@ -8,7 +9,7 @@ export const en = {
   /** The packet with which the kernel reports a lost connection. */
   reset: { type: 'connection lost', label: 'connection lost' },
   /** Turns a clause into a sentence. */
-  sentence: (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('?') ? '' : '.'}`,
+  sentence: (text: string) => `${capitalise(text)}${text.endsWith('?') ? '' : '.'}`,
   moved: (what: string, at: number) => `${what} moved to ${at} ms`,
   /** Violations that a search can find in any protocol. */
   commonProperties: {
@@ -37,10 +38,10 @@ export const en = {
     choice: (what: string) => `“${what}” cannot be done now`,
     noStop: 'There is no landmark ahead.',
     noStopDetail: (events: number) =>
-      `The next ${events.toLocaleString('en')} events bring nothing new. Do something to the run: send a command, cut a link, crash a node.`,
+      `The next ${formatNumber(events)} events bring nothing new. Do something to the run: send a command, cut a link, crash a node.`,
     limit: 'This run is as long as the lab keeps',
     limitDetail: (moments: number) =>
-      `${moments.toLocaleString('en')} events are kept. Travel back and go on from there, or start the scenario again.`,
+      `${formatNumber(moments)} events are kept. Travel back and go on from there, or start the scenario again.`,
     code: 'The lab itself failed',
     plugin: 'This protocol could not be opened',
     link: 'This link could not be opened as it is',

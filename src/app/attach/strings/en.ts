@@ -1,3 +1,4 @@
+import { plural } from '#base/english.ts';
 import type { Loss } from '#model/world.ts';
 import type { PacketId } from '#model/ids.ts';
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
@@ -30,7 +31,7 @@ export const trailEnglish = {
   origin: (server: NodeId, op: OpId, at: Millis) => `a client sent it to ${server} at ${at} ms (${op})`,
   message: (id: PacketId, type: string, sent: Millis, fate: Fate) =>
     `${id} ${type} sent at ${sent} ms, ${fateText(fate)}`,
-  more: (count: number) => `and ${count} more ${count === 1 ? 'message' : 'messages'}`,
+  more: (count: number) => `and ${count} more ${plural(count, 'message')}`,
   notSent: (server: NodeId, reached: readonly NodeId[]) =>
     `it was found in no message to ${server}${reached.length === 0 ? '' : `; it reached ${reached.join(', ')}`}`,
   crashed: (node: NodeId, at: Millis) => `${node} crashed at ${at} ms`,

@@ -1,4 +1,5 @@
 /** What a choice did, in English: one saying for each way in which a world may change. */
+import { joinList } from '#base/english.ts';
 import type { Choice, ChoiceOf } from '#model/choice.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { EventText } from '#model/view.ts';
@@ -17,14 +18,12 @@ export interface ChoiceContext {
   readonly first: boolean;
 }
 
-export const list = (items: readonly string[]) =>
-  items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}`;
 const links = (ids: readonly string[]) => {
   const shown = ids.filter((id) => {
     const [a, b] = id.split('>');
     return !(ids.includes(`${b}>${a}`) && a! > b!);
   });
-  return list(
+  return joinList(
     shown.map((id) => {
       const [a, b] = id.split('>');
       return ids.includes(`${b}>${a}`) ? `${a} – ${b}` : `${a} → ${b}`;

@@ -1,3 +1,4 @@
+import { formatNumber } from '#base/english.ts';
 import { LETTERS, otherSide, type Pair, type Side } from '#app/compare/pair.ts';
 import { resultText } from '#model/result.ts';
 import type { Field } from '#model/panels.ts';
@@ -14,9 +15,7 @@ export type Measure =
   | 'withoutService'
   | 'operations';
 
-const format = new Intl.NumberFormat('en');
-const number = (value: number) => format.format(value);
-const millis = (value: number) => `${number(Math.round(value))} ms`;
+const millis = (value: number) => `${formatNumber(Math.round(value))} ms`;
 const onOff = (on: boolean) => (on ? 'on' : 'off');
 const OUTCOMES = { ok: 'ok', fail: 'failed', unknown: 'unknown' } as const;
 /** Lines that a message quotes. */
@@ -88,20 +87,20 @@ export const en = {
     verdicts: 'Verdicts',
     costs: 'Costs',
     clients: (listed: number, total: number) =>
-      `What clients were told${listed < total ? ` (${listed} of ${number(total)})` : ''}`,
+      `What clients were told${listed < total ? ` (${listed} of ${formatNumber(total)})` : ''}`,
     measures,
     properties: (violated: number) => `${violated === 0 ? 'none' : violated} violated`,
     violated: 'violated',
     linearizable: (verdict: boolean | 'unknown'): string =>
       verdict === 'unknown' ? 'not judged' : verdict ? 'yes' : 'no',
-    number,
+    number: formatNumber,
     millis,
     /** A null outcome means that the operation is pending. */
     outcomes: (outcomes: readonly (Outcome | null)[]): string =>
       (['ok', 'fail', 'unknown', null] as const)
         .flatMap((kind) => {
           const { length } = outcomes.filter((outcome) => outcome === kind);
-          return length === 0 ? [] : [`${number(length)} ${kind === null ? 'waiting' : OUTCOMES[kind]}`];
+          return length === 0 ? [] : [`${formatNumber(length)} ${kind === null ? 'waiting' : OUTCOMES[kind]}`];
         })
         .join(', ') || 'none',
     /** There are two commands if the runs have different commands under that ID. */

@@ -1,3 +1,4 @@
+import { quantity } from '#base/english.ts';
 import type { ChallengeId } from '#app/exercises/challenges.ts';
 import type { StartChange } from '#app/exercises/start-change.ts';
 import type { Obstacle } from '#checks/goals/obstacles.ts';
@@ -24,7 +25,7 @@ export const en = {
     solvesItself: (at: Millis) => `reached at ${at} ms without any action: students only have to press Play`,
     unsolved: 'not reached by doing nothing, nor in your run; try the exercise to be sure that it can be solved',
     solved: (at: Millis, actions: number) =>
-      `your run reaches it at ${at} ms with ${actions} ${actions === 1 ? 'action' : 'actions'}; doing nothing does not`,
+      `your run reaches it at ${at} ms with ${quantity(actions, 'action')}; doing nothing does not`,
   },
   changes: {
     cluster: 'the run has another protocol, cluster, network or seed',

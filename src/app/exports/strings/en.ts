@@ -1,3 +1,4 @@
+import { plural } from '#base/english.ts';
 import type { Loss } from '#model/world.ts';
 
 export const en = {
@@ -14,7 +15,7 @@ export const en = {
     /** `events` is the number of events omitted at the end. */
     cut: (events: number) => `Mermaid draws no more. ${events} events follow.`,
     /** Shown when only one execution of an imported trace is drawn. */
-    otherExecutions: (count: number) => `The file has ${count} more ${count === 1 ? 'execution' : 'executions'}.`,
+    otherExecutions: (count: number) => `The file has ${count} more ${plural(count, 'execution')}.`,
   },
   /** Shown when a run is too long for the format. */
   firstStates: (states: number, all: number) =>

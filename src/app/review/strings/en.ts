@@ -1,4 +1,5 @@
 /** English. */
+import { joinList } from '#base/english.ts';
 import type { Decisions } from '#app/review/decisions.ts';
 import type { RunQuestion } from '#app/review/question.ts';
 import type { Problem } from '#app/state.ts';
@@ -14,8 +15,6 @@ interface DecisionParams {
   readonly value: { promises: readonly NodeId[]; earlier: readonly NodeId[] };
   readonly sync: { learner: NodeId; peerZxid: number; min: number; max: number };
 }
-
-const list = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
 const decisions: {
   readonly [id in keyof Decisions]: {
@@ -48,7 +47,7 @@ const decisions: {
   },
   value: {
     given: (node, { promises, earlier }) =>
-      `${node} is about to end phase 1 with promises of ${list(promises)}. So far ${list(earlier) || 'nobody'} voted.`,
+      `${node} is about to end phase 1 with promises of ${joinList(promises)}. So far ${joinList(earlier) || 'nobody'} voted.`,
     ask: (node) => `May ${node} choose the value freely?`,
     options: { own: 'Yes', reported: 'No' },
   },
@@ -79,7 +78,7 @@ export const en = {
   },
   transaction: {
     given: (yes: readonly NodeId[], no: readonly NodeId[]) =>
-      `${list(yes)} voted yes${no.length === 0 ? '' : `, ${list(no)} voted no`}.`,
+      `${joinList(yes)} voted yes${no.length === 0 ? '' : `, ${joinList(no)} voted no`}.`,
     ask: (node: NodeId) => `What does ${node} do next?`,
     commits: 'Commit',
     aborts: 'Abort',

@@ -1,3 +1,4 @@
+import { formatNumber } from '#base/english.ts';
 import type { Plain, Setting } from '#model/protocol.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { LoadError, LoadErrorKind } from './load-error.ts';
@@ -6,7 +7,7 @@ const loadErrors: {
   readonly [K in LoadErrorKind]: (loadError: Extract<LoadError, { readonly kind: K }>) => string;
 } = {
   damaged: ({ detail }) => `it cannot be read: ${detail.en}`,
-  'too-large': ({ limit }) => `it is too large: more than ${limit.toLocaleString('en')} characters`,
+  'too-large': ({ limit }) => `it is too large: more than ${formatNumber(limit)} characters`,
   'newer-version': ({ version, newest }) =>
     `it was made by a newer version of the lab (format ${version}; this one reads formats up to ${newest})`,
   'unknown-protocol': ({ name, known }) => `there is no protocol '${name}'; one of: ${known.join(', ')}`,
@@ -73,10 +74,9 @@ export const en = {
   },
   /** `length` is the length of the link in characters. */
   size: {
-    long: (length: number) =>
-      `This link has ${length.toLocaleString('en')} characters. Some programs cut links after 2,000`,
+    long: (length: number) => `This link has ${formatNumber(length)} characters. Some programs cut links after 2,000`,
     tooLong: (length: number) =>
-      `This run needs a link of ${length.toLocaleString('en')} characters, which many programs cut. Save it as a file instead`,
+      `This run needs a link of ${formatNumber(length)} characters, which many programs cut. Save it as a file instead`,
   },
 };
 

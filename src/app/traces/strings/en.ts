@@ -1,3 +1,4 @@
+import { formatNumber } from '#base/english.ts';
 import type { TraceProblem } from '#checks/traces/trace-error.ts';
 
 export const en = {
@@ -38,9 +39,9 @@ function said(wrong: TraceProblem): string {
     case 'no-states':
       return 'There is no state in this file';
     case 'too-many':
-      return `There are more than ${wrong.limit.toLocaleString('en')} events; take a part of the file`;
+      return `There are more than ${formatNumber(wrong.limit)} events; take a part of the file`;
     case 'too-long':
-      return `The file has more than ${wrong.limit.toLocaleString('en')} characters; take a part of it`;
+      return `The file has more than ${formatNumber(wrong.limit)} characters; take a part of it`;
     case 'too-slow':
       return wrong.known
         ? `Reading took longer than ${wrong.seconds} seconds and was given up; a shorter piece of the file may be read`

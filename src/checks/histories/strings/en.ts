@@ -1,5 +1,5 @@
-/** 1,000,000 */
-const grouped = (count: number): string => String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
+import { formatNumber } from '#base/english.ts';
+
 const EVENT = '{:process 0, :type :invoke, :f :read, :value nil}';
 
 export const historyErrorsEnglish = {
@@ -53,7 +53,7 @@ export const historyErrorsEnglish = {
   unknownInput: (text: string) =>
     `the input ${text} names no operation; give it a field op, such as "get" or "put", and a key and a value where it has them`,
   tooMany: (count: number, most: number) =>
-    `the history has ${grouped(count)} operations, and at most ${grouped(most)} are read; check a part of it, or each key by itself`,
+    `the history has ${formatNumber(count)} operations, and at most ${formatNumber(most)} are read; check a part of it, or each key by itself`,
   noStart: (model: string) => `${model} always starts with nothing`,
   badStart: (model: string, text: string, example: string) =>
     `${model} cannot start with '${text}'; write for example ${example}`,

@@ -1,11 +1,12 @@
 /** English for workloads. */
+import { capitalise, quantity } from '#base/english.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { PropertyParams } from '#protocols/attached/verify/calls.ts';
 import { printJson } from '#protocols/attached/node/json.ts';
 import type { Shape } from '#protocols/attached/node/replies.ts';
 import type { FieldKind } from '#protocols/attached/node/requests.ts';
 import type { NoteParams } from '#protocols/attached/node/state.ts';
-import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { propertyTexts } from '#protocols/kit/strings/texts.ts';
 
 const LONGEST = 200;
@@ -96,7 +97,7 @@ export const workloadProperties = propertyTexts<PropertyParams>(
     CommittedOffsets: ({ op, server, key, listed, offset, committed }) =>
       `${server} lists offset ${listed} of key ${shown(key)} as committed (${op}), but clients have committed ${committed === null ? 'nothing' : `at most ${committed}`}. A consumer that begins there misses offset ${offset}.`,
     Isolation: ({ anomaly, title, transactions, reasons }) =>
-      `${anomaly}: ${title}. ${transactions.map(([name, op, steps]) => `${name} is ${op} (${steps})`).join('; ')}. ${capitalised(reasons.join('; '))}.`,
+      `${anomaly}: ${title}. ${transactions.map(([name, op, steps]) => `${name} is ${op} (${steps})`).join('; ')}. ${capitalise(reasons.join('; '))}.`,
     Availability: ({ op, server, ok, of, required }) =>
       required === 100
         ? `${op}, a request to ${server}, did not succeed; all must.`

@@ -1,4 +1,5 @@
 /** English for what the master and the clients' library did, and why. */
+import { plural } from '#base/english.ts';
 import type { EventKind, Refusal, Right } from '#protocols/chubby/node/messages.ts';
 import type { ChubbyRule, NoteParams } from '#protocols/chubby/node/notes.ts';
 import { list } from '#protocols/kit/strings/en-phrases.ts';
@@ -105,7 +106,7 @@ export const englishNotes = noteTexts<NoteParams, ChubbyRule>({
     { client, file, created, ephemeral, rights, events },
     node,
   ) => `${node} ${created ? 'creates and opens' : 'opens'} ${file} for ${client}
-    The handle has the ${rights.length === 1 ? 'right' : 'rights'} ${list(rights)}${events ? ', and subscribes to events' : ''}. ${node} keeps it in memory only.
+    The handle has the ${plural(rights.length, 'right')} ${list(rights)}${events ? ', and subscribes to events' : ''}. ${node} keeps it in memory only.
     ${ephemeral ? `${file} is ephemeral: it is deleted when no client has it open or locked.` : ''}`,
   'handle-closed': ({ client, file }, node) => `${node} closes the handle of ${client} on ${file}
     It raises no more events for that handle.`,

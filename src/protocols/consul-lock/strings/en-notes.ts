@@ -1,6 +1,7 @@
 /** English for what Consul's servers and clients did, and why. */
+import { quantity } from '#base/english.ts';
 import type { ConsulRule, NoteParams } from '#protocols/consul-lock/node/notes.ts';
-import { isOrAre, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { isOrAre, list } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 
 const REASONS = {

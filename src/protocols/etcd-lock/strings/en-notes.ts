@@ -1,6 +1,7 @@
 /** English for what etcd's servers and clients did, and why. */
+import { quantity } from '#base/english.ts';
 import type { EtcdRule, NoteParams } from '#protocols/etcd-lock/node/notes.ts';
-import { isOrAre, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { isOrAre, list } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 
 export const englishNotes = noteTexts<NoteParams, EtcdRule>({

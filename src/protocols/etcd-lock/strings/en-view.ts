@@ -1,6 +1,6 @@
 /** English for what stands beside etcd's servers, on messages and in its tables. */
+import { quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { callViewEnglish } from '#protocols/locks/strings/en-calls.ts';
 
 export const englishView = {

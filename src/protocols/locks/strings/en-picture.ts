@@ -1,4 +1,5 @@
 /** English for the picture of locks. */
+import { joinList } from '#base/english.ts';
 import type { LockPanel } from '#model/panels.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { list } from '#protocols/kit/strings/en-phrases.ts';
@@ -28,8 +29,6 @@ const during = (from: Millis, to: Millis | null) =>
   to === null ? `since ${time(from)}` : `from ${time(from)} to ${time(to)}`;
 const asReader = (mode: Mode) => (mode === 'shared' ? ' as a reader' : '');
 const withToken = (token: number | null) => (token === null ? '' : ` with token ${token}`);
-const either = (all: readonly string[]) =>
-  all.length < 2 ? all.join() : `${all.slice(0, -1).join(', ')} or ${all.at(-1)}`;
 const serviceName = (server: NodeId | null) => server ?? 'the service';
 
 const ENDINGS: { readonly [why in Ending]: string } = {
@@ -170,7 +169,10 @@ export const englishPicture = {
     never: (property: string) => `“${property}” is not promised.`,
     anyFault: (property: string) => `“${property}” is promised only without faults.`,
     after: (property: string, kinds: readonly DisturbanceKind[]) =>
-      `“${property}” is not promised after ${either(kinds.map((kind) => englishDisturbances[kind](null)))}.`,
+      `“${property}” is not promised after ${joinList(
+        kinds.map((kind) => englishDisturbances[kind](null)),
+        'or',
+      )}.`,
     met: (property: string, at: Millis, { kind, node }: Disturbance) =>
       `“${property}” did not hold at ${time(at)}. It is not promised after ${englishDisturbances[kind](node)}, so this is no violation.`,
   },

@@ -1,6 +1,7 @@
 /** English with the nodes, slots and ballots of the moment: what happened and why, and how the violation of a property reads. */
+import { plural, quantity } from '#base/english.ts';
 import { ballotLabel } from '#protocols/ballots/node/ballot.ts';
-import { inBallot, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { inBallot, list } from '#protocols/kit/strings/en-phrases.ts';
 import { propertyTexts, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/multi-paxos/verify/properties.ts';
 import type { MultiPaxosRule } from '#protocols/multi-paxos/verify/rules.ts';
@@ -10,7 +11,7 @@ type Off = readonly MultiPaxosRule[];
 
 /** `slot 4`, `slots 4 and 6`. */
 export function slots(numbers: readonly number[]): string {
-  return `${numbers.length === 1 ? 'slot' : 'slots'} ${list(numbers)}`;
+  return `${plural(numbers.length, 'slot')} ${list(numbers)}`;
 }
 
 /** What a phase 1 is about: one slot, or all of them. */

@@ -1,4 +1,5 @@
 /** English for what stands beside nodes, on messages, in panels and in the legend. */
+import { quantity } from '#base/english.ts';
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { asTyped } from '#protocols/kit/strings/texts.ts';
 import { slots } from './en-sentences.ts';
@@ -18,8 +19,8 @@ export const englishView = {
     down: 'down',
   },
   badges: {
-    reads: (count: number) => (count === 1 ? '1 waiting read' : `${count} waiting reads`),
-    queue: (count: number) => (count === 1 ? '1 waiting command' : `${count} waiting commands`),
+    reads: (count: number) => quantity(count, 'waiting read'),
+    queue: (count: number) => quantity(count, 'waiting command'),
     hole: (slot: number) => `waits for slot ${slot}`,
     backsOff: (failures: number) => (failures === 1 ? 'backs off' : `backs off (${failures}×)`),
     catchesUp: 'catches up',
@@ -104,7 +105,7 @@ export const englishView = {
     window: (node: NodeId, used: number, window: number, first: number) =>
       used === 0
         ? `${node} has no slot open; the next is slot ${first}`
-        : `${node} has ${used} of at most ${window} ${window === 1 ? 'slot' : 'slots'} open, from slot ${first} on`,
+        : `${node} has ${used} of at most ${quantity(window, 'slot')} open, from slot ${first} on`,
     stuck: (node: NodeId, hole: number, decided: readonly number[]) =>
       `${node} knows ${slots(decided)} as decided, but slot ${hole} is still open`,
     behind: (node: NodeId, knows: number, decided: number) =>
@@ -126,9 +127,7 @@ export const englishView = {
   },
   cost: {
     measured: (commands: number) =>
-      commands === 0
-        ? 'in this run: nothing decided yet'
-        : `in this run: ${commands} ${commands === 1 ? 'command' : 'commands'}`,
+      commands === 0 ? 'in this run: nothing decided yet' : `in this run: ${quantity(commands, 'command')}`,
     theory: (rung: string, current: boolean, thrifty: boolean) =>
       `${current ? 'theory of this variant' : 'theory'}: ${rung}${thrifty ? ', thrifty' : ''}`,
     variants: {

@@ -1,11 +1,12 @@
 /** English for what stands beside nodes, on messages, in panels and in the legend. */
+import { capitalise } from '#base/english.ts';
 import type { Rung } from '#model/panels.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark } from '#model/view.ts';
 import type { rolesOf } from '#protocols/paxos/node/roles.ts';
 import type { MessageOf, ServerState } from '#protocols/paxos/node/state.ts';
 import { ballotLabel, type Ballot } from '#protocols/ballots/node/ballot.ts';
-import { inBallot, capitalised, list } from '#protocols/kit/strings/en-phrases.ts';
+import { inBallot, list } from '#protocols/kit/strings/en-phrases.ts';
 import { asTyped } from '#protocols/kit/strings/texts.ts';
 
 const STATES = {
@@ -104,7 +105,7 @@ export const englishView = {
     /** null: no quorum has promised yet. */
     safe: (values: Safe | null) => (values === null ? 'not known yet' : safe(values)),
     rung: (ballot: Ballot, owner: NodeId, value: string | null, state: Rung['state']) =>
-      capitalised(
+      capitalise(
         `${inBallot(ballot)} of ${owner}: ${value === null ? 'no value yet' : `“${value}”`}, ${STATES[state]}`,
       ),
   },

@@ -1,6 +1,7 @@
 /** English for the why card: what a server did and why, with the terms and indices of the moment. */
+import { capitalise, plural, quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { capitalised, hasOrHave, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { hasOrHave, list } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { RaftRule } from '#protocols/raft/verify/rules.ts';
 import type { NoteParams } from '#protocols/raft/node/notes.ts';
@@ -57,7 +58,7 @@ const keepsVote = (term: number, off: Off) =>
     : `forgets any vote of term ${term}, because the rule that it keeps it is off`;
 
 /** The reason behind an id; an id without words is shown as it is, with spaces. */
-const reason = (why: string) => capitalised(REASONS[why] ?? why.replaceAll('-', ' '));
+const reason = (why: string) => capitalise(REASONS[why] ?? why.replaceAll('-', ' '));
 
 const REASONS: { readonly [why: string]: string } = {
   'no-voter-left': 'no voter would be left',
@@ -169,7 +170,7 @@ export const englishNotes = noteTexts<NoteParams, RaftRule>({
     The new entries follow entry ${prevLogIndex} of term ${prevLogTerm}, but ${node}’s entry ${prevLogIndex} is of term ${ownTerm}.
     Its answer names entry ${hintIndex} of term ${hintTerm}, so that ${from} can skip whole terms.`,
   'log-truncated': ({ from, index, ownTerm, term, removed }, node, off) => `${node} deletes ${entries(removed)}
-    Its entry ${index} is of term ${ownTerm}, but the leader’s is of term ${term}. It deletes ${removed === 1 ? 'it' : 'it and all that follow'}, and takes the entries of ${from} instead.${off.length === 0 ? ' Nothing that was deleted was committed.' : ''}`,
+    Its entry ${index} is of term ${ownTerm}, but the leader’s is of term ${term}. It deletes ${plural(removed, 'it', 'it and all that follow')}, and takes the entries of ${from} instead.${off.length === 0 ? ' Nothing that was deleted was committed.' : ''}`,
   'conflict-kept': ({ from, index, ownTerm, term }, node) => `${node} keeps a conflicting entry
     Its entry ${index} is of term ${ownTerm}, that of ${from} is of term ${term}. The rule that deletes conflicting entries is off.
     ${node} will confirm entries that it does not have.`,

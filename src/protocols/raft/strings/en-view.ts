@@ -1,9 +1,10 @@
 /** English for what stands beside nodes, on messages, in panels and in the legend. */
+import { quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { LegendMark } from '#model/view.ts';
 import { asTyped } from '#protocols/kit/strings/texts.ts';
 import type { Configuration } from '#protocols/raft/node/state.ts';
-import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { list } from '#protocols/kit/strings/en-phrases.ts';
 
 /** The voters, both halves of a joint configuration. */
 export const voters = (now: readonly NodeId[], old: readonly NodeId[] | null) =>

@@ -1,6 +1,6 @@
 /** English for what stands beside master and replicas, on their messages and in their table. */
+import { quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { redisViewEnglish } from '#protocols/redis/strings/en-view.ts';
 
 export const englishView = {

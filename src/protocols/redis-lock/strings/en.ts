@@ -1,4 +1,5 @@
 /** English for a lock on one Redis master. */
+import { plural } from '#base/english.ts';
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { scenarioTexts, noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { commonScenariosEnglish } from '#protocols/locks/strings/en-scenarios.ts';
@@ -22,7 +23,7 @@ export type RedisLockStrings = ServiceStrings<{
 }>;
 
 const keysNamed = (locks: readonly string[]) =>
-  locks.length === 0 ? 'no key' : `the ${locks.length === 1 ? 'key' : 'keys'} ${list(locks)}`;
+  locks.length === 0 ? 'no key' : `the ${plural(locks.length, 'key')} ${list(locks)}`;
 
 const notes = noteTexts<ReplicationNotes>({
   'change-copied': ({ lock, holder, offset }, node) => `${node} copies change ${offset} of its master

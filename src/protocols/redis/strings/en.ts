@@ -1,4 +1,5 @@
 /** English for what both locks on Redis share: the notes of keys and clients, settings and timers. */
+import { plural } from '#base/english.ts';
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { noteTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
 import type { Failure, KeyNotes, LibraryNotes } from '#protocols/redis/node/notes.ts';
@@ -7,7 +8,7 @@ import type { REDIS_SETTINGS } from '#protocols/redis/node/settings.ts';
 type Count = { readonly agreed: number; readonly of: number };
 
 const agreement = ({ agreed, of }: Count) =>
-  of === 1 ? 'The master has agreed.' : `${agreed} of ${of} masters ${agreed === 1 ? 'has' : 'have'} agreed.`;
+  of === 1 ? 'The master has agreed.' : `${agreed} of ${of} masters ${plural(agreed, 'has', 'have')} agreed.`;
 
 const reckoning = ({ elapsed, drift, validity }: Omit<LibraryNotes['lock-extended'], 'lock'>) =>
   elapsed === null
@@ -16,7 +17,7 @@ const reckoning = ({ elapsed, drift, validity }: Omit<LibraryNotes['lock-extende
 
 const FAILURES: { readonly [why in Failure]: (count: Count) => string } = {
   refused: ({ of }) =>
-    of === 1 ? 'The master has refused.' : 'So many masters have refused that the rest are not enough.',
+    plural(of, 'The master has refused.', 'So many masters have refused that the rest are not enough.'),
   timeout: ({ agreed, of }) =>
     of === 1
       ? 'No answer has come in time.'

@@ -1,10 +1,11 @@
 /** English for what servers do, and why: as coordinators, as replicas, and when they join and leave. */
+import { capitalise, plural, quantity } from '#base/english.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { RingRule } from '#protocols/ring/verify/rules.ts';
 import { DEPTH } from '#protocols/ring/node/merkle.ts';
 import type { NoteParams } from '#protocols/ring/node/notes.ts';
-import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
-import { hasOrHave, itOrThem, versions, writtenValue } from './en-phrases.ts';
+import { hasOrHave, list } from '#protocols/kit/strings/en-phrases.ts';
+import { itOrThem, versions, writtenValue } from './en-phrases.ts';
 
 type Off = readonly RingRule[];
 
@@ -36,7 +37,7 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
     It does not store ${key}, and either knows no server to forward the request to, or the request was forwarded too often.`,
   'writes-version': ({ op, key, value, seen, beside, actor }, node, off) => `${node} creates a new version of ${key}
     ${writes(op, value)}. ${replaced(seen, actor, off)} The version gets the next number of ${actor}.
-    ${beside.length === 0 ? '' : `${capitalised(versions(beside))} ${beside.length === 1 ? 'stays as a sibling' : 'stay as siblings'}, because the client had not read ${itOrThem(beside)}.`}`,
+    ${beside.length === 0 ? '' : `${capitalise(versions(beside))} ${plural(beside.length, 'stays as a sibling', 'stay as siblings')}, because the client had not read ${itOrThem(beside)}.`}`,
   'stamps-version': ({ op, key, value, at }, node, off) => `${node} writes ${key} with timestamp ${at}
     ${writes(op, value)}. The timestamp is the time of ${node}’s own clock.
     ${allOn(off, 'greatest-timestamp') ? 'The greatest timestamp wins, whichever write comes last.' : ''}`,
@@ -57,7 +58,7 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
   'ack-not-counted': ({ op, from, home }, node) => `${node} does not count the copy of ${from}
     ${from} has stored ${op}${home === null ? '' : ` for ${home}`}, but is not one of the servers to which the key belongs.`,
   'write-done': ({ op, key, nodes, needs }, node, off) => `${node} acknowledges ${op}
-    ${allOn(off, 'hints-do-not-count') ? `${list(nodes)} ${hasOrHave(nodes)} stored ${key}` : `It counts ${list(nodes)} for ${key}, and counts hints, too`}. W = ${needs} ${needs === 1 ? 'is' : 'are'} needed.`,
+    ${allOn(off, 'hints-do-not-count') ? `${list(nodes)} ${hasOrHave(nodes)} stored ${key}` : `It counts ${list(nodes)} for ${key}, and counts hints, too`}. W = ${quantity(needs, 'is', 'are')} needed.`,
   'write-done-early': ({ op, key, nodes, needs }, node) => `${node} acknowledges ${op} too early
     Only ${list(nodes)} ${hasOrHave(nodes)} stored ${key}, but W = ${needs}. The rule that waits for W copies is off.`,
   'asks-for-reads': ({ op, key, to, needs }, node, off) => `${node} reads ${key} from ${list(to)}
@@ -73,9 +74,9 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
     Only ${list(nodes)} ${hasOrHave(nodes)} answered for ${key}, but R = ${needs}.
     The client will ask again.`,
   repairs: ({ op, key, to }, node) => `${node} repairs ${key} on ${list(to)}
-    The read ${op} found ${to.length === 1 ? 'an old copy' : 'old copies'} there, so ${node} sends the current one (read repair).`,
+    The read ${op} found ${plural(to.length, 'an old copy', 'old copies')} there, so ${node} sends the current one (read repair).`,
   'leaves-stale': ({ op, key, nodes }, node) => `${node} does not repair ${key} on ${list(nodes)}
-    The read ${op} found ${nodes.length === 1 ? 'an old copy' : 'old copies'} there, but the rule of read repair is off.`,
+    The read ${op} found ${plural(nodes.length, 'an old copy', 'old copies')} there, but the rule of read repair is off.`,
   'request-again': ({ client, seq }, node) => `${node} ignores a repeated request
     It has already received operation ${seq} of ${client}, or a later one.`,
   'loses-patience': ({ op, nodes, answered }, node) => `${node} stops waiting for ${op}
@@ -88,7 +89,7 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
 
   // Replicas
   'keeps-copy': ({ key, from, ids, fell }, node) => `${node} stores ${key}
-    It comes from ${from}. ${node} now has ${versions(ids)}${fell.length === 0 ? '' : `, which ${ids.length === 1 ? 'replaces' : 'replace'} ${versions(fell)}`}.`,
+    It comes from ${from}. ${node} now has ${versions(ids)}${fell.length === 0 ? '' : `, which ${plural(ids.length, 'replaces', 'replace')} ${versions(fell)}`}.`,
   'keeps-for': ({ key, from, home }, node) => `${node} stores ${key} for ${home}
     ${from} could not reach ${home}. ${node} keeps the copy apart from its own keys, with a hint that it belongs to ${home}.`,
   'knew-already': ({ key, from }, node) => `${node} already has this version of ${key}
@@ -98,7 +99,7 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
 
   // Suspicion and hints
   suspects: ({ nodes }, node) => `${node} suspects ${list(nodes)}
-    ${nodes.length === 1 ? 'It has' : 'They have'} not answered, and may be down. ${node} does not tell the other servers.
+    ${plural(nodes.length, 'It has', 'They have')} not answered, and may be down. ${node} does not tell the other servers.
     It sends ${itOrThem(nodes)} a ping from time to time.`,
   'trusts-again': ({ node: other, hints }, node) => `${node} no longer suspects ${other}
     It has received a message from ${other}${hints === 0 ? '' : `, for which it keeps ${quantity(hints, 'key')}`}.`,
@@ -119,7 +120,7 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
   'trees-equal': ({ peer, compared }, node, off) => `${node} finds no difference from ${peer}
     ${compared === 1 ? 'The hash is' : `All ${compared} hashes are`} equal.${allOn(off, 'hash-versions') ? '' : ' They cover only keys, so versions may still differ.'}`,
   'trees-differ': ({ peer, compared, differ, depth }, node) => `${node} finds a difference from ${peer}
-    ${differ} of ${quantity(compared, 'hash', 'hashes')} ${differ === 1 ? 'differs' : 'differ'}, ${depth === 0 ? 'at the root' : `${quantity(depth, 'level')} below the root`}.
+    ${differ} of ${quantity(compared, 'hash', 'hashes')} ${plural(differ, 'differs', 'differ')}, ${depth === 0 ? 'at the root' : `${quantity(depth, 'level')} below the root`}.
     ${depth === DEPTH ? 'Only the keys under these leaves are exchanged.' : 'Only the hashes below are compared next.'}`,
   exchanges: (
     { peer, leaves, keys },
@@ -152,17 +153,17 @@ export const englishNotes = noteTexts<NoteParams, RingRule>({
   'serves-unready': ({ arcs }, node) => `${node} joins the ring without data
     It owns ${quantity(arcs, 'range')} at once, but has received none of the keys. The rule that it fetches them first is off.`,
   'hands-over': ({ keys, to, why }, node) => `${node} sends ${list(keys)} to ${list(to)}
-    ${why === 'leaving' ? `${node} is leaving, and ${to.length === 1 ? `${to[0]} takes` : 'they take'} its place.` : `By the ring ${keys.length === 1 ? 'this key belongs' : 'these keys belong'} there and not to ${node}.`}`,
+    ${why === 'leaving' ? `${node} is leaving, and ${to.length === 1 ? `${to[0]} takes` : 'they take'} its place.` : `By the ring ${plural(keys.length, 'this key belongs', 'these keys belong')} there and not to ${node}.`}`,
   'handed-over': ({ key, to }, node) => `${node} has handed over ${key}
     ${list(to)} ${hasOrHave(to)} confirmed it.`,
   'drops-unasked': ({ keys }, node) => `${node} deletes ${list(keys)}
-    By the ring ${keys.length === 1 ? 'this key no longer belongs' : 'these keys no longer belong'} to it. Whether the owners have ${itOrThem(keys)} is not checked, because the rule is off.`,
+    By the ring ${plural(keys.length, 'this key no longer belongs', 'these keys no longer belong')} to it. Whether the owners have ${itOrThem(keys)} is not checked, because the rule is off.`,
   'has-left': ({ keys }, node) => `${node} has left the ring
     ${keys === 0 ? 'It had no keys.' : `The new owners have confirmed ${keys === 1 ? 'its key' : `all of its ${keys} keys`}.`}`,
   removes: ({ node: other }, node) => `${node} removes ${other} permanently
     Its ranges now belong to the next servers on the ring.`,
   'learns-removed': ({ keys }, node, off) => `${node} learns that it was removed
-    ${keys === 0 ? 'It has no keys left.' : `It still has ${quantity(keys, 'key')}${allOn(off, 'keep-until-handed-over') ? `, and sends ${keys === 1 ? 'it' : 'them'} to the owners` : ''}.`}`,
+    ${keys === 0 ? 'It has no keys left.' : `It still has ${quantity(keys, 'key')}${allOn(off, 'keep-until-handed-over') ? `, and sends ${plural(keys, 'it', 'them')} to the owners` : ''}.`}`,
 
   // Boot
   restarted: ({ keys, hints, version }, node) => `${node} restarts

@@ -1,10 +1,9 @@
 /** Parts of sentences that the English string tables share. */
 
+import { plural } from '#base/english.ts';
 import { list } from '#protocols/kit/strings/en-phrases.ts';
 
-export const hasOrHave = (items: readonly unknown[]) => (items.length > 1 ? 'have' : 'has');
-
-export const itOrThem = (items: readonly unknown[]) => (items.length === 1 ? 'it' : 'them');
+export const itOrThem = (items: readonly unknown[]) => plural(items.length, 'it', 'them');
 
 export const percent = (share: number) => `${Math.round(share * 1_000) / 10}%`;
 

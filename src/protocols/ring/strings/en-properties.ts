@@ -1,8 +1,9 @@
 /** English for the properties: what each promises, and how its violation reads with the nodes and versions of the moment. */
+import { plural, quantity } from '#base/english.ts';
 import { propertyTexts } from '#protocols/kit/strings/texts.ts';
 import type { PropertyParams } from '#protocols/ring/verify/properties.ts';
-import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
-import { hasOrHave, operation, versions, writtenValue } from './en-phrases.ts';
+import { hasOrHave, list } from '#protocols/kit/strings/en-phrases.ts';
+import { operation, versions, writtenValue } from './en-phrases.ts';
 
 export const englishProperties = propertyTexts<PropertyParams>(
   {
@@ -58,7 +59,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
         ? `${node} no longer has ${versions([version])} of ${key}, although no writer of ${versions(found)} had read it.`
         : `${node} keeps ${versions([version])} of ${key} as a sibling of ${versions([other ?? ''])}, whose writer had read it.`,
     WriteQuorum: ({ node, key, version, value, holders, needs }) =>
-      `${node} acknowledges ${operation(version)} of ${key} (${writtenValue(value)}), but only ${holders.length} of ${needs} needed disks ${holders.length === 1 ? 'has' : 'have'} it${holders.length === 0 ? '' : `: ${list(holders)}`}.`,
+      `${node} acknowledges ${operation(version)} of ${key} (${writtenValue(value)}), but only ${holders.length} of ${needs} needed disks ${plural(holders.length, 'has', 'have')} it${holders.length === 0 ? '' : `: ${list(holders)}`}.`,
     AckOnDisk: ({ node, key, to }) => `${node} confirms ${key} to ${to}, but has not forced it to disk.`,
     Durable: ({ node, key, version, value }) =>
       `${operation(version)} of ${key} (${writtenValue(value)}) was acknowledged, but is on no disk since ${node} has lost it.`,

@@ -1,10 +1,11 @@
 /** English for what the view says beside nodes, on messages and in the panels. */
+import { plural, quantity } from '#base/english.ts';
 import type { RingKey } from '#model/panels.ts';
 import { commandText } from '#protocols/ring/node/commands.ts';
 import { answerOf, type Item } from '#protocols/ring/node/items.ts';
 import { versionOf } from '#protocols/ring/node/membership.ts';
 import type { MessageOf, Request } from '#protocols/ring/node/state.ts';
-import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { percent } from './en-phrases.ts';
 
 type Nodes = readonly string[];
@@ -61,14 +62,14 @@ export const englishView = {
     owner: (node: string, status: string, share: number, keys: number) =>
       `${node}, ${status}: first for ${percent(share)} of the ring; ${quantity(keys, 'key')} on its disk`,
     arc: (share: number, natural: Nodes, future: Nodes | null, others: Nodes) =>
-      `${percent(share)} of the ring, stored by ${list(natural)}${future === null ? '' : `; soon by ${list(future)}`}${others.length === 0 ? '' : `; ${list(others)} ${others.length === 1 ? 'does' : 'do'} not know this yet`}`,
+      `${percent(share)} of the ring, stored by ${list(natural)}${future === null ? '' : `; soon by ${list(future)}`}${others.length === 0 ? '' : `; ${list(others)} ${plural(others.length, 'does', 'do')} not know this yet`}`,
     key: (key: string, state: RingKey['state'], servers: Nodes, hinted: Nodes) =>
       `${key}, stored by ${list(servers)}: ${
         {
           agreed: 'the copies are equal',
           differs: 'the copies differ',
           siblings: 'several concurrent values',
-          hinted: `${list(hinted)} ${hinted.length === 1 ? 'keeps' : 'keep'} it for another server`,
+          hinted: `${list(hinted)} ${plural(hinted.length, 'keeps', 'keep')} it for another server`,
           lost: 'an acknowledged write is lost',
         }[state]
       }`,

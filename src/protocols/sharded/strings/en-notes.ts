@@ -1,11 +1,12 @@
 /** English for notes: moves of shards, transactions, and clients. Raft's notes have the name of their group in front. */
+import { capitalise, plural, quantity } from '#base/english.ts';
 import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { RAFT_NOTES } from '#protocols/sharded/verify/rules.ts';
 import type { NoteParams } from '#protocols/sharded/node/notes.ts';
 import { shortTid } from '#protocols/sharded/node/log-text.ts';
 import type { ShardedRule } from '#protocols/sharded/verify/rules.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
-import { capitalised, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { shardsText } from './en-view.ts';
 
 const BUSY = {
@@ -63,14 +64,14 @@ const own = noteTexts<NoteParams, ShardedRule>({
   'map-not-newer': ({ config, have }, node) => `${node} keeps configuration ${have}
     It has received configuration ${config}, which is not newer. It waits before it asks again.`,
   'config-made': ({ config, by, moved }, node) => `${node} creates configuration ${config}: ${by}
-    ${moved.length === 0 ? 'No shard moves.' : `${capitalised(shardsText(moved))} ${moved.length === 1 ? 'gets' : 'get'} a new owner; all others stay.`}
+    ${moved.length === 0 ? 'No shard moves.' : `${capitalise(shardsText(moved))} ${plural(moved.length, 'gets', 'get')} a new owner; all others stay.`}
     The groups will ask for it.`,
   'config-told': ({ client, config, owners }, node) => `${node} sends ${client} configuration ${config}
     ${owners === '' ? 'No group has joined.' : `Shards of each group: ${owners}.`} This is the newest one, because the query went through the log of the controller.`,
   'admin-refused': ({ client, why }, node) => `${node} refuses the command of ${client}
-    ${capitalised(ADMIN[why] ?? why.replaceAll('-', ' '))}.`,
+    ${capitalise(ADMIN[why] ?? why.replaceAll('-', ' '))}.`,
   'config-waits': ({ group, config, tids }) => `${group} does not apply configuration ${config} yet
-    It takes away or changes a shard on which ${names(tids)} ${tids.length === 1 ? 'is' : 'are'} prepared. ${group} applies it after the decision, and begins no new transaction on that shard.`,
+    It takes away or changes a shard on which ${names(tids)} ${plural(tids.length, 'is', 'are')} prepared. ${group} applies it after the decision, and begins no new transaction on that shard.`,
   'config-applied': ({ group, config, pulls, leaves }, _node, off) => `${group} applies configuration ${config}
     ${changesText(pulls, leaves, off)}`,
   pulls: ({ group, shard, config, of }, node) => `${node} asks ${of} for shard ${shard}
@@ -80,7 +81,7 @@ const own = noteTexts<NoteParams, ShardedRule>({
   gives: ({ shard, config, to, keys }, node, off) => `${node} sends shard ${shard} to ${to}
     It has ${quantity(keys, 'key')}, and has not changed since configuration ${config} was applied. ${allOn(off, 'delete-after-ack') ? `The copy is kept until ${to} has the shard.` : 'The copy is deleted at once, because the rule that it is kept is off.'}`,
   installed: ({ group, shard, of, keys }, node, off) => `${group} has shard ${shard}
-    Its ${quantity(keys, 'key')} from ${of} ${keys === 1 ? 'is' : 'are'} now in the log of ${group}, on a majority of its disks.${allOn(off, 'sessions-move-with-shard') ? '' : ' The sessions of the clients are not, because the rule is off.'} ${node} asks ${of} to delete its copy.`,
+    Its ${quantity(keys, 'key')} from ${of} ${plural(keys, 'is', 'are')} now in the log of ${group}, on a majority of its disks.${allOn(off, 'sessions-move-with-shard') ? '' : ' The sessions of the clients are not, because the rule is off.'} ${node} asks ${of} to delete its copy.`,
   deleted: ({ group, shard, to }, node, off) => `${group} deletes its copy of shard ${shard}
     ${allOn(off, 'delete-after-ack') ? `${to} has the shard in its log.` : `Whether ${to} has received the shard is not known.`} ${node} confirms the deletion.`,
   settled: ({ group, shard, config }, _node, off) => `The move of shard ${shard} is complete
@@ -92,7 +93,7 @@ const own = noteTexts<NoteParams, ShardedRule>({
       ? `${group} votes yes on ${shortTid(tid)}
         The prepare record is in its log${allOn(off, 'locks-until-decision') ? ' and its keys are locked' : ''}, so a new leader of ${group} will know of it, too. ${node} sends the vote to ${coordinator}.`
       : `${group} votes no on ${shortTid(tid)}
-        ${why === null ? 'It cannot prepare the transaction' : capitalised(OBJECTIONS[why])}. ${node} sends the vote to ${coordinator}.`,
+        ${why === null ? 'It cannot prepare the transaction' : capitalise(OBJECTIONS[why])}. ${node} sends the vote to ${coordinator}.`,
   counted: ({ group, tid, of, yes, missing }) =>
     yes
       ? `${group} receives a yes from ${of} on ${shortTid(tid)}
@@ -100,7 +101,7 @@ const own = noteTexts<NoteParams, ShardedRule>({
       : `${group} receives a no from ${of} on ${shortTid(tid)}
         One no is enough: it aborts the transaction.`,
   decided: ({ group, tid, outcome, why, participants }) => `${group} decides: ${outcome} ${shortTid(tid)}
-    ${why === null ? '' : `${capitalised(OBJECTIONS[why])}. `}The decision is in the log of ${group}, so a new leader will know it, too. It is sent to ${list(participants, 'none')}.`,
+    ${why === null ? '' : `${capitalise(OBJECTIONS[why])}. `}The decision is in the log of ${group}, so a new leader will know it, too. It is sent to ${list(participants, 'none')}.`,
   obeyed: ({ group, tid, outcome, coordinator, found }) =>
     found
       ? `${group} ${outcome === 'commit' ? 'commits' : 'aborts'} ${shortTid(tid)}
@@ -125,7 +126,7 @@ const names = (tids: readonly string[]) => list(tids.map(shortTid), 'none');
 
 function changesText(pulls: readonly number[], leaves: readonly number[], off: Off): string {
   const stops = leaves.length === 0 ? [] : [`From this entry of its log on it does not serve ${shardsText(leaves)}.`];
-  const them = pulls.length === 1 ? 'it' : 'them';
+  const them = plural(pulls.length, 'it', 'them');
   const fetches =
     pulls.length === 0
       ? []

@@ -1,16 +1,16 @@
 /** English for what stands beside nodes, on messages, in panels and in the legend. */
+import { plural, quantity } from '#base/english.ts';
 import type { LegendMark } from '#model/view.ts';
 import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { asTyped } from '#protocols/kit/strings/texts.ts';
-import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { list } from '#protocols/kit/strings/en-phrases.ts';
 
 const raft = raftGroupStrings.en;
 /** Groups have no learners and no snapshots, and votes are not shown. */
 const { learning: _, votes: __, snapshot: ___, ...legend } = raft.view.legend;
 
 /** `shard 3`, `shards 3 and 7`. */
-export const shardsText = (shards: readonly number[]) =>
-  `${shards.length === 1 ? 'shard' : 'shards'} ${list(shards, 'none')}`;
+export const shardsText = (shards: readonly number[]) => `${plural(shards.length, 'shard')} ${list(shards, 'none')}`;
 
 const led = (leader: string | null) => (leader === null ? 'no leader' : `leader ${leader}`);
 
@@ -93,7 +93,7 @@ export const englishView = {
     keeps: (group: string, shard: number, to: string) =>
       `${group} still has a copy of shard ${shard}, which moves to ${to}.`,
     waits: (group: string, config: number, tids: readonly string[]) =>
-      `${group} applies configuration ${config} when ${list(tids)} ${tids.length === 1 ? 'is' : 'are'} decided.`,
+      `${group} applies configuration ${config} when ${list(tids)} ${plural(tids.length, 'is', 'are')} decided.`,
     behind: (group: string, config: number, newest: number) =>
       `${group} has configuration ${config}; the newest is ${newest}.`,
     inDoubt: (group: string, tid: string, coordinator: string, keys: readonly string[]) =>

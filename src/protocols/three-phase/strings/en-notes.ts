@@ -1,5 +1,6 @@
 /** English for the why card: the three phases and how they end; silence, elections and recovery. The numbers are those of the moment. */
-import { hasOrHave, isOrAre, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { plural, quantity } from '#base/english.ts';
+import { hasOrHave, isOrAre, list } from '#protocols/kit/strings/en-phrases.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { ThreePhaseRule } from '#protocols/three-phase/verify/rules.ts';
 import type { NoteParams } from '#protocols/three-phase/node/notes.ts';
@@ -110,8 +111,8 @@ export const englishNotes = noteTexts<NoteParams, ThreePhaseRule>({
     { tid, missing, why },
     node,
   ) => `${node} assumes that ${list(missing)} ${hasOrHave(missing)} crashed
-    ${list(missing)} did not ${why === 'acks' ? 'acknowledge' : 'answer'} in time in ${tid}, so ${node} decides without ${missing.length === 1 ? 'it' : 'them'}.
-    This is wrong if ${missing.length === 1 ? 'it is' : 'they are'} only slow or cannot be reached.`,
+    ${list(missing)} did not ${why === 'acks' ? 'acknowledge' : 'answer'} in time in ${tid}, so ${node} decides without ${plural(missing.length, 'it', 'them')}.
+    This is wrong if ${plural(missing.length, 'it is', 'they are')} only slow or cannot be reached.`,
   blocked: ({ tid, here, commit, abort, of }, node) => `${node} cannot decide ${tid}
     ${here} of ${of} sites can be counted. A commit needs ${commit} committable sites, an abort ${abort} abortable ones.
     It tries again later.`,
@@ -210,7 +211,7 @@ export const englishNotes = noteTexts<NoteParams, ThreePhaseRule>({
   'total-failure': ({ tid, group }, node, off) =>
     allOn(off, 'last-to-fail-decides')
       ? `${node} begins to decide ${tid} after a total failure
-    ${list(group)} ${hasOrHave(group)} recovered, and believed no other site up when ${group.length === 1 ? 'it' : 'they'} crashed. So the last to fail is among them, and they can decide.`
+    ${list(group)} ${hasOrHave(group)} recovered, and believed no other site up when ${plural(group.length, 'it', 'they')} crashed. So the last to fail is among them, and they can decide.`
       : `${node} begins to decide ${tid} after a restart
     ${list(group)} ${hasOrHave(group)} recovered. Others may have failed later and decided: the rule that it must wait for the last to fail is off.`,
 });

@@ -1,4 +1,5 @@
 /** English for rules, properties, settings and scenarios: a title, and below it what each says; with terms only where a property is violated. */
+import { plural } from '#base/english.ts';
 import type { PropertyParams } from '#protocols/three-phase/verify/properties.ts';
 import { hasOrHave, isOrAre, list } from '#protocols/kit/strings/en-phrases.ts';
 import { DONE, rank, STATES } from './en-phrases.ts';
@@ -94,7 +95,7 @@ export const englishProperties = propertyTexts<PropertyParams>(
   },
   {
     AC1: ({ tid, site, outcome, first, firstOutcome, assumed, misjudged }) =>
-      `${first} has ${DONE[firstOutcome]} ${tid}, but ${site} has ${DONE[outcome]} it.${misjudged.length > 0 ? ` ${list(misjudged)} ${misjudged.length === 1 ? 'was' : 'were'} wrongly assumed to have crashed.` : ''}${assumed && misjudged.length > 0 ? ' Three-phase commit does not promise agreement then.' : ''}`,
+      `${first} has ${DONE[firstOutcome]} ${tid}, but ${site} has ${DONE[outcome]} it.${misjudged.length > 0 ? ` ${list(misjudged)} ${plural(misjudged.length, 'was', 'were')} wrongly assumed to have crashed.` : ''}${assumed && misjudged.length > 0 ? ' Three-phase commit does not promise agreement then.' : ''}`,
     AC2: ({ tid, site, missing, said }) =>
       `${site} has committed ${tid}, but ${list(missing)} ${said === 'no' ? 'voted no' : `${hasOrHave(missing)} not voted`}.`,
     AC3: ({ tid, site, sites }) =>

@@ -1,6 +1,7 @@
 /** English for what servers and operators do, and why: a title, below it the reasons, and perhaps what comes next. */
+import { plural, quantity } from '#base/english.ts';
 import { ballotLabel, type Ballot } from '#protocols/ballots/node/ballot.ts';
-import { hasOrHave, isOrAre, list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { hasOrHave, isOrAre, list } from '#protocols/kit/strings/en-phrases.ts';
 import { noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { TwoPhaseRule } from '#protocols/two-phase/verify/rules.ts';
 import type { NoteParams } from '#protocols/two-phase/node/notes.ts';
@@ -90,7 +91,7 @@ export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
   'inquiry-answered': ({ tid, from, decision }, node) => `${node} answers ${from}: ${decision} ${tid}
     The transaction is decided.`,
   'inquiry-waits': ({ tid, from, missing }, node) => `${node} cannot answer ${from} yet
-    ${tid} is not decided.${missing.length === 0 ? '' : ` ${missing.length === 1 ? 'The vote' : 'The votes'} of ${list(missing)} ${isOrAre(missing)} missing.`}`,
+    ${tid} is not decided.${missing.length === 0 ? '' : ` ${plural(missing.length, 'The vote')} of ${list(missing)} ${isOrAre(missing)} missing.`}`,
   'inquiry-answered-from-log': ({ tid, from }, node) => `${node} answers ${from} from its log: abort ${tid}
     The log has no commit record, but ${tid} is still being decided: the rule that such questions wait is off.
     If the missing votes are yes, it will commit.`,
@@ -134,7 +135,7 @@ export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
   'acceptor-accepts': ({ tid, from, ballot, no }, node) => `${node} accepts ${inBallot(ballot)}
     ${from} proposes for ${tid}: ${no.length === 0 ? 'a vote of every participant, and none is a no' : `a no for ${list(no)}`}. ${node} has forced that to disk.`,
   'acceptor-confirmed': ({ tid, from, count, of }, node) => `${node} receives all votes from ${from}
-    This acceptor has the votes on ${tid} on its disk. Such reports are needed from ${quantity(of, 'acceptor')}, and ${count} ${count === 1 ? 'is' : 'are'} in.`,
+    This acceptor has the votes on ${tid} on its disk. Such reports are needed from ${quantity(of, 'acceptor')}, and ${quantity(count, 'is', 'are')} in.`,
   works: ({ tid, keys: names }, node) => `${node} does its work for ${tid}
     It has locked ${keys(names)}. Until it votes it may still abort.`,
   'cannot-execute': ({ tid, operation, found: value }, node) => `${node} cannot do its work for ${tid}
@@ -163,7 +164,7 @@ export const englishNotes = noteTexts<NoteParams, TwoPhaseRule>({
   'prepares-unknown': ({ tid, finish }, node) => `${node} votes yes without the work
     ${finish === null ? `It has no work for ${tid}` : `${tid} is ${DONE[finish]} here`}, but it still promises to commit it: the rule against that is off.`,
   commits: ({ tid, from, writes, forced }, node) => `${node} commits ${tid}
-    ${from} sent the decision. ${quantity(writes, 'write')} ${writes === 1 ? 'takes' : 'take'} effect, the commit record is ${forcedOr(forced)}, and the locks are released.`,
+    ${from} sent the decision. ${quantity(writes, 'write')} ${plural(writes, 'takes', 'take')} effect, the commit record is ${forcedOr(forced)}, and the locks are released.`,
   aborts: ({ tid, from, forced }, node) => `${node} aborts ${tid}
     ${from} sent the decision. The writes are dropped, the abort record is ${forcedOr(forced)}, and the locks are released.`,
   'decision-known': ({ tid, from, decision, finish }, node) => `${node} ignores a decision of ${from}

@@ -1,5 +1,6 @@
 /** English for what the view says beside nodes, on messages and in the panels. */
-import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { plural, quantity } from '#base/english.ts';
+import { list } from '#protocols/kit/strings/en-phrases.ts';
 import { queued } from '#protocols/transactions/strings/en-phrases.ts';
 import { DONE, VARIANTS, VOTES } from './en-phrases.ts';
 import { asTyped } from '#protocols/kit/strings/texts.ts';
@@ -162,14 +163,14 @@ export const englishView = {
       running: () => 'It is still in progress.',
       votedNo: ({ nodes }) => `${list(nodes)} voted no: no prepared record, and no decision sent.`,
       forcedNo: ({ nodes }) =>
-        `${list(nodes)} forced ${nodes.length === 1 ? 'its abort record' : 'their abort records'} before the no, which presumed abort does not need.`,
+        `${list(nodes)} forced ${plural(nodes.length, 'its abort record', 'their abort records')} before the no, which presumed abort does not need.`,
       votedReadOnly: ({ nodes }) => `${list(nodes)} voted read-only: no records, and no decision sent.`,
       notAsked: ({ nodes }) => `${list(nodes)} did not vote.`,
       sameNode: ({ nodes, count }) =>
-        `${list(nodes)} ${count === 1 ? 'has' : 'have'} two roles, and needs no messages between them.`,
+        `${list(nodes)} ${plural(count, 'has', 'have')} two roles, and needs no messages between them.`,
       asked: ({ count }) => `${quantity(count, 'inquiry', 'inquiries')} and answers are not counted.`,
-      repeated: ({ count }) => `${quantity(count, 'message')} ${count === 1 ? 'was' : 'were'} repeated.`,
-      tookOver: ({ count }) => `${quantity(count, 'message')} ${count === 1 ? 'was' : 'were'} sent to take over.`,
+      repeated: ({ count }) => `${quantity(count, 'message')} ${plural(count, 'was', 'were')} repeated.`,
+      tookOver: ({ count }) => `${quantity(count, 'message')} ${plural(count, 'was', 'were')} sent to take over.`,
     } satisfies { readonly [why in CostReason['why']]: (reason: CostReason) => string },
     expected: (variant: string) => `As expected with ${variant}.`,
     other: (variant: string) => `This differs from what ${variant} needs.`,

@@ -1,5 +1,5 @@
 /** English for the why card. The numbers are those of the moment. */
-import { quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { plural, quantity } from '#base/english.ts';
 import { allOn, noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { ZabRule } from '#protocols/zab/verify/rules.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
@@ -78,7 +78,7 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
   'connection-lost': ({ peer, role }, node) => `${node} has lost its connection to ${peer}
     Messages on it are lost. ${role === 'LEADING' ? `${node} removes the learner ${peer}` : `${node} cannot know what it has missed`}.`,
   'learner-left': ({ learner, acksDropped }, node) => `${node} removes the learner ${learner}
-    Their connection is closed.${acksDropped.length === 0 ? '' : ` The acknowledgements of ${learner} for ${zxids(acksDropped)} no longer count: when it is back, it may not have ${acksDropped.length === 1 ? 'this transaction' : 'these transactions'}.`}`,
+    Their connection is closed.${acksDropped.length === 0 ? '' : ` The acknowledgements of ${learner} for ${zxids(acksDropped)} no longer count: when it is back, it may not have ${plural(acksDropped.length, 'this transaction', 'these transactions')}.`}`,
   'learner-silent': ({ learner, ticks }, node) => `${node} closes its connection to ${learner}
     It has received nothing from ${learner} for more than ${quantity(ticks, 'tick')}.`,
   'out-of-place': ({ from, message, phase }, node) => `${node} ignores ${message} from ${from}
@@ -93,7 +93,7 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
     Discovery and synchronisation were not complete after ${after} ms (initLimit).
     It looks for a leader again.`,
   'gives-up-no-quorum': ({ synced, needed }, node) => `${node} stops leading: no quorum
-    Only ${list(synced)} ${synced.length === 1 ? 'is' : 'are'} synchronised and connected, but ${needed} are needed. It could commit nothing, and the others may have another leader.
+    Only ${list(synced)} ${plural(synced.length, 'is', 'are')} synchronised and connected, but ${needed} are needed. It could commit nothing, and the others may have another leader.
     It closes its connections and looks for a leader.`,
   'gives-up-counter-full': ({ zxid: last, limit }, node) => `${node} stops leading: the counter is full
     ${zxid(last)} is the last zxid of this epoch, because its counter has reached ${limit}.
@@ -128,13 +128,13 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
     The history of ${learner} ${historyEnd(lastZxid)}, with currentEpoch ${currentEpoch}; that of ${node} ${historyEnd(ownLastZxid)}, with currentEpoch ${ownCurrentEpoch}. The rule that it steps down is off.
     ${learner} will lose what ${node} does not have, even if it is committed.`,
   'epoch-established': ({ epoch, acks, quorum, lastZxid }, node) => `${node} establishes epoch ${epoch}
-    ${quorum ? `${list(acks)}, a quorum, have acknowledged it.` : `Only ${list(acks)} ${acks.length === 1 ? 'has' : 'have'} acknowledged it, which is no quorum of voters; the rule that requires one is off.`} ${node} forces currentEpoch ${epoch} to disk. Its history ${historyEnd(lastZxid)}.
+    ${quorum ? `${list(acks)}, a quorum, have acknowledged it.` : `Only ${list(acks)} ${plural(acks.length, 'has', 'have')} acknowledged it, which is no quorum of voters; the rule that requires one is off.`} ${node} forces currentEpoch ${epoch} to disk. Its history ${historyEnd(lastZxid)}.
     Now its learners are synchronised with this history.`,
   'sync-chosen': (params, node) => `${node} sends ${params.learner} ${params.kind}
     The history of ${params.learner} ${historyEnd(params.peerZxid)}; ${node} ${params.lastProcessed === NO_ZXID ? 'has no transactions' : `is at ${zxid(params.lastProcessed)}${isEpochStart(params.lastProcessed) ? ', the beginning of its epoch' : ''}`}${params.min === params.max ? '' : `, and has ${zxid(params.min)} to ${zxid(params.max)} in memory`}. ${syncReason(params)}
     ${params.txns === 0 ? '' : `${following(params.txns)}.`}`,
   'forwards-outstanding': ({ learner, zxids: which }, node) => `${node} also sends ${learner} the outstanding proposals
-    ${zxids(which)} ${which.length === 1 ? 'is' : 'are'} proposed but not committed yet. From now on ${learner} receives every proposal, so that none is missing after its synchronisation.`,
+    ${zxids(which)} ${plural(which.length, 'is', 'are')} proposed but not committed yet. From now on ${learner} receives every proposal, so that none is missing after its synchronisation.`,
   'diff-received': ({ leader, zxid: to, txns }, node) => {
     if (txns > 0)
       return `${node} receives ${transactions(txns)} from ${leader}
@@ -143,7 +143,7 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
       ${to === NO_ZXID ? `Its history is empty, like that of ${leader}.` : `Its history already ends at ${zxid(to)}, like that of ${leader}.`}`;
   },
   truncated: ({ leader, zxid: to, removed, txns }, node, off) => `${node} truncates its log after ${zxid(to)}
-    ${leader} does not have ${zxids(removed)}.${off.length === 0 ? ` ${removed.length === 1 ? 'It was' : 'They were'} never committed.` : ''}${txns === 0 ? '' : ` ${node} receives ${transactions(txns)} from ${leader} instead.`}`,
+    ${leader} does not have ${zxids(removed)}.${off.length === 0 ? ` ${plural(removed.length, 'It was', 'They were')} never committed.` : ''}${txns === 0 ? '' : ` ${node} receives ${transactions(txns)} from ${leader} instead.`}`,
   'truncate-skipped': ({ leader, zxid: to, kept }, node) => `${node} does not truncate its log
     ${leader} sent TRUNC ${zxid(to)}, but ${node} keeps ${zxids(kept)}, because the rule is off.
     Its history now differs from that of its leader.`,
@@ -157,10 +157,10 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
         : `Its history ${historyEnd(lastZxid)}. It acknowledges NEWLEADER.`
     }`,
   'epoch-before-history': ({ leader, epoch, txns }, node) => `${node} writes currentEpoch ${epoch} first
-    ${txns === 0 ? `It has received no transactions from ${leader}, so this does no harm.` : `The ${transactions(txns)} from ${leader} ${txns === 1 ? 'is' : 'are'} not on disk yet.`} The rule that the history is written first is off.
+    ${txns === 0 ? `It has received no transactions from ${leader}, so this does no harm.` : `The ${transactions(txns)} from ${leader} ${plural(txns, 'is', 'are')} not on disk yet.`} The rule that the history is written first is off.
     ${txns === 0 ? '' : 'After a crash now, its epoch would be newer than its history.'}`,
   'acked-before-disk': ({ leader, epoch, zxids: which }, node) => `${node} acknowledges NEWLEADER too early
-    It acknowledges the history of ${leader} in epoch ${epoch}, but ${zxids(which)} ${which.length === 1 ? 'is' : 'are'} not on its disk. The rule that it waits for its disk is off.
+    It acknowledges the history of ${leader} in epoch ${epoch}, but ${zxids(which)} ${plural(which.length, 'is', 'are')} not on its disk. The rule that it waits for its disk is off.
     A crash now would lose transactions that count as committed.`,
   'snapshot-not-persisted': ({ leader, zxid: to }, node) => `${node} keeps the snapshot only in memory
     It has received the state of ${leader} at ${zxid(to)} but does not write it to disk, because the rule is off.
@@ -197,7 +197,7 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
   'ack-not-counted': ({ from, zxid: id, why }, node) => `${node} does not count ${from}’s acknowledgement of ${zxid(id)}
     ${ACK_NOT_COUNTED[why]}`,
   committed: ({ zxid: id, value, acks }, node, off) => `${node} commits ${zxid(id)}: ${value}
-    ${list(acks)}, a quorum, ${acks.length === 1 ? 'has' : 'have'} acknowledged it.${off.length === 0 ? ' Every later leader will have it.' : ''}
+    ${list(acks)}, a quorum, ${plural(acks.length, 'has', 'have')} acknowledged it.${off.length === 0 ? ' Every later leader will have it.' : ''}
     It sends COMMIT to the followers, and the whole transaction (INFORM) to observers.`,
   'committed-out-of-order': ({ zxid: id, earlier }, node) => `${node} commits ${zxid(id)} before ${zxid(earlier)}
     A quorum has acknowledged ${zxid(id)}, and the rule that earlier transactions are committed first is off.`,
@@ -217,7 +217,7 @@ export const englishNotes = noteTexts<NoteParams, ZabRule>({
     It copies ${quantity(keys, 'key')} one by one while transactions go on, so the copy may mix old and new values.
     After a restart the log is replayed from ${zxid(id)}${allOn(off, 'idempotent-txns') ? ', which corrects the copy, because transactions may be applied twice' : ''}.`,
   'snapshot-taken': ({ zxid: id, through, fuzzy, purged }, node) => `${node} has a snapshot at ${zxid(id)}
-    ${fuzzy && through > id ? `It may contain changes of transactions up to ${zxid(through)}; after a restart the log is replayed from ${zxid(id)}.` : 'It is the state after exactly that transaction.'}${purged === 0 ? '' : ` ${transactions(purged)} before it ${purged === 1 ? 'is' : 'are'} deleted from the log.`}`,
+    ${fuzzy && through > id ? `It may contain changes of transactions up to ${zxid(through)}; after a restart the log is replayed from ${zxid(id)}.` : 'It is the state after exactly that transaction.'}${purged === 0 ? '' : ` ${transactions(purged)} before it ${plural(purged, 'is', 'are')} deleted from the log.`}`,
   'snapshot-uncommitted': ({ zxid: id, lastCommitted }, node) => `${node} takes a snapshot of uncommitted transactions
     The snapshot goes up to ${zxid(id)}, but ${node} knows ${lastCommitted === NO_ZXID ? 'of no committed transaction' : `only that ${zxid(lastCommitted)} is committed`}. The rule that excludes the others is off.
     TRUNC can truncate the log, but not the snapshot.`,

@@ -1,6 +1,7 @@
 /** Turns of English that several sentences share. */
+import { plural, quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { list, quantity } from '#protocols/kit/strings/en-phrases.ts';
+import { list } from '#protocols/kit/strings/en-phrases.ts';
 import type { Role } from '#protocols/zab/node/state.ts';
 import { NO_ZXID, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
 
@@ -27,7 +28,7 @@ export const vote = (leader: NodeId, peerEpoch: number, last: Zxid) =>
 export const transactions = (count: number) => quantity(count, 'transaction');
 
 /** `1 transaction follows`, `3 transactions follow`. */
-export const following = (count: number) => `${transactions(count)} ${count === 1 ? 'follows' : 'follow'}`;
+export const following = (count: number) => `${transactions(count)} ${plural(count, 'follows', 'follow')}`;
 
 /** What a server is doing, as a verb: `leads`. */
 export const DOING: { readonly [R in Role]: string } = {

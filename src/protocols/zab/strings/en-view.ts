@@ -1,15 +1,15 @@
 /** English for what stands beside nodes, on messages, in panels and in the legend. */
+import { plural, quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Notification, Packet, Role, SyncKind } from '#protocols/zab/node/state.ts';
 import { epochOf, counterOf, isEpochStart, NO_ZXID, zxidText, type Zxid } from '#protocols/zab/node/zxid.ts';
-import { quantity } from '#protocols/kit/strings/en-phrases.ts';
 import { asTyped, titledTexts } from '#protocols/kit/strings/texts.ts';
 import { following, list, transactions, zxid } from './en-phrases.ts';
 import type { NoteParams } from '#protocols/zab/node/notes.ts';
 
 type Nodes = readonly NodeId[];
 
-const need = (needed: number) => `${needed} ${needed === 1 ? 'is' : 'are'} needed`;
+const need = (needed: number) => `${quantity(needed, 'is', 'are')} needed`;
 
 export const englishView = {
   none: '–',
@@ -125,9 +125,9 @@ export const englishView = {
     leads: (followers: Nodes, outstanding: number) =>
       `leads; its learners: ${list(followers, 'none')}${outstanding === 0 ? '' : `; ${quantity(outstanding, 'proposal')} outstanding`}`,
     quorum: (needed: number, voters: number, observers: Nodes) =>
-      `A quorum is ${needed} of ${voters} voters.${observers.length === 0 ? '' : ` ${list(observers)} ${observers.length === 1 ? 'is an observer and does' : 'are observers and do'} not vote.`}`,
+      `A quorum is ${needed} of ${voters} voters.${observers.length === 0 ? '' : ` ${list(observers)} ${plural(observers.length, 'is an observer and does', 'are observers and do')} not vote.`}`,
     noQuorumUp: (up: number, needed: number) =>
-      `Only ${up} ${up === 1 ? 'voter is' : 'voters are'} up, but ${need(needed)}: nothing can be committed.`,
+      `Only ${quantity(up, 'voter is', 'voters are')} up, but ${need(needed)}: nothing can be committed.`,
   },
   votes: {
     vote: (leader: NodeId, peerEpoch: number, last: Zxid) => `${leader} (${peerEpoch}; ${zxidText(last)})`,
@@ -171,8 +171,7 @@ export const englishView = {
       synced: 'synchronised',
       serving: 'serving clients',
     },
-    heard: (halfTicks: number) =>
-      halfTicks <= 0 ? 'now' : halfTicks === 1 ? '1 half tick ago' : `${halfTicks} half ticks ago`,
+    heard: (halfTicks: number) => (halfTicks <= 0 ? 'now' : quantity(halfTicks, 'half tick ago', 'half ticks ago')),
     acks: (acks: Nodes, needed: number) => `${list(acks)} (${acks.length} of ${needed})`,
   },
   reads: {
@@ -184,7 +183,7 @@ export const englishView = {
     cutOff: (node: NodeId, epoch: number, newest: number, count: number, syncs: boolean) =>
       `${node} still serves clients in epoch ${epoch}, but epoch ${newest} has begun${count === 0 ? '' : ` and is ${transactions(count)} ahead`}: a read may be stale, ${syncs ? 'and sync() cannot complete there' : 'even after sync()'}.`,
     lost: (node: NodeId, count: number, id: Zxid, committed: Zxid) =>
-      `${node} leads with transactions up to ${zxidText(id)}, although ${zxidText(committed)} was committed: ${transactions(count)} ${count === 1 ? 'is' : 'are'} lost, even for reads after sync().`,
+      `${node} leads with transactions up to ${zxidText(id)}, although ${zxidText(committed)} was committed: ${transactions(count)} ${plural(count, 'is', 'are')} lost, even for reads after sync().`,
     outOfOrder: (node: NodeId, id: Zxid, earlier: Zxid) =>
       `${node} leads and has delivered ${zxidText(earlier)} before ${zxidText(id)}: a read may see another order than on other servers.`,
     looking: (node: NodeId) => `${node} is looking for a leader and does not answer clients.`,

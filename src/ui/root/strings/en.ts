@@ -1,3 +1,4 @@
+import { quantity } from '#base/english.ts';
 import type { CommandId } from '#ui/root/commands/time-commands.ts';
 
 const keyNames: { readonly [key: string]: string } = {
@@ -15,9 +16,9 @@ const keyNames: { readonly [key: string]: string } = {
 };
 
 export const en = {
-  nodes: (protocol: string, servers: number) => `${protocol} · ${servers} ${servers === 1 ? 'node' : 'nodes'}`,
+  nodes: (protocol: string, servers: number) => `${protocol} · ${quantity(servers, 'node')}`,
   /** The short form, which follows the protocol's name. */
-  size: (servers: number) => `· ${servers} ${servers === 1 ? 'node' : 'nodes'}`,
+  size: (servers: number) => `· ${quantity(servers, 'node')}`,
   lockServices: 'Lock services',
   protocol: 'Protocol',
   protocols: 'Protocols',
@@ -25,7 +26,7 @@ export const en = {
   /** Shown while a search is running. */
   searches: 'Search for violations: one is running',
   servers: 'Servers',
-  serversOf: (servers: number) => `${servers} ${servers === 1 ? 'server' : 'servers'}`,
+  serversOf: (servers: number) => quantity(servers, 'server'),
   scenario: 'Scenario',
   ownScenario: 'Your own scenario',
   breaks: 'a rule is off',
@@ -49,7 +50,7 @@ export const en = {
   inPlace: 'The nodes run in this page, not in workers',
   inPlaceWhy: (reason: string) =>
     `The nodes run in this page, not in workers, because ${reason}. Everything else is the same.`,
-  workers: (living: number) => `${living} ${living === 1 ? 'worker' : 'workers'} alive: one for each node that is up`,
+  workers: (living: number) => `${quantity(living, 'worker')} alive: one for each node that is up`,
   dropHere: 'Drop a run, a history or a trace to open it',
   language: 'Language',
   theme: 'Theme',

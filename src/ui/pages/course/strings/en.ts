@@ -1,4 +1,4 @@
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+import { quantity } from '#base/english.ts';
 
 export const en = {
   title: 'Learn',
@@ -24,7 +24,7 @@ export const en = {
     export: 'Export',
     import: 'Import',
     imported: (lessons: number, challenges: number) =>
-      `Imported ${counted(lessons, 'lesson')} and ${counted(challenges, 'challenge')}.`,
+      `Imported ${quantity(lessons, 'lesson')} and ${quantity(challenges, 'challenge')}.`,
     notImported: (file: string, why: string) => `“${file}” was not imported: ${why}. Your progress is unchanged.`,
     forget: 'Forget',
     confirm: 'Forget all progress in this browser? This cannot be undone.',

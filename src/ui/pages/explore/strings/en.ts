@@ -1,16 +1,16 @@
+import { formatNumber, groupedQuantity } from '#base/english.ts';
 import type { FaultKind } from '#app/explore/explore.ts';
 import type { Job, Order, SearchRequest } from '#app/explore/job.ts';
 import type { Bounds } from '#model/search-config.ts';
-
-const count = (value: number): string => value.toLocaleString('en');
-const many = (value: number, one: string, more: string): string => `${count(value)} ${value === 1 ? one : more}`;
 
 /** More than so many are not counted. */
 const MOST_CASES = 1_000;
 
 function inCases(cases: number | true): string {
   if (cases === true) return '';
-  return cases >= MOST_CASES ? `, in ${count(MOST_CASES)} cases or more` : `, in ${many(cases, 'case', 'cases')}`;
+  return cases >= MOST_CASES
+    ? `, in ${formatNumber(MOST_CASES)} cases or more`
+    : `, in ${groupedQuantity(cases, 'case')}`;
 }
 
 const FAULTS = {
@@ -68,7 +68,7 @@ export const en = {
   symmetryText: 'States that differ only in the names of identical servers count as one.',
   /** Shown when there are too many interchangeable servers for symmetry reduction. */
   toldApart: (servers: number) =>
-    `Not possible here: ${servers} identical servers have ${count(Array.from({ length: servers }, (_, i) => i + 1).reduce((product, i) => product * i, 1))} orders, too many to try.`,
+    `Not possible here: ${servers} identical servers have ${formatNumber(Array.from({ length: servers }, (_, i) => i + 1).reduce((product, i) => product * i, 1))} orders, too many to try.`,
   workers: 'Workers',
   seed: 'First seed',
   rules: 'Safety rules',
@@ -126,9 +126,9 @@ export const en = {
     eventsPerSecond: 'Events a second',
     time: 'Time',
   },
-  generated: (generated: number) => `${count(generated)} generated`,
-  perState: (bytes: number) => `${count(Math.round(bytes))} bytes a state`,
-  count,
+  generated: (generated: number) => `${formatNumber(generated)} generated`,
+  perState: (bytes: number) => `${formatNumber(Math.round(bytes))} bytes a state`,
+  count: formatNumber,
   bytes: (bytes: number) =>
     bytes < 1e6
       ? `${Math.round(bytes / 1e3)} KB`
@@ -145,31 +145,31 @@ export const en = {
   seconds: (seconds: number) =>
     seconds < 60 ? `${seconds.toFixed(1)} s` : `${Math.floor(seconds / 60)} min ${Math.round(seconds % 60)} s`,
   /** What was covered, as a sentence. */
-  covered: (bounds: string, states: number) => `Every schedule with ${bounds}: ${count(states)} states.`,
-  sofar: (bounds: string, states: number) => `Of the schedules with ${bounds}: ${count(states)} states so far.`,
+  covered: (bounds: string, states: number) => `Every schedule with ${bounds}: ${formatNumber(states)} states.`,
+  sofar: (bounds: string, states: number) => `Of the schedules with ${bounds}: ${formatNumber(states)} states so far.`,
   within: (
     servers: number,
     { epochs, timeouts, crashes, tears, drops, duplicates, partitions, requests }: Bounds,
     epoch: string,
   ) =>
     [
-      many(servers, 'server', 'servers'),
+      groupedQuantity(servers, 'server'),
       `${epoch} up to ${epochs}`,
-      many(timeouts, 'timeout', 'timeouts'),
-      many(requests, 'command', 'commands'),
-      ...(crashes > 0 ? [many(crashes, 'crash', 'crashes')] : []),
-      ...(tears > 0 ? [many(tears, 'torn step', 'torn steps')] : []),
-      ...(drops > 0 ? [many(drops, 'lost message', 'lost messages')] : []),
-      ...(duplicates > 0 ? [many(duplicates, 'duplicated message', 'duplicated messages')] : []),
-      ...(partitions > 0 ? [many(partitions, 'partition', 'partitions')] : []),
+      groupedQuantity(timeouts, 'timeout'),
+      groupedQuantity(requests, 'command'),
+      ...(crashes > 0 ? [groupedQuantity(crashes, 'crash', 'crashes')] : []),
+      ...(tears > 0 ? [groupedQuantity(tears, 'torn step')] : []),
+      ...(drops > 0 ? [groupedQuantity(drops, 'lost message')] : []),
+      ...(duplicates > 0 ? [groupedQuantity(duplicates, 'duplicated message')] : []),
+      ...(partitions > 0 ? [groupedQuantity(partitions, 'partition')] : []),
     ].join(', '),
   randomTests: (runs: number, events: number) =>
-    `${many(runs, 'random test', 'random tests')}, ${many(events, 'event', 'events')}.`,
+    `${groupedQuantity(runs, 'random test')}, ${groupedQuantity(events, 'event')}.`,
   /** `untried` counts the properties that had nothing to check. */
   allHold: (properties: number, untried: number) =>
     untried === 0
       ? `All ${properties} laws hold.`
-      : `${many(properties, 'law holds', 'laws hold')}, ${untried} had nothing to judge.`,
+      : `${groupedQuantity(properties, 'law holds', 'laws hold')}, ${untried} had nothing to judge.`,
   /** What “every schedule” leaves out. */
   uncovered: {
     title: 'What this does not cover',
@@ -187,7 +187,7 @@ export const en = {
   },
   found: (property: string) => `${property} breaks`,
   length: (events: number, choices: number) =>
-    `${many(events, 'event', 'events')}, ${many(choices, 'choice', 'choices')}`,
+    `${groupedQuantity(events, 'event')}, ${groupedQuantity(choices, 'choice')}`,
   shrinking: 'being shortened',
   shortest: 'No shorter schedule breaks a law within these bounds.',
   watch: 'Watch it',
@@ -210,10 +210,10 @@ export const en = {
     'Notes that nodes wrote during the search. Where a note never appears, the search did not try its rule.',
   fired: (fired: number, of: number) => `${fired} of ${of}`,
   never: 'never',
-  times: (times: number) => `${count(times)} ×`,
+  times: (times: number) => `${formatNumber(times)} ×`,
   graph: {
     title: 'All states',
-    size: (states: number, steps: number) => `${many(states, 'state', 'states')}, ${many(steps, 'step', 'steps')}`,
+    size: (states: number, steps: number) => `${groupedQuantity(states, 'state')}, ${groupedQuantity(steps, 'step')}`,
     keys: 'Arrow keys walk along the steps and between states of the same depth. Plus and minus zoom, F shows all.',
     /** Edge labels. `torn` means that the node crashes in the middle of the step. */
     deliver: (type: string, from: string, to: string) => `${type} from ${from} arrives at ${to}`,
@@ -237,9 +237,9 @@ export const en = {
     asking: 'Asking',
     failed: (why: string) => `The question could not be answered: ${why}.`,
     reached: (goal: readonly string[], states: number) =>
-      `Every fair run reaches: ${goal.join(' or ')}. ${count(states)} states, all there are. Timers fire when nothing else is left to happen; the faults are those of the bounds.`,
+      `Every fair run reaches: ${goal.join(' or ')}. ${formatNumber(states)} states, all there are. Timers fire when nothing else is left to happen; the faults are those of the bounds.`,
     unknown: (goal: readonly string[], states: number) =>
-      `It is unknown whether every fair run reaches: ${goal.join(' or ')}. In ${count(states)} states there is no run that loops without it, but there are more states.`,
+      `It is unknown whether every fair run reaches: ${goal.join(' or ')}. In ${formatNumber(states)} states there is no run that loops without it, but there are more states.`,
     lasso: (goal: readonly string[]) => `It can loop for ever without: ${goal.join(' or ')}`,
     ends: (goal: readonly string[]) => `It can stop without: ${goal.join(' or ')}`,
     patient: 'Every message arrives, and every timer that runs fires in the end, when nothing else is left to happen.',
@@ -247,8 +247,8 @@ export const en = {
       'Every message arrives, and timers fire at any moment: no protocol ends for certain where nobody knows how long things take. With timers that wait until nothing else is left, nothing like it was found.',
     length: (stem: number, loop: number) =>
       loop === 0
-        ? `${many(stem, 'step', 'steps')}, and then nothing that must happen`
-        : `${many(stem, 'step', 'steps')}, and then ${many(loop, 'step', 'steps')} again and again: the run has them twice`,
+        ? `${groupedQuantity(stem, 'step')}, and then nothing that must happen`
+        : `${groupedQuantity(stem, 'step')}, and then ${groupedQuantity(loop, 'step')} again and again: the run has them twice`,
   },
   full: 'The search reached its memory limit. What it covered is listed below. With smaller bounds it can complete.',
   failed: (why: string) => `The search failed: ${why}. What it had found is kept.`,

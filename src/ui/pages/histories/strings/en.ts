@@ -1,3 +1,4 @@
+import { capitalise, formatNumber, groupedQuantity, joinList } from '#base/english.ts';
 import type { Consistency, ConsistencyModel, HistoryProgress, OpenedHistory } from '#app/histories/open-history.ts';
 
 /** The verdicts for one consistency guarantee. */
@@ -9,18 +10,13 @@ export interface VerdictStrings {
   readonly means: string;
 }
 
-const number = (count: number): string => count.toLocaleString('en');
-const counted = (count: number, one: string, many: string): string => `${number(count)} ${count === 1 ? one : many}`;
-const either = (texts: readonly string[]): string =>
-  texts.length < 2 ? texts.join('') : `${texts.slice(0, -1).join(', ')} or ${texts.at(-1)!}`;
-
 /** Texts for transaction histories. */
 const transactions = {
   verdict: (promise: ConsistencyModel): VerdictStrings => {
     const said = promise.endsWith('serializable') ? promise : `consistent with ${promise}`;
     return {
       name: promise,
-      holds: `${said[0]!.toUpperCase()}${said.slice(1)}`,
+      holds: capitalise(said),
       broken: `Not ${said}`,
       unknown: `Unknown whether ${said}`,
       means:
@@ -28,7 +24,7 @@ const transactions = {
     };
   },
   clean: (count: number, ms: number) =>
-    `${counted(count, 'transaction shows', 'transactions show')} no anomaly. ${ms < 1 ? 'Less than 1' : number(Math.round(ms))} ms.`,
+    `${groupedQuantity(count, 'transaction shows', 'transactions show')} no anomaly. ${ms < 1 ? 'Less than 1' : formatNumber(Math.round(ms))} ms.`,
   /** `not` lists the weakest guarantees that do not hold. */
   ruledOut: (not: readonly string[]) => `The anomalies rule out ${not.join(', ')} and every stronger promise.`,
   unknown: {
@@ -65,7 +61,7 @@ export const en = {
   /** Shown under the title until a history is opened. */
   text: 'What clients of a system requested and received, checked for consistency. Drop a file or choose one.',
   about: (name: string, format: string, operations: number, processes: number) =>
-    `${name} · ${format} · ${counted(operations, 'operation', 'operations')} of ${counted(processes, 'process', 'processes')}`,
+    `${name} · ${format} · ${groupedQuantity(operations, 'operation')} of ${groupedQuantity(processes, 'process', 'processes')}`,
   formats: {
     'jepsen-text': 'Jepsen log',
     edn: 'Jepsen or Knossos EDN',
@@ -84,7 +80,7 @@ export const en = {
       ? `Reading: ${Math.round(progress.share * 100)} %`
       : progress.steps === 0
         ? 'Judging'
-        : `Judging: ${number(progress.steps)} configurations`,
+        : `Judging: ${formatNumber(progress.steps)} configurations`,
   stop: 'Stop',
   failed: (name: string) => `${name} could not be judged.`,
   verdicts: {
@@ -133,12 +129,12 @@ export const en = {
   holds: 'holds',
   violated: 'violated',
   holdsText: (operations: number, steps: number, ms: number) =>
-    `${operations === 1 ? 'The one operation' : `All ${number(operations)} operations`} can be explained. ${counted(steps, 'configuration', 'configurations')}, ${ms < 1 ? 'less than 1' : number(Math.round(ms))} ms.`,
+    `${operations === 1 ? 'The one operation' : `All ${formatNumber(operations)} operations`} can be explained. ${groupedQuantity(steps, 'configuration')}, ${ms < 1 ? 'less than 1' : formatNumber(Math.round(ms))} ms.`,
   /** `states` lists the possible states of the object just before, and is empty if they are unknown. */
   violatedText: (process: string, operation: string, event: number, states: readonly string[]) =>
-    `${operation} of process ${process} (event ${event}) is the first operation that no order explains.${states.length === 0 ? '' : ` Just before it the state can only have been ${either(states)}.`}`,
+    `${operation} of process ${process} (event ${event}) is the first operation that no order explains.${states.length === 0 ? '' : ` Just before it the state can only have been ${joinList(states, 'or')}.`}`,
   unknownText: (steps: number) =>
-    `Neither an order nor a contradiction within ${counted(steps, 'configuration', 'configurations')}. Nothing is claimed.`,
+    `Neither an order nor a contradiction within ${groupedQuantity(steps, 'configuration')}. Nothing is claimed.`,
   weakViolated: 'No order that this promise allows explains every result.',
   weakUnknown:
     'There are too many orders to try: weaker promises are decided for small histories only. Nothing is claimed.',
@@ -161,17 +157,17 @@ export const en = {
   zoomOut: 'Zoom out (S)',
   find: 'Find operations (/)',
   findHint: 'Find: read 4, p7 …',
-  found: (count: number) => `${number(count)} found`,
+  found: (count: number) => `${formatNumber(count)} found`,
   tick: (axis: 'order' | 'time', at: number, step: number) =>
     axis === 'order'
       ? Number.isInteger(at)
-        ? number(at)
+        ? formatNumber(at)
         : '' // Between two events there is none to name.
       : step >= 1_000
-        ? `${number(at / 1_000)} s`
-        : `${number(Math.round(at * 1_000) / 1_000)} ms`,
+        ? `${formatNumber(at / 1_000)} s`
+        : `${formatNumber(Math.round(at * 1_000) / 1_000)} ms`,
   picture: (processes: number, operations: number) =>
-    `${counted(operations, 'operation', 'operations')} of ${counted(processes, 'process', 'processes')} as bars from call to return. The list of operations says the same in words.`,
+    `${groupedQuantity(operations, 'operation')} of ${groupedQuantity(processes, 'process', 'processes')} as bars from call to return. The list of operations says the same in words.`,
   operations: 'Operations in the order of their calls',
   row: (process: string, operation: string, event: number, wrong: boolean) =>
     `process ${process}: ${operation}, called in event ${event}${wrong ? ', first wrong operation' : ''}`,
@@ -182,7 +178,7 @@ export const en = {
   failedOperation: (operation: string) => `${operation}, failed`,
   firstWrong: 'first wrong operation',
   statesBefore: 'States that were possible just before it',
-  place: (place: number) => `takes effect as number ${number(place)} of the order`,
+  place: (place: number) => `takes effect as number ${formatNumber(place)} of the order`,
   keys: 'The wheel zooms, dragging moves, Shift and the wheel go through time.',
   legend: {
     reads: 'reads',

@@ -1,3 +1,5 @@
+import { quantity } from '#base/english.ts';
+
 export const en = {
   title: 'Protocols',
   /** `times` is the factor by which the runs are slowed down. */
@@ -15,11 +17,11 @@ export const en = {
   open: 'Open',
   /** The button's label for screen readers. */
   openNamed: (protocol: string) => `Open ${protocol}`,
-  scenarios: (count: number) => `${count} ${count === 1 ? 'scenario' : 'scenarios'}`,
+  scenarios: (count: number) => quantity(count, 'scenario'),
   breaks: 'a rule is off',
   /** The picture's description for screen readers. */
   picture: (protocol: string, servers: number, clients: number, scenario: string) =>
-    `${protocol}: ${servers} ${servers === 1 ? 'server' : 'servers'} and ${clients} ${clients === 1 ? 'client' : 'clients'} exchange messages. Scenario: ${scenario}`,
+    `${protocol}: ${quantity(servers, 'server')} and ${quantity(clients, 'client')} exchange messages. Scenario: ${scenario}`,
   locks: {
     title: 'Lock services',
     compare: 'The same faults for all',

@@ -1,9 +1,9 @@
 /** English. */
+import { formatNumber, groupedQuantity } from '#base/english.ts';
 import type { ExampleId } from '#app/placement/examples.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import type { Change, Plan } from '#placement/lab/plan.ts';
 
-const number = (value: number): string => value.toLocaleString('en-US');
 const percent = (share: number): string => `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}\u00a0%`;
 
 export const en = {
@@ -126,7 +126,7 @@ export const en = {
     string
   >,
   members: {
-    title: (count: number) => `Nodes (${number(count)})`,
+    title: (count: number) => `Nodes (${formatNumber(count)})`,
     add: 'Add a node',
     addNamed: 'Add the one of this name',
     many: 'Nodes',
@@ -148,7 +148,7 @@ export const en = {
     fail: 'Fail',
     restore: 'Restore',
     remove: 'Remove',
-    load: (keys: number, times: string) => `${number(keys)} requests, ${times} × due`,
+    load: (keys: number, times: string) => `${formatNumber(keys)} requests, ${times} × due`,
   },
   history: {
     title: 'What happened',
@@ -176,7 +176,7 @@ export const en = {
   },
   numbers: {
     moved: 'Moved',
-    movedOf: (moved: number, keys: number) => `${number(moved)} of ${number(keys)} keys.`,
+    movedOf: (moved: number, keys: number) => `${formatNumber(moved)} of ${formatNumber(keys)} keys.`,
     least: 'Fewest possible',
     /** What “least” is, and the share that would move if loads followed the weights exactly. */
     leastOf: (even: number) =>
@@ -186,7 +186,7 @@ export const en = {
     needless: (keys: number) =>
       keys === 0
         ? 'None between nodes to which nothing happened.'
-        : `${number(keys)} of them between nodes to which nothing happened.`,
+        : `${formatNumber(keys)} of them between nodes to which nothing happened.`,
     nothingYet: 'Change something, and what moves is counted here.',
     max: 'Most / mean',
     cv: 'Variation (cv)',
@@ -196,20 +196,20 @@ export const en = {
     times: 'Computed in',
     timesOf: (build: string, assign: string) => `${build} + ${assign}`,
     histogram: 'Load of the nodes',
-    histogramOf: (members: number) => `How many of ${number(members)} nodes carry how many times their share`,
+    histogramOf: (members: number) => `How many of ${formatNumber(members)} nodes carry how many times their share`,
     axis: '× its share',
     expected: 'theory',
     counted: 'nodes',
   },
   picture: (scheme: string, shape: string, members: number, keys: number) =>
-    `${scheme}: ${shape}, ${number(members)} ${members === 1 ? 'node' : 'nodes'}, ${number(keys)} different keys`,
+    `${scheme}: ${shape}, ${groupedQuantity(members, 'node')}, ${formatNumber(keys)} different keys`,
   shapes: {
-    ring: (points: number) => `a ring of ${number(points)} ${points === 1 ? 'point' : 'points'}`,
-    slots: (slots: number) => `${number(slots)} ${slots === 1 ? 'slot' : 'slots'}`,
-    ranges: (ranges: number) => `${number(ranges)} ${ranges === 1 ? 'range' : 'ranges'}`,
+    ring: (points: number) => `a ring of ${groupedQuantity(points, 'point')}`,
+    slots: (slots: number) => groupedQuantity(slots, 'slot'),
+    ranges: (ranges: number) => groupedQuantity(ranges, 'range'),
     scores: 'a score for every node and key',
   },
-  tip: (id: string, keys: number, times: string) => `${id}: ${number(keys)} requests, ${times} × its share`,
+  tip: (id: string, keys: number, times: string) => `${id}: ${formatNumber(keys)} requests, ${times} × its share`,
   follow: {
     title: 'Follow a key',
     label: 'Key',
@@ -224,7 +224,7 @@ export const en = {
   working: 'Computing…',
   failed: (why: string) => `Nothing can be computed here: ${why}.`,
   percent,
-  number,
+  number: formatNumber,
   decimal: (value: number, digits: number) => value.toFixed(digits),
   bytes: (value: number) =>
     value < 1_000

@@ -1,3 +1,4 @@
+import { groupedQuantity } from '#base/english.ts';
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
 
 export const en = {
@@ -13,8 +14,8 @@ export const en = {
   none: 'No rule has all of these words.',
   columns: { rule: 'Rule', property: 'Law that breaks', violation: 'Shortest violation known' },
   also: 'also guards',
-  events: (events: number) => `${events.toLocaleString('en')} ${events === 1 ? 'event' : 'events'}`,
-  choices: (choices: number) => `${choices.toLocaleString('en')} ${choices === 1 ? 'choice' : 'choices'}`,
+  events: (events: number) => groupedQuantity(events, 'event'),
+  choices: (choices: number) => groupedQuantity(choices, 'choice'),
   found: {
     search: 'exhaustive search',
     fuzz: 'fuzzing',

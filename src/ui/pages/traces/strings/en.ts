@@ -1,7 +1,5 @@
+import { formatNumber, groupedQuantity } from '#base/english.ts';
 import type { TraceFormat } from '#app/traces/trace.ts';
-
-const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
 
 export const en = {
   title: 'Trace of another program',
@@ -22,14 +20,14 @@ export const en = {
   reading: 'Reading the file…',
   /** What is on screen, in a line. */
   size: (events: number, lanes: number, arrows: number) =>
-    `${counted(events, 'event')} on ${counted(lanes, 'lane')}${arrows === 0 ? '' : `, ${counted(arrows, 'arrow')}`}`,
+    `${groupedQuantity(events, 'event')} on ${groupedQuantity(lanes, 'lane')}${arrows === 0 ? '' : `, ${groupedQuantity(arrows, 'arrow')}`}`,
   /** Shown for a trace that loops. */
   loop: (state: number) => `After the last state it goes on for ever from state ${state}.`,
   execution: 'Execution',
   unnamed: (number: number) => `number ${number}`,
   search: 'Search: words, or field:value; all must fit',
   searchHint: 'Search',
-  found: (count: number, of: number) => `${count.toLocaleString('en')} of ${of.toLocaleString('en')}`,
+  found: (count: number, of: number) => `${formatNumber(count)} of ${formatNumber(of)}`,
   nextFound: 'Next that fits (N)',
   previousFound: 'One that fits before (Shift+N)',
   collapse: 'Fold quiet runs',
@@ -38,7 +36,7 @@ export const en = {
   fit: 'Show the whole (F)',
   expression: 'Expression',
   picture: (events: number, lanes: readonly string[]) =>
-    `Space-time diagram of ${counted(events, 'event')} on the lanes ${lanes.slice(0, 12).join(', ')}${lanes.length > 12 ? ' and others' : ''}.`,
+    `Space-time diagram of ${groupedQuantity(events, 'event')} on the lanes ${lanes.slice(0, 12).join(', ')}${lanes.length > 12 ? ' and others' : ''}.`,
   /** The label of the event slider. */
   walk: 'Event',
   keys: 'Arrow keys go from event to event, [ and ] to causes and effects; + and - zoom, F shows the whole, C folds quiet runs, / searches.',
@@ -47,7 +45,7 @@ export const en = {
     title: 'Details',
     none: 'Choose an event to see all that the file says of it.',
     at: (lane: string, place: number, line: number) => `${lane}, step ${place}${line > 0 ? `, line ${line}` : ''}`,
-    run: (count: number, lane: string) => `${counted(count, 'quiet event')} of ${lane}`,
+    run: (count: number, lane: string) => `${groupedQuantity(count, 'quiet event')} of ${lane}`,
     apart: 'Show them one by one',
     heardFrom: 'After hearing from',
     heardBy: 'Heard of by',

@@ -1,10 +1,11 @@
+import { formatNumber, quantity } from '#base/english.ts';
 import { LIMITS } from '#model/world.ts';
 import type { LiveStatus } from '#app/attach/live/wire.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 const LIMIT = {
-  events: `${LIMITS.moments.toLocaleString('en')} events`,
-  packets: `${LIMITS.packets.toLocaleString('en')} messages in flight`,
+  events: `${formatNumber(LIMITS.moments)} events`,
+  packets: `${formatNumber(LIMITS.packets)} messages in flight`,
   text: 'what programs may write',
 };
 
@@ -15,8 +16,7 @@ export const en = {
   connecting: 'Connecting to your programs …',
   noRun:
     'There is no live run at this address. Start one with “npx consensus-lab attach ./your-program”, and open the address that it prints.',
-  subject: (processes: number, workload: string) =>
-    `${processes} ${processes === 1 ? 'process' : 'processes'} · ${workload}`,
+  subject: (processes: number, workload: string) => `${quantity(processes, 'process', 'processes')} · ${workload}`,
   bar: 'Attached programs',
   states: {
     live: state('Live', 'Pause stops the network and the programs.'),

@@ -1,3 +1,5 @@
+import { formatNumber } from '#base/english.ts';
+
 const formats: { readonly [name: string]: string } = {
   ndjson: 'Events, a line of JSON each',
   text: 'Events to read',
@@ -104,7 +106,7 @@ export const en = {
     copy: 'Copy',
     copied: 'Copied',
     working: 'Making the link …',
-    length: (characters: number) => `${characters.toLocaleString('en')} characters`,
+    length: (characters: number) => `${formatNumber(characters)} characters`,
     long: 'This link is long; some programs cut links over 2,000 characters. A file is safer.',
     tooLong: 'This run is too long for a link. Save it as a file and send that.',
     save: 'Save as a file',

@@ -1,4 +1,5 @@
 /** The tabs in English. */
+import { formatNumber, plural, quantity } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 
 export const logs = {
@@ -45,11 +46,11 @@ export const clients = {
     holds: (operations: number) =>
       operations === 0
         ? 'Linearizable so far: no operation has returned yet'
-        : `Linearizable so far (${operations === 1 ? '1 operation' : `${operations} operations`})`,
+        : `Linearizable so far (${quantity(operations, 'operation')})`,
     wrong: 'Not linearizable',
     asking: 'Checking the whole run',
     askingText: (ways: number) =>
-      `More than ${ways.toLocaleString('en')} orders of the operations are possible here, too many to follow while the run plays. A search over the whole run decides.`,
+      `More than ${formatNumber(ways)} orders of the operations are possible here, too many to follow while the run plays. A search over the whole run decides.`,
     lost: 'Unknown from here on',
     lostText: 'The search over the whole run reached its limit: there are too many orders to try.',
     unchecked: 'No verdict',
@@ -94,7 +95,7 @@ export const clients = {
   none: 'This scenario has no client.',
   request: 'Request…',
   requestOf: (client: NodeId) => `Send a request from ${client}`,
-  operations: (count: number) => (count === 1 ? '1 operation' : `${count} operations`),
+  operations: (count: number) => quantity(count, 'operation'),
   noOperations: 'No operation yet.',
   waiting: (since: string) => `waiting for ${since}`,
   outcomes: { ok: 'ok', fail: 'failed', unknown: 'unknown' },
@@ -115,7 +116,7 @@ export const selected = {
   lostMemory: 'Lost in the crash.',
   noFields: 'Nothing.',
   unsynced: (writes: number) =>
-    `${writes === 1 ? '1 write is' : `${writes} writes are`} not forced to disk yet: a power failure may lose ${writes === 1 ? 'it' : 'them'}.`,
+    `${quantity(writes, 'write is', 'writes are')} not forced to disk yet: a power failure may lose ${plural(writes, 'it', 'them')}.`,
   timers: 'Timers',
   noTimers: 'None is running.',
   remaining: (remaining: string) => `${remaining} left`,
@@ -146,7 +147,7 @@ export const selected = {
   heldLink: 'held',
   slow: (latency: string) => `takes ${latency}`,
   lossy: (percent: string) => `loses ${percent}`,
-  inFlight: (count: number) => (count === 1 ? '1 message in flight' : `${count} messages in flight`),
+  inFlight: (count: number) => quantity(count, 'message in flight', 'messages in flight'),
   operation: (client: NodeId, command: string) => `${client}: ${command}`,
   called: 'Called',
   returned: 'Returned',

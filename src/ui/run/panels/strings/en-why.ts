@@ -1,5 +1,6 @@
 /** The why card in English. */
-import { list, type ChoiceDescription } from '#app/choices/strings/en.ts';
+import { joinList } from '#base/english.ts';
+import type { ChoiceDescription } from '#app/choices/strings/en.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
@@ -32,7 +33,7 @@ export const why = {
     limit: 'too many messages are in flight',
   } satisfies Record<LossReason, string>,
   lost: (what: string, reason: string) => `${what} will never arrive: ${reason}.`,
-  sent: (type: string, to: readonly NodeId[]) => `Sent ${type} to ${list(to)}.`,
+  sent: (type: string, to: readonly NodeId[]) => `Sent ${type} to ${joinList(to)}.`,
   changed: (node: NodeId, field: string, was: string, is: string) =>
     was === '' ? `${node}, ${field}: ${is}.` : `${node}, ${field}: ${was} → ${is}.`,
   /** A message that caused no note, response or visible change. `noted` is true if the node's state changed anyway. */

@@ -1,16 +1,17 @@
 /** The panels in English. */
+import { capitalise } from '#base/english.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { clients, properties, logs, rules, selected, terms } from './en-tabs.ts';
 import { why } from './en-why.ts';
 
-const plural = (word: string) => `${word.charAt(0).toUpperCase()}${word.slice(1)}s`;
+const heading = (word: string) => `${capitalise(word)}s`;
 
 export const en = {
   panels: 'What is inside',
   tabs: {
     tables: 'State',
-    terms: (epoch: string) => plural(epoch),
+    terms: (epoch: string) => heading(epoch),
     /** Replaces `terms` if the plugin has its own tab with that name. */
     overTime: 'Over time',
     clients: 'Clients',

@@ -1,3 +1,4 @@
+import { formatNumber, quantity } from '#base/english.ts';
 import type { Loss, NodeRecord } from '#model/world.ts';
 
 /** Marks that the stage draws for every protocol. */
@@ -87,7 +88,7 @@ export const en = {
   waiting: (command: string, millis: number) => `${command} … ${millis} ms`,
   returned: (command: string, outcome: string) => `${command} → ${outcome}`,
   outcome: { ok: 'ok', fail: 'failed', unknown: 'unknown' },
-  crowd: (more: number) => `and ${more.toLocaleString('en')} more messages in flight`,
+  crowd: (more: number) => `and ${formatNumber(more)} more messages in flight`,
   groups: (sizes: string) => `Partition ${sizes}`,
   heal: 'Heal',
   draft: {
@@ -95,7 +96,7 @@ export const en = {
     mend: (a: string, b: string) => `Mend ${a} – ${b}`,
     cutOneWay: (from: string, to: string) => `Cut ${from} → ${to} only`,
     mendOneWay: (from: string, to: string) => `Mend ${from} → ${to} only`,
-    cutMany: (links: number) => (links === 1 ? 'Cut 1 link' : `Cut ${links} links`),
+    cutMany: (links: number) => `Cut ${quantity(links, 'link')}`,
     partition: (groups: string) => `Partition ${groups}`,
     start: 'Esc cancels',
   },

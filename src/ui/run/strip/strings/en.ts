@@ -1,15 +1,13 @@
 /** The strip in English. */
+import { formatNumber, groupedQuantity } from '#base/english.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 
-const number = (count: number) => count.toLocaleString('en');
-const counted = (count: number, one: string, many: string) => `${number(count)} ${count === 1 ? one : many}`;
-
 export const en = {
   strip: 'Laws, history and cost',
-  holding: (count: number) => `${counted(count, 'law holds', 'laws hold')}`,
-  broken: (count: number) => counted(count, 'law violated', 'laws violated'),
+  holding: (count: number) => groupedQuantity(count, 'law holds', 'laws hold'),
+  broken: (count: number) => groupedQuantity(count, 'law violated', 'laws violated'),
   open: 'Laws, history and cost so far',
   properties: 'Laws',
   holds: 'holds',
@@ -17,7 +15,7 @@ export const en = {
   isBroken: 'violated',
   toViolation: (seq: number) => `go to event ${seq}`,
   history: 'What clients saw',
-  operations: (count: number) => counted(count, 'operation', 'operations'),
+  operations: (count: number) => groupedQuantity(count, 'operation'),
   /** Verdicts on the clients' history. */
   linearizable: 'linearizable',
   asking: 'linearizable? checking',
@@ -28,15 +26,15 @@ export const en = {
   toWrong: (seq: number) => `Go to the first wrong operation, event ${seq}`,
   outcomes: ({ ok, fail, unknown }: { readonly ok: number; readonly fail: number; readonly unknown: number }) =>
     [
-      `${number(ok)} ok`,
-      ...(fail > 0 ? [`${number(fail)} failed`] : []),
-      ...(unknown > 0 ? [`${number(unknown)} unknown`] : []),
+      `${formatNumber(ok)} ok`,
+      ...(fail > 0 ? [`${formatNumber(fail)} failed`] : []),
+      ...(unknown > 0 ? [`${formatNumber(unknown)} unknown`] : []),
     ].join(', '),
   waiting: (count: number, first: string, why: string) =>
     count === 1
       ? `1 operation waiting: ${first} (${why})`
-      : `${number(count)} operations waiting, the first: ${first} (${why})`,
-  waitingShort: (count: number) => `${number(count)} waiting`,
+      : `${formatNumber(count)} operations waiting, the first: ${first} (${why})`,
+  waitingShort: (count: number) => `${formatNumber(count)} waiting`,
   waits: (command: string, client: NodeId, why: string) => `${client}: ${command} waits, ${why}`,
   reasons: {
     onItsWay: (to: NodeId) => `on its way to ${to}`,
@@ -52,19 +50,19 @@ export const en = {
     unsent: 'not sent yet',
   },
   stuck: 'Nothing can happen any more',
-  held: (count: number) => counted(count, 'message held', 'messages held'),
+  held: (count: number) => groupedQuantity(count, 'message held', 'messages held'),
   paused: (nodes: readonly NodeId[]) => `${nodes.join(', ')} paused`,
   crashed: (nodes: readonly NodeId[]) => `${nodes.join(', ')} down`,
   /** Lines of the plan that did nothing. */
-  idle: (lines: number) => `${counted(lines, 'line', 'lines')} of the plan without effect`,
+  idle: (lines: number) => `${groupedQuantity(lines, 'line')} of the plan without effect`,
   idleLines: 'Lines of the plan without effect',
   idleLine: (line: string, why: Refusal) => `${line}: ${explainRefusal(why, 'en')}`,
   cost: 'Cost so far',
   costs: {
-    sent: (count: number) => `messages ${number(count)}`,
-    lost: (count: number) => `lost ${number(count)}`,
+    sent: (count: number) => `messages ${formatNumber(count)}`,
+    lost: (count: number) => `lost ${formatNumber(count)}`,
     bytes: (text: string) => `bytes ${text}`,
-    forcedWrites: (count: number) => `forced writes ${number(count)}`,
+    forcedWrites: (count: number) => `forced writes ${formatNumber(count)}`,
     perCommand: (messages: string, writes: string) => `per entry ${messages} messages, ${writes} writes`,
   },
 };

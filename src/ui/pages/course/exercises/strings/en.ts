@@ -1,4 +1,6 @@
-const actions = (count: number) => `${count} ${count === 1 ? 'action' : 'actions'}`;
+import { quantity } from '#base/english.ts';
+
+const actions = (count: number) => quantity(count, 'action');
 
 export const en = {
   list: {

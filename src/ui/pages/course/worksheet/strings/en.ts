@@ -1,3 +1,5 @@
+import { quantity } from '#base/english.ts';
+
 export const en = {
   button: 'Worksheet…',
   title: 'Worksheet',
@@ -12,7 +14,7 @@ export const en = {
   print: 'Print',
   markdown: 'Save as Markdown',
   working: 'Preparing …',
-  count: (pages: number) => `${pages} ${pages === 1 ? 'page' : 'pages'}`,
+  count: (pages: number) => quantity(pages, 'page'),
   failed: (why: string) => `The worksheet could not be made (${why}). Check the connection, go back and try again.`,
 
   lesson: (number: number, title: string) => `Lesson ${number}: ${title}`,
