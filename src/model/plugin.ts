@@ -36,8 +36,11 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly spec: Spec | null;
   readonly commands: CommandLanguage;
   readonly scenarios: readonly ScenarioPreset[];
-  /** For scenarios with a written guide; fetched when one is opened. */
-  readonly guides?: () => Promise<{ readonly [language in Language]: Guides }>;
+  /**
+   * Loads the written guides. A scenario without one gets a guide generated from its run. If `scenario` is given, the
+   * guides of other scenarios may be left out.
+   */
+  readonly guides?: (scenario?: string) => Promise<{ readonly [language in Language]: Guides }>;
   /** The words that its headings and labels take for granted; fetched once there is a label to explain. */
   readonly glossary?: () => Promise<{ readonly [language in Language]: readonly GlossaryEntry[] }>;
   /** Where a step leads, if it passes over some events. */

@@ -34,13 +34,13 @@ export function firstLoad(site) {
 }
 
 /**
- * The guides of the protocol that the page begins with, by the beginning of their file's name.
+ * The chunk with the guide that a first visit opens with, found by the prefix of its name.
  * @param {string} site
  * @param {string[]} named
  */
 function guidesOfFirst(site, named) {
   const text = named.map((name) => readFileSync(join(site, 'assets', name), 'utf8')).join();
-  return [...text.matchAll(/(guides-[\w-]+)\.js/g)].map(([, name = '']) => name);
+  return [...text.matchAll(/(guides-intro-[\w-]+)\.js/g)].map(([, name = '']) => name);
 }
 
 /**

@@ -2,23 +2,15 @@
  * A made-up language, for tests in the browser: each text of each string table stands between ⟦ and ⟧, so that a text that is
  * in no string table is the one without. Import it before anything that speaks.
  */
-import { withTexts, type Guides } from '#model/guide.ts';
 import { LANGUAGES, type Language } from '#model/language.ts';
 
 /** As Android calls English with marks. */
 export const MARKED = 'en-XA' as Language;
 
 const translations = import.meta.glob<{ readonly [name: string]: unknown }>(
-  ['/src/**/strings/{strings,errors,notes,group}.ts', '!/src/cli/**'],
+  ['/src/**/strings/{strings,errors,notes,group,guides,guides-intro}.ts', '!/src/cli/**'],
   { eager: true },
 );
-
-/** The guides that lock services share are made for each of them. */
-type Written = Guides | ((...params: readonly unknown[]) => Guides);
-
-const guides = import.meta.glob<{ readonly [name: string]: { readonly en: Written } }>('/src/**/strings/guides.ts', {
-  eager: true,
-});
 
 /** What string tables were given to put into sentences. */
 export const textsGiven = new Set<string>();
@@ -28,16 +20,6 @@ for (const module of Object.values(translations)) {
   for (const list of Object.values(module)) {
     if (typeof list === 'object' && list !== null && 'en' in list) Object.assign(list, { [MARKED]: marked(list.en) });
   }
-}
-
-// Conditions and names of scenarios stand beside the sentences of a guide, and stay.
-for (const module of Object.values(guides)) {
-  for (const list of Object.values(module)) if ('en' in list) Object.assign(list, { [MARKED]: markedGuides(list.en) });
-}
-
-function markedGuides(written: Written): Written {
-  if (typeof written === 'function') return (...params) => markedGuides(written(...params)) as Guides;
-  return withTexts(written, (text) => marked(text) as string);
 }
 
 /** The same with each text between marks, also those that its functions make. */

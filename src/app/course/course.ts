@@ -1,4 +1,5 @@
 /** The lessons in their order, and the run that each asks about. Their names stand in links and in stored progress. */
+import type { GuideTexts } from '#model/guide-script.ts';
 import type { Variation } from '#model/guide.ts';
 
 export const PARTS = ['copies', 'raft', 'reads', 'paxos', 'zab', 'commit', 'rings', 'locks'] as const;
@@ -105,6 +106,8 @@ const OUTLINES = {
 } as const satisfies { readonly [id: string]: Outline };
 
 export type LessonId = keyof typeof OUTLINES;
+
+export type LessonGuideTexts = { readonly [id in LessonId]?: Pick<GuideTexts, 'question' | 'stops' | 'tasks'> };
 
 /** `Lesson` in `model/plugin.ts` is a scenario; this is a lesson of the course. */
 export interface Lesson extends Outline {

@@ -11,7 +11,7 @@ import { questionAt, withNames } from '#app/guide/names.ts';
 import { advance, STOP_TIMEOUT, stopsAhead } from '#app/guide/solved.ts';
 import { varied } from '#app/guide/variation.ts';
 import type { Lesson } from './course.ts';
-import { courseGuides } from './strings/guides.ts';
+import { lessonGuide } from './guides.ts';
 import type { LessonTexts } from './strings/en-lessons.ts';
 import { courseStrings } from './strings/strings.ts';
 
@@ -34,7 +34,7 @@ export async function prepareLesson(
   const plugin = await plugins.find((source) => source.name === protocol)!.load();
   const { scenario, until } = presetNamed(plugin, name)!;
   const written = (await plugin.guides?.())?.[language][name];
-  const { question, stops = [], tasks = [] } = { ...written, ...courseGuides[language][id] };
+  const { question, stops, tasks } = lessonGuide(id, language, written);
   assert(question !== undefined, `the lesson ${id} asks nothing`);
   return {
     ...lesson,

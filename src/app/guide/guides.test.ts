@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { VIEWS } from '#app/state.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { withTexts, type Guide } from '#model/guide.ts';
+import type { Guide } from '#model/guide.ts';
 import { plugins } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';
 
@@ -28,10 +28,8 @@ test('sentences are short, and what is offered next can be opened', () => {
   const long: string[] = [];
   const lost: string[] = [];
   for (const [{ protocol }, written] of guides) {
-    withTexts(written, (text) => {
+    for (const text of Object.values(written).flatMap(textsOf))
       if (text.split(/\s+/).length > LONGEST_SENTENCE) long.push(`${protocol.name}: ${text}`);
-      return text;
-    });
     for (const { end } of Object.values(written))
       for (const { opens } of end.next) if (!canOpen(opens)) lost.push(opens);
   }
@@ -51,6 +49,17 @@ test('a guide that is not true of its run is found out', () => {
   const waits = { ask: 'Wait.', actions: [], solution: 'heal', stops: [{ when: 'note election-won', say: 'Done.' }] };
   expect(faultsOf({ tasks: [waits] })).toEqual(['comes of doing nothing: Wait.']);
 });
+
+function textsOf({ question, stops, tasks, end }: Guide): readonly string[] {
+  return [
+    question?.ask,
+    ...(question?.options ?? []).flatMap((option) => ['say' in option ? option.say : undefined, option.rightWith?.say]),
+    ...[...stops, ...tasks.flatMap((task) => task.stops)].flatMap(({ say, more }) => [say, more]),
+    ...tasks.flatMap(({ ask, hint, now, other, never }) => [ask, hint, now, other, never]),
+    ...[...tasks.flatMap(({ actions }) => actions), ...end.next].map(({ text }) => text),
+    ...end.saw,
+  ].filter((text) => text !== undefined);
+}
 
 function presetOf({ scenarios }: ProtocolPlugin, id: string) {
   const preset = scenarios.find((other) => other.id === id);

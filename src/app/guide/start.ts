@@ -62,6 +62,6 @@ export async function lead(
 }
 
 export async function guideFor(plugin: ProtocolPlugin, preset: ScenarioPreset, language: Language): Promise<Guide> {
-  const written = (await plugin.guides?.())?.[language][preset.id];
+  const written = (await plugin.guides?.(preset.id))?.[language][preset.id];
   return written ?? (await made()).guideOfScenario(plugin, preset, language);
 }

@@ -38,5 +38,5 @@ export default lockPlugin({
   search: { usual: { timers: ['election', 'session', 'lock-delay'], bounds: { timeouts: 7 } } },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomChubby,
   glossary: async () => (await import('./strings/glossary.ts')).chubbyGlossary,
-  guides: async () => (await import('./strings/guides.ts')).chubbyGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).chubbyGuides,
 });

@@ -30,6 +30,6 @@ export default lockPlugin({
     usual: { config: { diskLatency: 0, snapshotEvery: 0 }, timers: ['election', 'ttl'] },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomConsulLock,
-  guides: async () => (await import('./strings/guides.ts')).consulGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).consulGuides,
   glossary: async () => (await import('./strings/glossary.ts')).consulGlossary,
 });

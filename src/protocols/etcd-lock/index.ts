@@ -31,6 +31,6 @@ export default lockPlugin({
     byRule: { 'guard-writes': { config: { protection: 'transaction' } } },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomEtcdLock,
-  guides: async () => (await import('./strings/guides.ts')).etcdGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).etcdGuides,
   glossary: async () => (await import('./strings/glossary.ts')).etcdGlossary,
 });

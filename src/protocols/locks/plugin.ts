@@ -79,12 +79,10 @@ export function lockPlugin<T extends ServiceTypes, O, W extends Pick<ProtocolStr
     ),
     observer,
     async guides() {
-      const { commonGuides } = await import('./strings/guides.ts');
+      const { commonGuides } = await import('./scenarios/guides.ts');
+      const common = commonGuides(protocol.name, tokens);
       const written = await own.guides?.();
-      return inEachLanguage((language) => ({
-        ...commonGuides[language](protocol.name, tokens),
-        ...written?.[language],
-      }));
+      return inEachLanguage((language) => ({ ...common[language], ...written?.[language] }));
     },
     async glossary() {
       const [first, second] = [await own.glossary?.(), await log?.glossary()];

@@ -38,7 +38,7 @@ export default definePlugin({
   guarantee: (scenario) => (scenario.config['sessions'] === false ? null : storeGuarantee(scenario, 'linearizable')),
   randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,
   scenarios: MULTI_PAXOS_SCENARIOS,
-  guides: async () => (await import('./strings/guides.ts')).multiPaxosGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).multiPaxosGuides,
   glossary: async () => (await import('./strings/glossary.ts')).multiPaxosGlossary,
   timers: timersOf(MULTI_PAXOS_TIMERS),
   epochKey: ballotText,

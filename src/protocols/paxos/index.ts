@@ -32,7 +32,7 @@ export default definePlugin({
   guarantee: ({ disks }) => (Object.keys(disks).length === 0 ? 'linearizable' : null),
   randomTests: async () => (await import('./verify/random-tests.ts')).randomPaxos,
   scenarios: PAXOS_SCENARIOS,
-  guides: async () => (await import('./strings/guides.ts')).paxosGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).paxosGuides,
   glossary: async () => (await import('./strings/glossary.ts')).paxosGlossary,
   timers: timersOf(PAXOS_TIMERS),
   epochKey: ballotText,

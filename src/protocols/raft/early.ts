@@ -43,7 +43,10 @@ export const earlyRaft = definePlugin({
   randomTests: async () => (await import('./verify/random-tests.ts')).raftTests,
   scenarios: RAFT_SCENARIOS,
   glossary: async () => (await import('./strings/glossary.ts')).raftGlossary,
-  guides: async () => (await import('./strings/guides.ts')).raftGuides,
+  guides: async (scenario) =>
+    scenario === 'first-election'
+      ? (await import('./scenarios/guides-intro.ts')).introGuides
+      : (await import('./scenarios/guides.ts')).raftGuides,
   timers: timersOf(RAFT_TIMERS),
   report: raftReport,
   search: raftSearch,

@@ -23,6 +23,6 @@ export default lockPlugin({
   // In a search clocks stand still, so keys must end by their timers.
   search: { usual: { config: { wallClock: false }, timers: ['expire'], clientTimers: ['retry'] } },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomRedisLock,
-  guides: async () => (await import('./strings/guides.ts')).redisLockGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).redisLockGuides,
   glossary: async () => (await import('./strings/glossary.ts')).redisLockGlossary,
 });

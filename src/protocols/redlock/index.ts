@@ -39,6 +39,6 @@ export default lockPlugin({
     },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomRedlock,
-  guides: async () => (await import('./strings/guides.ts')).redlockGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).redlockGuides,
   glossary: async () => (await import('./strings/glossary.ts')).redlockGlossary,
 });

@@ -30,7 +30,7 @@ export default definePlugin({
   guarantee: () => 'convergent',
   randomTests: async () => (await import('./verify/random-tests.ts')).ringTests,
   scenarios: RING_SCENARIOS,
-  guides: async () => (await import('./strings/guides.ts')).ringGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).ringGuides,
   glossary: async () => (await import('./strings/glossary.ts')).ringGlossary,
   timers: timersOf(TIMERS),
   report: ringReport,

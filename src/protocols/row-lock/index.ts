@@ -26,6 +26,6 @@ export default lockPlugin({
     byRule: { 'same-transaction': { config: { protection: 'transaction' } } },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomRowLock,
-  guides: async () => (await import('./strings/guides.ts')).rowGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).rowGuides,
   glossary: async () => (await import('./strings/glossary.ts')).rowGlossary,
 });

@@ -27,7 +27,7 @@ export default definePlugin({
   guarantee: () => 'linearizable',
   randomTests: async () => (await import('./verify/random-tests.ts')).randomSharded,
   scenarios: SHARDED_SCENARIOS,
-  guides: async () => (await import('./strings/guides.ts')).shardedGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).shardedGuides,
   glossary: async () => (await import('./strings/glossary.ts')).shardedGlossary,
   timers: timersOf(SHARDED_TIMERS),
   report: shardedReport,

@@ -27,7 +27,7 @@ export default definePlugin({
   guarantee: () => 'linearizable',
   randomTests: async () => (await import('./verify/random-tests.ts')).randomThreePhase,
   scenarios: THREE_PHASE_SCENARIOS,
-  guides: async () => (await import('./strings/guides.ts')).threePhaseGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).threePhaseGuides,
   glossary: async () => (await import('./strings/glossary.ts')).threePhaseGlossary,
   timers: timersOf(SITE_TIMERS),
   report: threePhaseReport,

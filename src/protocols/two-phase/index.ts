@@ -27,7 +27,7 @@ export default definePlugin({
   guarantee: () => 'linearizable',
   randomTests: async () => (await import('./verify/random-tests.ts')).randomTwoPhase,
   scenarios: TWO_PHASE_SCENARIOS,
-  guides: async () => (await import('./strings/guides.ts')).twoPhaseGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).twoPhaseGuides,
   glossary: async () => (await import('./strings/glossary.ts')).twoPhaseGlossary,
   timers: timersOf(TIMERS),
   report: twoPhaseReport,

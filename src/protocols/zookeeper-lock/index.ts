@@ -43,6 +43,6 @@ export default lockPlugin({
     },
   },
   randomTests: async () => (await import('./verify/random-tests.ts')).randomZookeeperLock,
-  guides: async () => (await import('./strings/guides.ts')).zookeeperGuides,
+  guides: async () => (await import('./scenarios/guides.ts')).zookeeperGuides,
   glossary: async () => (await import('./strings/glossary.ts')).zookeeperGlossary,
 });

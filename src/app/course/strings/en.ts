@@ -1,9 +1,5 @@
-import type { LessonId, PartId } from '#app/course/course.ts';
-import type { Guide } from '#model/guide.ts';
+import type { PartId } from '#app/course/course.ts';
 import { lessons } from './en-lessons.ts';
-
-/** Whatever a lesson omits comes from the guide of its scenario. */
-export type LessonGuides = { readonly [id in LessonId]?: Partial<Pick<Guide, 'question' | 'stops' | 'tasks'>> };
 
 export const en = {
   parts: {

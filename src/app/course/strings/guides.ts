@@ -1,9 +1,4 @@
 import type { Language } from '#model/language.ts';
-import { agreementLessons } from './guides-agreement.ts';
-import { raftLessons } from './guides-raft.ts';
-import { storeLessons } from './guides-stores.ts';
-import type { LessonGuides } from './en.ts';
+import { en } from './en-guides.ts';
 
-export const courseGuides: { readonly [language in Language]: LessonGuides } = {
-  en: { ...raftLessons, ...agreementLessons, ...storeLessons },
-};
+export const courseGuideStrings: { readonly [language in Language]: typeof en } = { en };

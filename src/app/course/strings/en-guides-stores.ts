@@ -1,0 +1,175 @@
+/** The English texts of the lessons on quorums, reads, conflicts and locks. */
+import type { LessonGuideTexts } from '#app/course/course.ts';
+
+export const storeTexts = {
+  'acknowledged-write': {
+    question: {
+      ask: 'Now c2 reads x from n1 alone (R = 1). What will it be told?',
+      options: { newValue: '2', oldValue: '1', error: 'An error' },
+      rightWith: { newValue: 'With R = 2 and W = 2, c2 reads 2. Each operation waits for a second replica.' },
+    },
+    stops: {
+      acknowledged: 'x was 1. c1 writes 2, and n3 acknowledges it (W = 1). Messages from n3 to n1 are delayed.',
+      staleRead: 'n1 answers from what it has: 1. Its copy of the write has not arrived yet.',
+    },
+    tasks: {
+      largerQuorums: {
+        ask: 'Run again, with two replicas for each write and each read.',
+        button: 'Set R = 2 and W = 2',
+        stops: {
+          acknowledged: 'This time the write is acknowledged when two replicas have it.',
+          freshRead: 'n1 is still behind, but it waits for a second replica. c2 reads 2.',
+        },
+      },
+    },
+  },
+  'slow-replica': {
+    question: {
+      ask: 'Each write goes to all three replicas and waits for two (W = 2). When is the eighth acknowledged?',
+      options: {
+        underOneSecond: 'Within 1 s',
+        oneToTwoSeconds: 'After 1 to 2 s',
+        overTwoSeconds: 'After more than 2 s',
+      },
+      rightWith: { overTwoSeconds: 'With W = 3 every write waits for n1. The last one ends at 2.4 s.' },
+    },
+    stops: {
+      writesBegin: 'c1 makes eight writes in turn, at most one every 100 ms. Replies from n1 take 250 ms.',
+      firstDone: 'The first write is acknowledged while the reply from n1 is still in flight.',
+      allDone: 'All eight are done, and none has waited for n1.',
+    },
+    tasks: {
+      waitForAll: {
+        ask: 'Run again, and let each write wait for all three replicas.',
+        button: 'Set W = 3',
+        stops: { allDone: 'The same eight writes now end at 2.4 s instead of 0.8 s.' },
+      },
+    },
+  },
+  'local-read': {
+    question: {
+      ask: 'Now c1 sends n1 a local read of x. What will it be told?',
+      options: { oldValue: '1', newValue: '2', nothing: 'Nothing' },
+      rightWith: {
+        newValue: 'With ReadIndex, c1 waits until the partition has healed, and then reads 2.',
+        nothing: 'With ReadIndex, n1 needs a majority before it answers. It reaches none, and c1 hears nothing.',
+      },
+    },
+    tasks: {
+      readIndex: {
+        ask: 'Run again with a ReadIndex read. The partition heals 200 ms after it.',
+        button: 'Read with ReadIndex',
+        stops: {
+          readWaits: 'n1 asks the others whether it still leads. It reaches no majority, so c1 waits.',
+          freshRead: 'The partition has healed. c1 has found the new leader, and reads 2.',
+        },
+      },
+    },
+  },
+  lease: {
+    question: {
+      ask: 'Now c1 reads x from n1. What will it be told?',
+      options: { noValue: 'No value', oldValue: '1', newValue: '2' },
+      rightWith: { noValue: 'With an accurate clock the lease of n1 has expired, and c1 gets no value.' },
+    },
+    tasks: {
+      noDrift: {
+        ask: 'Run again with an accurate clock on n1.',
+        button: 'Run without the drift',
+        stops: {
+          n1StepsDown: 'The lease of n1 has expired. n1 hears from no majority, and steps down.',
+          noStaleRead: 'c1 gets no value instead of a stale one, and keeps looking for a leader.',
+        },
+      },
+    },
+  },
+  'overlapping-quorums': {
+    question: {
+      ask: 'c2 reads again, through n1, to which the link from n3 is slow. What will it be told?',
+      options: { newValue: '2', oldValue: '1', error: 'An error' },
+      rightWith: { newValue: 'With R = 3 every read includes n3, so c2 reads 2 again. Reads now need all replicas.' },
+    },
+    stops: {
+      writeBegins: 'x is 1 on three replicas, and read repair is off. c1 starts to write 2.',
+      firstRead: 'Reads and writes each wait for two replicas. The write is still in progress, and c2 has just read 2.',
+      secondRead: 'n1 and n2 answer first, and neither has the write yet. c2 reads 1 after it has read 2.',
+      thirdRead: 'Once the write is complete, every read quorum finds it. c2 reads 2.',
+    },
+  },
+  'partitioned-writes': {
+    question: {
+      ask: 'The store uses version vectors. What does a read return after the partition has healed?',
+      options: { left: '“left”', right: '“right”', bothValues: 'Both values' },
+      rightWith: {
+        left: 'With timestamps, and the clock of n2 ahead, only “left” remains. An acknowledged write is discarded.',
+        right: 'With timestamps instead of version vectors, only “right” remains. An acknowledged write is discarded.',
+      },
+    },
+    stops: {
+      partition: 'A partition splits the cluster, with one client on each side.',
+      bothWritten: 'c1 has written “left” to x, and c2 has written “right”. Both writes are acknowledged.',
+      siblings: 'Neither write knew of the other, so the store has kept both. c1 reads two siblings.',
+    },
+    tasks: {
+      merge: {
+        ask: 'Merge the siblings with a new write, and read again.',
+        button: 'Write “both”, then read',
+        stops: { siblingsReplaced: 'c1 had read both siblings, so its write has replaced them.' },
+      },
+      strictQuorums: {
+        ask: 'Run the same partition with strict quorums, in which no server stands in for another.',
+        button: 'Use strict quorums',
+        stops: {
+          notAcknowledged:
+            'The side of c1 had only one replica of x. Its write is not acknowledged, yet may still take effect.',
+        },
+      },
+    },
+  },
+  timestamps: {
+    question: {
+      ask: 'The store resolves conflicts by “last writer wins”. What will the next read return?',
+      options: { new: '“new”', old: '“old”', bothValues: 'Both values' },
+      rightWith: { new: 'When all clocks agree, the later write has the greater timestamp, and c2 reads “new”.' },
+    },
+    tasks: {
+      versionVectors: {
+        ask: 'Run again with version vectors instead of timestamps.',
+        button: 'Use version vectors',
+        stops: { replaced: 'c2 had read “old”, so its write replaces that value, whatever the clocks say.' },
+      },
+    },
+  },
+  'paused-lock-holder': {
+    question: {
+      ask: 'c1 will resume and write v1, as it had intended. What does the file hold then?',
+      options: { newerWrite: 'v2', lateWrite: 'v1' },
+      rightWith: { newerWrite: 'When c1 writes with compare-and-set, the store refuses its write, and v2 stays.' },
+    },
+    stops: {
+      c1Paused: 'A Raft store holds a lock and a file with the content v0. c1 takes the lock, then is paused.',
+      c2TakesOver: 'c2 assumes that c1 has crashed. It has taken over the lock and written v2 to the file.',
+      lateWrite: 'c1 still believes that it holds the lock. The store accepts its write.',
+      c2Reads: 'c2 holds the lock, yet it reads v1. Its own write was overwritten.',
+    },
+    tasks: {
+      compareAndSet: {
+        ask: 'Run again, and let c1 write only if the file is still v0.',
+        button: 'Write with compare-and-set',
+        stops: {
+          writeRefused: 'The file has changed, so the late write of c1 is refused.',
+          c2Reads: 'c2 reads v2.',
+        },
+      },
+      readThenTake: {
+        ask: 'Now let both clients first read the lock, and then take it with a plain write.',
+        button: 'Read, then take the lock',
+        stops: {
+          bothFindFree: 'Both clients have found the lock free.',
+          bothTakeLock:
+            'Both writes succeed. Each client believes that it holds the lock, and the store has broken no law.',
+        },
+      },
+    },
+  },
+} satisfies LessonGuideTexts;

@@ -1,0 +1,103 @@
+/** All of Raft's guides. Their texts are in `strings/en-guides*.ts`. */
+import { defineGuides } from '#model/guide-script.ts';
+import { inEachLanguage } from '#model/language.ts';
+import { raftGuideStrings } from '#protocols/raft/strings/guides.ts';
+import { basicScripts } from './guides-basics.ts';
+import { introGuides } from './guides-intro.ts';
+import { leadershipScripts } from './guides-leadership.ts';
+import { memberScripts } from './guides-members.ts';
+
+const otherGuides = defineGuides(raftGuideStrings, {
+  'cut-off-leader': {
+    question: { before: 'n1StepsDown', options: { c1: 'reply c1.2 ok', c2: 'reply c2.1 ok' } },
+    stops: {
+      partition: 'cut n1>n3',
+      proposed: 'note proposed n1 index=5',
+      n1StepsDown: { when: 'note steps-down-no-quorum n1', wait: 2 },
+      electionWon: { when: 'note election-won', wait: 2 },
+      majorityWrites: { when: 'reply c2.1 ok', wait: 1 },
+    },
+    tasks: { reconnect: { does: 'heal', stops: { logTruncated: { when: 'note log-truncated n1', wait: 2 } } } },
+    next: { staleRead: 'raft/stale-read', zabNoQuorum: 'zab/no-quorum' },
+  },
+  'figure-8-broken': {
+    question: { before: 'n5Restarts', options: { yes: 'note log-truncated n2', no: 'else' } },
+    stops: {
+      n1Leads: 'note election-won n1',
+      committedOldTerm: 'note committed-old-term n1',
+      n5Restarts: { when: 'up n5', wait: 2 },
+      n5Leads: 'broken LeaderCompleteness',
+      entryLost: 'note log-truncated n2',
+    },
+    tasks: {
+      ruleOn: {
+        does: 'rule current-term-commit on',
+        stops: {
+          commitWaits: 'note commit-waits-for-own-term n1',
+          entryReplaced: { when: 'note log-truncated n2', wait: 3 },
+        },
+      },
+    },
+    next: { bugOf2015: 'raft/bug-of-2015', rules: '#rules' },
+  },
+  'stale-read': {
+    question: {
+      before: 'staleRead',
+      options: { oldValue: 'reply c1.2 ok 1', newValue: 'reply c1.2 ok 2', nothing: 'else' },
+    },
+    stops: {
+      partition: 'cut n1>n2',
+      electionWon: 'note election-won n2',
+      c2Writes: 'reply c2.1 ok',
+      staleRead: 'reply c1.2 ok',
+    },
+    tasks: {
+      checkedRead: { does: 'request c1>n1 get x read-index', stops: { readWaits: 'note read-round-began n1' } },
+    },
+    next: { lease: 'raft/lease', zabStaleRead: 'zab/stale-read' },
+  },
+  'lost-writes': {
+    question: { before: 'powerFails', options: { yes: 'else', no: 'broken LeaderCompleteness' } },
+    stops: {
+      answeredBeforeSync: 'note answered-before-sync n2',
+      acknowledged: 'reply c1.1 ok',
+      powerFails: { when: 'down n2', wait: 1 },
+      writeLost: { when: 'broken LeaderCompleteness', wait: 2 },
+    },
+    tasks: {
+      ruleOn: {
+        does: 'rule fsync-before-ack on',
+        stops: {
+          acknowledged: 'reply c1.1 ok',
+          electionWon: { when: 'note election-won n2', wait: 2 },
+        },
+      },
+    },
+    next: { doubleVote: 'raft/double-vote', twoPhaseCommitNotForced: 'two-phase/commit-not-forced' },
+  },
+  'double-vote': {
+    question: {
+      before: 'secondVote',
+      options: { voteAgain: 'note vote-granted n3 candidate=n2', refuse: 'note vote-refused-already-voted n3' },
+    },
+    stops: {
+      firstVote: 'note vote-granted n3',
+      electionWon: 'note election-won n1',
+      voteForgotten: { when: 'note steps-down-for-leader n3', wait: 2 },
+      secondVote: 'note vote-granted n3',
+      twoLeaders: 'broken ElectionSafety',
+    },
+    tasks: {
+      ruleOn: {
+        does: 'rule keep-vote-on-step-down on',
+        stops: { voteRefused: { when: 'note vote-refused-already-voted n3', wait: 2 } },
+      },
+    },
+    next: { lostWrites: 'raft/lost-writes', rules: '#rules' },
+  },
+  ...basicScripts,
+  ...leadershipScripts,
+  ...memberScripts,
+});
+
+export const raftGuides = inEachLanguage((language) => ({ ...introGuides[language], ...otherGuides[language] }));

@@ -1,0 +1,66 @@
+/** The guides for the lock on a single Redis master. Their texts are in `strings/en-guides.ts`. */
+import { defineGuides } from '#model/guide-script.ts';
+import { redisLockGuideStrings } from '#protocols/redis-lock/strings/guides.ts';
+
+export const redisLockGuides = defineGuides(redisLockGuideStrings, {
+  'failover-hole': {
+    question: { before: 'c2HasLock', options: { refuses: 'note key-exists n2', grants: 'note key-set n2 client=c2' } },
+    stops: {
+      c1HasLock: { when: 'note has-lock c1', within: 4 },
+      masterCrashes: 'down n1',
+      promoted: 'note promoted n2',
+      c2HasLock: 'note has-lock c2',
+      lostLock: { when: 'note lost-lock c1', within: 4 },
+    },
+    tasks: { noDelay: { does: 'without hold', stops: { keyExists: { when: 'note key-exists n2', within: 6 } } } },
+    next: { redlockTwoMastersDown: 'redlock/two-masters-down' },
+  },
+  'clock-jump': {
+    question: {
+      before: 'keyExpired',
+      options: { refused: 'note key-exists client=c2', granted: 'note key-set client=c2' },
+    },
+    stops: {
+      c1Works: { when: 'note works c1', within: 4 },
+      clockJumps: 'does clock n1 jump 10000ms',
+      keyExpired: 'note key-expired n1',
+      writeRefused: { when: 'note other-owner client=c1', within: 3 },
+    },
+    tasks: {
+      expireByTimer: {
+        does: 'set wallClock false',
+        stops: { keyExists: { when: 'note key-exists client=c2', within: 6 } },
+      },
+    },
+    next: { redlockClockJump: 'redlock/clock-jump' },
+  },
+  'expiry-set-later': {
+    question: { before: 'c2StillWaits', options: { yes: 'note has-lock c2', no: 'broken HandedOn' } },
+    stops: {
+      keySet: { when: 'note key-set n1', within: 3 },
+      c1Crashes: 'down c1',
+      c2StillWaits: { when: 'broken HandedOn', within: 6 },
+    },
+    tasks: {
+      ruleOn: { does: 'rule expiry-with-set on', stops: { c2HasLock: { when: 'note has-lock c2', within: 6 } } },
+    },
+    next: { plainDel: 'redis-lock/plain-del' },
+  },
+  'plain-del': {
+    question: { before: 'keyDeleted', options: { no: 'note key-exists client=c3', yes: 'note has-lock c3' } },
+    stops: {
+      c1Paused: { when: 'does pause c1', within: 4 },
+      c2HasLock: { when: 'note has-lock c2', within: 3 },
+      c1Unlocks: { when: 'note gives-back-lock c1', within: 3 },
+      keyDeleted: 'note key-deleted own=false',
+      c3HasLock: 'note has-lock c3',
+    },
+    tasks: {
+      ruleOn: {
+        does: 'rule compare-and-delete on',
+        stops: { keyLeftAlone: { when: 'note key-left-alone client=c1 extend=false', within: 8 } },
+      },
+    },
+    next: { failoverHole: 'redis-lock/failover-hole' },
+  },
+});

@@ -1,0 +1,103 @@
+/**
+ * The guides for Redlock: one for each question in the debate between Martin Kleppmann and Salvatore Sanfilippo, the
+ * author of Redis. Their texts are in `strings/en-guides.ts`.
+ */
+import { defineGuides } from '#model/guide-script.ts';
+import { redlockGuideStrings } from '#protocols/redlock/strings/guides.ts';
+
+export const redlockGuides = defineGuides(redlockGuideStrings, {
+  'token-or-owner': {
+    question: {
+      before: 'c1Refused',
+      options: { yes: 'note resource-written client=c1', no: 'note other-owner client=c1' },
+    },
+    stops: {
+      c1HasLock: { when: 'note has-lock c1', within: 4 },
+      c1Reads: 'note resource-read client=c1',
+      c1Paused: 'does pause c1',
+      c2Reads: { when: 'note resource-read client=c2', within: 4 },
+      c1Refused: { when: 'note other-owner client=c1', within: 3 },
+      c2Writes: { when: 'reply c2.1 ok', within: 3 },
+    },
+    tasks: {
+      ruleOff: { does: 'rule owner-check off', stops: { updateLost: { when: 'broken NoLostUpdate', within: 8 } } },
+      delayRead: {
+        does: 'at 515 hold c1>n6; at 1700 release c1>n6',
+        stops: {
+          lateRead: { when: 'note resource-read client=c1', within: 8 },
+          c2Refused: { when: 'note other-owner client=c2', within: 4 },
+        },
+      },
+    },
+    next: { pauseBeforeTheLook: 'redlock/pause-before-the-look', rowLockPausedHolder: 'row-lock/paused-holder' },
+  },
+  'pause-before-the-look': {
+    question: { before: 'c1HasLock', options: { hasLock: 'note has-lock c1', tooLate: 'note try-fails c1' } },
+    stops: {
+      c1Paused: { when: 'does pause c1', within: 4 },
+      keyExpired: { when: 'note key-expired n5', within: 3 },
+      c2HasLock: { when: 'note has-lock c2', within: 3 },
+      c1HasLock: { when: 'note has-lock c1', within: 3 },
+    },
+    tasks: {
+      ruleOn: {
+        does: 'rule second-clock-look on',
+        stops: { attemptFails: { when: 'note try-fails c1 why=late', within: 8 } },
+      },
+    },
+    next: { pauseAfterTheLook: 'redlock/pause-after-the-look' },
+  },
+  'pause-after-the-look': {
+    question: { before: 'updateLost', options: { yes: 'else', no: 'broken NoLostUpdate' } },
+    stops: {
+      c1HasLock: { when: 'note has-lock c1', within: 4 },
+      checksLock: { when: 'note checks-lock c1', within: 2 },
+      c1Paused: 'does pause c1',
+      c2Writes: { when: 'reply c2.1 ok', within: 5 },
+      updateLost: { when: 'broken NoLostUpdate', within: 3 },
+    },
+    tasks: {
+      ruleOn: {
+        does: 'rule owner-check on',
+        stops: { writeRefused: { when: 'note other-owner client=c1', within: 8 } },
+      },
+    },
+    next: { locks: '#locks', clockJump: 'redlock/clock-jump' },
+  },
+  'clock-jump': {
+    question: { before: 'keyExpired', options: { yes: 'note has-lock c2', no: 'note try-fails c2' } },
+    stops: {
+      c1HasLock: { when: 'note has-lock c1', within: 4 },
+      clockJumps: 'does clock n3 jump 10000ms',
+      keyExpired: 'note key-expired n3',
+      c2HasLock: 'note has-lock c2',
+    },
+    tasks: {
+      ruleOn: { does: 'rule monotonic-expiry on', stops: { attemptFails: { when: 'note try-fails c2', within: 6 } } },
+    },
+    next: { slowLinks: 'redlock/slow-links' },
+  },
+  'slow-links': {
+    question: { before: 'c2Refused', options: { yes: 'seen TwoHolders', no: 'else' } },
+    stops: {
+      keySet: { when: 'note key-set n3', within: 3 },
+      c1HasLock: { when: 'note has-lock c1', within: 3 },
+      c2Refused: { when: 'note key-exists n3', within: 3 },
+      c2Writes: { when: 'reply c2.1 ok', within: 6 },
+    },
+    tasks: {
+      delayWrite: {
+        does: 'rule owner-check off; at 1000 hold c1>n6; at 2600 release c1>n6',
+        stops: { updateLost: { when: 'broken NoLostUpdate', within: 10 } },
+      },
+      fastClock: {
+        does: 'at 400 clock n3 rate 3',
+        stops: {
+          keyExpired: { when: 'note key-expired n3', within: 5 },
+          twoHolders: { when: 'seen TwoHolders', within: 3 },
+        },
+      },
+    },
+    next: { locks: '#locks' },
+  },
+});
