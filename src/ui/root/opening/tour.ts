@@ -19,6 +19,14 @@ import { stepsOf, type Step } from './tour-steps.ts';
 import './tour.css';
 import { openingStrings } from './strings/strings.ts';
 
+/** What the end of the tour offers: the key of each label, and what it opens. */
+const NEXT = [
+  ['staleRead', 'raft/stale-read'],
+  ['learn', '#learn'],
+  ['rules', '#rules'],
+  ['home', '#home'],
+] as const;
+
 /** Around the run on screen, which is that of an opening. */
 export function beginTour(lab: Lab): void {
   new Tour(lab).begin();
@@ -56,7 +64,8 @@ class Tour implements GuideControls {
     this.before = { trace: lab.trace(), scenarioId: state.scenarioId };
     const { tour } = openingStrings[state.language];
     this.steps = stepsOf(state, tour);
-    this.guide = { stops: [], tasks: this.steps, end: tour.end };
+    const next = NEXT.map(([key, opens]) => ({ text: tour.end.next[key], opens }));
+    this.guide = { stops: [], tasks: this.steps, end: { saw: tour.end.saw, next } };
     this.skip = tour.skip;
   }
 

@@ -42,12 +42,12 @@ export const en = {
         'Each event says why it happened.',
         'Without its rules, Raft breaks its promises. They are on again.',
       ],
-      next: [
-        { text: 'Next: read from an old leader', opens: 'raft/stale-read' },
-        { text: 'Lessons', opens: '#learn' },
-        { text: 'All rules', opens: '#rules' },
-        { text: 'Other protocols', opens: '#home' },
-      ],
+      next: {
+        staleRead: 'Next: read from an old leader',
+        learn: 'Lessons',
+        rules: 'All rules',
+        home: 'Other protocols',
+      },
     },
   },
 };
