@@ -1,7 +1,7 @@
 /** A number of a search; until it is possible it stands as typed, and the form is not sent. */
 import { useState } from 'react';
 import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
-import styles from './explore.module.css';
+import page from '#ui/shared/page/page.module.css';
 
 export function CountField({
   label,
@@ -23,7 +23,7 @@ export function CountField({
     if (possible) change(number);
   };
   return (
-    <label className={styles.field}>
+    <label className={page.field}>
       {label}
       <NumberInput value={typed ?? value} min={min} max={max} required onChange={accept} />
     </label>

@@ -7,6 +7,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Bounds, Setup } from '#model/search-config.ts';
 import { LIMITS } from '#model/world.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { CountField } from './CountField.tsx';
 import styles from './explore.module.css';
@@ -78,7 +79,7 @@ function VariantField({ draft, plugin }: Omit<Props, 'error'>) {
   const { variants = [] } = plugin.search ?? {};
   if (variants.length === 0) return null;
   return (
-    <label className={styles.field}>
+    <label className={page.field}>
       {strings.variant}
       <select
         className={controls.field}
@@ -109,7 +110,7 @@ function CommandsField({ commands, error }: { readonly commands: readonly string
   const strings = useStrings(exploreStrings);
   const hint = useId();
   return (
-    <label className={styles.field}>
+    <label className={page.field}>
       {strings.commands}
       <textarea
         className={controls.field}
@@ -155,7 +156,7 @@ function BoundFields({ draft, plugin, bounds }: Omit<Props, 'error'> & { readonl
 function OrderField({ order }: Pick<ExploreDraft, 'order'>) {
   const strings = useStrings(exploreStrings);
   return (
-    <label className={styles.field}>
+    <label className={page.field}>
       {strings.order}
       <select
         className={controls.field}

@@ -9,6 +9,7 @@ import type { Language } from '#model/language.ts';
 import { TextError } from '#model/sentence.ts';
 import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { CountField } from './CountField.tsx';
 import { ExploreFields } from './ExploreFields.tsx';
@@ -89,7 +90,7 @@ function ProtocolField({ protocol, known }: Pick<Props, 'known'> & { readonly pr
   const strings = useStrings(exploreStrings);
   const language = useLabState((state) => state.language);
   return (
-    <label className={styles.field}>
+    <label className={page.field}>
       {strings.protocol}
       <select className={controls.field} value={protocol} onChange={(event) => exploration.turnTo(event.target.value)}>
         {known.map(({ name, plugin }) => (

@@ -5,6 +5,7 @@ import { exploration, type ExploreDraft, type FaultKind, type ShapeDraft } from 
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { SettingField } from '#ui/run/dialogs/scenario/ScenarioFields.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import styles from './explore.module.css';
@@ -33,7 +34,7 @@ export function ShapeFields({ draft: { shape }, plugin, error }: Props) {
       </summary>
       <div className={styles.shape}>
         <FaultChoices faults={shape.faults} change={(faults) => change({ faults })} />
-        <label className={styles.field}>
+        <label className={page.field}>
           {strings.every}
           <input
             type="number"
@@ -157,7 +158,7 @@ function PlanField({
   const strings = useStrings(exploreStrings).shape;
   const hint = useId();
   return (
-    <label className={styles.field}>
+    <label className={page.field}>
       {strings.plan}
       <textarea
         className={controls.field}

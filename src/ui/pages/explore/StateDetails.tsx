@@ -1,6 +1,7 @@
 /** One state of the graph in words, and the steps that it allows, each a way on. */
 import { linesOf, type StateGraph } from '#app/explore/graph.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './explore.module.css';
 import { stepText } from './step-text.ts';
@@ -29,7 +30,7 @@ export function StateDetails({
             <li key={`${action} ${to}`}>
               <button
                 type="button"
-                className={styles.step}
+                className={`${page.listButton} ${styles.step}`}
                 data-bad={states[to]!.violated || undefined}
                 onClick={() => choose(to)}
               >

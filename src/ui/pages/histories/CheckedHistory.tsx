@@ -3,6 +3,7 @@ import { useDeferredValue, useEffect, useMemo, useRef, useState, type RefObject 
 import { useStore } from 'zustand';
 import { historyOf } from '#app/histories/history-store.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
 import { Anomalies } from './anomalies/Anomalies.tsx';
 import { chartOf, hasTimes, keysOf } from './chart/chart-model.ts';
@@ -59,7 +60,7 @@ export function CheckedHistory({ opened }: { readonly opened: OpenedHistory }) {
     '/': () => search.current?.focus(),
   });
   return (
-    <div className={styles.opened}>
+    <div className={`${diagram.opened} ${styles.opened}`}>
       <Verdict opened={opened} progress={progress} />
       <Tools
         opened={opened}
@@ -74,9 +75,9 @@ export function CheckedHistory({ opened }: { readonly opened: OpenedHistory }) {
         zoom={(factor) => chart.current?.zoom(factor)}
         fit={() => chart.current?.fit()}
       />
-      <div className={styles.body}>
+      <div className={`${diagram.body} ${styles.body}`}>
         <ChartView handle={chart} shown={{ model, selected, found, showsOrder }} choose={setSelected} />
-        <div className={styles.side}>
+        <div className={`${diagram.side} ${styles.side}`}>
           {opened.transactions !== null && <Anomalies opened={opened} selected={selected} choose={go} />}
           <Details model={model} checkResult={checkResult} selected={selected} />
           <OperationList model={model} found={found} selected={selected} choose={go} />

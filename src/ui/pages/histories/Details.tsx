@@ -1,4 +1,5 @@
 /** The chosen operation in words, or what the marks of the picture mean. */
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
 import { operationText, valueText } from './operation-text.ts';
@@ -24,7 +25,7 @@ export function Details({
   const wrong = checkResult.firstBad?.operation === selected ? checkResult.firstBad : null;
   const place = checkResult.order?.indexOf(selected!) ?? -1;
   return (
-    <section className={styles.details} data-wrong={wrong !== null || undefined}>
+    <section className={`${diagram.details} ${styles.details}`} data-wrong={wrong !== null || undefined}>
       <h3>
         <code>{failed ? strings.failedOperation(text) : text}</code>
       </h3>

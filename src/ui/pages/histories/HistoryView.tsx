@@ -6,6 +6,8 @@ import { historyOf } from '#app/histories/history-store.ts';
 import { openFile } from '#ui/shared/files.ts';
 import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './histories.module.css';
 import { CheckedHistory } from './CheckedHistory.tsx';
@@ -35,18 +37,18 @@ export function HistoryView() {
       }
     >
       {problem !== null && (
-        <p className={styles.problem} role="alert">
+        <p className={`${page.problem} ${styles.problem}`} role="alert">
           <strong>{strings.failed(name)}</strong> {problem}
         </p>
       )}
       {opened !== null ? (
         <CheckedHistory key={name} opened={opened} />
       ) : progress !== null ? (
-        <div className={styles.empty}>
+        <div className={`${diagram.empty} ${styles.empty}`}>
           <CheckingProgress progress={progress} />
         </div>
       ) : (
-        <div className={styles.empty}>
+        <div className={`${diagram.empty} ${styles.empty}`}>
           <h3>{strings.none}</h3>
           <p>{strings.formatsKnown}</p>
         </div>

@@ -5,6 +5,7 @@ import { checkAgain } from '#app/histories/history-store.ts';
 import type { OpenedHistory } from '#app/histories/open-history.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import type { Axis } from './chart/chart-model.ts';
 import styles from './histories.module.css';
@@ -40,7 +41,7 @@ export function Tools({ opened, look, change, keys, timed, found, toWrong, toNex
   const strings = useStrings(historyStrings);
   const { axis, key, showsOrder, query } = look;
   return (
-    <div className={styles.tools}>
+    <div className={`${diagram.tools} ${styles.tools}`}>
       <QuestionPickers opened={opened} />
       {keys.length > 1 && (
         <Picker
@@ -117,7 +118,7 @@ function InitialField({ given }: { readonly given: string }) {
     if (text.trim() !== given.trim()) void checkAgain(lab, { initial: text });
   };
   return (
-    <span className={styles.picker}>
+    <span className={`${diagram.picker} ${styles.picker}`}>
       <label htmlFor={id}>{strings.initial}</label>
       <input
         id={id}
@@ -144,7 +145,7 @@ function SearchField({
 }: Pick<ToolsProps, 'change' | 'found' | 'toNext' | 'search'> & { readonly query: string }) {
   const strings = useStrings(historyStrings);
   return (
-    <label className={styles.search}>
+    <label className={`${diagram.search} ${styles.search}`}>
       <Search size={14} aria-hidden />
       <input
         ref={search}
@@ -187,7 +188,7 @@ function Picker({
 }) {
   const id = useId();
   return (
-    <span className={styles.picker}>
+    <span className={`${diagram.picker} ${styles.picker}`}>
       <label htmlFor={id}>{label}</label>
       <select id={id} className={controls.field} value={value} onChange={(event) => choose(event.target.value)}>
         {options.map(([one, text]) => (

@@ -4,6 +4,7 @@ import { useId, useState, type ReactNode } from 'react';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { useInteractiveScenarios } from '#ui/run/guide/use-interactive-scenarios.ts';
 import { guideStrings } from '#ui/run/guide/strings/strings.ts';
+import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { violatesWithoutRule } from '#ui/shared/without-rule.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -42,7 +43,7 @@ export function Card({
           <h3 id={title} className={styles.name}>
             {protocolStrings.name}
           </h3>
-          {current && <span className={styles.chip}>{strings.onScreen}</span>}
+          {current && <span className={page.chip}>{strings.onScreen}</span>}
           <button
             type="button"
             className={controls.primary}
@@ -92,8 +93,10 @@ function Scenarios({ plugin, open }: { readonly plugin: ProtocolPlugin; readonly
               onClick={() => open(id)}
             >
               {protocolStrings.scenarios[id]?.title ?? id}
-              {asking.has(id) && <span className={styles.handsOn}>{handsOn}</span>}
-              {violatesWithoutRule({ scenario, violates }) && <span className={styles.off}>{strings.breaks}</span>}
+              {asking.has(id) && <span className={controls.badge}>{handsOn}</span>}
+              {violatesWithoutRule({ scenario, violates }) && (
+                <span className={controls.warningBadge}>{strings.breaks}</span>
+              )}
             </button>
           </li>
         ))}

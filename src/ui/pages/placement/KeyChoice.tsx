@@ -5,6 +5,7 @@ import { changePlan, placement } from '#app/placement/placement-store.ts';
 import type { KeyPlan } from '#placement/lab/keys.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { NumberField } from './NumberField.tsx';
 import styles from './placement.module.css';
@@ -18,7 +19,7 @@ export function KeyChoice() {
   const turn = (kind: KeyPlan['kind']): void => changePlan({ keys: ofKind(kind, keys) });
   return (
     <div className={styles.choice}>
-      <label className={styles.field}>
+      <label className={`${page.field} ${styles.field}`}>
         {strings.title}
         <select
           className={controls.field}
@@ -50,7 +51,7 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
   const strings = useStrings(placementViewStrings).keys;
   return (
     <div className={styles.pairs}>
-      <label className={styles.field}>
+      <label className={`${page.field} ${styles.field}`}>
         {strings.count}
         <NumberField
           value={keys.count}
@@ -60,7 +61,7 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
         />
       </label>
       {keys.kind !== 'sequential' && (
-        <label className={styles.field}>
+        <label className={`${page.field} ${styles.field}`}>
           {strings.seed}
           <NumberField
             value={keys.seed}
@@ -72,7 +73,7 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
       )}
       {keys.kind === 'zipf' && (
         <>
-          <label className={styles.field}>
+          <label className={`${page.field} ${styles.field}`}>
             {strings.distinct}
             <NumberField
               value={keys.distinct}
@@ -81,7 +82,7 @@ function GeneratedKeys({ keys }: { readonly keys: Exclude<KeyPlan, { readonly ki
               set={(distinct) => changePlan({ keys: { ...keys, distinct } })}
             />
           </label>
-          <label className={styles.field}>
+          <label className={`${page.field} ${styles.field}`}>
             {strings.exponent}
             <NumberField
               value={keys.exponent}
@@ -101,7 +102,7 @@ function Pasted({ keys }: { readonly keys: readonly string[] }) {
   const strings = useStrings(placementViewStrings).keys;
   const [typed, setTyped] = useState(() => keys.join('\n'));
   return (
-    <label className={styles.field}>
+    <label className={`${page.field} ${styles.field}`}>
       {strings.pasted}
       <textarea
         className={controls.field}

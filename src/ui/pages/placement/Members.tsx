@@ -8,6 +8,7 @@ import { newMembers, membersAfter, PLAN_LIMITS, rosterOf } from '#placement/lab/
 import { member, type Member } from '#placement/placement.ts';
 import { NumberInput } from '#ui/shared/dialog/NumberInput.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
 import styles from './placement.module.css';
@@ -142,11 +143,11 @@ function Beginning() {
           if (fits) restartWith(newMembers([], count, racks));
         }}
       >
-        <label className={styles.field}>
+        <label className={`${page.field} ${styles.field}`}>
           {strings.many}
           <NumberInput value={count} onChange={setCount} min={1} max={PLAN_LIMITS.members} />
         </label>
-        <label className={styles.field}>
+        <label className={`${page.field} ${styles.field}`}>
           {strings.racks}
           <NumberInput value={racks} onChange={setRacks} min={0} max={20} />
         </label>

@@ -3,6 +3,7 @@ import { appStrings } from '#app/strings/strings.ts';
 import type { Pane } from '#placement/lab/plan.ts';
 import type { Answer, PlacementStats, StatsError } from '#placement/lab/stats.ts';
 import { placementStrings } from '#placement/strings/strings.ts';
+import page from '#ui/shared/page/page.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { ChartView } from './ChartView.tsx';
 import { SchemeFigures } from './SchemeFigures.tsx';
@@ -56,7 +57,7 @@ function Drawn({
     );
   if ('id' in stats)
     return (
-      <p className={styles.problem} role="alert">
+      <p className={page.problem} role="alert">
         {sentence(errors[stats.id]!(stats.params))}
       </p>
     );

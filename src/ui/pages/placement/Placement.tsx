@@ -9,6 +9,7 @@ import { EXAMPLES } from '#app/placement/examples.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { SelectedNode } from './SelectedNode.tsx';
 import { KeyLookup } from './KeyLookup.tsx';
@@ -66,13 +67,13 @@ function Watch() {
   const example = EXAMPLES.find((one) => one.plan.panes === plan.panes && one.plan.members === plan.members);
   if (failed !== null)
     return (
-      <p className={styles.problem} role="alert">
+      <p className={page.problem} role="alert">
         {strings.failed(failed)}
       </p>
     );
   if (problem !== null)
     return (
-      <p className={styles.problem} role="alert">
+      <p className={page.problem} role="alert">
         {strings.badLink(problem)}
       </p>
     );

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { changePlan, placement, setPane } from '#app/placement/placement-store.ts';
 import { PLAN_LIMITS, type Plan } from '#placement/lab/plan.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { KeyChoice } from './KeyChoice.tsx';
 import { NumberField } from './NumberField.tsx';
@@ -35,7 +36,7 @@ function Copies() {
   const { replicas, apart } = useStore(placement, ({ plan }) => plan);
   return (
     <div className={styles.pairs}>
-      <label className={styles.field}>
+      <label className={`${page.field} ${styles.field}`}>
         {strings.replicas}
         <NumberField
           value={replicas}
@@ -44,7 +45,7 @@ function Copies() {
           set={(next) => changePlan({ replicas: next })}
         />
       </label>
-      <label className={styles.field}>
+      <label className={`${page.field} ${styles.field}`}>
         {strings.apart}
         <select
           className={controls.field}

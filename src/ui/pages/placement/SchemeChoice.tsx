@@ -7,6 +7,7 @@ import { placementStrings } from '#placement/strings/strings.ts';
 import { Citation } from '#ui/shared/references/Citation.tsx';
 import { valueText } from '#ui/shared/format/value-text.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { NumberField } from './NumberField.tsx';
 import styles from './placement.module.css';
@@ -28,7 +29,7 @@ export function SchemeChoice({
   const scheme = pane === null ? undefined : schemeNamed(pane.scheme);
   return (
     <div className={styles.choice}>
-      <label className={styles.field}>
+      <label className={`${page.field} ${styles.field}`}>
         {label}
         <select
           className={controls.field}
@@ -90,7 +91,7 @@ function SettingField({
   switch (setting.kind) {
     case 'number':
       return (
-        <label className={styles.field}>
+        <label className={`${page.field} ${styles.field}`}>
           {setting.unit === '' ? title : `${title} (${valueText(strings, setting.unit)})`}
           <NumberField value={Number(value)} min={setting.min} max={setting.max} set={set} />
         </label>
@@ -104,7 +105,7 @@ function SettingField({
       );
     case 'choice':
       return (
-        <label className={styles.field}>
+        <label className={`${page.field} ${styles.field}`}>
           {title}
           <select className={controls.field} value={String(value)} onChange={({ target }) => set(target.value)}>
             {setting.options.map((option) => (
@@ -117,7 +118,7 @@ function SettingField({
       );
     case 'text':
       return (
-        <label className={styles.field}>
+        <label className={`${page.field} ${styles.field}`}>
           {title}
           <input
             type="text"

@@ -3,6 +3,8 @@ import { Fragment } from 'react';
 import { MISSING_FEATURES, type Execution, type TraceFormat } from '#app/traces/trace.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
+import page from '#ui/shared/page/page.module.css';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { cut } from './cut.ts';
 import type { Fold } from './fold.ts';
@@ -23,14 +25,14 @@ export function Details({ execution, fold, selected, reveal, apart }: DetailsPro
   const event = selected === null ? undefined : execution.events[selected];
   if (event === undefined || selected === null)
     return (
-      <section className={styles.details} aria-label={strings.title}>
+      <section className={`${diagram.details} ${styles.details}`} aria-label={strings.title}>
         <p>{strings.none}</p>
       </section>
     );
   const { lane, title, at, line, fields } = event;
   const { events } = fold.marks[fold.markOf[selected]!]!;
   return (
-    <section className={styles.details} aria-label={strings.title} aria-live="polite">
+    <section className={`${diagram.details} ${styles.details}`} aria-label={strings.title} aria-live="polite">
       <h3>{title}</h3>
       <p>{strings.at(execution.lanes[lane]!, at, line)}</p>
       {events.length > 1 && <Run execution={execution} events={events} apart={apart} />}
@@ -98,7 +100,7 @@ function Links({
       <ul className={styles.links}>
         {events.map((event) => (
           <li key={event}>
-            <button type="button" className={styles.link} onClick={() => reveal(event)}>
+            <button type="button" className={`${page.listButton} ${styles.link}`} onClick={() => reveal(event)}>
               {strings.shows(execution.lanes[execution.events[event]!.lane]!, execution.events[event]!.title)}
             </button>
           </li>

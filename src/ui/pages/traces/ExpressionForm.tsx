@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS, type Expressions } from '#app/traces/trace.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './traces.module.css';
 import { traceViewStrings } from './strings/strings.ts';
@@ -39,7 +40,7 @@ export function ExpressionForm({ name, text, given, wrong, working, aside, read,
       <p>{strings.text}</p>
       <FirstLines name={name} text={text} />
       {wrong !== null && !working && (
-        <p className={styles.problem} role="alert">
+        <p className={page.problem} role="alert">
           {wrong}
         </p>
       )}

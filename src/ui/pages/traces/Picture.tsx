@@ -1,6 +1,8 @@
 /** The frame of the diagram: canvas, a slider that goes from event to event, a tooltip. */
 import { useEffect, useImperativeHandle, useRef, useState, type KeyboardEvent, type Ref } from 'react';
 import type { Execution } from '#app/traces/trace.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { TraceChart, type Hover } from './chart.ts';
 import type { Fold } from './fold.ts';
@@ -65,10 +67,10 @@ export function Picture(props: PictureProps) {
     chart.current?.reveal(event);
   };
   return (
-    <div ref={root} className={styles.chart}>
+    <div ref={root} className={`${diagram.chart} ${styles.chart}`}>
       <canvas
         ref={canvas}
-        className={styles.canvas}
+        className={`${diagram.canvas} ${styles.canvas}`}
         role="img"
         aria-label={strings.picture(execution.events.length, execution.lanes)}
       />
@@ -93,7 +95,7 @@ export function Picture(props: PictureProps) {
 function Tooltip({ hover: { lines, x, y, right, low } }: { readonly hover: Hover }) {
   return (
     <div
-      className={styles.tooltip}
+      className={`${controls.tooltip} ${styles.tooltip}`}
       style={{
         left: x,
         top: y,

@@ -5,6 +5,7 @@ import type { ForeignTrace } from '#app/traces/trace.ts';
 import { ZoomButtons } from '#ui/shared/drawing/ZoomButtons.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import type { PictureHandle } from './Picture.tsx';
 import styles from './traces.module.css';
@@ -32,9 +33,9 @@ export interface ToolsProps {
 export function Tools({ trace, number, choose, folds, setFolds, picture, ask, ...search }: ToolsProps) {
   const strings = useStrings(traceViewStrings);
   return (
-    <div className={styles.tools}>
+    <div className={`${diagram.tools} ${styles.tools}`}>
       {trace.executions.length > 1 && (
-        <label className={styles.picker}>
+        <label className={`${diagram.picker} ${styles.picker}`}>
           <span>{strings.execution}</span>
           <select className={controls.field} value={number} onChange={(event) => choose(Number(event.target.value))}>
             {trace.executions.map(({ name }, index) => (
@@ -93,7 +94,7 @@ function SearchField({
 }: Pick<ToolsProps, 'field' | 'query' | 'setQuery' | 'found' | 'of' | 'toFound'>) {
   const strings = useStrings(traceViewStrings);
   return (
-    <span className={styles.search} role="search">
+    <span className={`${diagram.search} ${styles.search}`} role="search">
       <Search size={15} aria-hidden />
       <input
         ref={field}

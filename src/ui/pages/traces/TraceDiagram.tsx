@@ -1,6 +1,8 @@
 /** A trace that could be read: its diagram, what is looked for in it, and all that the file says of an event. */
 import { useCallback, useMemo, useRef, useState } from 'react';
 import type { Execution, ForeignTrace } from '#app/traces/trace.ts';
+import page from '#ui/shared/page/page.module.css';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Details, MissingFeatures } from './Details.tsx';
 import { folded, type Fold } from './fold.ts';
@@ -46,7 +48,7 @@ export function TraceDiagram({ name, trace, ask }: Props) {
   };
   const unfold = (): void => setOpen(withRunOf(selected, fold, open));
   return (
-    <div className={styles.opened}>
+    <div className={`${diagram.opened} ${styles.opened}`}>
       <About name={name} format={trace.format} execution={execution} />
       <Tools
         trace={trace}
@@ -63,7 +65,7 @@ export function TraceDiagram({ name, trace, ask }: Props) {
         picture={picture}
         ask={ask}
       />
-      <div className={styles.body}>
+      <div className={`${diagram.body} ${styles.body}`}>
         <Picture
           handle={picture}
           execution={execution}
@@ -78,7 +80,7 @@ export function TraceDiagram({ name, trace, ask }: Props) {
           }}
           apart={unfold}
         />
-        <div className={styles.side}>
+        <div className={`${diagram.side} ${styles.side}`}>
           <Details execution={execution} fold={fold} selected={selected} reveal={reveal} apart={unfold} />
           <MissingFeatures format={trace.format} />
         </div>
@@ -96,7 +98,7 @@ function About({
   return (
     <div className={styles.about}>
       <h3>{name}</h3>
-      <span className={styles.chip}>{strings.formats[format]}</span>
+      <span className={page.chip}>{strings.formats[format]}</span>
       <p>
         {strings.size(events.length, lanes.length, arrows.length)}
         {loop !== undefined && ` ${strings.loop(loop)}`}

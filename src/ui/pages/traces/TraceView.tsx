@@ -7,6 +7,8 @@ import { traceStrings } from '#app/traces/strings/strings.ts';
 import { openFile } from '#ui/shared/files.ts';
 import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
+import page from '#ui/shared/page/page.module.css';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { ExpressionForm } from './ExpressionForm.tsx';
 import { TraceDiagram } from './TraceDiagram.tsx';
@@ -31,7 +33,7 @@ export function TraceView() {
       }
     >
       {reading === null && working && (
-        <p className={styles.empty} role="status">
+        <p className={`${diagram.empty} ${styles.empty}`} role="status">
           {strings.reading}
         </p>
       )}
@@ -43,7 +45,7 @@ export function TraceView() {
 function Empty() {
   const strings = useStrings(traceViewStrings).empty;
   return (
-    <div className={styles.empty}>
+    <div className={`${diagram.empty} ${styles.empty}`}>
       <h3>{strings.title}</h3>
       <p>{strings.text}</p>
     </div>
@@ -63,7 +65,7 @@ function Opened() {
       void readAgain(lab, expressions).then(() => setAsking(false));
     const cancel = wrong === null ? () => setAsking(false) : null;
     return (
-      <div className={styles.opened}>
+      <div className={`${diagram.opened} ${styles.opened}`}>
         <ExpressionForm
           name={name}
           text={text}
@@ -79,9 +81,9 @@ function Opened() {
   }
   if ('wrong' in reading)
     return (
-      <div className={styles.opened}>
+      <div className={`${diagram.opened} ${styles.opened}`}>
         <h3>{name}</h3>
-        <p className={styles.problem} role="alert">
+        <p className={page.problem} role="alert">
           {wrong}
         </p>
       </div>

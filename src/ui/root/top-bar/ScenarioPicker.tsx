@@ -71,8 +71,8 @@ function Scenarios() {
   return plugin.scenarios.map(({ id, scenario, violates }) => (
     <Select.Item key={id} value={id} className={`${controls.item} ${styles.item}`}>
       <Select.ItemText className={styles.title}>{scenarios[id]?.title ?? id}</Select.ItemText>
-      {asking.has(id) && <span className={styles.handsOn}>{handsOn}</span>}
-      {violatesWithoutRule({ scenario, violates }) && <span className={styles.violates}>{strings.breaks}</span>}
+      {asking.has(id) && <span className={controls.badge}>{handsOn}</span>}
+      {violatesWithoutRule({ scenario, violates }) && <span className={controls.warningBadge}>{strings.breaks}</span>}
       <span className={styles.watch}>{scenarios[id]?.watch}</span>
     </Select.Item>
   ));

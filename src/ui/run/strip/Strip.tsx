@@ -11,6 +11,7 @@ import type { NodeRecord } from '#model/world.ts';
 import { Deferred } from '#ui/shared/loading/deferred.tsx';
 import { LaterWordTips } from '#ui/shared/glossary/LaterWordTips.tsx';
 import { lazyPart } from '#ui/shared/loading/lazy.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { waitingIn } from '#ui/run/panels/clients/operations.ts';
 import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
@@ -88,7 +89,7 @@ function PropertyNames({ properties }: { readonly properties: readonly PropertyS
         >
           <PropertyIcon state={state} size={14} />
           {protocolStrings.properties[property.name]?.title ?? property.name}
-          <span className={styles.hidden}>
+          <span className={controls.hidden}>
             {' '}
             {state === 'broken' ? strings.isBroken : state === 'excused' ? strings.excused : strings.holds}
           </span>

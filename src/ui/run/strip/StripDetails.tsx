@@ -4,6 +4,7 @@ import { idleLinesAt } from '#app/run/idle-lines.ts';
 import { items } from '#base/sequence.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { panelStrings } from '#ui/run/panels/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { measureStrings } from '#ui/shared/format/strings/strings.ts';
 import { PropertyIcon } from '#ui/run/panels/properties/PropertyIcon.tsx';
@@ -68,7 +69,7 @@ function IdleLines({ now: { branch, cursor } }: { readonly now: Now }) {
       <ul className={styles.all}>
         {lines.map(({ seq, line, why }) => (
           <li key={seq}>
-            <button type="button" className={styles.link} onClick={() => lab.seek(seq)}>
+            <button type="button" className={`${controls.link} ${styles.link}`} onClick={() => lab.seek(seq)}>
               {strings.idleLine(line, why)}
             </button>
           </li>
@@ -99,7 +100,7 @@ function PropertyLine({
         <>
           {' '}
           ·{' '}
-          <button type="button" className={styles.link} onClick={() => lab.seek(verdict.seq)}>
+          <button type="button" className={`${controls.link} ${styles.link}`} onClick={() => lab.seek(verdict.seq)}>
             {strings.toViolation(verdict.seq)}
           </button>
           <p>

@@ -1,6 +1,7 @@
 /** The strip's first word as a button, and all that the strip knows above it. */
 import { Popover } from '@base-ui/react/popover';
 import { useRef } from 'react';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { StripDetails } from './StripDetails.tsx';
 import styles from './Strip.module.css';
@@ -21,7 +22,7 @@ export function SummaryPopover({
       <Popover.Portal>
         <Popover.Positioner side="top" align="start" sideOffset={8} collisionPadding={8} className={styles.place}>
           <Popover.Popup ref={popup} initialFocus={popup} className={styles.popup}>
-            <Popover.Title className={styles.hidden}>{strings.open}</Popover.Title>
+            <Popover.Title className={controls.hidden}>{strings.open}</Popover.Title>
             <StripDetails {...rest} />
           </Popover.Popup>
         </Popover.Positioner>

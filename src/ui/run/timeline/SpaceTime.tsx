@@ -4,6 +4,7 @@ import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { Drawn } from '#ui/shared/glossary/word-at.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { timelineCommands, type TimelineCommand } from './commands.ts';
 import { Diagram } from './diagram/diagram.ts';
@@ -102,7 +103,7 @@ function hoverOf({ layout }: Scene, lines: readonly string[], x: number, y: numb
 function Tooltip({ hover: { lines, x, y, right, low } }: { readonly hover: Hover }) {
   return (
     <div
-      className={styles.tooltip}
+      className={`${controls.tooltip} ${styles.tooltip}`}
       style={{
         left: x,
         top: y,

@@ -8,7 +8,7 @@ import { useEffect, useRef, type ReactNode } from 'react';
 import type { Lab } from '#app/lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
-import styles from './ViewFrame.module.css';
+import styles from './page.module.css';
 
 /** `text`: one line under the title; `actions`: buttons at the end of the head; `fill`: the content fills the window and scrolls by itself. */
 export function ViewFrame({

@@ -1,8 +1,8 @@
 /** The frame of the picture. What it shows, the list beside it says in words. */
 import { useEffect, useImperativeHandle, useRef, type Ref } from 'react';
+import diagram from '#ui/shared/page/diagram.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Chart, type ShownChart } from './chart.ts';
-import styles from '#ui/pages/histories/histories.module.css';
 import { historyStrings } from '#ui/pages/histories/strings/strings.ts';
 
 /** What can be asked of the picture from outside. */
@@ -45,10 +45,10 @@ export function ChartView({
     [],
   );
   return (
-    <div ref={root} className={styles.chart}>
+    <div ref={root} className={diagram.chart}>
       <canvas
         ref={canvas}
-        className={styles.canvas}
+        className={diagram.canvas}
         role="img"
         aria-label={strings.picture(model.rows.length, model.bars.length)}
       />

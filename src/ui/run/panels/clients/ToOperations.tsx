@@ -1,6 +1,7 @@
 /** Ways to operations: of a property that speaks of them, and to writes that are lost. */
 import type { OpId, Params } from '#model/protocol.ts';
 import type { History } from '#ui/run/now.ts';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 import { operationOf } from './operations.ts';
@@ -18,7 +19,7 @@ export function ToOperations({ history, ops }: { readonly history: History; read
       <button
         key={op}
         type="button"
-        className={styles.link}
+        className={`${controls.link} ${styles.link}`}
         onClick={() => {
           lab.select({ type: 'operation', op });
           lab.seek((returned ?? invoked).seq);

@@ -53,7 +53,7 @@ export function Verdict() {
           </button>
         )}
         {later !== null && (
-          <button type="button" className={styles.link} onClick={() => goToFirstWrong(lab)}>
+          <button type="button" className={`${controls.link} ${styles.link}`} onClick={() => goToFirstWrong(lab)}>
             {strings.wrongLater(later)}
           </button>
         )}
@@ -167,7 +167,7 @@ function Converges({ branch, cursor }: { readonly branch: Branch; readonly curso
         {strings.convergence[violated === null ? 'true' : 'false']}
       </p>
       {violated !== null && violated !== cursor && (
-        <button type="button" className={styles.link} onClick={() => lab.seek(violated)}>
+        <button type="button" className={`${controls.link} ${styles.link}`} onClick={() => lab.seek(violated)}>
           {strings.toDifference(violated)}
         </button>
       )}

@@ -5,6 +5,7 @@
 import { Crown } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { LogPanel, LogRow } from '#model/panels.ts';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { epochColour } from '#ui/shared/theme/epochs.ts';
 import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
@@ -13,6 +14,7 @@ import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 import { cellAt, columnsOf, visibleRange, marksOn, placeOf, type Columns, type IndexRange } from './columns.ts';
 import { Empty, Entry, Marks, SnapshotBox } from './LogCells.tsx';
 import { LogLegend } from './LogLegend.tsx';
+import frame from './scrolling-grid.module.css';
 import styles from './LogGrid.module.css';
 import { ToNewest } from './ToNewest.tsx';
 import { useGridCursor } from './use-grid-cursor.ts';
@@ -45,10 +47,10 @@ export function LogGrid({ panel }: { readonly panel: LogPanel }) {
     index: Math.max(stretch.from, Math.min(cursor.column, stretch.to)),
   };
   return (
-    <div className={styles.panel} data-many={rows.length > 5 || undefined}>
+    <div className={`${frame.panel} ${styles.panel}`} data-many={rows.length > 5 || undefined}>
       <div
         ref={scroller}
-        className={styles.scroller}
+        className={frame.scroller}
         onScroll={() => {
           tip.hide();
           sight.onScroll();
@@ -62,7 +64,7 @@ export function LogGrid({ panel }: { readonly panel: LogPanel }) {
         onKeyDown={onKeyDown}
         {...tip.handlers}
       >
-        <div className={styles.grid} style={{ width: HEADER + width + (sight.width % CELL) }} role="presentation">
+        <div className={frame.canvas} style={{ width: HEADER + width + (sight.width % CELL) }} role="presentation">
           <Header columns={columns} stretch={stretch} leftOf={leftOf} />
           {rows.map((row, number) => (
             <Row
@@ -135,9 +137,9 @@ function Header({
   return (
     <div className={styles.header} role="row" aria-rowindex={1}>
       <div className={styles.corner} role="columnheader" aria-colindex={1}>
-        <span className={styles.hidden}>{logs.nodes}</span>
+        <span className={controls.hidden}>{logs.nodes}</span>
       </div>
-      <div className={styles.places} role="presentation">
+      <div className={frame.places} role="presentation">
         {columns.base > 0 && (
           <div className={styles.index} role="columnheader" aria-colindex={2} style={{ left: 0 }}>
             {logs.snapshotLabel(columns.base)}
@@ -179,7 +181,7 @@ function Row({ row, rows, number, columns, stretch, leftOf, active, compared }: 
   return (
     <div className={styles.row} role="row" aria-rowindex={number + 2}>
       <RowHeader row={row} marks={marks} />
-      <div className={styles.places} role="presentation">
+      <div className={frame.places} role="presentation">
         {row.snapshot !== null && covered > 0 && (
           <SnapshotBox
             row={number}
@@ -244,12 +246,12 @@ function RowHeader({ row, marks }: { readonly row: LogRow; readonly marks: Retur
         {row.tone === 'down' && <span className={styles.state}>{strings.down}</span>}
         {row.tone !== 'down' && row.epoch !== null && (
           <span className={styles.state} style={{ color: epochColour(row.epoch) }} data-words={epoch}>
-            <span className={styles.hidden}>{epoch} </span>
+            <span className={controls.hidden}>{epoch} </span>
             <span aria-hidden>{epoch.charAt(0)}</span>
             {protocolStrings.epochText(row.epoch)}
           </span>
         )}
-        <span className={styles.hidden}>{beliefs.join('; ')}</span>
+        <span className={controls.hidden}>{beliefs.join('; ')}</span>
       </button>
     </div>
   );

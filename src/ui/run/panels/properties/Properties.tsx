@@ -1,4 +1,5 @@
 /** Every property of the paper, checked at the moment on screen: tick or cross, what exactly went wrong, and the way there. */
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/shared/references/Citation.tsx';
@@ -79,7 +80,7 @@ function Go({ seq, children }: { readonly seq: number; readonly children: string
     <>
       {' '}
       ·{' '}
-      <button type="button" className={styles.go} onClick={() => lab.seek(seq)}>
+      <button type="button" className={`${controls.link} ${styles.go}`} onClick={() => lab.seek(seq)}>
         {children}
       </button>
     </>

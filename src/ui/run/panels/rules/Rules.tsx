@@ -2,6 +2,7 @@
 import { useId } from 'react';
 import type { Rule } from '#model/property.ts';
 import { openPartOf } from '#ui/run/open-part.ts';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/shared/references/Citation.tsx';
@@ -59,7 +60,7 @@ function RuleItem({ rule }: { readonly rule: Rule }) {
               {index > 0 && ', '}
               <button
                 type="button"
-                className={styles.link}
+                className={`${controls.link} ${styles.link}`}
                 onClick={() => openPartOf(lab).setState({ tab: 'laws', item: { kind: 'law', id: property } })}
               >
                 {protocolStrings.properties[property]?.title ?? property}

@@ -1,6 +1,7 @@
 /** What the inspectors are made of: a titled group, a list of names and values, a link to an event. */
 import { useId, type ReactNode } from 'react';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { panelStrings } from '#ui/run/panels/strings/strings.ts';
 import type { FieldWithChange } from './changed.ts';
@@ -71,7 +72,12 @@ export function ToEvent({ seq, children }: { readonly seq: number; readonly chil
   const lab = useLab();
   const strings = useStrings(panelStrings);
   return (
-    <button type="button" className={styles.link} title={strings.toEvent(seq)} onClick={() => lab.seek(seq)}>
+    <button
+      type="button"
+      className={`${controls.link} ${styles.link}`}
+      title={strings.toEvent(seq)}
+      onClick={() => lab.seek(seq)}
+    >
       {children ?? strings.event(seq)}
     </button>
   );

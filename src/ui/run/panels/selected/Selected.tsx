@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from 'react';
 import type { Selection } from '#app/state.ts';
 import { endsOf } from '#model/world.ts';
 import { FaultButtons } from '#ui/run/faults/FaultButtons.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useLabState, useView, useStrings } from '#ui/shared/use-lab.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { epochColour } from '#ui/shared/theme/epochs.ts';
@@ -95,7 +96,7 @@ function Title({ selection, onDetails }: { readonly selection: Something; readon
         <Name selection={selection} />
       </h2>
       {onDetails !== undefined && (
-        <button type="button" className={styles.link} onClick={onDetails}>
+        <button type="button" className={`${controls.link} ${styles.link}`} onClick={onDetails}>
           {selected.details}
         </button>
       )}

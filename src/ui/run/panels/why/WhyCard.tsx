@@ -8,6 +8,7 @@ import { wrongText } from '#ui/run/panels/clients/wrong-text.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { Citation } from '#ui/shared/references/Citation.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { causeOf, effectOf } from '#ui/run/timeline/causes.ts';
 import { measureStrings } from '#ui/shared/format/strings/strings.ts';
@@ -72,7 +73,7 @@ export function WhyCard() {
         <Note key={index} entry={entry} />
       ))}
       {rest.length > shown.length && (
-        <button type="button" className={styles.link} onClick={() => setUnfolded(true)}>
+        <button type="button" className={`${controls.link} ${styles.link}`} onClick={() => setUnfolded(true)}>
           {strings.more(rest.length - shown.length)}
         </button>
       )}
@@ -158,7 +159,7 @@ function RuleSwitch({ rule }: { readonly rule: string }) {
   return (
     <button
       type="button"
-      className={styles.link}
+      className={`${controls.link} ${styles.link}`}
       title={strings.why.ruleTitle(title)}
       onClick={() => void switchRule(lab, rule)}
     >

@@ -3,11 +3,11 @@ import { ChevronRight, Lock } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import type { LockPanel } from '#model/panels.ts';
 import { Lines, SeverityIcon } from '#ui/run/panels/kinds/parts/Lines.tsx';
-import parts from '#ui/run/panels/kinds/parts/parts.module.css';
 import { TableView } from '#ui/run/panels/kinds/table/TableView.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
 import { useTip } from '#ui/shared/tips/use-tip.ts';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Chart, Legend } from './Chart.tsx';
 import styles from './Locks.module.css';
@@ -54,7 +54,7 @@ export function SentenceAndBars({ panel }: { readonly panel: LockPanel }) {
       <p className={styles.summary} data-mood={mood} data-conclusion>
         <SeverityIcon mood={mood} size={16} />
         <span>
-          {moods[mood] !== '' && <span className={parts.hidden}>{moods[mood]} </span>}
+          {moods[mood] !== '' && <span className={controls.hidden}>{moods[mood]} </span>}
           {text}
         </span>
       </p>

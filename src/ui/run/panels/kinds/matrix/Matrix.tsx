@@ -11,9 +11,9 @@ import { Empty, Lines } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
 import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
 import { useTip } from '#ui/shared/tips/use-tip.ts';
+import frame from '#ui/run/panels/logs/scrolling-grid.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Arrows } from './Arrows.tsx';
-import styles from './Matrix.module.css';
 import { MatrixLegend } from './MatrixLegend.tsx';
 import { Head, Row } from './MatrixRows.tsx';
 import { CELL, HEADER, visibleColumns, placesOf } from './places.ts';
@@ -48,17 +48,17 @@ export function Matrix({ panel, explained }: { readonly panel: MatrixPanel; read
   };
   const activeIn = (row: number) => (within.row === row ? within.column : null);
   return (
-    <div className={styles.panel}>
+    <div className={frame.panel}>
       <div
         ref={scroller}
-        className={styles.scroller}
+        className={frame.scroller}
         onScroll={() => {
           if (tip.mark !== document.activeElement) tip.hide();
           sight.onScroll();
         }}
         {...tip.handlers}
       >
-        <div className={styles.canvas} style={{ width: HEADER + width + (sight.width % CELL) }}>
+        <div className={frame.canvas} style={{ width: HEADER + width + (sight.width % CELL) }}>
           <div
             role="grid"
             aria-label={strings.grid(panel.title, corner)}

@@ -4,6 +4,8 @@ import type { MatrixCell, MatrixColumn, MatrixRow } from '#model/panels.ts';
 import { NodeName } from '#ui/run/panels/kinds/parts/NodeName.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
 import { epochColour } from '#ui/shared/theme/epochs.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import frame from '#ui/run/panels/logs/scrolling-grid.module.css';
 import { useProtocolStrings, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Matrix.module.css';
 import { CELL, coveredBy, type Places } from './places.ts';
@@ -22,11 +24,11 @@ export function Head({ corner, columns, places, stretch, active }: Shared) {
   return (
     <div className={styles.head} role="row" aria-rowindex={1}>
       <div className={styles.corner} role="columnheader" aria-colindex={1} tabIndex={0}>
-        <span className={styles.hidden}>{strings.nodes}</span>
+        <span className={controls.hidden}>{strings.nodes}</span>
         <span aria-hidden>{corner}</span>
         <span aria-hidden>{strings.chosen}</span>
       </div>
-      <div className={styles.places} role="presentation">
+      <div className={frame.places} role="presentation">
         {columns.slice(stretch.from, stretch.to).map(({ key, label, chosen }, index) => {
           const column = stretch.from + index;
           return (
@@ -76,7 +78,7 @@ export function Row({
         <NodeName node={row.node} tone={row.tone} epoch={row.epoch} numbered />
         <Promised row={row} />
       </div>
-      <div className={styles.places} role="presentation">
+      <div className={frame.places} role="presentation">
         <Bar row={row} />
         {row.snapshot !== null && (
           <Snapshot
@@ -118,7 +120,7 @@ export function Row({
 
 /** For screen readers part of the row's name; otherwise the bar. */
 function Promised({ row: { promised } }: { readonly row: MatrixRow }) {
-  return promised !== null && <span className={styles.hidden}>{promised.text}</span>;
+  return promised !== null && <span className={controls.hidden}>{promised.text}</span>;
 }
 
 function Bar({ row: { node, promised } }: { readonly row: MatrixRow }) {

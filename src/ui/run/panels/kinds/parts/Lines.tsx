@@ -3,6 +3,7 @@ import { Check, CircleSmall, CircleX, Info, TriangleAlert } from 'lucide-react';
 import type { Severity, Statement } from '#model/panels.ts';
 import { GlossaryText } from '#ui/shared/glossary/GlossaryText.tsx';
 import { Citation } from '#ui/shared/references/Citation.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
 import { aroundName } from './about.ts';
@@ -30,7 +31,7 @@ export function Lines({ lines, label }: { readonly lines: readonly Statement[]; 
         <li key={index} className={styles.line} data-mood={mood}>
           <SeverityIcon mood={mood} />
           <span>
-            {moods[mood] !== '' && <span className={styles.hidden}>{moods[mood]} </span>}
+            {moods[mood] !== '' && <span className={controls.hidden}>{moods[mood]} </span>}
             {node === null ? <GlossaryText text={text} /> : <About node={node} text={text} />}
             {source !== undefined && (
               <>

@@ -1,5 +1,6 @@
 /** A node's name with the mark of what it does; chooses the node. */
 import type { Tone } from '#model/panels.ts';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useProtocolStrings, useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { epochInk } from '#ui/shared/theme/epochs.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
@@ -28,10 +29,10 @@ export function NodeName({ node, tone, epoch, numbered = false }: Props) {
     >
       {node}
       <ToneGlyph tone={tone} epoch={epoch} />
-      <span className={styles.hidden}>{strings.tones[tone]}</span>
+      <span className={controls.hidden}>{strings.tones[tone]}</span>
       {numbered && epoch !== null && tone !== 'down' && (
         <span className={styles.epoch} style={{ color: epochInk(epoch) }}>
-          <span className={styles.hidden}>{protocolStrings.epoch} </span>
+          <span className={controls.hidden}>{protocolStrings.epoch} </span>
           {protocolStrings.epochText(epoch)}
         </span>
       )}

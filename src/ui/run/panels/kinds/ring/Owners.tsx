@@ -3,6 +3,7 @@ import type { RingOwner, RingPanel } from '#model/panels.ts';
 import { ToneGlyph } from '#ui/run/panels/kinds/parts/ToneGlyph.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
 import { memberColour } from '#ui/shared/theme/placement-colours.ts';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './Ring.module.css';
 import { ownerItem, type Highlights } from './navigation.ts';
@@ -73,7 +74,7 @@ function Row({ owner: { id, node, label, tone, share, load, text }, most, counte
           )}
         </span>
         <ToneGlyph tone={tone} epoch={null} />
-        <span className={styles.hidden}>, {strings.tones[tone]}, </span>
+        <span className={controls.hidden}>, {strings.tones[tone]}, </span>
       </span>
       <Bar name={strings.ring.share} value={share} most={most} />
       {counted && <Bar name={strings.ring.load} value={load} most={most} />}
@@ -99,7 +100,7 @@ function Bar({ name, value, most }: { readonly name: string; readonly value: num
   const { ring: strings } = useStrings(kindStrings);
   return (
     <span className={styles.figureOf}>
-      <span className={styles.hidden}>{name} </span>
+      <span className={controls.hidden}>{name} </span>
       <span className={styles.bar} aria-hidden>
         <span style={{ transform: `scaleX(${(value ?? 0) / most})` }} />
       </span>

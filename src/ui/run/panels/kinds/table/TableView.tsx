@@ -3,9 +3,9 @@ import type { TableCell, TablePanel } from '#model/panels.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { epochColour, epochInk } from '#ui/shared/theme/epochs.ts';
 import { Empty, SeverityIcon } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
-import parts from '#ui/run/panels/kinds/parts/parts.module.css';
 import styles from './TableView.module.css';
 
 /** Tables of more columns scroll rather than have narrow ones. */
@@ -59,7 +59,7 @@ function Cell({ cell }: { readonly cell: string | TableCell }) {
         <span className={styles.swatch} style={{ background: epochColour(epoch) }} aria-hidden />
       )}
       <span style={epoch === null ? undefined : { color: epochInk(epoch) }}>
-        {moods[mood] !== '' && <span className={parts.hidden}>{moods[mood]} </span>}
+        {moods[mood] !== '' && <span className={controls.hidden}>{moods[mood]} </span>}
         {text}
       </span>
     </span>
