@@ -63,6 +63,14 @@ for (const layer of inNode) allowed[layer] = everything.filter((name) => !['ui',
 allowed['library'] = allowed['library']!.filter((name) => !['cli', 'tools', 'bench', 'testing'].includes(name));
 allowed['docs'] = everything; // It writes about all of them.
 
+/** The layers inside ui. Each may import itself and the layers before it. */
+const uiLayers = ['ui/shared', 'ui/run', 'ui/pages', 'ui/root'];
+layers.push(...uiLayers);
+everything.push(...uiLayers);
+allowed['ui'] = [...allowed['ui']!, ...uiLayers];
+for (const [index, layer] of uiLayers.entries())
+  allowed[layer] = allowed['ui'].filter((name) => !uiLayers.slice(index).includes(name));
+
 const specifier = (name: string) => (layers.includes(name) ? `#${name}/own.ts` : name);
 
 /** Files that break one rule of oxlint each: path, text, rule. */
@@ -110,6 +118,9 @@ const lintBreaches: readonly [path: string, text: string, rule: string][] = [
     'no-restricted-properties',
   ]),
   ['app/worker.ts', "export const b = new Worker('b.js');", 'no-restricted-globals'],
+  ['ui/run/later.ts', "export const b = () => import('#ui/pages/own.ts');", 'no-restricted-imports'],
+  ['ui/run/type-only.ts', "export type { a } from '#ui/root/own.ts';", 'no-restricted-imports'],
+  ['ui/shared/deep/styles.ts', "import '#ui/run/stage/stage.module.css';", 'no-restricted-imports'],
   ['ui/worker.ts', "export const b = new Worker('b.js');", 'no-restricted-globals'],
   ['ui/namespace.ts', "import * as d3 from 'd3';\nexport const b = d3;", 'no-namespace'],
   [
