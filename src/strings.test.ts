@@ -21,7 +21,7 @@ function translations(folder: string): readonly (readonly [name: string, value: 
   const exported = Object.entries(modules)
     .filter(([path]) => path.startsWith(`${folder}/`))
     .flatMap(([, module]) => Object.entries(module));
-  return exported.filter(([name]) => /Strings$/.test(name));
+  return exported.filter(([name]) => name.endsWith('Strings'));
 }
 
 test('there are folders of words and components to look at', () => {
