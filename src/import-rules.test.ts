@@ -62,6 +62,7 @@ const everything = [...layers, ...packages];
 for (const layer of inNode) allowed[layer] = everything.filter((name) => !['ui', ...drawing].includes(name));
 allowed['library'] = allowed['library']!.filter((name) => !['cli', 'tools', 'bench', 'testing'].includes(name));
 allowed['docs'] = everything; // It writes about all of them.
+allowed['translations'] = everything; // They import the types of string tables from every layer.
 
 /** The layers inside ui. Each may import itself and the layers before it. */
 const uiLayers = ['ui/shared', 'ui/run', 'ui/pages', 'ui/root'];

@@ -3,10 +3,12 @@ import { createRoot } from 'react-dom/client';
 import { Lab } from '#app/lab.ts';
 import { isFirstVisit } from '#app/address/opening.ts';
 import { beginScenario } from '#app/scenarios/open-scenario.ts';
+import { loadLanguageOrEnglish, provideTranslations } from '#app/screen/languages.ts';
 import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import { openHost } from '#hosts/nodes/open-host.ts';
 import { attachedSource, plugins as released } from '#protocols/index.ts';
+import { translations } from '#translations/index.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
 import '#ui/shared/theme/tokens.css';
@@ -18,6 +20,7 @@ const app = () => import('#ui/root/App.tsx');
 async function begin(): Promise<void> {
   const query = new URLSearchParams(location.search);
   const element = document.getElementById('root')!;
+  provideTranslations(translations);
   if (query.has('live')) return (await import('#ui/root/live-page.tsx')).showLive(attachedSource, element);
   const development = import.meta.env.DEV ? (await import('#protocols/development.ts')).development : [];
   const plugins = [...released, ...development, attachedSource];
@@ -35,7 +38,7 @@ async function begin(): Promise<void> {
     embedded,
     presenting,
     preferences,
-    language: languageFor(preferences, navigator.languages),
+    language: await loadLanguageOrEnglish(languageFor(preferences, navigator.languages)),
   });
   // For the console, for pages that embed the lab, and for the bench.
   Object.assign(globalThis, { lab });

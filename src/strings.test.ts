@@ -1,9 +1,6 @@
-/**
- * Holds the rule that every word which a reader sees comes from a string table: each folder with `strings/` has one for every
- * language, and no component below ui speaks for itself.
- */
+/** Checks that every text on the page comes from a string table that a translation can replace. */
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '#model/language.ts';
+import type { StringTable } from '#model/language.ts';
 
 const modules = import.meta.glob<Record<string, unknown>>(['./**/strings/*.ts', '!**/*.test.ts'], { eager: true });
 const components = import.meta.glob<string>('./ui/**/*.tsx', { eager: true, import: 'default', query: '?raw' });
@@ -14,26 +11,39 @@ test('no text refers to an article, which readers do not have', () => {
   expect(Object.keys(sources).filter((path) => /\barticles?\b(?!-)/i.test(sources[path]!))).toEqual([]);
 });
 
-const folders = [...new Set(Object.keys(modules).map((path) => path.slice(0, path.lastIndexOf('/'))))];
+/** The command line and the library are always in English. */
+const folders = [...new Set(Object.keys(modules).map((path) => path.slice(0, path.lastIndexOf('/'))))].filter(
+  (folder) => !/^\.\/(cli|library)\//.test(folder),
+);
 
-/** What a folder exports a language at a time: `shellStrings`, `raftErrorStrings`. */
-function translations(folder: string): readonly (readonly [name: string, value: unknown])[] {
-  const exported = Object.entries(modules)
+function exportsIn(folder: string): readonly (readonly [name: string, value: unknown])[] {
+  return Object.entries(modules)
     .filter(([path]) => path.startsWith(`${folder}/`))
     .flatMap(([, module]) => Object.entries(module));
-  return exported.filter(([name]) => name.endsWith('Strings'));
 }
 
-test('there are folders of words and components to look at', () => {
+function isTable(value: unknown): value is StringTable<string, unknown> {
+  return typeof value === 'object' && value !== null && 'en' in value && 'name' in value;
+}
+
+const tablesIn = (folder: string) =>
+  exportsIn(folder)
+    .map(([, value]) => value)
+    .filter(isTable);
+
+test('there are string folders and components to check', () => {
   expect(folders.length).toBeGreaterThan(9);
   expect(Object.keys(components).length).toBeGreaterThan(40);
 });
 
-test.each(folders)('%s has a string table for every language, and a file for each', (folder) => {
-  for (const language of LANGUAGES) expect(Object.keys(modules)).toContain(`${folder}/${language}.ts`);
-  const [first] = translations(folder);
-  expect(first).toBeDefined();
-  for (const [name, value] of translations(folder)) expect(Object.keys(value as object), name).toEqual([...LANGUAGES]);
+test.each(folders)('%s has an English file and exports a named table', (folder) => {
+  expect(Object.keys(modules)).toContain(`${folder}/en.ts`);
+  expect(tablesIn(folder)).not.toEqual([]);
+});
+
+test('no two tables have the same name', () => {
+  const names = [...new Set(folders.flatMap(tablesIn))].map(({ name }) => name);
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });
 
 const SPOKEN =

@@ -8,11 +8,11 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 import { TextError } from '#model/sentence.ts';
 import { BadInput } from './bad-input.ts';
-import { libraryStrings } from './strings/strings.ts';
+import { en } from './strings/en.ts';
 
 /** Programs read it, so it always has the same language. */
 export const LANGUAGE = FIXED_LANGUAGE;
-export const strings = libraryStrings[LANGUAGE];
+export const strings = en;
 
 export function badInputOf(loadError: LoadError): BadInput {
   const text = explain(loadError, LANGUAGE);

@@ -1,5 +1,6 @@
 import { expect, expectTypeOf, test } from 'vitest';
 import { assembleGuide, defineGuides, type GuideScripts, type GuideTextTable } from './guide-script.ts';
+import { defineStrings } from './language.ts';
 
 const en = {
   crash: {
@@ -21,7 +22,7 @@ const crash: Script = {
   next: { rules: '#rules' },
 };
 
-const guide = defineGuides({ en }, { crash }).en['crash']!;
+const guide = defineGuides(defineStrings('test', en), { crash }).en['crash']!;
 
 test('texts are joined by key, in the order of the script', () => {
   expect(guide).toStrictEqual({

@@ -5,7 +5,7 @@
  */
 import { assert } from '#base/assert.ts';
 import type { Action, Goal, Guide, Guides, GuideText, Option, Question, Stop, Task, Variation } from './guide.ts';
-import { inEachLanguage, type Language } from './language.ts';
+import { inEachLanguage, type Localized } from './language.ts';
 import type { MessageView } from './view.ts';
 
 type Keyed<T> = { readonly [key: string]: T };
@@ -101,9 +101,9 @@ export type GuideScripts<T> = { readonly [name in keyof T]: ScriptFor<T[name]> }
 
 /** Joins scripts with their texts in each language. The scripts determine the order of everything. */
 export function defineGuides<T extends GuideTextTable>(
-  strings: { readonly [language in Language]: T },
+  strings: Localized<T>,
   scripts: NoInfer<GuideScripts<T>>,
-): { readonly [language in Language]: Guides } {
+): Localized<Guides> {
   const entries = Object.entries(scripts as unknown as Keyed<GuideScript>);
   return inEachLanguage((language) =>
     Object.fromEntries(entries.map(([name, script]) => [name, assembleGuide(script, strings[language][name]!)])),

@@ -1,13 +1,66 @@
-/** The languages of the lab. A new one is a compile error in every folder until its string table is there. */
-export const LANGUAGES = ['en'] as const;
-export type Language = (typeof LANGUAGES)[number];
+/**
+ * String tables and other values that depend on the reader's language. English is built in. The page can add other
+ * languages while it runs; see `docs/translating.md`.
+ */
 
-/** What programs, logs and recorded tests read does not depend on who runs the lab. */
-export const FIXED_LANGUAGE: Language = 'en';
+/**
+ * A language tag. The compiler cannot know which translations exist, so `'translated'` represents all of them in types.
+ * At run time the value is the real tag, such as `'de'`.
+ */
+export type Language = 'en' | 'translated';
 
-/** The same thing for each language. */
-export function inEachLanguage<T>(make: (language: Language) => T): { readonly [language in Language]: T } {
-  return Object.fromEntries(LANGUAGES.map((language) => [language, make(language)])) as {
-    readonly [language in Language]: T;
-  };
+/** The language of the command line, the library, logs and recorded tests, and the fallback for missing texts. */
+export const FIXED_LANGUAGE = 'en' as const;
+
+/** One value per language. Only English and the languages passed to `addLanguage` can be read. */
+export type Localized<T> = { readonly [language in Language]: T };
+
+export type StringTable<Name extends string, T> = Localized<T> & { readonly name: Name };
+
+/** Returns the translated version of the English table with the given name. */
+export type Translation = (name: string, english: unknown) => unknown;
+
+const translations = new Map<Language, Translation>();
+
+/** English is an ordinary field. `addLanguage` defines a getter on the prototype for each other language. */
+class LocalizedValue {
+  readonly en: unknown;
+  readonly make: (language: Language) => unknown;
+
+  constructor(make: (language: Language) => unknown) {
+    this.en = make(FIXED_LANGUAGE);
+    this.make = make;
+  }
+}
+
+/** Calls `make` for English now, and once for any other language when that language is first read. */
+export function inEachLanguage<T>(make: (language: Language) => T): Localized<T> {
+  return new LocalizedValue(make) as unknown as Localized<T>;
+}
+
+/**
+ * Declares a string table. Translations refer to it by `name`, which must be unique.
+ * @__NO_SIDE_EFFECTS__
+ */
+export function defineStrings<Name extends string, T>(name: Name, english: T): StringTable<Name, T> {
+  const table = inEachLanguage((language) => (translations.get(language)?.(name, english) ?? english) as T);
+  return Object.assign(table, { name });
+}
+
+/** Makes a language readable in every `Localized` value, including those that already exist. */
+export function addLanguage(language: Language, translation: Translation): void {
+  if (translations.has(language)) return;
+  translations.set(language, translation);
+  Object.defineProperty(LocalizedValue.prototype, language, {
+    get(this: LocalizedValue) {
+      const value = this.make(language);
+      Object.defineProperty(this, language, { value });
+      return value;
+    },
+  });
+}
+
+/** The languages that can be read now. */
+export function loadedLanguages(): readonly Language[] {
+  return [FIXED_LANGUAGE, ...translations.keys()];
 }

@@ -3,7 +3,7 @@
  * scenarios and strings. The rest of the lab works with any plugin.
  */
 import type { Guides } from './guide.ts';
-import type { Language } from './language.ts';
+import type { Localized } from './language.ts';
 import type { Observer, Property, Rule } from './property.ts';
 import type { NodeId, Outcome, Plain, Protocol, RuleId } from './protocol.ts';
 import type { GlossaryEntry, ProtocolStrings } from './protocol-strings.ts';
@@ -18,8 +18,8 @@ import type { Moment, NodeRecord, World } from './world.ts';
 export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly protocol: Protocol<S, M, D>;
   /** Looks and words, a language at a time. */
-  readonly views: { readonly [language in Language]: View<S, M, D, G> };
-  readonly strings: { readonly [language in Language]: ProtocolStrings };
+  readonly views: Localized<View<S, M, D, G>>;
+  readonly strings: Localized<ProtocolStrings>;
   /** Where each note comes from, and the switch that turns its rule off, if there is one. `notable`: the way from key event to key event stops at it. */
   readonly notes: {
     readonly [note: string]: {
@@ -40,9 +40,9 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
    * Loads the written guides. A scenario without one gets a guide generated from its run. If `scenario` is given, the
    * guides of other scenarios may be left out.
    */
-  readonly guides?: (scenario?: string) => Promise<{ readonly [language in Language]: Guides }>;
+  readonly guides?: (scenario?: string) => Promise<Localized<Guides>>;
   /** The words that its headings and labels take for granted; fetched once there is a label to explain. */
-  readonly glossary?: () => Promise<{ readonly [language in Language]: readonly GlossaryEntry[] }>;
+  readonly glossary?: () => Promise<Localized<readonly GlossaryEntry[]>>;
   /** Where a step leads, if it passes over some events. */
   stepFrom?(moments: readonly Moment[], cursor: number, direction: 1 | -1): number;
   /** Kinds of timers that random tests let fire. Seeds draw from the list: its order never changes. */

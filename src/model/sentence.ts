@@ -1,28 +1,41 @@
+/** One-line texts that are created before the reader's language is known, such as error messages. */
+import { FIXED_LANGUAGE, type Language } from './language.ts';
+
 /**
- * A text before the reader's language is known: one line in every language, as plain data, so that errors, load errors and
- * notes can carry it to the place where it is shown.
+ * Holds only the English text, because notes carry sentences and a run must not depend on which languages are loaded.
+ * Use `sentenceIn` to show one.
  */
-import { FIXED_LANGUAGE, inEachLanguage, type Language } from './language.ts';
+export type Sentence = { readonly en: string };
 
-export type Sentence = { readonly [language in Language]: string };
+type Render = (language: Language) => string;
 
-/** The same thing said in every language; whatever is quoted in it, it stays one line. */
-export function sentence(say: (language: Language) => string): Sentence {
-  return inEachLanguage((language) => say(language).replace(/\s+/g, ' '));
+const renderers = new WeakMap<Sentence, Render>();
+
+/** Creates a sentence. Line breaks in quoted input become spaces. */
+export function sentence(render: Render): Sentence {
+  const oneLine: Render = (language) => render(language).replace(/\s+/g, ' ');
+  const created = { en: oneLine(FIXED_LANGUAGE) };
+  renderers.set(created, oneLine);
+  return created;
 }
 
-/** Bad input, in words that may be shown: what was wrong and what would be right. The message is for logs. */
+/** The text in the given language. A copy of a sentence, such as one from a worker, stays English. */
+export function sentenceIn(text: Sentence, language: Language): string {
+  return renderers.get(text)?.(language) ?? text.en;
+}
+
+/** An error about bad input whose text can be shown to the user. `message` is the English text, for logs. */
 export class TextError extends Error {
   override readonly name = 'TextError';
   readonly said: Sentence;
 
   constructor(said: Sentence, options?: ErrorOptions) {
-    super(said[FIXED_LANGUAGE], options);
+    super(said.en, options);
     this.said = said;
   }
 }
 
-/** What an error says. One that was not made for readers says the same in all languages. */
+/** The text of any error. Only a `TextError` is translated. */
 export function errorSentence(error: unknown): Sentence {
   return error instanceof TextError
     ? error.said

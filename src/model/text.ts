@@ -5,7 +5,7 @@
 import type { Choice } from './choice.ts';
 import type { Language } from './language.ts';
 import type { Millis } from './protocol.ts';
-import { sentence, TextError } from './sentence.ts';
+import { sentence, sentenceIn, TextError } from './sentence.ts';
 import { millisIn } from './time-text.ts';
 import type { Planned } from './trace.ts';
 import type { TextStrings } from './strings/en.ts';
@@ -97,7 +97,7 @@ export function parsePlan(text: string): readonly Planned[] {
     } catch (error) {
       if (!(error instanceof TextError)) throw error;
       const { said } = error;
-      throw wrong((strings, language) => strings.line(index + 1, said[language]));
+      throw wrong((strings, language) => strings.line(index + 1, sentenceIn(said, language)));
     }
   });
   return plan.sort(([a], [b]) => a - b);

@@ -1,41 +1,31 @@
 /**
- * A made-up language, for tests in the browser: each text of each string table stands between ⟦ and ⟧, so that a text that is
- * in no string table is the one without. Import it before anything that speaks.
+ * A pseudo-language for browser tests. It wraps every text of every string table in ⟦ and ⟧, so a text without these marks
+ * is one that cannot be translated.
  */
-import { LANGUAGES, type Language } from '#model/language.ts';
+import type { Language, Translation } from '#model/language.ts';
 
-/** As Android calls English with marks. */
+/** Android's tag for its English pseudo-locale. */
 export const MARKED = 'en-XA' as Language;
 
-const translations = import.meta.glob<{ readonly [name: string]: unknown }>(
-  ['/src/**/strings/{strings,errors,notes,group,guides,guides-intro}.ts', '!/src/cli/**'],
-  { eager: true },
-);
-
-/** What string tables were given to put into sentences. */
+/** The strings that were passed to the functions of string tables. */
 export const textsGiven = new Set<string>();
 
-(LANGUAGES as unknown as Language[]).push(MARKED);
-for (const module of Object.values(translations)) {
-  for (const list of Object.values(module)) {
-    if (typeof list === 'object' && list !== null && 'en' in list) Object.assign(list, { [MARKED]: marked(list.en) });
-  }
-}
+export const markedTranslation: Translation = (_name, english) => marked(english);
 
-/** The same with each text between marks, also those that its functions make. */
-function marked(said: unknown): unknown {
-  if (typeof said === 'string') return /\p{L}/u.test(said) ? `⟦${said}⟧` : said;
-  if (typeof said === 'function')
+/** Returns a copy in which every text is marked, including the texts that functions return. */
+function marked(value: unknown): unknown {
+  if (typeof value === 'string') return /\p{L}/u.test(value) ? `⟦${value}⟧` : value;
+  if (typeof value === 'function')
     return (...params: readonly unknown[]) => {
-      for (const term of params.flat()) if (typeof term === 'string') textsGiven.add(term);
-      return marked(Reflect.apply(said, null, params));
+      for (const param of params.flat()) if (typeof param === 'string') textsGiven.add(param);
+      return marked(Reflect.apply(value, null, params));
     };
-  if (typeof said !== 'object' || said === null) return said;
-  if (Array.isArray(said)) return said.map(marked);
-  return Object.fromEntries(Object.entries(said).map(([name, part]) => [name, marked(part)]));
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(marked);
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, marked(part)]));
 }
 
-/** What of a text stands outside all marks; '' if it has no letters there. */
+/** The part of a text that is outside all marks, or '' if that part has no letters. */
 export function textOutsideMarks(text: string): string {
   let depth = 0;
   let rest = '';

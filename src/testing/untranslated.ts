@@ -4,12 +4,13 @@ import { partsOf, REFERENCES } from '#app/references/references.ts';
 import { parseGoal } from '#checks/goals/syntax/parse.ts';
 import { COLLECTED_LOG_EXPRESSIONS, KNOWN_EXPRESSIONS } from '#checks/traces/expressions.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import { FIXED_LANGUAGE, LANGUAGES } from '#model/language.ts';
+import { FIXED_LANGUAGE } from '#model/language.ts';
 import { parse, print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { SCHEMES } from '#placement/schemes/schemes.ts';
 import { plugins } from '#protocols/index.ts';
+import { MARKED } from './pseudo-language.ts';
 
 const loaded: readonly ProtocolPlugin[] = await Promise.all(plugins.map(({ load }) => load()));
 
@@ -21,7 +22,7 @@ function citationsIn(source: string): readonly string[] {
 /** Texts as a whole. */
 const texts = new Set([
   // What languages call themselves.
-  ...LANGUAGES.map((language) => new Intl.DisplayNames([language], { type: 'language' }).of(language)!),
+  ...[FIXED_LANGUAGE, MARKED].map((language) => new Intl.DisplayNames([language], { type: 'language' }).of(language)!),
   // Where a rule stands in the literature.
   ...loaded.flatMap(({ properties, rules, notes }) =>
     [...properties, ...rules, ...Object.values(notes)].flatMap(({ source }) => [source, ...citationsIn(source)]),

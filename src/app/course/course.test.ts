@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#base/run-to-end.ts';
 import type { Guide, Question } from '#model/guide.ts';
-import { LANGUAGES } from '#model/language.ts';
+import { LANGUAGES } from '#testing/languages.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { plugins } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';

@@ -1,6 +1,6 @@
 /** From a lesson, or a link to one, to its run on screen with its guide. */
 import type { PluginSource } from '#model/plugin.ts';
-import { LANGUAGES } from '#model/language.ts';
+import { availableLanguages, loadLanguageOrEnglish } from '#app/screen/languages.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { parsePlace, type GuidePlace } from '#app/guide/place.ts';
 import { resumed } from '#app/guide/resume.ts';
@@ -48,9 +48,9 @@ export async function openLessonLink(
   const place = parsePlace(parameters.get('lesson') ?? '');
   const wanted = lessonNamed(place.scenarioId);
   const hideWhy = parameters.get('hide') === 'why';
-  const language = LANGUAGES.find((known) => known.toLowerCase() === parameters.get('lang')?.toLowerCase());
+  const language = availableLanguages().find((known) => known.toLowerCase() === parameters.get('lang')?.toLowerCase());
   // For this visit only: a link does not change the reader's preferences.
-  if (language !== undefined) lab.screen.store.setState({ language });
+  if (language !== undefined) lab.screen.store.setState({ language: await loadLanguageOrEnglish(language) });
   const opened = await openRun(`#${new URLSearchParams([...parameters].filter(([key]) => key !== 'lesson'))}`);
   if (wanted === undefined) {
     const { cannotOpen, unknownLesson } = courseStrings[lab.store.getState().language];

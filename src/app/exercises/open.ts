@@ -3,7 +3,7 @@ import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { appStrings } from '#app/strings/strings.ts';
 import type { PluginSource } from '#model/plugin.ts';
-import { errorSentence } from '#model/sentence.ts';
+import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import { ExercisePlayer, showStart } from './exercise-player.ts';
 import { answerIn, exerciseIn } from './link.ts';
 import { exerciseStrings } from './strings/strings.ts';
@@ -30,7 +30,7 @@ export async function openExercise(
     lab.showProblem({
       kind: 'link',
       title: exerciseStrings[language].notOpened,
-      detail: appStrings[language].sentence(exercise[language]),
+      detail: appStrings[language].sentence(sentenceIn(exercise, language)),
     });
     return hasRun;
   }

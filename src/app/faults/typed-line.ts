@@ -3,7 +3,7 @@ import { withLeaderName } from '#kernel/plan.ts';
 import { LEADER, type Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
-import { TextError } from '#model/sentence.ts';
+import { sentenceIn, TextError } from '#model/sentence.ts';
 import { isVerb, parse, parsePlanned } from '#model/text.ts';
 import { explainRefusal } from '#model/strings/strings.ts';
 import { momentOf, refusalOf, type LabState } from '#app/state.ts';
@@ -35,7 +35,7 @@ function readLine(state: LabState, line: string, timed: boolean): TypedLine | st
     if (why !== null && (at === null || why.kind === 'no-node')) return explainRefusal(why, state.language);
     return { at, choice };
   } catch (error) {
-    if (error instanceof TextError) return error.said[state.language];
+    if (error instanceof TextError) return sentenceIn(error.said, state.language);
     throw error;
   }
 }

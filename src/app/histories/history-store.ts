@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { faultIntervals, type FaultInterval } from '#checks/histories/fault-intervals.ts';
 import { CONSISTENCIES, type Consistency } from '#checks/linearizability/result.ts';
-import { errorSentence } from '#model/sentence.ts';
+import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import type { Lab } from '#app/lab.ts';
 import { yieldToEventLoop } from '#hosts/event-loop.ts';
 import type { HistoryProgress, HistoryQuestion, OpenedHistory } from './open-history.ts';
@@ -115,6 +115,6 @@ async function doing(
       history.setState({ opened, bands: faultIntervals(opened.events), progress: null, problem: null });
   } catch (error) {
     if (!work.signal.aborted)
-      history.setState({ progress: null, problem: errorSentence(error)[lab.store.getState().language] });
+      history.setState({ progress: null, problem: sentenceIn(errorSentence(error), lab.store.getState().language) });
   }
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { inEachLanguage } from '#model/language.ts';
 import type { View } from '#model/view.ts';
 import { RESET } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
@@ -9,15 +10,16 @@ const plugin = await plugins[0]!.load();
 /** A plugin that knows its own messages only, and objects to all others. */
 const strict = {
   ...plugin,
-  views: {
-    en: {
-      ...plugin.views.en,
-      message: (message: unknown) => {
-        if (message !== 'mine') throw new Error('not mine');
-        return { type: 'Mine' };
-      },
-    } as unknown as View,
-  },
+  views: inEachLanguage(
+    () =>
+      ({
+        ...plugin.views.en,
+        message: (message: unknown) => {
+          if (message !== 'mine') throw new Error('not mine');
+          return { type: 'Mine' };
+        },
+      }) as unknown as View,
+  ),
 };
 
 test('the loss of a connection is told in words of the lab, and no plugin is asked', () => {

@@ -1,13 +1,13 @@
 /** Preferences outlive the page, where the browser allows it; a stored value that makes no sense is forgotten. */
-import { LANGUAGES, type Language } from '#model/language.ts';
+import { FIXED_LANGUAGE, type Language } from '#model/language.ts';
 import type { Lab } from '#app/lab.ts';
 import { DEFAULT_PREFERENCES, type Preferences } from '#app/state.ts';
+import { availableLanguages } from './languages.ts';
 
 const KEY = 'consensus-lab.preferences';
 
-/** What each preference may be. By hand: the library that checks links is too heavy for the first second. */
-const ALLOWED: { readonly [K in keyof Preferences]: readonly Preferences[K][] } = {
-  language: [null, ...LANGUAGES],
+/** The allowed values, except for the language. The validation library is too large for the first load. */
+const ALLOWED: { readonly [K in Exclude<keyof Preferences, 'language'>]: readonly Preferences[K][] } = {
   theme: ['system', 'light', 'dark'],
   keys: [true, false],
   skipQuiet: [true, false],
@@ -20,7 +20,7 @@ const ALLOWED: { readonly [K in keyof Preferences]: readonly Preferences[K][] } 
 export function storedPreferences(): Preferences {
   try {
     const stored = JSON.parse(localStorage.getItem(KEY) ?? '{}') as { readonly [key: string]: unknown };
-    const known = Object.entries(ALLOWED).filter(([key, values]) =>
+    const known = Object.entries({ ...ALLOWED, language: availableLanguages() }).filter(([key, values]) =>
       (values as readonly unknown[]).includes(stored[key]),
     );
     return { ...DEFAULT_PREFERENCES, ...Object.fromEntries(known.map(([key]) => [key, stored[key]])) };
@@ -29,15 +29,16 @@ export function storedPreferences(): Preferences {
   }
 }
 
-/** The language to speak: the reader's choice, else the first of the browser's (`zh-TW`, `en`) that the lab has. */
+/** The reader's chosen language, or else the first of the browser's languages (`zh-TW`, `en`) that is available. */
 export function languageFor({ language }: Preferences, browser: readonly string[]): Language {
   if (language !== null) return language;
   const main = (tag: string): string => tag.split('-')[0]!;
+  const languages = availableLanguages();
   for (const tag of browser) {
-    const found = LANGUAGES.find((one) => one === tag) ?? LANGUAGES.find((one) => main(one) === main(tag));
+    const found = languages.find((one) => one === tag) ?? languages.find((one) => main(one) === main(tag));
     if (found !== undefined) return found;
   }
-  return LANGUAGES[0];
+  return FIXED_LANGUAGE;
 }
 
 /** Writes preferences whenever they change. Where storage is forbidden they last as long as the page. */

@@ -5,10 +5,11 @@
  */
 import { createActor, fromPromise } from 'xstate';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { LANGUAGES } from '#model/language.ts';
+import { FIXED_LANGUAGE, loadedLanguages, type Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { LIMITS, type World } from '#model/world.ts';
 import { violatesAt, type Branch } from '#app/run/branch.ts';
+import { loadLanguage } from './languages.ts';
 import { playback, type Mode, type Outcome } from './playback.ts';
 import type { Run } from '#app/run/run.ts';
 import { DEFAULT_PREFERENCES, momentOf, type Preferences, type ScreenState } from '#app/state.ts';
@@ -53,7 +54,7 @@ export class Screen {
       fetching: null,
       problem: null,
       preferences: DEFAULT_PREFERENCES,
-      language: LANGUAGES[0],
+      language: FIXED_LANGUAGE,
       embedded: false,
       presenting: false,
       ...change,
@@ -115,10 +116,19 @@ export class Screen {
   }
 
   setPreferences(change: Partial<Preferences>): void {
-    this.store.setState(({ preferences, language }) => ({
-      preferences: { ...preferences, ...change },
-      language: change.language ?? language,
-    }));
+    this.store.setState(({ preferences }) => ({ preferences: { ...preferences, ...change } }));
+    if (change.language != null) void this.switchLanguage(change.language);
+  }
+
+  /** The current language stays on screen until the new one has loaded. */
+  private async switchLanguage(language: Language): Promise<void> {
+    try {
+      if (!loadedLanguages().includes(language)) await loadLanguage(language);
+      if (this.store.getState().preferences.language === language) this.store.setState({ language });
+    } catch (error) {
+      const title = appStrings[this.store.getState().language].problems.language;
+      this.store.setState({ problem: { kind: 'code', title, detail: String(error) } });
+    }
   }
 
   /** From now on this says how time passes; null: speed and preferences do. */

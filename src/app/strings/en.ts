@@ -43,6 +43,7 @@ export const en = {
     limitDetail: (moments: number) =>
       `${formatNumber(moments)} events are kept. Travel back and go on from there, or start the scenario again.`,
     code: 'The lab itself failed',
+    language: 'This language could not be loaded',
     plugin: 'This protocol could not be opened',
     link: 'This link could not be opened as it is',
     file: 'This file could not be opened as it is',
@@ -51,5 +52,3 @@ export const en = {
     notText: (line: number) => `line ${line}: this is not UTF-8 text; save the file as UTF-8`,
   },
 };
-
-export type AppStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type AppStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const appStrings: { readonly [language in Language]: AppStrings } = { en };
+export const appStrings = defineStrings('app', en);

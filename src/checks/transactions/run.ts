@@ -6,7 +6,7 @@ import type { Verdict } from '#checks/properties.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
-import { errorSentence, TextError } from '#model/sentence.ts';
+import { errorSentence, sentenceIn, TextError } from '#model/sentence.ts';
 import { checkingTransactions, type TransactionCheckResult } from './check.ts';
 import { isRuledOut, type ConsistencyModel } from './consistency-models.ts';
 import { explained } from './explain.ts';
@@ -41,7 +41,7 @@ export function* checkingIsolation(
   } catch (error) {
     // Requests by hand may write a value twice.
     if (!(error instanceof TextError)) throw error;
-    return { property, violated: null, unknown: errorSentence(error)[language] };
+    return { property, violated: null, unknown: sentenceIn(errorSentence(error), language) };
   }
   if (checkResult.verdict !== false) {
     const { unknown } = checkResult;

@@ -10,5 +10,3 @@ export const en = {
   unknownScheme: (name: string, known: readonly string[]) =>
     `there is no scheme '${name}'; one of: ${known.join(', ')}`,
 };
-
-export type LibraryStrings = typeof en;

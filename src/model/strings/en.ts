@@ -48,5 +48,4 @@ export const en = {
   },
 };
 
-export type ModelStrings = typeof en;
 export type TextStrings = (typeof en)['text'];

@@ -1,8 +1,8 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings, type Language } from '#model/language.ts';
 import type { Refusal } from '#model/refusal.ts';
-import { en, type ModelStrings } from './en.ts';
+import { en } from './en.ts';
 
-export const modelStrings: { readonly [language in Language]: ModelStrings } = { en };
+export const modelStrings = defineStrings('model', en);
 
 /** A refusal as a sentence. */
 export function explainRefusal(refusal: Refusal, language: Language): string {

@@ -129,5 +129,3 @@ export const en = {
 function scoreText(score: number): string {
   return Number.isInteger(score) ? String(score) : score.toPrecision(6);
 }
-
-export type PlacementStrings = typeof en;

@@ -1,6 +1,6 @@
 /** Everything that placements can say has words. */
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '#model/language.ts';
+import { LANGUAGES } from '#testing/languages.ts';
 import { built } from '#placement/build.ts';
 import { HASHES } from '#placement/hashes/hashes.ts';
 import { member, PlacementError, type Scheme } from '#placement/placement.ts';

@@ -1,8 +1,8 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings, type Language } from '#model/language.ts';
 import type { LookupStep, PlacementError, Scheme } from '#placement/placement.ts';
-import { en, type PlacementStrings } from './en.ts';
+import { en } from './en.ts';
 
-export const placementStrings: { readonly [language in Language]: PlacementStrings } = { en };
+export const placementStrings = defineStrings('placement', en);
 
 /** A step of a lookup as a sentence. */
 export function stepText({ id }: Scheme, { step, with: params }: LookupStep, language: Language): string {

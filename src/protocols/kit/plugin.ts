@@ -8,7 +8,7 @@ import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import type { CommandLanguage } from '#model/spec.ts';
-import { inEachLanguage, type Language } from '#model/language.ts';
+import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import type { Protocol } from '#model/protocol.ts';
 import type { SearchConfig } from '#model/search-config.ts';
 import { DEFAULT_NETWORK } from '#model/trace.ts';
@@ -29,7 +29,7 @@ export type RequiredStrings = Pick<ProtocolStrings, 'name' | 'rules' | 'properti
 
 interface Parts<S, M, D, G> extends Partial<Omit<ProtocolPlugin<S, M, D, G>, 'protocol' | 'strings'>> {
   readonly protocol: Protocol<S, M, D>;
-  readonly strings: { readonly [language in Language]: RequiredStrings };
+  readonly strings: Localized<RequiredStrings>;
   readonly properties: ProtocolPlugin<S, M, D, G>['properties'];
   readonly rules: readonly Rule[];
   readonly commands: CommandLanguage;

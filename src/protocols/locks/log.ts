@@ -1,6 +1,6 @@
 /** The log under a lock service, as observer and views see it: as if it ran alone. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
-import type { Language } from '#model/language.ts';
+import type { Language, Localized } from '#model/language.ts';
 import { projectionOf, type GroupChecker } from '#protocols/kit/verify/group.ts';
 import type { GroupView } from '#protocols/kit/view/group.ts';
 import type { GroupStrings } from '#protocols/kit/strings/group.ts';
@@ -9,7 +9,7 @@ import type { DiskOf, MessageOf, ServiceTypes, StateOf } from './node/service.ts
 
 export interface ServiceLog<G = unknown, M = unknown, D = unknown, O = unknown> {
   readonly checker: GroupChecker<G, M, D, O>;
-  readonly strings: { readonly [language in Language]: GroupStrings<unknown> };
+  readonly strings: Localized<GroupStrings<unknown>>;
   readonly glossary: NonNullable<ProtocolPlugin['glossary']>;
   view(language: Language): GroupView<G, M, D, O>;
 }

@@ -2,7 +2,7 @@
 import { definePlugin, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Rule } from '#model/property.ts';
 import type { ProtocolStrings, GlossaryEntry } from '#model/protocol-strings.ts';
-import { inEachLanguage, type Language } from '#model/language.ts';
+import { inEachLanguage, type Language, type Localized } from '#model/language.ts';
 import { propertiesOfGroup } from '#protocols/kit/verify/group.ts';
 import { lockProperties, type ServiceProperty } from './verify/properties.ts';
 import type { LockObserved, ServiceChecker } from './verify/observed.ts';
@@ -35,7 +35,7 @@ export interface ServiceParts<T extends ServiceTypes, O, W>
   /** Beside the properties of locks. */
   readonly properties: readonly ServiceProperty<T, O>[];
   readonly search: ServiceSearch;
-  readonly strings: { readonly [language in Language]: W };
+  readonly strings: Localized<W>;
   readonly view: (strings: W) => ServiceView<T, O>;
   /** Of a lock server; it has a `role`. */
   readonly report: (record: LockRecord<T>) => Report;

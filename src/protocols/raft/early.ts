@@ -1,6 +1,6 @@
 /** Raft as the page begins with it: all but the explanations of its notes, which `index.ts` adds. */
 import { definePlugin } from '#model/plugin.ts';
-import { inEachLanguage } from '#model/language.ts';
+import { inEachLanguage, loadedLanguages, type Localized } from '#model/language.ts';
 import { storeGuarantee } from '#protocols/client/verify/guarantee.ts';
 import { clientNotes } from '#protocols/client/verify/notes.ts';
 import { spec } from '#protocols/client/node/key-value.ts';
@@ -20,11 +20,21 @@ import { raftView } from './view/view.ts';
 import type { RaftStrings } from './strings/en.ts';
 import { raftStrings } from './strings/strings.ts';
 
-const unexplained = inEachLanguage((language) => ({ ...raftStrings[language], notes: {} }) as RaftStrings);
+let notes: Localized<RaftStrings['notes']> | undefined;
+
+const strings = inEachLanguage(
+  (language) => ({ ...raftStrings[language], notes: notes?.[language] ?? {} }) as RaftStrings,
+);
+
+/** Adds the explanations in place, because the page may already be running with this plugin. */
+export function addNoteStrings(added: Localized<RaftStrings['notes']>): void {
+  notes = added; // For languages that are loaded later.
+  for (const language of loadedLanguages()) Object.assign(earlyRaft.strings[language].notes, added[language]);
+}
 
 export const earlyRaft = definePlugin({
   protocol: raft,
-  ...stringsAndViews(unexplained, raftView),
+  ...stringsAndViews(strings, raftView),
   notes: {
     ...SERVER_NOTES,
     ...clientNotes(note('Raft §6.3'), {

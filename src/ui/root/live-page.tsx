@@ -4,6 +4,7 @@ import { Connection } from '#app/attach/live/connection.ts';
 import type { Follower } from '#app/attach/live/follower.ts';
 import { openLive } from '#app/attach/live/open-live.ts';
 import { placeOf, returnTo, type Place } from '#app/attach/live/place.ts';
+import { loadLanguageOrEnglish } from '#app/screen/languages.ts';
 import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
@@ -16,7 +17,7 @@ const CACHE_AFTER = 1_000;
 
 export async function showLive(source: PluginSource, element: HTMLElement): Promise<void> {
   const preferences = storedPreferences();
-  const language = languageFor(preferences, navigator.languages);
+  const language = await loadLanguageOrEnglish(languageFor(preferences, navigator.languages));
   const strings = attachedStrings[language];
   const root = createRoot(element);
   const say = (text: string) =>

@@ -2,7 +2,6 @@
  * Every text comes from a string table: the lab speaks a made-up language in which each is marked, and what is seen without
  * marks is named. The walk need not be complete, but it opens whatever opens.
  */
-import { MARKED } from '#testing/pseudo-language.ts';
 import { createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -21,6 +20,7 @@ import { openLesson } from '#app/course/open.ts';
 import { guideOf, type GuideControls } from '#app/guide/guide-status.ts';
 import { EXAMPLES } from '#app/placement/examples.ts';
 import { exploration } from '#app/explore/explore.ts';
+import { loadLanguage, provideTranslations } from '#app/screen/languages.ts';
 import { languageFor } from '#app/screen/preferences.ts';
 import { DEFAULT_PREFERENCES, type Dialog } from '#app/state.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
@@ -28,6 +28,7 @@ import { parse, parsePlan } from '#model/text.ts';
 import { linkId } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import { all, button, clickAll, drawn, seen, until } from '#testing/page-walk.ts';
+import { MARKED, markedTranslation } from '#testing/pseudo-language.ts';
 import { EVERYTHING, HISTORY, LOG, PAUSED_HOLDER } from '#testing/translation-inputs.ts';
 import { learnNames, allowTexts } from '#testing/untranslated.ts';
 import { exercisePageStrings } from '#ui/pages/course/exercises/strings/strings.ts';
@@ -54,6 +55,8 @@ let remove: () => void;
 beforeEach(async () => {
   await page.viewport(1_600, 1_000);
   providePlugins(plugins);
+  provideTranslations({ [MARKED]: async () => markedTranslation });
+  await loadLanguage(MARKED);
   const plugin = await plugins[0]!.load();
   const { scenario, id } = plugin.scenarios[0]!;
   lab = new Lab(openHost, plugin, scenario, { scenarioId: id, language: MARKED });

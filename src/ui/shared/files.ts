@@ -7,7 +7,7 @@ import { isLessonPlayer } from '#app/course/lesson-status.ts';
 import { guideOf } from '#app/guide/guide-status.ts';
 import { beginScenario } from '#app/scenarios/open-scenario.ts';
 import { appStrings } from '#app/strings/strings.ts';
-import { TextError } from '#model/sentence.ts';
+import { sentenceIn, TextError } from '#model/sentence.ts';
 import { followerOf } from './hooks/use-live.ts';
 import { plugins } from './loading/plugins.ts';
 
@@ -59,7 +59,7 @@ export async function openBlob(lab: Lab, file: File): Promise<void> {
     if (!(error instanceof TextError)) throw error;
     const { language } = lab.store.getState();
     const { problems, sentence } = appStrings[language];
-    lab.showProblem({ kind: 'file', title: problems.file, detail: sentence(error.said[language]) });
+    lab.showProblem({ kind: 'file', title: problems.file, detail: sentence(sentenceIn(error.said, language)) });
   }
 }
 

@@ -6,6 +6,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
 import type { TimelineState } from '#app/screen/timeline.ts';
+import type { Localized } from '#model/language.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { View } from '#model/view.ts';
 
@@ -37,6 +38,6 @@ export function useProtocolStrings(): ProtocolStrings {
 }
 
 /** A folder's own words, in the reader's language. */
-export function useStrings<W>(strings: { readonly [language in LabState['language']]: W }): W {
+export function useStrings<W>(strings: Localized<W>): W {
   return strings[useLabState(({ language }) => language)];
 }

@@ -37,5 +37,3 @@ export const trailEnglish = {
   crashed: (node: NodeId, at: Millis) => `${node} crashed at ${at} ms`,
   crashedWithIt: (node: NodeId, at: Millis) => `${node} crashed at ${at} ms, after it had been sent the value`,
 };
-
-export type TrailStrings = typeof trailEnglish;

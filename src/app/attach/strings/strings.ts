@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { trailEnglish, type TrailStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { trailEnglish } from './en.ts';
 
-export const trailStrings: { readonly [language in Language]: TrailStrings } = { en: trailEnglish };
+export const trailStrings = defineStrings('trail', trailEnglish);

@@ -143,5 +143,3 @@ export const en = {
     text: null,
   }),
 };
-
-export type ChoiceStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type ChoiceStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const choiceStrings: { readonly [language in Language]: ChoiceStrings } = { en };
+export const choiceStrings = defineStrings('choice', en);

@@ -128,5 +128,3 @@ export const en = {
     },
   },
 };
-
-export type ComparisonStrings = typeof en;

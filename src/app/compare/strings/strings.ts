@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type ComparisonStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const comparisonStrings: { readonly [language in Language]: ComparisonStrings } = { en };
+export const comparisonStrings = defineStrings('comparison', en);

@@ -34,5 +34,3 @@ export const en = {
   tooManyRecords: (where: string, most: number) =>
     `“${where}” would have more than ${most} records; export the file again`,
 };
-
-export type CourseStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type CourseStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const courseStrings: { readonly [language in Language]: CourseStrings } = { en };
+export const courseStrings = defineStrings('course', en);

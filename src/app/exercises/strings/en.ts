@@ -167,4 +167,3 @@ export const en = {
 };
 
 export type FormStrings = (typeof en)['form'];
-export type ExerciseStrings = typeof en;

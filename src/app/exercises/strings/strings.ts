@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type ExerciseStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const exerciseStrings: { readonly [language in Language]: ExerciseStrings } = { en };
+export const exerciseStrings = defineStrings('exercise', en);

@@ -50,5 +50,3 @@ export const en = {
     after: (seq: number, node: string, title: string) => `after #${seq} ${node} ${title}`,
   },
 };
-
-export type ExportStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type ExportStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const exportStrings: { readonly [language in Language]: ExportStrings } = { en };
+export const exportStrings = defineStrings('export', en);

@@ -71,5 +71,3 @@ export const en = {
   heldWithRule: (property: string) => `Then the law “${property}” holds.`,
   allRules: 'All rules, and what breaks without them',
 };
-
-export type PlainStrings = typeof en;

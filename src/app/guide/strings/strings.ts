@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type PlainStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const plainStrings: { readonly [language in Language]: PlainStrings } = { en };
+export const plainStrings = defineStrings('plain', en);

@@ -3,9 +3,6 @@ import type { ExperimentId, LockService } from '#app/lock-services/experiments.t
 import type { Finding } from '#app/lock-services/measure.ts';
 import { debate } from './en-debate.ts';
 
-/** Every language has what English has. */
-export type LockServiceStrings = typeof en;
-
 type ByService = { readonly [service in LockService]: string };
 
 /** In the order of the table's columns. */

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type LockServiceStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const lockServiceStrings: { readonly [language in Language]: LockServiceStrings } = { en };
+export const lockServiceStrings = defineStrings('lockService', en);

@@ -113,5 +113,3 @@ export const en = {
     detail: `Check the connection and reload the page. (${why})`,
   }),
 };
-
-export type ReviewStrings = typeof en;

@@ -103,5 +103,4 @@ function numbers(field: string, min: number, max: number): string {
     : `a whole number from ${min} to ${max}`;
 }
 
-export type ShareStrings = typeof en;
 export type DetailStrings = (typeof en)['details'];

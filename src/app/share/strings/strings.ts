@@ -1,11 +1,11 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings, type Language } from '#model/language.ts';
 import { sentence, type Sentence } from '#model/sentence.ts';
-import { en, type ShareStrings, type DetailStrings } from './en.ts';
+import { en, type DetailStrings } from './en.ts';
 import type { LoadError } from './load-error.ts';
 
-export const shareStrings: { readonly [language in Language]: ShareStrings } = { en };
+export const shareStrings = defineStrings('share', en);
 
-/** One of the details, in every language. */
+/** Creates the detail of a load error. */
 export function detailed(say: (strings: DetailStrings) => string): Sentence {
   return sentence((language) => say(shareStrings[language].details));
 }

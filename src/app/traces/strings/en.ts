@@ -56,5 +56,3 @@ function said(wrong: TraceProblem): string {
 function short(text: string): string {
   return text.length > 80 ? `${text.slice(0, 79)}…` : text;
 }
-
-export type TraceStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type TraceStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const traceStrings: { readonly [language in Language]: TraceStrings } = { en };
+export const traceStrings = defineStrings('trace', en);

@@ -2,5 +2,3 @@ export const en = {
   notAGoal: (goal: string, known: readonly string[]) =>
     `'${goal}' is not a goal; begin with one of: ${known.join(', ')}`,
 };
-
-export type GoalStrings = typeof en;

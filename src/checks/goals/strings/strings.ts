@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type GoalStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const goalStrings: { readonly [language in Language]: GoalStrings } = { en };
+export const goalStrings = defineStrings('goal', en);

@@ -1,12 +1,10 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 import { historyErrorsEnglish, type HistoryErrorStrings } from './en.ts';
 
-export const historyErrorStrings: { readonly [language in Language]: HistoryErrorStrings } = {
-  en: historyErrorsEnglish,
-};
+export const historyErrorStrings = defineStrings('historyError', historyErrorsEnglish);
 
-/** The error that says so in every language; `line` null: of the whole text. */
+/** Creates a `TextError` from a text in the table. `line` is null if the error concerns the whole input. */
 export function historyError(line: number | null, say: (strings: HistoryErrorStrings) => string): TextError {
   return new TextError(
     sentence((language) => {

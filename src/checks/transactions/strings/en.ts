@@ -125,4 +125,3 @@ export const anomaliesEnglish = {
 };
 
 export type TransactionErrorStrings = typeof transactionErrorsEnglish;
-export type AnomalyStrings = typeof anomaliesEnglish;

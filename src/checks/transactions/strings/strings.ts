@@ -1,16 +1,12 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
-import { anomaliesEnglish, transactionErrorsEnglish, type AnomalyStrings, type TransactionErrorStrings } from './en.ts';
+import { anomaliesEnglish, transactionErrorsEnglish, type TransactionErrorStrings } from './en.ts';
 
-export const transactionErrorStrings: { readonly [language in Language]: TransactionErrorStrings } = {
-  en: transactionErrorsEnglish,
-};
+export const transactionErrorStrings = defineStrings('transactionError', transactionErrorsEnglish);
 
-export const anomalyStrings: { readonly [language in Language]: AnomalyStrings } = {
-  en: anomaliesEnglish,
-};
+export const anomalyStrings = defineStrings('anomaly', anomaliesEnglish);
 
-/** The error that says so in every language. */
+/** Creates a `TextError` from a text in the table. */
 export function transactionError(say: (strings: TransactionErrorStrings) => string): TextError {
   return new TextError(sentence((language) => say(transactionErrorStrings[language])));
 }

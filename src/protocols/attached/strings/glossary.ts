@@ -1,6 +1,5 @@
 /** Terms on the labels of attached programs, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 
 const en = glossary({
@@ -20,4 +19,4 @@ const en = glossary({
   in_reply_to: 'The msg_id of the message that this one answers.',
 });
 
-export const attachedGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const attachedGlossary = defineStrings('attachedGlossary', en);

@@ -1,8 +1,7 @@
-/** The words of attached programs, in every language. */
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { errorMaker } from '#protocols/kit/strings/errors.ts';
-import { attachedEnglish, type AttachedStrings } from './en.ts';
+import { attachedEnglish } from './en.ts';
 
-export const attachedStrings: { readonly [language in Language]: AttachedStrings } = { en: attachedEnglish };
+export const attachedStrings = defineStrings('attached', attachedEnglish);
 
 export const attachedError = errorMaker(attachedStrings);

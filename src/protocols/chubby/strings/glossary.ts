@@ -1,6 +1,5 @@
 /** Terms of Chubby, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 import { lockGlossaryEnglish } from '#protocols/locks/strings/glossary.ts';
 
@@ -34,4 +33,4 @@ const en = glossary({
   CheckSequencer: 'Asks the master whether a lock is still held in the mode and generation of a sequencer.',
 });
 
-export const chubbyGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const chubbyGlossary = defineStrings('chubbyGlossary', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type ChubbyStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const chubbyStrings: { readonly [language in Language]: ChubbyStrings } = { en: english };
+export const chubbyStrings = defineStrings('chubby', english);

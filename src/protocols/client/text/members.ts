@@ -1,7 +1,7 @@
 /** The words of a replicated store together with those of its administrator. */
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
-import { errorSentence } from '#model/sentence.ts';
+import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import { KEY_VALUE_OPS } from '#protocols/client/node/key-value.ts';
 import { commandText, type AdminCommand } from '#protocols/client/node/members.ts';
 import { clientError } from '#protocols/client/strings/errors.ts';
@@ -39,6 +39,6 @@ function parseStore(text: string, ops: readonly string[]): Plain {
     const op = text.trim().split(/\s+/)[0]!;
     if (op === '' || KEY_VALUE_OPS.includes(op)) throw error;
     const said = errorSentence(error);
-    throw clientError((strings, language) => strings.orAdmin(said[language], ops));
+    throw clientError((strings, language) => strings.orAdmin(sentenceIn(said, language), ops));
   }
 }

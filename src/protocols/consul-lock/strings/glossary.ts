@@ -1,6 +1,5 @@
 /** Terms on the labels of Consul's lock, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 import { lockGlossaryEnglish } from '#protocols/locks/strings/glossary.ts';
 
@@ -17,4 +16,4 @@ const en = glossary({
   'node check': 'A health check of the machine on which a client runs. If it fails, the client’s sessions end.',
 });
 
-export const consulGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const consulGlossary = defineStrings('consulGlossary', en);

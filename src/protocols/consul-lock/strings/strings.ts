@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type ConsulStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const consulStrings: { readonly [language in Language]: ConsulStrings } = { en: english };
+export const consulStrings = defineStrings('consul', english);

@@ -1,6 +1,5 @@
 /** Terms on the labels of etcd's lock, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 import { lockGlossaryEnglish } from '#protocols/locks/strings/glossary.ts';
 
@@ -19,4 +18,4 @@ const en = glossary({
   prefix: 'The beginning that the names of all keys of one lock share: x/ for the lock x.',
 });
 
-export const etcdGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const etcdGlossary = defineStrings('etcdGlossary', en);

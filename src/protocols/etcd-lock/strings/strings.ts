@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type EtcdStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const etcdStrings: { readonly [language in Language]: EtcdStrings } = { en: english };
+export const etcdStrings = defineStrings('etcd', english);

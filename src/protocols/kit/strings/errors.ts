@@ -1,9 +1,8 @@
-/** Errors about what people typed, in every language. */
-import type { Language } from '#model/language.ts';
+import type { Language, Localized } from '#model/language.ts';
 import { sentence, TextError } from '#model/sentence.ts';
 
-/** Makes the error that says so in every language. */
-export function errorMaker<C>(translations: { readonly [language in Language]: C }) {
+/** Returns a function that creates a `TextError` from a text in the given table. */
+export function errorMaker<C>(table: Localized<C>) {
   return (say: (strings: C, language: Language) => string): TextError =>
-    new TextError(sentence((language) => say(translations[language], language)));
+    new TextError(sentence((language) => say(table[language], language)));
 }

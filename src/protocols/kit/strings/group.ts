@@ -1,6 +1,6 @@
 /** The words of a log inside another protocol: the part of its string table that is about a group. */
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
-import { inEachLanguage, type Language } from '#model/language.ts';
+import { inEachLanguage, type Localized } from '#model/language.ts';
 import type { Setting } from '#model/protocol.ts';
 import type { ClientStrings } from '#protocols/client/strings/en.ts';
 import type { GroupChecker } from '#protocols/kit/verify/group.ts';
@@ -16,10 +16,10 @@ export interface GroupStrings<V> extends Pick<
 }
 
 export function groupStringsOf<A extends ProtocolVocabulary>(
-  strings: { readonly [language in Language]: StringsOf<A> },
+  strings: Localized<StringsOf<A>>,
   { notes, properties, timers }: Pick<GroupChecker<never, never, never, never>, 'notes' | 'timers'> & Named,
   settings: readonly Setting[],
-): { readonly [language in Language]: GroupStrings<A['view']> } {
+): Localized<GroupStrings<A['view']>> {
   const values = settings.flatMap((one) => ('options' in one ? one.options : 'unit' in one ? [one.unit] : []));
   return inEachLanguage((language) => {
     const { view, client, ...rest } = strings[language];

@@ -1,10 +1,10 @@
 /**
- * All that must be said about a plugin, in every language. The keys are unions taken from its code, so a rule, property, note,
- * scenario or setting without words does not compile, and neither do words that ask a note for a term that it has not.
+ * The type of a protocol's string table. Its keys are unions taken from the protocol's code, so the compiler reports a rule,
+ * property, note, scenario or setting without a text, and a text that uses a parameter that its note does not have.
  */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { ProtocolStrings, Explanation } from '#model/protocol-strings.ts';
-import { inEachLanguage, type Language } from '#model/language.ts';
+import { inEachLanguage, type Localized } from '#model/language.ts';
 import type { RuleId, Setting, Params } from '#model/protocol.ts';
 import type { ClientStrings } from '#protocols/client/strings/en.ts';
 
@@ -53,9 +53,9 @@ export interface StringsOf<A extends ProtocolVocabulary> {
 
 /** A plugin's looks and words in each language. */
 export function stringsAndViews<A extends ProtocolVocabulary, V>(
-  strings: { readonly [language in Language]: StringsOf<A> },
+  strings: Localized<StringsOf<A>>,
   view: (strings: StringsOf<A>) => V,
-): { readonly views: { readonly [language in Language]: V }; readonly strings: ProtocolPlugin['strings'] } {
+): { readonly views: Localized<V>; readonly strings: ProtocolPlugin['strings'] } {
   return {
     views: inEachLanguage((language) => view(strings[language])),
     strings: inEachLanguage((language) => withDefaultStrings(strings[language])),

@@ -1,5 +1,4 @@
-/** The words of protocols that bring few of their own, in every language. */
-import type { Language } from '#model/language.ts';
-import { defaultEnglish, type DefaultStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { defaultEnglish } from './en.ts';
 
-export const defaultStrings: { readonly [language in Language]: DefaultStrings } = { en: defaultEnglish };
+export const defaultStrings = defineStrings('default', defaultEnglish);

@@ -1,7 +1,7 @@
 /** The guides for the scenarios that every lock service has. Their texts are in `strings/en-guides.ts`. */
 import { defineGuides } from '#model/guide-script.ts';
 import type { Guides } from '#model/guide.ts';
-import { inEachLanguage, type Language } from '#model/language.ts';
+import { inEachLanguage, type Localized } from '#model/language.ts';
 import { lockGuideStrings } from '#protocols/locks/strings/guides.ts';
 
 const WRITTEN = 'note resource-written client=c1';
@@ -14,7 +14,7 @@ const UNTIL_C1_WAKES = {
 };
 
 /** `tokens`: whether fencing tokens protect the resource. Otherwise the owner check does. */
-export function commonGuides(service: string, tokens: boolean): { readonly [language in Language]: Guides } {
+export function commonGuides(service: string, tokens: boolean): Localized<Guides> {
   const strings = inEachLanguage((language) => lockGuideStrings[language][tokens ? 'fencingTokens' : 'ownerCheck']);
   const rule = tokens ? 'fence-writes' : 'owner-check';
   const refused = `note ${tokens ? 'stale-token' : 'other-owner'} client=c1`;

@@ -1,5 +1,8 @@
 /** What is wrong with a command or a starting disk, and what would be right. */
+import { defineStrings } from '#model/language.ts';
 import { errorMaker } from '#protocols/kit/strings/errors.ts';
 import { errorsEnglish } from './en-errors.ts';
 
-export const inputError = errorMaker({ en: errorsEnglish });
+export const lockErrorStrings = defineStrings('lockError', errorsEnglish);
+
+export const inputError = errorMaker(lockErrorStrings);

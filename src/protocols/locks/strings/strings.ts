@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type LockStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const lockStrings: { readonly [language in Language]: LockStrings } = { en: english };
+export const lockStrings = defineStrings('lock', english);

@@ -1,6 +1,5 @@
 /** The words that the labels of Multi-Paxos take for granted. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { commonEnglish as common, glossary } from '#protocols/kit/strings/glossary.ts';
 
 const en = glossary({
@@ -32,4 +31,4 @@ const en = glossary({
   ...common.disks,
 });
 
-export const multiPaxosGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const multiPaxosGlossary = defineStrings('multiPaxosGlossary', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type MultiPaxosStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const multiPaxosStrings: { readonly [language in Language]: MultiPaxosStrings } = { en: english };
+export const multiPaxosStrings = defineStrings('multiPaxos', english);

@@ -1,6 +1,5 @@
 /** The words that the labels of Paxos take for granted. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { commonEnglish as common, glossary } from '#protocols/kit/strings/glossary.ts';
 
 const en = glossary({
@@ -25,4 +24,4 @@ const en = glossary({
   '[learned]': 'The chosen value, as far as the server has learned it.',
 });
 
-export const paxosGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const paxosGlossary = defineStrings('paxosGlossary', en);

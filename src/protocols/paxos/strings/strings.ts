@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type PaxosStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const paxosStrings: { readonly [language in Language]: PaxosStrings } = { en: english };
+export const paxosStrings = defineStrings('paxos', english);

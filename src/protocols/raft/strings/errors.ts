@@ -1,7 +1,8 @@
 /** What is wrong with a setting or a starting disk, and what would be right. */
+import { defineStrings } from '#model/language.ts';
 import { errorMaker } from '#protocols/kit/strings/errors.ts';
 import { raftErrorsEnglish } from './en-errors.ts';
 
-export const raftErrorStrings = { en: raftErrorsEnglish };
+export const raftErrorStrings = defineStrings('raftError', raftErrorsEnglish);
 
 export const raftError = errorMaker(raftErrorStrings);

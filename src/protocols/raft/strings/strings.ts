@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type RaftStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const raftStrings: { readonly [language in Language]: Omit<RaftStrings, 'notes'> } = { en: english };
+export const raftStrings = defineStrings('raft', english);

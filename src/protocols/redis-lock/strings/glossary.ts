@@ -1,6 +1,5 @@
 /** Terms on the labels of a lock on one Redis master, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 import { redisGlossaryEnglish } from '#protocols/redis/strings/glossary.ts';
 
@@ -12,4 +11,4 @@ const en = glossary({
   'replication ID': 'The name of a master’s stream of changes. Offsets can be compared only within one stream.',
 });
 
-export const redisLockGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const redisLockGlossary = defineStrings('redisLockGlossary', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type RedisLockStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const redisLockStrings: { readonly [language in Language]: RedisLockStrings } = { en: english };
+export const redisLockStrings = defineStrings('redisLock', english);

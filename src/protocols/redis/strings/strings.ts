@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { english } from './en.ts';
 
-export const redisStrings: { readonly [language in Language]: typeof english } = { en: english };
+export const redisStrings = defineStrings('redis', english);

@@ -1,6 +1,5 @@
 /** Terms on the labels of Redlock, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 import { redisGlossaryEnglish } from '#protocols/redis/strings/glossary.ts';
 
@@ -14,4 +13,4 @@ const en = glossary({
   '[silent]': 'A master that has restarted answers nobody for one TTL, because it may have lost keys.',
 });
 
-export const redlockGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const redlockGlossary = defineStrings('redlockGlossary', en);

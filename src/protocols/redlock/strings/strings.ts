@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type RedlockStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const redlockStrings: { readonly [language in Language]: RedlockStrings } = { en: english };
+export const redlockStrings = defineStrings('redlock', english);

@@ -1,7 +1,8 @@
 /** What is wrong with a command, a setting or a starting disk, and what would be right. */
+import { defineStrings } from '#model/language.ts';
 import { errorMaker } from '#protocols/kit/strings/errors.ts';
 import { errorsEnglish } from './en-errors.ts';
 
-export const ringErrorStrings = { en: errorsEnglish };
+export const ringErrorStrings = defineStrings('ringError', errorsEnglish);
 
 export const inputError = errorMaker(ringErrorStrings);

@@ -1,6 +1,5 @@
 /** Terms on the labels of the ring store, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 
 const en = glossary({
@@ -35,4 +34,4 @@ const en = glossary({
   '[store]': 'The keys that this server stores, with their values and versions.',
 });
 
-export const ringGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const ringGlossary = defineStrings('ringGlossary', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { en } from './en-guides.ts';
 
-export const ringGuideStrings: { readonly [language in Language]: typeof en } = { en };
+export const ringGuideStrings = defineStrings('ringGuide', en);

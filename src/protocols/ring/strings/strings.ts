@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type RingStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const ringStrings: { readonly [language in Language]: RingStrings } = { en: english };
+export const ringStrings = defineStrings('ring', english);

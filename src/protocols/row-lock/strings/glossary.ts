@@ -1,6 +1,5 @@
 /** Terms on the labels of a lock row, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 import { lockGlossaryEnglish, withoutLogEnglish } from '#protocols/locks/strings/glossary.ts';
 
@@ -11,4 +10,4 @@ const en = glossary({
   'lease stamp': 'The end of the lease as a clock reading: of the holder, or of the database if its clock judges.',
 });
 
-export const rowGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const rowGlossary = defineStrings('rowGlossary', en);

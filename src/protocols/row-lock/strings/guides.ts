@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { en } from './en-guides.ts';
 
-export const rowGuideStrings: { readonly [language in Language]: typeof en } = { en };
+export const rowGuideStrings = defineStrings('rowGuide', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type RowStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const rowStrings: { readonly [language in Language]: RowStrings } = { en: english };
+export const rowStrings = defineStrings('row', english);

@@ -1,6 +1,5 @@
 /** Terms on the labels of the sharded store, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { commonEnglish as common, glossary } from '#protocols/kit/strings/glossary.ts';
 
 const en = glossary({
@@ -30,4 +29,4 @@ const en = glossary({
   ...common.logs,
 });
 
-export const shardedGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const shardedGlossary = defineStrings('shardedGlossary', en);

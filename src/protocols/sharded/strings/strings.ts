@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type ShardedStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const shardedStrings: { readonly [language in Language]: ShardedStrings } = { en: english };
+export const shardedStrings = defineStrings('sharded', english);

@@ -1,8 +1,7 @@
-/** The words of the skeleton, in every language. */
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { errorMaker } from '#protocols/kit/strings/errors.ts';
-import { skeletonEnglish, type SkeletonStrings } from './en.ts';
+import { skeletonEnglish } from './en.ts';
 
-export const skeletonStrings: { readonly [language in Language]: SkeletonStrings } = { en: skeletonEnglish };
+export const skeletonStrings = defineStrings('skeleton', skeletonEnglish);
 
 export const skeletonError = errorMaker(skeletonStrings);

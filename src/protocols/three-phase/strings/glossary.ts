@@ -1,6 +1,5 @@
 /** Terms on the labels of three-phase commit. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { commonEnglish as common, glossary } from '#protocols/kit/strings/glossary.ts';
 
 const en = glossary({
@@ -33,4 +32,4 @@ const en = glossary({
   '[store]': 'The data of a site: keys and their values.',
 });
 
-export const threePhaseGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const threePhaseGlossary = defineStrings('threePhaseGlossary', en);

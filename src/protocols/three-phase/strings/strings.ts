@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type ThreePhaseStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const threePhaseStrings: { readonly [language in Language]: ThreePhaseStrings } = { en: english };
+export const threePhaseStrings = defineStrings('threePhase', english);

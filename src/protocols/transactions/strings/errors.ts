@@ -1,7 +1,8 @@
 /** Errors about a transaction as text: what is wrong, and what would be right. */
+import { defineStrings } from '#model/language.ts';
 import { errorMaker } from '#protocols/kit/strings/errors.ts';
 import { transactionErrorsEnglish } from './en.ts';
 
-export const transactionErrorStrings = { en: transactionErrorsEnglish };
+export const transactionErrorStrings = defineStrings('transactionCommandError', transactionErrorsEnglish);
 
 export const transactionError = errorMaker(transactionErrorStrings);

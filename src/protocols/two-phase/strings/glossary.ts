@@ -1,6 +1,5 @@
 /** The words that the labels of two-phase commit take for granted. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { commonEnglish as common, FORCED_WRITE, glossary } from '#protocols/kit/strings/glossary.ts';
 
 const en = glossary({
@@ -24,4 +23,4 @@ const en = glossary({
     FORCED_WRITE,
 });
 
-export const twoPhaseGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const twoPhaseGlossary = defineStrings('twoPhaseGlossary', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { en } from './en-guides.ts';
 
-export const twoPhaseGuideStrings: { readonly [language in Language]: typeof en } = { en };
+export const twoPhaseGuideStrings = defineStrings('twoPhaseGuide', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type TwoPhaseStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const twoPhaseStrings: { readonly [language in Language]: TwoPhaseStrings } = { en: english };
+export const twoPhaseStrings = defineStrings('twoPhase', english);

@@ -1,7 +1,7 @@
 /** The commands of the cluster: transactions, and an operator's decision for a participant that is blocked. */
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Plain } from '#model/protocol.ts';
-import { errorSentence } from '#model/sentence.ts';
+import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import { withWorkload } from '#protocols/client/text/workload.ts';
 import { TRANSACTION_OPS, transactionCommands } from '#protocols/transactions/text/commands.ts';
 import { heuristicIn, isHeuristic, type HeuristicCommand } from '#protocols/two-phase/node/operator.ts';
@@ -20,7 +20,7 @@ function parseOther(text: string): Plain {
     const word = text.trim().split(/[\s;]+/)[0]!;
     if (word === '' || TRANSACTION_OPS.includes(word)) throw error;
     const said = errorSentence(error);
-    throw inputError((strings, language) => strings.orHeuristic(said[language]));
+    throw inputError((strings, language) => strings.orHeuristic(sentenceIn(said, language)));
   }
 }
 

@@ -1,6 +1,5 @@
 /** Terms on ZAB's labels, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { commonEnglish as common, glossary } from '#protocols/kit/strings/glossary.ts';
 
 const en = glossary({
@@ -42,4 +41,4 @@ const en = glossary({
   ...common.disks,
 });
 
-export const zabGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const zabGlossary = defineStrings('zabGlossary', en);

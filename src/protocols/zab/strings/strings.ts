@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type ZabStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const zabStrings: { readonly [language in Language]: ZabStrings } = { en: english };
+export const zabStrings = defineStrings('zab', english);

@@ -1,6 +1,5 @@
 /** Terms on the labels of a ZooKeeper lock, explained. */
-import type { GlossaryEntry } from '#model/protocol-strings.ts';
-import type { Language } from '#model/language.ts';
+import { defineStrings } from '#model/language.ts';
 import { glossary } from '#protocols/kit/strings/glossary.ts';
 import { lockGlossaryEnglish } from '#protocols/locks/strings/glossary.ts';
 
@@ -36,4 +35,4 @@ const en = glossary({
   'transaction, transactions': 'A change of sessions or nodes. All servers apply the same ones in the same order.',
 });
 
-export const zookeeperGlossary: { readonly [language in Language]: readonly GlossaryEntry[] } = { en };
+export const zookeeperGlossary = defineStrings('zookeeperGlossary', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { english, type ZookeeperStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { english } from './en.ts';
 
-export const zookeeperStrings: { readonly [language in Language]: ZookeeperStrings } = { en: english };
+export const zookeeperStrings = defineStrings('zookeeper', english);

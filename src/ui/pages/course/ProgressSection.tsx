@@ -2,7 +2,7 @@
 import { useRef, useState } from 'react';
 import { progressOf } from '#app/course/progress.ts';
 import { admitFile, textOfFile } from '#app/files/file-text.ts';
-import { TextError } from '#model/sentence.ts';
+import { sentenceIn, TextError } from '#model/sentence.ts';
 import { download } from '#ui/shared/files.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
@@ -67,7 +67,7 @@ function ImportButton({ report }: { readonly report: Report }) {
       report(strings.imported(Object.keys(lessons).length, Object.keys(challenges).length));
     } catch (error) {
       if (!(error instanceof TextError)) throw error;
-      report(strings.notImported(file.name, error.said[lab.store.getState().language]), true);
+      report(strings.notImported(file.name, sentenceIn(error.said, lab.store.getState().language)), true);
     }
   };
   return (

@@ -6,7 +6,7 @@ import type { SearchRequest } from '#app/explore/job.ts';
 import { exploration, setupOf, shapeOf, type ExploreDraft } from '#app/explore/explore.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Language } from '#model/language.ts';
-import { TextError } from '#model/sentence.ts';
+import { sentenceIn, TextError } from '#model/sentence.ts';
 import type { LoadedPlugin } from '#ui/shared/loading/plugins.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
@@ -148,7 +148,7 @@ function formErrorOf(
     try {
       plugin.commands.parse(command);
     } catch (error) {
-      if (error instanceof TextError) return said(command, error.said[language]);
+      if (error instanceof TextError) return said(command, sentenceIn(error.said, language));
       throw error;
     }
   }

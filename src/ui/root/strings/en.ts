@@ -118,5 +118,3 @@ export const en = {
   } satisfies Record<CommandId, string>,
   stuck: 'Nothing more will happen. Send a request or change the cluster to continue.',
 };
-
-export type ShellStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type ShellStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const shellStrings: { readonly [language in Language]: ShellStrings } = { en };
+export const shellStrings = defineStrings('shell', en);

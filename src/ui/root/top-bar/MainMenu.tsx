@@ -3,7 +3,8 @@ import { Menu } from '@base-ui/react/menu';
 import { Ellipsis } from 'lucide-react';
 import { isAttached } from '#app/run/branch.ts';
 import type { Preferences } from '#app/state.ts';
-import { inEachLanguage, LANGUAGES, type Language } from '#model/language.ts';
+import { availableLanguages } from '#app/screen/languages.ts';
+import type { Language } from '#model/language.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
@@ -51,10 +52,10 @@ export function MainMenu() {
               </Menu.CheckboxItem>
             ))}
             <div className={controls.separator} />
-            {LANGUAGES.length > 1 && (
+            {availableLanguages().length > 1 && (
               <Choices
                 title={strings.language}
-                options={inEachLanguage(nameOf)}
+                options={languageNames()}
                 value={language}
                 choose={(chosen) => lab.setPreferences({ language: chosen })}
               />
@@ -99,9 +100,10 @@ function Sections() {
   ));
 }
 
-/** What a language calls itself. */
-function nameOf(language: Language): string {
-  return new Intl.DisplayNames([language], { type: 'language' }).of(language) ?? language;
+/** The name of each language in that language. */
+function languageNames(): Record<Language, string> {
+  const names = availableLanguages().map((tag) => [tag, new Intl.DisplayNames([tag], { type: 'language' }).of(tag)]);
+  return Object.fromEntries(names) as Record<Language, string>;
 }
 
 function CommandItem({ id }: { readonly id: CommandId }) {

@@ -4,7 +4,7 @@ import { isAttached } from '#app/run/branch.ts';
 import { momentOf } from '#app/state.ts';
 import type { Language } from '#model/language.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { errorSentence } from '#model/sentence.ts';
+import { errorSentence, sentenceIn } from '#model/sentence.ts';
 import { attachedStrings } from '#ui/run/attach/strings/strings.ts';
 import { lookOfNode } from '#ui/run/looks.ts';
 import { useGroups, useServers } from '#ui/run/stage/use-servers.ts';
@@ -125,6 +125,6 @@ function inputError(parse: () => unknown, language: Language): string | null {
     parse();
     return null;
   } catch (error) {
-    return errorSentence(error)[language];
+    return sentenceIn(errorSentence(error), language);
   }
 }

@@ -1,8 +1,5 @@
 /** English text that is used across the whole page. */
 
-/** Every language has the same keys as English. */
-export type CommonStrings = typeof en;
-
 export const en = {
   brand: 'Consensus Lab',
   close: 'Close',

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type CommonStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const commonStrings: { readonly [language in Language]: CommonStrings } = { en };
+export const commonStrings = defineStrings('common', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type LiveStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const liveStrings: { readonly [language in Language]: LiveStrings } = { en };
+export const liveStrings = defineStrings('live', en);

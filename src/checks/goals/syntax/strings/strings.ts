@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type SyntaxStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const syntaxStrings: { readonly [language in Language]: SyntaxStrings } = { en };
+export const syntaxStrings = defineStrings('syntax', en);

@@ -6,6 +6,7 @@ import type { ExerciseForm } from '#app/exercises/exercise.ts';
 import { encodeExercise } from '#app/exercises/link.ts';
 import { LINK_LIMITS } from '#app/share/codec.ts';
 import { appStrings } from '#app/strings/strings.ts';
+import { sentenceIn } from '#model/sentence.ts';
 import { Field } from '#ui/shared/dialog/DialogFrame.tsx';
 import dialog from '#ui/shared/dialog/dialogs.module.css';
 import { dialogStrings } from '#ui/run/dialogs/strings/strings.ts';
@@ -48,7 +49,9 @@ export function ExerciseLink(props: Props) {
       <Field
         label={strings.link}
         wrong={failure !== null}
-        hint={failure ?? (problem === null ? strings.grading : appStrings[language].sentence(problem[language]))}
+        hint={
+          failure ?? (problem === null ? strings.grading : appStrings[language].sentence(sentenceIn(problem, language)))
+        }
       >
         <input className={controls.field} readOnly value={url} onFocus={({ target }) => target.select()} />
       </Field>

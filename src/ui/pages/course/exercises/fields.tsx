@@ -4,6 +4,7 @@ import type { Remark } from '#app/exercises/check-form.ts';
 import { BLANK_OPTION } from '#app/exercises/draft.ts';
 import { FORM_LIMITS, type Option } from '#app/exercises/exercise.ts';
 import { appStrings } from '#app/strings/strings.ts';
+import { sentenceIn } from '#model/sentence.ts';
 import dialog from '#ui/shared/dialog/dialogs.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -45,7 +46,7 @@ export function CheckedField({ label, value, change, most, isGoal = false, examp
       </label>
       {remark !== undefined && (
         <span id={id} className={`${isWrong ? dialog.wrong : dialog.hint} ${styles.remark}`} aria-live="polite">
-          {remark !== null && appStrings[language].sentence(remark.text[language])}
+          {remark !== null && appStrings[language].sentence(sentenceIn(remark.text, language))}
         </span>
       )}
     </div>

@@ -33,5 +33,3 @@ export const en = {
     forgotten: 'Your progress is forgotten.',
   },
 };
-
-export type LearnStrings = typeof en;

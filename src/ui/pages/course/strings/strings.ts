@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type LearnStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const learnStrings: { readonly [language in Language]: LearnStrings } = { en };
+export const learnStrings = defineStrings('learn', en);

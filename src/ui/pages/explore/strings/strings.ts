@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type ExplorePageStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const exploreStrings: { readonly [language in Language]: ExplorePageStrings } = { en };
+export const exploreStrings = defineStrings('explore', en);

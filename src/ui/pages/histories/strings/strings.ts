@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type HistoryStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const historyStrings: { readonly [language in Language]: HistoryStrings } = { en };
+export const historyStrings = defineStrings('history', en);

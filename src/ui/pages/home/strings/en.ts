@@ -43,5 +43,3 @@ export const en = {
   failed: 'This protocol could not be loaded.',
   again: 'Try again',
 };
-
-export type HomeStrings = typeof en;

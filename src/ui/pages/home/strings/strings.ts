@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type HomeStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const homeStrings: { readonly [language in Language]: HomeStrings } = { en };
+export const homeStrings = defineStrings('home', en);

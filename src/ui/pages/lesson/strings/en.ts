@@ -1,8 +1,5 @@
 /** English text of the bar that plays a lesson. */
 
-/** Every language has the same keys as English. */
-export type LessonStrings = typeof en;
-
 export const en = {
   name: 'Lesson',
   heading: (number: number, title: string) => `Lesson ${number} · ${title}`,

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type LessonStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const lessonStrings: { readonly [language in Language]: LessonStrings } = { en };
+export const lessonStrings = defineStrings('lesson', en);

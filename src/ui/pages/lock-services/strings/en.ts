@@ -1,8 +1,5 @@
 /** English for the page that compares lock services. */
 
-/** Every language has what English has. */
-export type LockServicesViewStrings = typeof en;
-
 export const en = {
   title: 'Lock services under the same faults',
   text: 'Each cell is a run that has just been played. Open it, or play two services side by side.',

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type LockServicesViewStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const lockServicesViewStrings: { readonly [language in Language]: LockServicesViewStrings } = { en };
+export const lockServicesViewStrings = defineStrings('lockServicesView', en);

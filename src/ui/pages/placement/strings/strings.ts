@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type PlacementViewStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const placementViewStrings: { readonly [language in Language]: PlacementViewStrings } = { en };
+export const placementViewStrings = defineStrings('placementView', en);

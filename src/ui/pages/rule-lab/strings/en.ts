@@ -39,5 +39,3 @@ export const en = {
   failed: 'This protocol could not be loaded.',
   again: 'Try again',
 };
-
-export type RuleLabStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type RuleLabStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const ruleLabStrings: { readonly [language in Language]: RuleLabStrings } = { en };
+export const ruleLabStrings = defineStrings('ruleLab', en);

@@ -1,5 +1,5 @@
 import { formatNumber, groupedQuantity } from '#base/english.ts';
-import type { TraceFormat } from '#app/traces/trace.ts';
+import type { MissingFeature, TraceFormat } from '#app/traces/trace.ts';
 
 export const en = {
   title: 'Trace of another program',
@@ -67,7 +67,7 @@ export const en = {
     losses: 'Messages that never arrived leave no mark.',
     messages: 'It does not say who sent what to whom, so there are no arrows.',
     faults: 'Crashes, pauses and cuts are seen only where somebody logged them.',
-  },
+  } satisfies Record<'title' | MissingFeature, string>,
   form: {
     title: 'How is this log read?',
     text: 'A regular expression finds the events, each with the named groups event and host. A vector clock (group clock) gives arrows, a group time the order; any other named group becomes a field.',
@@ -84,5 +84,3 @@ export const en = {
     cancel: 'Cancel',
   },
 };
-
-export type TraceViewStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type TraceViewStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const traceViewStrings: { readonly [language in Language]: TraceViewStrings } = { en };
+export const traceViewStrings = defineStrings('traceView', en);

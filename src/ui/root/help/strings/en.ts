@@ -1,8 +1,5 @@
 /** English text of the help dialog. */
 
-/** Every language has the same keys as English. */
-export type HelpStrings = typeof en;
-
 export const en = {
   title: 'Keys and help',
   text: 'Everything can be done by mouse, by touch and by keyboard. Every fault is recorded, can be undone, and shows on the time line.',

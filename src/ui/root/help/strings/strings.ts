@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type HelpStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const helpStrings: { readonly [language in Language]: HelpStrings } = { en };
+export const helpStrings = defineStrings('help', en);

@@ -52,5 +52,4 @@ export const en = {
   },
 };
 
-export type OpeningStrings = typeof en;
 export type TourStrings = (typeof en)['tour'];

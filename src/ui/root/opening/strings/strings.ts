@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type OpeningStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const openingStrings: { readonly [language in Language]: OpeningStrings } = { en };
+export const openingStrings = defineStrings('opening', en);

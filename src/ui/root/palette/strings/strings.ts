@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type PaletteStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const paletteStrings: { readonly [language in Language]: PaletteStrings } = { en };
+export const paletteStrings = defineStrings('palette', en);

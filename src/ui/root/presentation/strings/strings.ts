@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type PresentationStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const presentationStrings: { readonly [language in Language]: PresentationStrings } = { en };
+export const presentationStrings = defineStrings('presentation', en);

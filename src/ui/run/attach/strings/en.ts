@@ -96,5 +96,3 @@ export const en = {
   },
   linkHint: 'This link holds the run itself, and opens where “npx consensus-lab serve” runs.',
 };
-
-export type AttachedStrings = typeof en;

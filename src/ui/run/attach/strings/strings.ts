@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type AttachedStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const attachedStrings: { readonly [language in Language]: AttachedStrings } = { en };
+export const attachedStrings = defineStrings('attachedPage', en);

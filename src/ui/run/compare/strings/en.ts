@@ -39,5 +39,3 @@ export const en = {
       'This run has no other branch yet. To make one, go back in time and do something else, such as crashing a server.',
   },
 };
-
-export type CompareStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type CompareStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const compareStrings: { readonly [language in Language]: CompareStrings } = { en };
+export const compareStrings = defineStrings('compare', en);

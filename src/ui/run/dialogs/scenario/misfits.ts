@@ -4,6 +4,7 @@ import type { LoadError } from '#app/share/strings/load-error.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { timerText } from '#model/protocol-strings.ts';
 import type { Language } from '#model/language.ts';
+import { sentenceIn } from '#model/sentence.ts';
 import { parsePlanned } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 
@@ -28,7 +29,8 @@ export function misfitsOf(
     const loadErrors: LoadError[] = [];
     checkedPlan(loadErrors, plugin, scenario, [text]);
     const [loadError] = loadErrors;
-    if (loadError?.kind === 'bad-plan') return [{ line: index + 1, why: loadError.detail[language], blocks: true }];
+    if (loadError?.kind === 'bad-plan')
+      return [{ line: index + 1, why: sentenceIn(loadError.detail, language), blocks: true }];
     const [, choice] = parsePlanned(text) ?? [];
     // One without a name in words does not exist.
     const strange = choice?.type === 'fire' && timerText(protocolStrings, choice.timer) === choice.timer;

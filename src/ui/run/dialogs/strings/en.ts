@@ -132,5 +132,3 @@ export const en = {
     first: 'original run',
   },
 };
-
-export type DialogStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type DialogStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const dialogStrings: { readonly [language in Language]: DialogStrings } = { en };
+export const dialogStrings = defineStrings('dialog', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type FaultStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const faultStrings: { readonly [language in Language]: FaultStrings } = { en };
+export const faultStrings = defineStrings('fault', en);

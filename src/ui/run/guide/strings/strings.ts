@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type GuideStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const guideStrings: { readonly [language in Language]: GuideStrings } = { en };
+export const guideStrings = defineStrings('guide', en);

@@ -48,5 +48,3 @@ export const en = {
   properties,
   why,
 };
-
-export type PanelStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type PanelStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const panelStrings: { readonly [language in Language]: PanelStrings } = { en };
+export const panelStrings = defineStrings('panel', en);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { inEachLanguage } from '#model/language.ts';
 import { extend, firstBranch } from '#app/run/branch.ts';
 import { runOf } from '#app/exports/events.ts';
 import { text } from '#app/exports/text.ts';
@@ -22,15 +23,13 @@ const { servers } = plain.scenarios[0]!.scenario;
 const plugin: ProtocolPlugin = {
   ...plain,
   protocol: { ...plain.protocol, connections: { channel: () => 'connection', peers: () => servers } },
-  views: {
-    en: {
-      ...plain.views.en,
-      message: (message) => {
-        if (message === RESET) throw new Error('no message of its own');
-        return plain.views.en.message(message);
-      },
+  views: inEachLanguage(() => ({
+    ...plain.views.en,
+    message: (message) => {
+      if (message === RESET) throw new Error('no message of its own');
+      return plain.views.en.message(message);
     },
-  },
+  })),
 };
 const view = viewOf(plugin, 'en');
 const branch = firstBranch(plugin, { ...plain.scenarios[0]!.scenario, plan: [] });

@@ -23,5 +23,3 @@ export const en = {
   failed: (why: string) =>
     `The picture could not be made (${why}). The run is not affected; reload the page and try again.`,
 };
-
-export type PictureStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type PictureStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const pictureStrings: { readonly [language in Language]: PictureStrings } = { en };
+export const pictureStrings = defineStrings('picture', en);

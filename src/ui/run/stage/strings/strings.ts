@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type StageStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const stageStrings: { readonly [language in Language]: StageStrings } = { en };
+export const stageStrings = defineStrings('stage', en);

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type StripStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const stripStrings: { readonly [language in Language]: StripStrings } = { en };
+export const stripStrings = defineStrings('strip', en);

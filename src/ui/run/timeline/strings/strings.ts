@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type TimelineStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const timelineStrings: { readonly [language in Language]: TimelineStrings } = { en };
+export const timelineStrings = defineStrings('timeline', en);

@@ -21,5 +21,3 @@ export const en = {
   /** '12', '3.4'; '–' when there is nothing to divide by. */
   ratio: (count: number, by: number) => (by === 0 ? '–' : trimmed(count / by, count / by < 10 ? 1 : 0)),
 };
-
-export type MeasureStrings = typeof en;

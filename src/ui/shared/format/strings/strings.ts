@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type MeasureStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const measureStrings: { readonly [language in Language]: MeasureStrings } = { en };
+export const measureStrings = defineStrings('measure', en);

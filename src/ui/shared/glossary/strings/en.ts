@@ -69,5 +69,3 @@ export const en = {
   /** Terms that apply to every protocol. */
   lab,
 };
-
-export type GlossaryStrings = typeof en;

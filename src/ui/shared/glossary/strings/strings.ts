@@ -1,5 +1,4 @@
-/** The words of the glossary in every language. */
-import type { Language } from '#model/language.ts';
-import { en, type GlossaryStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const glossaryStrings: { readonly [language in Language]: GlossaryStrings } = { en };
+export const glossaryStrings = defineStrings('glossary', en);

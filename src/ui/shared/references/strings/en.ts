@@ -6,5 +6,3 @@ export const en = {
   /** The tooltip of a citation. */
   open: 'Show the full reference',
 };
-
-export type ReferenceStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type ReferenceStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const referenceStrings: { readonly [language in Language]: ReferenceStrings } = { en };
+export const referenceStrings = defineStrings('reference', en);

@@ -27,5 +27,3 @@ export const en = {
   notLoaded: 'The run could not be loaded. Check the connection and reload the page.',
   unknown: (name: string) => `The link names the claim “${name}”, which does not exist. Choose one below.`,
 };
-
-export type ClaimCardStrings = typeof en;

@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type ExercisePageStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const exercisePageStrings: { readonly [language in Language]: ExercisePageStrings } = { en };
+export const exercisePageStrings = defineStrings('exercisePage', en);

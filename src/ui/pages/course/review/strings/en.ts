@@ -13,5 +13,3 @@ export const en = {
   none: 'Nothing is due: no lesson is finished yet.',
   done: 'You have reviewed every lesson that you finished.',
 };
-
-export type ReviewSectionStrings = typeof en;

@@ -1,5 +1,4 @@
-/** The words of the section "Ask me again" in every language. */
-import type { Language } from '#model/language.ts';
-import { en, type ReviewSectionStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const reviewSectionStrings: { readonly [language in Language]: ReviewSectionStrings } = { en };
+export const reviewSectionStrings = defineStrings('reviewSection', en);

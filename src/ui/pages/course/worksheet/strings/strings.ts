@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type WorksheetStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const worksheetStrings: { readonly [language in Language]: WorksheetStrings } = { en };
+export const worksheetStrings = defineStrings('worksheet', en);

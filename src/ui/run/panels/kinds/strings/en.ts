@@ -144,5 +144,3 @@ export const en = {
     unknown: '–',
   },
 };
-
-export type KindStrings = typeof en;

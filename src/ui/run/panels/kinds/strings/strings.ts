@@ -1,4 +1,4 @@
-import type { Language } from '#model/language.ts';
-import { en, type KindStrings } from './en.ts';
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const kindStrings: { readonly [language in Language]: KindStrings } = { en };
+export const kindStrings = defineStrings('kind', en);

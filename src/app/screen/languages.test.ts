@@ -1,0 +1,121 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { DEFAULT_PREFERENCES } from '#app/state.ts';
+import { defineStrings, inEachLanguage, type Language, type Translation } from '#model/language.ts';
+import { sentence, sentenceIn } from '#model/sentence.ts';
+import { defineTranslation, translate } from '#model/translation.ts';
+import { earlyRaft } from '#protocols/raft/early.ts';
+import type { raftNoteStrings } from '#protocols/raft/strings/notes.ts';
+import { availableLanguages, loadLanguage, loadLanguageOrEnglish, provideTranslations } from './languages.ts';
+import { languageFor, storedPreferences } from './preferences.ts';
+import { Screen } from './screen.ts';
+
+const english = {
+  title: 'Title',
+  menu: { open: 'Open', files: (count: number) => `${count} files` },
+  steps: ['one', 'two'],
+};
+const table = defineStrings('example', english);
+
+const german = defineTranslation([
+  translate<typeof table>('example', { menu: { files: (count) => `${count} Dateien` }, steps: ['eins'] }),
+  translate<typeof raftNoteStrings>('raftNote', { 'election-won': () => ({ title: 'Gewählt', text: '' }) }),
+]);
+
+let offered = 0;
+
+/** Offers a language under a new tag, because a language cannot be unloaded. */
+function offer(load: () => Promise<Translation> = async () => german): Language {
+  offered += 1;
+  const tag = `de-x-test${offered}`;
+  provideTranslations({ [tag]: load });
+  return tag as Language;
+}
+
+const offline = () => Promise.reject(new Error('offline'));
+
+afterEach(() => {
+  provideTranslations({});
+  vi.unstubAllGlobals();
+});
+
+test('missing keys and tables fall back to English', async () => {
+  const language = offer();
+  await loadLanguage(language);
+  const { title, menu, steps } = table[language];
+  expect([title, menu.open, menu.files(2), steps]).toEqual(['Title', 'Open', '2 Dateien', ['eins']]);
+  expect(defineStrings('other', english)[language]).toBe(english);
+  expect(table.en.menu.files(2)).toBe('2 files');
+});
+
+test('a derived value is computed once, on first use, for a language that is loaded later', async () => {
+  const make = vi.fn((language: Language) => ({ text: table[language].menu.files(3) }));
+  const derived = inEachLanguage(make);
+  const language = offer();
+  await loadLanguage(language);
+  expect(make.mock.calls).toEqual([['en']]);
+  expect([derived[language].text, derived[language].text]).toEqual(['3 Dateien', '3 Dateien']);
+  expect(make.mock.calls).toEqual([['en'], [language]]);
+});
+
+test('a sentence is translated when it is shown, and its data holds only English', async () => {
+  const text = sentence((language) => table[language].menu.files(2));
+  const language = offer();
+  await loadLanguage(language);
+  expect(sentenceIn(text, language)).toBe('2 Dateien');
+  expect(text).toStrictEqual({ en: '2 files' });
+  expect(sentenceIn(structuredClone(text), language)).toBe('2 files');
+});
+
+test('the notes of Raft are translated whether they load before or after the language', async () => {
+  const title = (language: Language) => earlyRaft.strings[language].notes['election-won']!({}, 'n1').title;
+  const before = offer();
+  await loadLanguage(before);
+  expect(earlyRaft.strings[before].name).toBe('Raft');
+  await import('#protocols/raft/index.ts');
+  const after = offer();
+  await loadLanguage(after);
+  expect([title(before), title(after)]).toEqual(['Gewählt', 'Gewählt']);
+});
+
+test('a language is offered without being downloaded', async () => {
+  const load = vi.fn(async () => german);
+  const language = offer(load);
+  expect(availableLanguages()).toEqual(['en', language]);
+  expect(languageFor(DEFAULT_PREFERENCES, ['fr', 'de-AT', 'en'])).toBe(language);
+  expect(await loadLanguageOrEnglish('en')).toBe('en');
+  expect(load).not.toHaveBeenCalled();
+});
+
+test('a stored language is kept only if it is available', () => {
+  const language = offer();
+  vi.stubGlobal('localStorage', { getItem: () => JSON.stringify({ language }) });
+  expect(storedPreferences().language).toBe(language);
+  provideTranslations({});
+  expect(storedPreferences().language).toBeNull();
+});
+
+test('the screen switches language after the download', async () => {
+  const language = offer();
+  const screen = new Screen({});
+  screen.setPreferences({ language });
+  expect(screen.store.getState().language).toBe('en');
+  await expect.poll(() => screen.store.getState().language).toBe(language);
+});
+
+test('a later choice replaces a pending download', async () => {
+  const language = offer();
+  const screen = new Screen({});
+  screen.setPreferences({ language });
+  screen.setPreferences({ language: 'en' });
+  await expect.poll(() => table[language]?.steps).toEqual(['eins']);
+  expect(screen.store.getState().language).toBe('en');
+});
+
+test('the page stays in English if the download fails', async () => {
+  const language = offer(offline);
+  expect(await loadLanguageOrEnglish(language)).toBe('en');
+  const screen = new Screen({});
+  screen.setPreferences({ language });
+  await expect.poll(() => screen.store.getState().problem?.detail).toBe('Error: offline');
+  expect(screen.store.getState().language).toBe('en');
+});

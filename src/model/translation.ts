@@ -1,0 +1,37 @@
+/** Helpers for writing a translation. Only translations import this file, so English readers never load it. */
+import type { StringTable, Translation } from './language.ts';
+
+/** The shape of an English table with every key optional. Functions and arrays are translated as a whole. */
+export type Translated<T> = T extends string
+  ? string
+  : T extends (...params: infer Params) => infer Result
+    ? (...params: Params) => Result extends string ? string : Result
+    : T extends readonly unknown[]
+      ? Readonly<T>
+      : { readonly [K in keyof T]?: Translated<T[K]> };
+
+export type TranslatedTable = readonly [name: string, texts: unknown];
+
+/** Checks a name and texts against the type of an English table: `translate<typeof shellStrings>('shell', { … })`. */
+export function translate<Table extends StringTable<string, unknown> = never>(
+  name: Table['name'],
+  texts: Translated<Table['en']>,
+): TranslatedTable {
+  return [name, texts];
+}
+
+/** Combines translated tables into a language. Missing tables and keys fall back to English. */
+export function defineTranslation(tables: readonly TranslatedTable[]): Translation {
+  const byName = new Map(tables);
+  return (name, english) => withFallback(byName.get(name), english);
+}
+
+function withFallback(translated: unknown, english: unknown): unknown {
+  if (!isRecord(translated) || !isRecord(english)) return translated ?? english;
+  const merged = Object.entries(translated).map(([key, value]) => [key, withFallback(value, english[key])]);
+  return { ...english, ...Object.fromEntries(merged) };
+}
+
+function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
