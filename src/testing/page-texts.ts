@@ -69,7 +69,12 @@ export class PageTexts {
   private seeText(text: Text): void {
     const parent = text.parentElement;
     if (parent === null || parent.closest('script, style') !== null) return;
-    const parents = [text, parent, parent.parentElement, parent.parentElement?.parentElement];
+    const parents = [
+      isInsideMarks(text) ? null : text,
+      parent,
+      parent.parentElement,
+      parent.parentElement?.parentElement,
+    ];
     const whole = parents.find((node) => node != null && isWhole(node.textContent!)) ?? text;
     this.see(whole.textContent!, (parent.closest('code, pre') ?? parent).tagName.toLowerCase());
   }
@@ -77,4 +82,11 @@ export class PageTexts {
 
 function isWhole(text: string): boolean {
   return text.split('⟦').length === text.split('⟧').length;
+}
+
+/** True if an earlier sibling opened a mark that is still open, as for the text between two glossary terms. */
+function isInsideMarks(text: Text): boolean {
+  let before = '';
+  for (let node = text.previousSibling; node !== null; node = node.previousSibling) before += node.textContent;
+  return !isWhole(before);
 }
