@@ -82,7 +82,7 @@ const site: UserConfig = {
               name: 'kit',
               test: /protocols[\\/](kit[\\/](protocol|node[\\/](turn|handlers)|text[\\/]disk)|client[\\/](node|text)[\\/](client|key-value|workload|members))\.ts|base[\\/]copies/,
             },
-            { name: 'raft', test: /protocols[\\/]raft[\\/]raft\.ts/ },
+            { name: 'raft', test: /protocols[\\/]raft[\\/](raft|node-entry)\.ts/ },
           ],
         },
       },

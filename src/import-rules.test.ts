@@ -339,13 +339,6 @@ describe('the fence', () => {
 describe('the sources', () => {
   const protocols = foldersIn('src/protocols').filter((folder) => !shared.includes(folder));
 
-  const listOf = (file: string) => readFileSync(join(root, 'src/protocols', file), 'utf8');
-
-  test.each(protocols)('the page and the workers know %s', (folder) => {
-    expect(listOf('index.ts') + listOf('development.ts')).toContain(`'./${folder}/index.ts'`);
-    expect(listOf('protocols.ts')).toContain(`'./${folder}/`);
-  });
-
   test.each([...protocols, ...shared])('%s imports no sibling', (folder) => {
     const files = sources(`src/protocols/${folder}`).filter((file) => /(?<!\.test)\.tsx?$/.test(file));
     expect(files.flatMap((file) => siblings(folder, readFileSync(join(root, file), 'utf8')))).toEqual([]);

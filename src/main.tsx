@@ -7,7 +7,7 @@ import { loadLanguageOrEnglish, provideTranslations } from '#app/screen/language
 import { keepPreferences, languageFor, storedPreferences } from '#app/screen/preferences.ts';
 import { DEFAULT_PREFERENCES } from '#app/state.ts';
 import { openHost } from '#hosts/nodes/open-host.ts';
-import { attachedSource, plugins as released } from '#protocols/index.ts';
+import { attachedSource, draftPlugins, plugins as released } from '#protocols/index.ts';
 import { translations } from '#translations/index.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
@@ -22,8 +22,7 @@ async function begin(): Promise<void> {
   const element = document.getElementById('root')!;
   provideTranslations(translations);
   if (query.has('live')) return (await import('#ui/root/live-page.tsx')).showLive(attachedSource, element);
-  const development = import.meta.env.DEV ? (await import('#protocols/development.ts')).development : [];
-  const plugins = [...released, ...development, attachedSource];
+  const plugins = [...released, ...(import.meta.env.DEV ? draftPlugins() : []), attachedSource];
   const embedded = query.get('embed') === '1';
   const presenting = query.has('present');
   const first = !presenting && isFirstVisit(location, embedded);

@@ -33,7 +33,7 @@ test.each([
   ['run raft --seed --json', 'lab run: --seed: a value is missing'],
   ['run raft --loss 0.1', "lab run: '0.1' is no value for loss; a share such as 10%, at most 100%"],
   ['explore 2pc --servers 0', "lab explore: --servers: '0' is not a whole number from 1 on"],
-  ['explore nope', /^lab explore: there is no protocol 'nope'; one of: raft, .*, sharded, .*, row-lock, 2pc, /],
+  ['explore nope', /^lab explore: there is no protocol 'nope'; one of: raft, .*, sharded, .*, row-lock, (.*, )?2pc, /],
   ['explore raft --timers elections', /^lab explore: there is no timer 'elections'; one of: election, /],
   ['run raft --save - --json', 'lab run: use either --save - or --json: both write to stdout'],
   ['check itf.json', 'lab check: itf.json: this is a trace of another tool; use lab trace, or open it in the page'],

@@ -1,49 +1,26 @@
-/** All protocols at once, for functions that answer at once. Commands load the one that they need. */
+/** Loads all released protocols up front, so that `run()` can be synchronous. The command line loads them on demand. */
 import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
-import chubby from '#protocols/chubby/index.ts';
-import consulLock from '#protocols/consul-lock/index.ts';
-import etcdLock from '#protocols/etcd-lock/index.ts';
-import multiPaxos from '#protocols/multi-paxos/index.ts';
-import paxos from '#protocols/paxos/index.ts';
-import raft from '#protocols/raft/index.ts';
-import redisLock from '#protocols/redis-lock/index.ts';
-import redlock from '#protocols/redlock/index.ts';
-import ring from '#protocols/ring/index.ts';
-import rowLock from '#protocols/row-lock/index.ts';
-import sharded from '#protocols/sharded/index.ts';
-import threePhase from '#protocols/three-phase/index.ts';
-import twoPhase from '#protocols/two-phase/index.ts';
-import zab from '#protocols/zab/index.ts';
-import zookeeperLock from '#protocols/zookeeper-lock/index.ts';
+import { attachedSource, plugins as released } from '#protocols/index.ts';
 import { badInputOf } from './input.ts';
-import type { ProtocolName } from './types.ts';
 
-const plugins: { readonly [name in ProtocolName]: ProtocolPlugin } = {
-  raft,
-  paxos,
-  'multi-paxos': multiPaxos,
-  zab,
-  'two-phase': twoPhase,
-  'three-phase': threePhase,
-  ring,
-  sharded,
-  'zookeeper-lock': zookeeperLock,
-  'etcd-lock': etcdLock,
-  'consul-lock': consulLock,
-  chubby,
-  'redis-lock': redisLock,
-  redlock,
-  'row-lock': rowLock,
-};
+// Vite turns this into static imports. Top-level await would work too, but then CommonJS could not require the library.
+const modules = import.meta.glob<ProtocolPlugin>(['./*/index.ts', '!./{attached,skeleton}/index.ts'], {
+  base: '/src/protocols',
+  eager: true,
+  import: 'default',
+});
 
-/** For code that loads them by name. */
+const plugins = new Map(released.map(({ name }) => [name, modules[`./${name}/index.ts`]!]));
+
+/** For code that loads plugins by name. */
 export const sources: readonly PluginSource[] = [
-  ...Object.entries(plugins).map(([name, plugin]) => ({ name, load: async () => plugin })),
-  { name: 'attached', unlisted: true, load: async () => (await import('#protocols/attached/index.ts')).default },
+  ...[...plugins].map(([name, plugin]) => ({ name, load: async () => plugin })),
+  attachedSource,
 ];
 
-/** Throws BadInput: a program may have been given any text. */
+/** Throws BadInput for an unknown name, because callers in JavaScript can pass any string. */
 export function pluginOf(name: string): ProtocolPlugin {
-  if (!Object.hasOwn(plugins, name)) throw badInputOf({ kind: 'unknown-protocol', name, known: Object.keys(plugins) });
-  return plugins[name as ProtocolName];
+  const plugin = plugins.get(name);
+  if (plugin === undefined) throw badInputOf({ kind: 'unknown-protocol', name, known: [...plugins.keys()] });
+  return plugin;
 }

@@ -1,25 +1,12 @@
-/** What the package gives and takes, as plain data. Imports nothing: its declarations are part of the package. */
+/** The library's inputs and results, as plain data. Its declarations are published, so it imports only the registry. */
+// oxlint-disable-next-line no-restricted-imports -- `#` paths do not resolve in the published package.
+import type { ReleasedName } from '../protocols/registry.ts';
 
 /** Plain data, as JSON has it. */
 export type Plain = null | boolean | number | string | readonly Plain[] | { readonly [key: string]: Plain };
 
 /** The protocols of the lab. */
-export type ProtocolName =
-  | 'raft'
-  | 'paxos'
-  | 'multi-paxos'
-  | 'zab'
-  | 'two-phase'
-  | 'three-phase'
-  | 'ring'
-  | 'sharded'
-  | 'zookeeper-lock'
-  | 'etcd-lock'
-  | 'consul-lock'
-  | 'chubby'
-  | 'redis-lock'
-  | 'redlock'
-  | 'row-lock';
+export type ProtocolName = ReleasedName;
 
 /**
  * Why a result is what it is.

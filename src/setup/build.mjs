@@ -13,8 +13,10 @@ const builtFrom = join(root, 'lib/build-id');
 /** Of the library. Without the files that it imports: its types need none of them. */
 const DECLARATIONS = [
   ...['index', 'types', 'bad-input'].map((name) => `src/library/${name}.ts`),
+  'src/protocols/registry.ts',
+  ...['--rootDir', 'src'],
   ...['--ignoreConfig', '--noResolve', '--noCheck', '--declaration', '--emitDeclarationOnly'],
-  ...['--target', 'es2023', '--module', 'esnext', '--moduleResolution', 'bundler', '--outDir', 'lib/library'],
+  ...['--target', 'es2023', '--module', 'esnext', '--moduleResolution', 'bundler', '--outDir', 'lib'],
 ];
 
 /** Builds the page and the programs side by side. @returns {Promise<import('./children.mjs').Result>} */

@@ -44,14 +44,15 @@ function guidesOfFirst(site, named) {
 }
 
 /**
- * What a worker fetches before its first event: the first of the protocols that it names, and what that imports.
+ * What a worker fetches before its first event: the node code of Raft, which the page starts with.
  * @param {string} site
  * @param {string} worker
  */
 function firstProtocol(site, worker) {
   const text = readFileSync(join(site, 'assets', worker), 'utf8');
-  const [, first] = /import\(["'`]\.\/([^"'`]+\.js)["'`]\)/.exec(text) ?? [];
-  return first === undefined ? [] : [first];
+  const [, first] = /\/raft\/node-entry\.ts["'`]:.*?import\(["'`]\.\/([^"'`]+\.js)["'`]\)/.exec(text) ?? [];
+  if (first === undefined) throw new Error(`${worker} does not import the node code of Raft`);
+  return [first];
 }
 
 /**

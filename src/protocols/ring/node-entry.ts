@@ -1,0 +1,2 @@
+/** The code that a node's worker loads. */
+export { ring as default } from './ring.ts';

@@ -1,0 +1,2 @@
+/** The code that a node's worker loads. */
+export { zookeeperLock as default } from './zookeeper-lock.ts';
