@@ -16,6 +16,12 @@ test('the page on adding a protocol quotes the smallest one', () => {
   for (const quote of quotes) expect(code).toContain(quote);
 });
 
+test('the page on adding a command quotes a real one', () => {
+  const page = readFileSync(join(root, 'docs/add-a-command.md'), 'utf8');
+  const [, quote] = /```ts\n([^]*?)```/.exec(page)!;
+  expect(readFileSync(join(root, 'src/cli/commands/shrink.ts'), 'utf8')).toContain(quote);
+});
+
 test.each(written)('the links of $path lead somewhere', ({ path, text }) => {
   const links = [...text.replaceAll(/```[^]*?```/g, '').matchAll(/\]\(([^)\s]+)\)/g)].map(([, link]) => link!);
   expect(links.filter((link) => !/^https?:/.test(link) && !leadsSomewhere(path, link))).toEqual([]);
