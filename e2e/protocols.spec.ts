@@ -1,6 +1,6 @@
 /**
- * Every protocol of the lab, from the list of protocols to a link that another browser opens. A new protocol is one more
- * row of the table: a scenario that is over soon, the tab of its own panel, and how that panel begins to speak.
+ * Tests every protocol from the list of protocols to a link that another browser opens. A row in `ROWS` is optional: it
+ * chooses a short scenario and checks the protocol's own panel. Without a row, the test plays the first scenario.
  */
 import { encodeLink } from '#app/share/codec.ts';
 import { plugins } from '#protocols/index.ts';
@@ -61,16 +61,16 @@ const sample = loaded.filter((_, index) =>
   [index - 1, index + 1].some((next) => plugins[next] === undefined || plugins[next].group !== plugins[index]!.group),
 );
 
-test('each protocol has its row', () => {
-  for (const { protocol, scenarios } of loaded.filter((one) => !lockServices.includes(one.protocol.name)))
-    expect(scenarios.map(({ id }) => id)).toContain(ROWS[protocol.name]?.scenario);
+test('each row names a protocol and one of its scenarios', () => {
+  for (const [name, { scenario }] of Object.entries(ROWS))
+    expect(loaded.find(({ protocol }) => protocol.name === name)?.scenarios.map(({ id }) => id)).toContain(scenario);
 });
 
 for (const { protocol, scenarios, strings } of loaded) {
   const { name, scenarios: scenarioStrings } = strings.en;
   const row = ROWS[protocol.name];
-  const preset = scenarios.find(({ id }) => id === row?.scenario);
-  if (row === undefined || preset === undefined) continue;
+  if (row === undefined && lockServices.includes(protocol.name)) continue;
+  const preset = scenarios.find(({ id }) => id === row?.scenario) ?? scenarios[0]!;
 
   test(`${name}: from the list, to the end in workers, its own panel, and its link elsewhere`, async ({
     lab,
@@ -98,9 +98,11 @@ for (const { protocol, scenarios, strings } of loaded) {
     await expect(lab.root).toHaveAttribute('data-host', 'workers');
     await expect(lab.root).toHaveAttribute('data-workers', /[1-9]/);
 
-    await page.getByRole('tab', { name: row.tab, exact: true }).click();
-    const panel = page.getByRole('tabpanel', { name: row.tab });
-    await expect(panel.getByRole(row.reads[0], { name: row.reads[1] }).first()).toBeVisible();
+    if (row !== undefined) {
+      await page.getByRole('tab', { name: row.tab, exact: true }).click();
+      const panel = page.getByRole('tabpanel', { name: row.tab });
+      await expect(panel.getByRole(row.reads[0], { name: row.reads[1] }).first()).toBeVisible();
+    }
 
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     const link = page.getByRole('textbox', { name: 'Link' });

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { expect, expectTypeOf, test } from 'vitest';
+import { sweep } from '#testing/sweep.ts';
 import { attachedSource, draftPlugins, plugins } from './index.ts';
 import type { ReleasedName } from './registry.ts';
 
@@ -19,7 +20,7 @@ test('a draft is not released', () => {
   expectTypeOf<'skeleton'>().not.toExtend<ReleasedName>();
 });
 
-test.each(sources)('the page and the workers load the same protocol for $name', async ({ name, load }) => {
+sweep(sources)('the page and the workers load the same protocol for $name', async ({ name, load }) => {
   const { protocol } = await load();
   const entry = await import(/* @vite-ignore */ `${import.meta.dirname}/${name}/node-entry.ts`);
   expect(protocol.name).toBe(name);

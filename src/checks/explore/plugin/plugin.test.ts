@@ -4,14 +4,7 @@ import { Successors } from '#checks/explore/space.ts';
 import { apply } from '#kernel/kernel.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { NO_FAULTS, type Setup } from '#model/search-config.ts';
-import multiPaxos from '#protocols/multi-paxos/index.ts';
-import paxos from '#protocols/paxos/index.ts';
-import raft from '#protocols/raft/index.ts';
-import ring from '#protocols/ring/index.ts';
-import sharded from '#protocols/sharded/index.ts';
-import threePhase from '#protocols/three-phase/index.ts';
-import twoPhase from '#protocols/two-phase/index.ts';
-import zab from '#protocols/zab/index.ts';
+import { plugins } from '#protocols/index.ts';
 import { gossipPlugin } from '#testing/gossip-plugin.ts';
 import { Rng } from '#base/rng.ts';
 import { describe, expect, test } from 'vitest';
@@ -19,15 +12,9 @@ import { PluginSpace } from './space.ts';
 import { Replay } from './trace.ts';
 import { choiceIn, compose, packetsOf } from './worlds.ts';
 
+/** The lock services have their own search tests. */
 const PLUGINS: readonly ProtocolPlugin[] = [
-  raft,
-  paxos,
-  multiPaxos,
-  twoPhase,
-  threePhase,
-  zab,
-  ring,
-  sharded,
+  ...(await Promise.all(plugins.filter(({ group }) => group !== 'locks').map(({ load }) => load()))),
   gossipPlugin,
 ];
 
