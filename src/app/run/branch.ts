@@ -83,7 +83,7 @@ export function cutAfter(branch: Branch, seq: number): Branch {
 
 /**
  * Adds a moment and checks it. Returns true if a property broke in it that held before, or what was promised to clients; a promise
- * weaker than linearizability is checked apart (see `promise.ts`).
+ * weaker than linearizability is checked apart (see `app/verdicts/guarantee.ts`).
  */
 export function extend(branch: Branch, moment: Moment): boolean {
   const { moments, checkStates, histories, monitors, promises, writes, costs, plugin, scenario } = branch;

@@ -16,6 +16,7 @@ import type { Refusal } from '#model/refusal.ts';
 import { parse, print } from '#model/text.ts';
 import type { Scenario, Trace } from '#model/trace.ts';
 import { LIMITS } from '#model/world.ts';
+import { FAST_SLICE_MS, SLICE_MS, WITHOUT_STOP, type Advance } from './advance.ts';
 import { beginning } from './beginning.ts';
 import {
   cutAfter,
@@ -45,21 +46,6 @@ import { WholeRun } from '#app/verdicts/whole-run.ts';
 /** Opens a host for so many nodes of a protocol; falls back by itself and says why. */
 export type OpenHost = (protocol: Protocol, nodes: number) => Promise<OpenedHost>;
 
-/** Longest stretch of events before the screen is updated, real ms. */
-const SLICE = 10;
-/**
- * The same where time runs faster than workers can answer: every answer is a task of its own, so nothing is held up, and
- * a screen that is drawn more often would take the time that the events need.
- */
-const FAST_SLICE_MS = 100;
-
-export interface Advance {
-  /** Whether the run is to stand still at a moment that has just come. */
-  readonly stop: (branch: Branch, seq: number) => boolean;
-  /** Time runs faster than workers can answer. */
-  readonly rushing: boolean;
-}
-
 /** What becomes of a run besides what its store says. */
 export interface RunEvents {
   /** Another run has taken its place. `before`: the scenario that was. */
@@ -69,8 +55,6 @@ export interface RunEvents {
 }
 
 type Named = Pick<RunState, 'scenarioId' | 'about' | 'property'>;
-
-const WITHOUT_STOP: Advance = { stop: () => false, rushing: false };
 
 export class Run {
   readonly store: StoreApi<RunState>;
@@ -104,7 +88,7 @@ export class Run {
   /** Brings the run up to virtual time `until`, as far as a slice of real time reaches. In the past it only travels. */
   async advance(until: Millis, { stop, rushing }: Advance = WITHOUT_STOP): Promise<Outcome> {
     const { branch, cursor } = this.store.getState();
-    const deadline = performance.now() + (rushing && !this.nodes.answerAtOnce ? FAST_SLICE_MS : SLICE);
+    const deadline = performance.now() + (rushing && !this.nodes.answerAtOnce ? FAST_SLICE_MS : SLICE_MS);
     const travelled = latestAt(branch, until, cursor);
     for (let seq = cursor + 1; seq <= travelled; seq++)
       if (stop(branch, seq)) return this.show(seq, branch.moments[seq]!.world.now, 'stopped');
@@ -218,7 +202,7 @@ export class Run {
     return fork;
   }
 
-  /** The one place where a moment comes to be. */
+  /** Executes one event and appends it to the branch. */
   private async happen(branch: Branch, [at, choice]: Next): Promise<boolean> {
     const { scenario, plugin, moments } = branch;
     const begun = begin(plugin.protocol, scenario, moments.at(-1)!.world, choice, at);

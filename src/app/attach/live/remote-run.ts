@@ -4,7 +4,8 @@
  */
 import { extend, firstViolation, forked, latestAt, nextBranchId, type Branch, type Stops } from '#app/run/branch.ts';
 import type { Outcome } from '#app/screen/playback.ts';
-import { Run, type Advance } from '#app/run/run.ts';
+import type { Advance } from '#app/run/advance.ts';
+import { Run } from '#app/run/run.ts';
 import type { RunState } from '#app/state.ts';
 import { apply } from '#kernel/kernel.ts';
 import { refusal } from '#kernel/permits.ts';
