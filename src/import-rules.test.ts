@@ -1,8 +1,7 @@
 /**
- * Proves that the fence between the layers bites: writes a tree that breaks every rule, runs the real oxlint and the real
- * tsc with the real settings over it, and demands each report by file and rule. A fence that is silently down is worse
- * than none. The table below is written by hand, apart from the settings, so that a slip in either shows.
- * @module-tag slow
+ * Checks that forbidden imports fail. It writes a tree that breaks every rule, runs the real oxlint and tsc over it with
+ * the real settings, and expects each error by file and rule. The table below deliberately repeats the settings, so that
+ * a mistake in either one shows up.
  */
 import { execFileSync } from 'node:child_process';
 import {
@@ -96,9 +95,9 @@ const lintBreaches: readonly [path: string, text: string, rule: string][] = [
   ['protocols/x/later.ts', "export const b = () => import('#kernel/own.ts');", 'no-restricted-imports'],
   ['protocols/x/in-a-type.ts', "export type b = import('#kernel/own.ts').b;", 'consistent-type-imports'],
   ['protocols/x/climbs.test.ts', "import '../y/own.ts';", 'no-restricted-imports'],
-  ...['verify', 'view', 'scenarios', 'strings', 'text'].map((room): [string, string, string] => [
-    `protocols/x/node/${room}.ts`,
-    `import '#protocols/x/${room}/own.ts';`,
+  ...['verify', 'view', 'scenarios', 'strings', 'text'].map((subfolder): [string, string, string] => [
+    `protocols/x/node/${subfolder}.ts`,
+    `import '#protocols/x/${subfolder}/own.ts';`,
     'no-restricted-imports',
   ]),
   ['protocols/x/deep/kernel.ts', "import '#kernel/own.ts';", 'no-restricted-imports'],
@@ -210,7 +209,7 @@ const unbroken: readonly [path: string, text: string][] = [
   ['hosts/two.worker.ts', "import '#protocols/index.ts';\nimport './own.ts';\nimport '#hosts/own.ts';"],
 ];
 
-const tree = mkdtempSync(join(tmpdir(), 'fence-'));
+const tree = mkdtempSync(join(tmpdir(), 'import-rules-'));
 const foldersIn = (path: string) =>
   readdirSync(join(root, path), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
@@ -221,7 +220,7 @@ const sources = (path: string) =>
     (file) => `${path}/${file.replaceAll('\\', '/')}`,
   );
 
-/** A replicated log can be part of any protocol, through one file in each of its rooms. */
+/** A replicated log can be part of any protocol, through one file in each of its subfolders. */
 const ENTRY_POINT = /#protocols\/(raft|multi-paxos|zab)\/(node|verify|view|strings)\/group\.ts/g;
 
 /** The protocols that a text of protocol `own` imports beside itself, what is shared, and the entry points of logs. */
@@ -308,7 +307,7 @@ beforeAll(() => {
 }, 60_000);
 afterAll(() => rmSync(tree, { recursive: true, force: true }));
 
-describe('the fence', () => {
+describe('the import rules', () => {
   test.each(foldersIn('src').filter((folder) => folder !== 'protocols'))('src/%s has a row in the table', (folder) => {
     expect(Object.keys(allowed)).toContain(folder);
   });

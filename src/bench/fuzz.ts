@@ -37,6 +37,6 @@ async function measureSpeed(rounds: number): Promise<Figure> {
     worker.onerror = ({ message }) => reject(new Error(message));
     worker.postMessage({ protocol: 'raft', rounds } satisfies FuzzRequest);
   }).finally(() => worker.terminate());
-  const name = 'fuzz, Raft with 5 servers, all laws on, one core';
+  const name = 'fuzz, Raft with 5 servers, all properties on, one core';
   return figure(name, hours, 'cluster-hours/min', HOURS_PER_MINUTE, 'at least');
 }

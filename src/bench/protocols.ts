@@ -22,8 +22,8 @@ export async function full(): Promise<readonly Figure[]> {
     const { name } = plugin.strings[FIXED_LANGUAGE];
     const { plain, checked } = measureSpeeds(plugin);
     return [
-      figure(`${name}, 5 servers, laws off`, plain, 'events/s', raftSpeed / 2, 'at least'),
-      figure(`${name}, 5 servers, all laws on`, checked, 'events/s', CHECKED_EVENTS_PER_SECOND, 'at least'),
+      figure(`${name}, 5 servers, properties off`, plain, 'events/s', raftSpeed / 2, 'at least'),
+      figure(`${name}, 5 servers, all properties on`, checked, 'events/s', CHECKED_EVENTS_PER_SECOND, 'at least'),
     ];
   });
 }

@@ -80,13 +80,13 @@ function commitFigures(rounds: number): readonly Figure[] {
 function raftFigures(raft: ProtocolPlugin, rounds: number): readonly Figure[] {
   const { speed, bytes } = searched(() => new PluginSpace(raft, fewFaults(raft), false), null, rounds);
   return [
-    figure('explorer, the Raft exhibit, 3 servers', speed, 'states/s', 200_000, 'at least'),
+    figure('explorer, Raft, 3 servers', speed, 'states/s', 200_000, 'at least'),
     figure('a state of it, all tables counted', bytes, 'bytes', 256, 'at most'),
   ];
 }
 
 function twoWorkerFigure(speed: number): Figure {
-  const name = 'two workers together, the Raft exhibit (1.6 times the 200,000 of one)';
+  const name = 'two workers together, Raft (1.6 times the 200,000 of one)';
   return figure(name, speed, 'states/s', 320_000, 'at least');
 }
 

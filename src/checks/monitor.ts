@@ -54,7 +54,7 @@ export interface Monitored {
   readonly wrong: WrongOperation | null;
   /** The moment from which on there were too many ways to keep; null: never. */
   readonly lost: number | null;
-  /** What the checker of whole runs says of all up to here, once this one has given up (see `run-judgement.ts`); null: it has not answered. */
+  /** What the checker of whole runs says of all up to here, once this one has given up (see `whole-run.ts`); null: it has not answered. */
   readonly whole: WholeOrder | null;
 }
 

@@ -111,18 +111,18 @@ export async function baseOf(context: Context, flags: Flags, positionals: readon
   const name = matchName(typed, [...new Set(known)]);
   const named = plugins.flatMap((plugin) => {
     const preset = presetNamed(plugin, name);
-    return preset === undefined ? [] : [{ plugin, lesson: presetUnderName(preset, name) }];
+    return preset === undefined ? [] : [{ plugin, preset: presetUnderName(preset, name) }];
   });
   if (named.length > 1)
     throw new BadInput(
       cli.wrong.severalScenarios(
         name,
-        named.map(({ lesson: preset }) => preset.scenario.protocol),
+        named.map(({ preset }) => preset.scenario.protocol),
       ),
     );
   const [only] = named;
   if (only !== undefined)
-    return { plugin: only.plugin, parts: partsOf(only.lesson.scenario), until: only.lesson.until };
+    return { plugin: only.plugin, parts: partsOf(only.preset.scenario), until: only.preset.until };
   if (!/[./\\]|^-$/.test(name)) {
     const offered = plugins.flatMap(({ scenarios }) => scenarios.map(({ id }) => id));
     throw new BadInput(withSuggestion(cli.wrong.unknownScenario(name, offered), name, offered));
