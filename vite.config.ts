@@ -114,6 +114,8 @@ const site: UserConfig = {
               test: /ui[\\/](run[\\/]stage[\\/](messages[\\/]flight|glyphs|geometry[\\/]lane|nodes[\\/]longest|motion)|shared[\\/](hooks[\\/]use-(media|size|root-attributes)|loading[\\/](plugins|lazy|deferred)|glossary[\\/]LaterWordTips|theme[\\/]epochs))\./,
             },
             { name: 'App', test: /ui[\\/]root[\\/]App\.tsx/ },
+            // Pages and addresses need the table of routes even if the panels fail to load.
+            { name: 'routes', test: /ui[\\/]root[\\/]routes[\\/]/ },
             // What follows the first picture on every visit, in one file instead of forty.
             { name: 'focus', test: /ui[\\/]shared[\\/]keyboard[\\/]focus\.ts|ui[\\/]run[\\/]guide[\\/]strings[\\/]/ },
             // The opening needs it without the rest.

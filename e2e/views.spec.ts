@@ -1,11 +1,11 @@
 // Every full-page view loads. The tests of each view are in its own file.
-import { VIEWS } from '#app/state.ts';
+import { pageNames } from '#ui/root/routes/routes.ts';
 import { expect, test } from './lab.ts';
 
 test('every full-page view opens by its address, and Escape closes it', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openAt(20);
   const view = page.getByRole('dialog');
-  for (const name of VIEWS) {
+  for (const name of pageNames) {
     await test.step(name, async () => {
       await page.goto(`./#${name}`);
       await expect(view.getByRole('heading').first()).toBeVisible();

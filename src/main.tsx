@@ -65,8 +65,11 @@ async function begin(): Promise<void> {
   const begun = lab.store.getState();
   if (embedded) await hearPage(lab, plugins);
   else keepPreferences(lab);
-  const { syncAddress } = await import('#app/address/sync-address.ts');
-  syncAddress(lab, plugins, { opened, since: begun });
+  const [{ syncAddress }, { pageNames }] = await Promise.all([
+    import('#app/address/sync-address.ts'),
+    import('#ui/root/routes/routes.ts'),
+  ]);
+  syncAddress(lab, plugins, pageNames, { opened, since: begun });
 }
 
 /** The page around the frame says who it is, or has nothing to say. */

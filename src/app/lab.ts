@@ -16,7 +16,7 @@ import { Run, type OpenHost } from './run/run.ts';
 import { Screen } from './screen/screen.ts';
 import type { Shared } from './share/shared.ts';
 import type { LoadError } from './share/strings/load-error.ts';
-import type { Dialog, LabState, Preferences, Problem, RunState, ScreenState, Selection } from './state.ts';
+import type { LabState, Overlay, Preferences, Problem, RunState, ScreenState, Selection } from './state.ts';
 import { createTimeline, resetTimeline } from './screen/timeline.ts';
 import { appStrings } from './strings/strings.ts';
 
@@ -207,7 +207,8 @@ export class Lab {
   select(selection: Selection): void {
     this.run.select(selection);
   }
-  openDialog(dialog: Dialog | null): void {
+  /** Opens a dialog or a page, or closes it with `null`. */
+  openDialog(dialog: Overlay | null): void {
     this.screen.store.setState({ dialog });
   }
   showProblem(problem: Problem | null): void {

@@ -29,11 +29,22 @@ export interface Problem {
   readonly detail: string;
 }
 
-/** What covers the whole run, each with the address `#name`. Their code is fetched when they are wanted. */
-export const VIEWS = ['home', 'learn', 'placement', 'locks', 'rules', 'search', 'history', 'trace'] as const;
-export type ViewName = (typeof VIEWS)[number];
+/**
+ * Has one key per page. This layer cannot import the table of routes (`ui/root/routes/routes.ts`), so the table adds its
+ * names to this interface, and the compiler can check every use of a page's name.
+ */
+export interface PageRegistry {}
+export type PageName = keyof PageRegistry;
 
-/** What the screen asks the user, or shows over the lab. One at a time. */
+/** A full-page view. It covers the run and has the address `#name` and its own entry in the browser's history. */
+export interface Page {
+  readonly type: PageName;
+}
+
+/** What is open on top of the run. Only one page or dialog is open at a time. */
+export type Overlay = Page | Dialog;
+
+/** A modal dialog. Unlike a page, it has no address. */
 export type Dialog =
   | { readonly type: 'request'; readonly client: NodeId; readonly to: NodeId | null }
   | { readonly type: 'clock'; readonly node: NodeId }
@@ -47,7 +58,6 @@ export type Dialog =
   | { readonly type: 'scenario'; readonly plan?: string }
   | {
       readonly type:
-        | ViewName
         | 'partition'
         | 'network'
         | 'share'
@@ -121,7 +131,8 @@ export interface ScreenState {
   readonly mode: Mode;
   /** Virtual ms per real ms while playing; Infinity: flat out. */
   readonly speed: number;
-  readonly dialog: Dialog | null;
+  /** The open page or dialog. The name is part of the public interface of `window.lab`. */
+  readonly dialog: Overlay | null;
   /** A plugin whose code is on its way, by name; the run on screen stays until it has come. */
   readonly fetching: { readonly name: string } | null;
   readonly problem: Problem | null;

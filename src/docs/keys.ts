@@ -5,7 +5,7 @@ import { helpStrings } from '#ui/root/help/strings/strings.ts';
 import { faultStrings } from '#ui/run/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
 import { commands } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { shownKey } from '#ui/root/commands/command.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import { code, page, table } from './markdown.ts';
 
@@ -13,7 +13,7 @@ export function keysPage(): string {
   const shell = shellStrings[FIXED_LANGUAGE];
   const help = helpStrings[FIXED_LANGUAGE];
   const faults = faultStrings[FIXED_LANGUAGE];
-  const bound = commands.filter(({ keys }) => keys.length > 0);
+  const bound = commands.filter(({ keys = [] }) => keys.length > 0);
   return page(
     'Keys',
     `${help.text} Single keys rest while you type, and can be switched off in the menu. On a Mac, Ctrl is ⌘.`,
@@ -23,12 +23,12 @@ export function keysPage(): string {
         text: table(
           ['keys', ''],
           [
-            ...bound.map(({ id, keys }) => [
+            ...bound.map(({ label, keys = [] }) => [
               keys
                 .slice(0, 2)
                 .map((key) => code(shownKey(shell, key)))
                 .join(', '),
-              shell.commands[id],
+              label[FIXED_LANGUAGE],
             ]),
             [`${code('1')} to ${code('9')}`, help.selectKeys],
           ],

@@ -1,7 +1,7 @@
 /**
- * The run in the address bar: written while the lab rests, read on back and forward and when a link is pasted. Opening
- * something else adds a step to the browser's history; everything else rewrites the current one. What covers the whole run
- * (the list of protocols, a search, a file from elsewhere) has an address and a step of its own.
+ * Keeps the address bar and the lab in sync. The address is written while the lab is paused, and read when the user goes
+ * back or forward or pastes a link. Opening another run or a page adds an entry to the browser's history; every other
+ * change replaces the current entry.
  */
 import type { PluginSource } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -10,7 +10,7 @@ import type { Branch } from '#app/run/branch.ts';
 import { comparisonOf } from '#app/compare/comparison-status.ts';
 import { guideOf, type GuideStatus } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
-import { VIEWS, type LabState, type ViewName } from '#app/state.ts';
+import type { LabState, PageName } from '#app/state.ts';
 
 /** How long the lab must have rested, real ms: browsers refuse frequent rewrites, and they hold up the screen. */
 const PACE = 400;
@@ -22,13 +22,14 @@ interface Beginning {
   readonly since: LabState;
 }
 
-/** Keeps the address true from now on; returns how to stop. */
+/** Starts syncing and returns a function that stops it. `pages` lists the names that `#name` can open. */
 export function syncAddress(
   lab: Lab,
   plugins: readonly PluginSource[],
+  pages: readonly PageName[],
   { opened, since }: Beginning = { opened: false, since: lab.store.getState() },
 ): () => void {
-  const follower = new Follower(lab, plugins, since.branch.scenario, !opened && namesRun());
+  const follower = new Follower(lab, plugins, pages, since.branch.scenario, !opened && namesRun());
   follower.changed(lab.store.getState(), since);
   const stop = lab.store.subscribe((state, before) => follower.changed(state, before));
   const leave = followGuide(lab, () => follower.led());
@@ -36,7 +37,7 @@ export function syncAddress(
   const onHash = (): void => follower.arrived();
   window.addEventListener('popstate', onHash);
   window.addEventListener('hashchange', onHash);
-  if (viewNamed(location.hash) !== null) onHash();
+  if (follower.pageInAddress() !== null) onHash();
   return () => {
     stop();
     leave();
@@ -79,6 +80,7 @@ function followComparison(lab: Lab, call: () => void): () => void {
 class Follower {
   private readonly lab: Lab;
   private readonly plugins: readonly PluginSource[];
+  private readonly pages: readonly PageName[];
   private timer: ReturnType<typeof setTimeout> | null = null;
   /** What the address says. */
   private written = location.hash;
@@ -87,20 +89,27 @@ class Follower {
   private opening = 0;
   /** What the address names could not be opened: it stays one step back, and may be tried again. */
   private unread: boolean;
-  /** The run under a view; `own`: the view's step in the browser's history is ours to take back. */
+  /** The run under the open page. `own` is true if this class added the page's history entry, and so may remove it. */
   private under: { readonly branch: Branch; readonly own: boolean } | null = null;
 
-  constructor(lab: Lab, plugins: readonly PluginSource[], scenario: Scenario, unread: boolean) {
+  constructor(
+    lab: Lab,
+    plugins: readonly PluginSource[],
+    pages: readonly PageName[],
+    scenario: Scenario,
+    unread: boolean,
+  ) {
     this.unread = unread;
     this.lab = lab;
     this.plugins = plugins;
+    this.pages = pages;
     this.scenario = scenario;
   }
 
   changed(state: LabState, before: LabState): void {
-    const [view, was] = [viewIn(state), viewIn(before)];
-    if (view !== was && view !== null) this.cover(view, was, state.branch);
-    else if (view !== was) this.uncover(state.branch);
+    const [page, was] = [this.pageIn(state), this.pageIn(before)];
+    if (page !== was && page !== null) this.cover(page, was, state.branch);
+    else if (page !== was) this.uncover(state.branch);
     const rests = state.status !== 'playing' && state.progress === null;
     const moved =
       state.cursor !== before.cursor ||
@@ -120,12 +129,12 @@ class Follower {
   /** The reader went back or forward, or pasted a link. */
   arrived(): void {
     const state = this.lab.store.getState();
-    const view = viewNamed(location.hash);
-    if (view !== null && !state.embedded) {
-      if (viewIn(state) !== view) this.lab.openDialog({ type: view });
+    const page = this.pageInAddress();
+    if (page !== null && !state.embedded) {
+      if (this.pageIn(state) !== page) this.lab.openDialog({ type: page });
       return;
     }
-    if (viewIn(state) !== null) this.lab.openDialog(null);
+    if (this.pageIn(state) !== null) this.lab.openDialog(null);
     if (location.hash === this.written) return;
     this.written = location.hash;
     this.opening += 1;
@@ -144,23 +153,32 @@ class Follower {
     this.timer = null;
   }
 
-  /** A view comes over the run, or in the place of another view. */
-  private cover(view: ViewName, was: ViewName | null, branch: Branch): void {
-    // What a view adds to its address (`#placement?…`) is its own.
-    const there = viewNamed(location.hash) === view;
+  pageInAddress(): PageName | null {
+    const { hash } = location;
+    return this.pages.find((name) => hash === `#${name}` || hash.startsWith(`#${name}?`)) ?? null;
+  }
+
+  private pageIn({ dialog }: LabState): PageName | null {
+    return this.pages.find((name) => name === dialog?.type) ?? null;
+  }
+
+  /** A page has opened over the run, or has replaced the page `was`. */
+  private cover(page: PageName, was: PageName | null, branch: Branch): void {
+    // Keep the parameters that a page has added to its address, as in `#placement?…`.
+    const there = this.pageInAddress() === page;
     if (was !== null) {
-      if (!there) history.replaceState(null, '', `#${view}`);
+      if (!there) history.replaceState(null, '', `#${page}`);
       return;
     }
     this.under = { branch, own: !there };
-    if (this.under.own) history.pushState(null, '', `#${view}`);
+    if (this.under.own) history.pushState(null, '', `#${page}`);
   }
 
-  /** The view goes: back to the run that was, or on to another. */
+  /** The page has closed. The address returns to the previous run, or names the run that the page opened. */
   private uncover(branch: Branch): void {
     const [stays, own] = [this.under?.branch === branch, this.under?.own === true];
     this.under = null;
-    if (viewNamed(location.hash) === null) this.soon();
+    if (this.pageInAddress() === null) this.soon();
     else if (stays && own) history.back();
     else void this.write(stays ? 'same' : 'new');
   }
@@ -173,14 +191,17 @@ class Follower {
   /** `step`: in the browser's history; null: a new one for another scenario, and nothing while it plays. */
   private async write(step: 'new' | 'same' | null = null): Promise<void> {
     this.timer = null;
-    if (viewIn(this.lab.store.getState()) !== null) return;
+    if (this.pageIn(this.lab.store.getState()) !== null) return;
     if (this.opening > 0) return this.soon();
     const { fragment, size } = await linkTo(this.lab);
     // While the link was compressed, the run may have moved on or the reader may have gone elsewhere.
     if (step === null && (this.timer !== null || this.opening > 0)) return this.soon();
     const state = this.lab.store.getState();
     const other = state.branch.scenario !== this.scenario;
-    if (viewIn(state) !== null || (step === null && (size === 'too-long' || (state.status === 'playing' && !other))))
+    if (
+      this.pageIn(state) !== null ||
+      (step === null && (size === 'too-long' || (state.status === 'playing' && !other)))
+    )
       return;
     const url = size === 'too-long' ? '#' : `#${fragment}`;
     ({ scenario: this.scenario } = state.branch);
@@ -195,12 +216,4 @@ class Follower {
 function namesRun(): boolean {
   const parameters = new URLSearchParams(location.hash.slice(1));
   return parameters.has('s') || parameters.has('exercise');
-}
-
-function viewIn({ dialog }: LabState): ViewName | null {
-  return VIEWS.find((view) => view === dialog?.type) ?? null;
-}
-
-function viewNamed(hash: string): ViewName | null {
-  return VIEWS.find((view) => hash === `#${view}` || hash.startsWith(`#${view}?`)) ?? null;
 }

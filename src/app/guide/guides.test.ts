@@ -1,10 +1,10 @@
 /** Every guide is true of its run: each sentence comes, in order, at the event that it speaks of. */
 import { expect, test } from 'vitest';
-import { VIEWS } from '#app/state.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Guide } from '#model/guide.ts';
 import { plugins } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';
+import { pageNames } from '#ui/root/routes/routes.ts';
 
 const LONGEST_SENTENCE = 20;
 
@@ -68,7 +68,7 @@ function presetOf({ scenarios }: ProtocolPlugin, id: string) {
 }
 
 function canOpen(opens: string): boolean {
-  if (opens.startsWith('#')) return VIEWS.some((view) => opens === `#${view}`);
+  if (opens.startsWith('#')) return pageNames.some((name) => opens === `#${name}`);
   const [name, id] = opens.split('/');
   const plugin = all.find(({ protocol }) => protocol.name === name);
   return plugin !== undefined && (id === undefined || plugin.scenarios.some((preset) => preset.id === id));

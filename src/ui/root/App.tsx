@@ -1,6 +1,5 @@
-/** The frame of the lab: what stands where on a desktop and on a phone, and the attributes of the root element. */
+/** The root component. It chooses the desktop, phone or presentation layout, and shows the open page or dialog. */
 import { useState, type DragEvent } from 'react';
-import { VIEWS, type ViewName } from '#app/state.ts';
 import { Deferred } from '#ui/shared/loading/deferred.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { Stage } from '#ui/run/stage/Stage.tsx';
@@ -15,30 +14,20 @@ import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { useRootAttributes } from '#ui/shared/hooks/use-root-attributes.ts';
 import { shellStrings } from './strings/strings.ts';
 
-// The cluster first: what explains it follows as soon as it lives.
+// The first frame shows only the cluster. The panels load once its nodes have started.
 const Desk = lazyPart(async () => (await withExplanations(import('./layout/Desktop.tsx'))).Desktop);
 const Phone = lazyPart(async () => (await withExplanations(import('./layout/Phone.tsx'))).Phone);
 const Presentation = lazyPart(
   async () => (await withExplanations(import('./presentation/Presentation.tsx'))).Presentation,
 );
-const VIEW_PARTS: { readonly [view in ViewName]: React.ComponentType } = {
-  home: lazyPart(async () => (await import('#ui/pages/home/Home.tsx')).Home),
-  learn: lazyPart(async () => (await import('#ui/pages/course/Learn.tsx')).Learn),
-  placement: lazyPart(async () => (await import('#ui/pages/placement/Placement.tsx')).Placement),
-  locks: lazyPart(async () => (await import('#ui/pages/lock-services/LockServices.tsx')).LockServices),
-  rules: lazyPart(async () => (await import('#ui/pages/rule-lab/RuleLab.tsx')).RuleLab),
-  search: lazyPart(async () => (await import('#ui/pages/explore/Explore.tsx')).Explore),
-  trace: lazyPart(async () => (await import('#ui/pages/traces/TraceView.tsx')).TraceView),
-  history: lazyPart(async () => (await import('#ui/pages/histories/HistoryView.tsx')).HistoryView),
-};
-const Dialogs = lazyPart(async () => (await withExplanations(import('./Dialogs.tsx'))).Dialogs);
+const Overlay = lazyPart(async () => (await import('./routes/Overlay.tsx')).Overlay);
 
-/** `onWhole`: the panels have come, and the keyboard with them. */
+/** `onWhole` is called when the panels have loaded and the shortcuts are bound. */
 export function App({ onWhole }: { readonly onWhole?: (() => void) | undefined }) {
   const lab = useLab();
   const narrow = useMedia('(width < 700px)');
-  const asking = useLabState(({ dialog }) => dialog?.type ?? null);
-  // If its code cannot be fetched, the usual page says so.
+  const overlay = useLabState(({ dialog }) => dialog?.type ?? null);
+  // If the code of the presentation fails to load, the normal layout reports the error.
   const presenting = useLabState((state) => state.presenting && state.problem?.kind !== 'code');
   useRootAttributes(lab);
   return (
@@ -54,25 +43,16 @@ export function App({ onWhole }: { readonly onWhole?: (() => void) | undefined }
           <Deferred fallback={<Still />}>{narrow ? <Phone onWhole={onWhole} /> : <Desk onWhole={onWhole} />}</Deferred>
         </>
       )}
-      {asking !== null && (
-        <LazyPart key={asking}>
-          <Asked />
+      {overlay !== null && (
+        <LazyPart key={overlay}>
+          <Overlay />
         </LazyPart>
       )}
     </FileDrop>
   );
 }
 
-/** The view or the dialog that is open. */
-function Asked() {
-  const asking = useLabState(({ dialog }) => dialog?.type ?? null);
-  const view = VIEWS.find((name) => name === asking);
-  if (view === undefined) return <Dialogs />;
-  const View = VIEW_PARTS[view];
-  return <View />;
-}
-
-/** The look of desk and phone before their parts are there: the cluster, and room for what follows. */
+/** The placeholder for a layout that is still loading. It shows the cluster and leaves room for the panels. */
 function Still() {
   const strings = useStrings(shellStrings);
   return (
@@ -108,7 +88,7 @@ function FileDrop({ children }: { readonly children: React.ReactNode }) {
   return (
     <div
       className={styles.app}
-      // Menus and dialogs stand elsewhere in the page, but React reports their events here.
+      // Menus and dialogs are rendered in portals, but their React events still reach this element.
       onPointerDownCapture={() => takeKeyboard(lab)}
       onKeyDownCapture={() => takeKeyboard(lab)}
       onDragOver={onDragOver}

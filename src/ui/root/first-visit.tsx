@@ -19,9 +19,10 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
     player?.end();
     if (to === null) guideOf(lab).setState(null, true); // Who skips it is still to read what to watch for.
     lab.pause();
-    const [{ App }, { syncAddress }, tour] = await Promise.all([
+    const [{ App }, { syncAddress }, { pageNames }, tour] = await Promise.all([
       import('./App.tsx'),
       import('#app/address/sync-address.ts'),
+      import('./routes/routes.ts'),
       to === 'tour' ? import('./opening/tour.ts') : null,
     ]);
     tour?.beginTour(lab);
@@ -31,7 +32,7 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
       </LabContext>,
     );
     keepPreferences(lab);
-    syncAddress(lab, plugins);
+    syncAddress(lab, plugins, pageNames);
     if (to !== null && tour === null) openNext(lab, to);
   };
   if (player === null) return leave(null);

@@ -37,6 +37,7 @@ import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
 import { presentationStrings } from './presentation/strings/strings.ts';
 import { exploreStrings } from '#ui/pages/explore/strings/strings.ts';
 import { App } from './App.tsx';
+import { pageNames } from './routes/routes.ts';
 import { shellStrings } from './strings/strings.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
@@ -366,8 +367,8 @@ test('files of others, good and bad', async () => {
   expect(seen.untranslated()).toEqual([]);
 });
 
-test('the list of protocols, the rule lab, the lock services, the timeline as a table, and what went wrong', async () => {
-  for (const type of ['home', 'rules', 'locks'] as const) {
+test('every page, the timeline as a table, and error messages', async () => {
+  for (const type of pageNames) {
     seen.place = type;
     lab.openDialog({ type });
     await expect.element(page.getByRole('dialog')).toBeVisible();

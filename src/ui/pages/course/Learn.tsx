@@ -2,7 +2,7 @@
 import { Challenges } from './exercises/Challenges.tsx';
 import { Claims } from './claims/Claims.tsx';
 import { Review } from './review/Review.tsx';
-import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Contents } from './Contents.tsx';
 import styles from './learn.module.css';
@@ -10,10 +10,10 @@ import { Lessons } from './Lessons.tsx';
 import { ProgressSection } from './ProgressSection.tsx';
 import { learnStrings } from './strings/strings.ts';
 
-export function Learn() {
+export function Learn({ title }: PageProps) {
   const strings = useStrings(learnStrings);
   return (
-    <ViewFrame title={strings.title} text={strings.text} close={strings.close}>
+    <ViewFrame title={title} text={strings.text} close={strings.close}>
       <div className={styles.body}>
         <Contents />
         <Lessons />

@@ -3,14 +3,14 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { exploration } from '#app/explore/explore.ts';
 import { usePlugins, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
-import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { Progress } from './Progress.tsx';
 import { ExploreForm } from './ExploreForm.tsx';
 import styles from './explore.module.css';
 import { exploreStrings } from './strings/strings.ts';
 
-export function Explore() {
+export function Explore({ title }: PageProps) {
   const lab = useLab();
   const strings = useStrings(exploreStrings);
   const { known } = usePlugins();
@@ -22,7 +22,7 @@ export function Explore() {
   }, [lab]);
   const chosen = known.find(({ name }) => name === draft.protocol)?.plugin ?? null;
   return (
-    <ViewFrame title={strings.title} text={strings.text} close={strings.close} fill>
+    <ViewFrame title={title} text={strings.text} close={strings.close} fill>
       <div className={styles.search}>
         <ExploreForm draft={draft} plugin={chosen} known={known} />
         <Results known={known} />

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { historyOf } from '#app/histories/history-store.ts';
 import { openFile } from '#ui/shared/files.ts';
-import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
 import diagram from '#ui/shared/page/diagram.module.css';
@@ -14,7 +14,7 @@ import { CheckedHistory } from './CheckedHistory.tsx';
 import { CheckingProgress } from './Verdict.tsx';
 import { historyStrings } from './strings/strings.ts';
 
-export function HistoryView() {
+export function HistoryView({ title }: PageProps) {
   const lab = useLab();
   const strings = useStrings(historyStrings);
   const { name, opened, progress, problem } = useStore(historyOf(lab));
@@ -25,7 +25,7 @@ export function HistoryView() {
       : strings.about(name, strings.formats[opened.format], opened.checkResult.operations.length, processes);
   return (
     <ViewFrame
-      title={strings.title}
+      title={title}
       text={text}
       close={strings.close}
       fill

@@ -5,7 +5,7 @@ import { openScenario } from '#app/scenarios/open-scenario.ts';
 import { REAL_PER_VIRTUAL } from '#app/scenarios/thumbnail.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import { plugins, usePlugins } from '#ui/shared/loading/plugins.ts';
-import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { useReducedMotion } from '#ui/run/stage/motion.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
@@ -14,7 +14,7 @@ import styles from './home.module.css';
 import { PlacementCard } from './PlacementCard.tsx';
 import { homeStrings } from './strings/strings.ts';
 
-export function Home() {
+export function Home({ title }: PageProps) {
   const lab = useLab();
   const strings = useStrings(homeStrings);
   const { known, retry } = usePlugins();
@@ -40,7 +40,7 @@ export function Home() {
       );
   return (
     <ViewFrame
-      title={strings.title}
+      title={title}
       text={still ? strings.stillText : strings.text(REAL_PER_VIRTUAL)}
       close={strings.close}
       actions={

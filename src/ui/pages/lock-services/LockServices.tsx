@@ -1,7 +1,7 @@
 /** The view `#locks`: all lock services under the same faults, and the debate about Redlock. */
 import { LOCK_SERVICES } from '#app/lock-services/experiments.ts';
 import { usePlugins } from '#ui/shared/loading/plugins.ts';
-import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { Debate } from './Debate.tsx';
@@ -9,12 +9,12 @@ import { ExperimentTable } from './ExperimentTable.tsx';
 import styles from './lock-services.module.css';
 import { lockServicesViewStrings } from './strings/strings.ts';
 
-export function LockServices() {
+export function LockServices({ title }: PageProps) {
   const strings = useStrings(lockServicesViewStrings);
   const { known, retry } = usePlugins();
   const services = LOCK_SERVICES.flatMap((service) => known.filter(({ name }) => name === service));
   return (
-    <ViewFrame title={strings.title} text={strings.text} close={strings.close}>
+    <ViewFrame title={title} text={strings.text} close={strings.close}>
       <div className={styles.body}>
         <ul className={styles.scenarios}>
           {strings.scenarios.map((scenarioId) => (

@@ -7,7 +7,7 @@ import { placementLink, followPlacement } from '#app/placement/placement-address
 import { startPlacementStats, openPlan, placement } from '#app/placement/placement-store.ts';
 import { EXAMPLES } from '#app/placement/examples.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
-import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -22,13 +22,13 @@ import { placementViewStrings } from './strings/strings.ts';
 
 const PlacementLesson = lazyPart(async () => (await import('#ui/pages/lesson/PlacementLesson.tsx')).PlacementLesson);
 
-export function Placement() {
+export function Placement({ title }: PageProps) {
   const strings = useStrings(placementViewStrings);
   const language = useLabState((state) => state.language);
   useEffect(() => startPlacementStats(), []);
   useEffect(() => followPlacement(language), [language]);
   return (
-    <ViewFrame title={strings.title} text={strings.text} close={strings.close} fill actions={<CopyLink />}>
+    <ViewFrame title={title} text={strings.text} close={strings.close} fill actions={<CopyLink />}>
       <Lesson />
       <div className={styles.body}>
         <div className={styles.left}>

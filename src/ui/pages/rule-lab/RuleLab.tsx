@@ -4,7 +4,7 @@
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
 import { VIOLATIONS } from '#app/rule-lab/violations.ts';
 import { usePlugins, type LoadedPlugin } from '#ui/shared/loading/plugins.ts';
-import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { matches, rowsOf, type Row } from './rows.ts';
@@ -12,7 +12,7 @@ import styles from './rule-lab.module.css';
 import { RuleRow } from './RuleRow.tsx';
 import { ruleLabStrings } from './strings/strings.ts';
 
-export function RuleLab() {
+export function RuleLab({ title }: PageProps) {
   const strings = useStrings(ruleLabStrings);
   const language = useLabState((state) => state.language);
   const { known, retry } = usePlugins();
@@ -35,7 +35,7 @@ export function RuleLab() {
     body.current?.scrollTo(0, 0);
   }, [only, sought]);
   return (
-    <ViewFrame title={strings.title} text={strings.text} close={strings.close} fill>
+    <ViewFrame title={title} text={strings.text} close={strings.close} fill>
       <div ref={body} className={styles.body}>
         <div className={styles.tools}>
           <input

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { readAgain, traceOf } from '#app/traces/trace-store.ts';
 import { traceStrings } from '#app/traces/strings/strings.ts';
 import { openFile } from '#ui/shared/files.ts';
-import { ViewFrame } from '#ui/shared/page/ViewFrame.tsx';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import page from '#ui/shared/page/page.module.css';
 import diagram from '#ui/shared/page/diagram.module.css';
@@ -15,13 +15,13 @@ import { TraceDiagram } from './TraceDiagram.tsx';
 import styles from './traces.module.css';
 import { traceViewStrings } from './strings/strings.ts';
 
-export function TraceView() {
+export function TraceView({ title }: PageProps) {
   const lab = useLab();
   const strings = useStrings(traceViewStrings);
   const { name, text, reading, working } = useStore(traceOf(lab));
   return (
     <ViewFrame
-      title={strings.title}
+      title={title}
       text={strings.text}
       close={strings.close}
       fill

@@ -1,16 +1,20 @@
 /**
- * All commands of the lab, once: the palette lists them, keys and buttons call them. What can be done to a selected
- * node, link or message stands in `#app/faults/faults.ts` instead.
+ * The table of commands. The main menu, the shortcuts, the palette, the help and the reference page on keys derive from it;
+ * see `docs/add-a-page.md`. Actions on a selected node, link or message are defined in `#app/faults/faults.ts`.
  */
 import { isAttached } from '#app/run/branch.ts';
 import { activeLab } from '#app/compare/comparison-status.ts';
 import { requestOf } from '#app/faults/faults.ts';
 import type { Lab } from '#app/lab.ts';
-import { isRecording, momentOf, type LabState } from '#app/state.ts';
+import { isRecording, momentOf, type Dialog, type LabState, type PageName } from '#app/state.ts';
 import { goToFirstWrong, hasWrong } from '#ui/run/panels/clients/first-wrong.ts';
 import { togglePresentation } from './toggle-presentation.ts';
 import { timelineCommands, type TimelineCommand } from '#ui/run/timeline/commands.ts';
-import { timeCommands, type Command, type CommandId } from './time-commands.ts';
+import { inEachLanguage } from '#model/language.ts';
+import { routes, type Route } from '#ui/root/routes/routes.ts';
+import { defineCommand, labelFrom, MENU_SECTIONS, type Command, type Context } from './command.ts';
+import { commandStrings } from './strings/strings.ts';
+import { timeCommands } from './time-commands.ts';
 
 const onTimeline =
   (command: TimelineCommand) =>
@@ -23,105 +27,153 @@ const onFiles =
   (lab: Lab): void =>
     void import('#ui/shared/files.ts').then((files) => files[what](lab));
 
-const all: readonly Command[] = [
+const showDialog =
+  (dialog: Dialog) =>
+  (lab: Lab): void =>
+    lab.openDialog({ ...dialog });
+
+const hasClients = ({ branch }: LabState): boolean => branch.scenario.clients.length > 0;
+
+/** The palette and the help list the commands in this order. */
+const table = [
   ...timeCommands,
-  { id: 'undo', keys: ['$mod+z'], run: (lab) => activeLab(lab).undo(), available: ({ undoable }) => undoable > 0 },
-  {
+  command({
+    id: 'undo',
+    keys: ['$mod+z'],
+    menu: 'edit',
+    unavailableIn: ['attached'],
+    enabled: ({ undoable }) => undoable > 0,
+    run: (lab) => activeLab(lab).undo(),
+  }),
+  command({
     id: 'redo',
     keys: ['$mod+Shift+z', '$mod+y'],
+    menu: 'edit',
+    unavailableIn: ['attached'],
+    enabled: ({ redoable }) => redoable > 0,
     run: (lab) => activeLab(lab).redo(),
-    available: ({ redoable }) => redoable > 0,
-  },
-  { id: 'home', keys: ['g'], run: (lab) => lab.openDialog({ type: 'home' }), available: ({ embedded }) => !embedded },
-  {
-    id: 'search',
-    keys: ['e'],
-    run: (lab) => lab.openDialog({ type: 'search' }),
-    available: ({ embedded }) => !embedded,
-  },
-  { id: 'learn', keys: [], run: (lab) => lab.openDialog({ type: 'learn' }), available: ({ embedded }) => !embedded },
-  { id: 'rules', keys: ['u'], run: (lab) => lab.openDialog({ type: 'rules' }), available: ({ embedded }) => !embedded },
-  {
-    id: 'placement',
-    keys: ['p'],
-    run: (lab) => lab.openDialog({ type: 'placement' }),
-    available: ({ embedded }) => !embedded,
-  },
-  { id: 'locks', keys: [], run: (lab) => lab.openDialog({ type: 'locks' }), available: ({ embedded }) => !embedded },
-  { id: 'request', keys: ['q'], run: askRequest, available: ({ branch }) => branch.scenario.clients.length > 0 },
-  { id: 'partition', keys: [], run: (lab) => lab.openDialog({ type: 'partition' }) },
-  {
+  }),
+  ...routes.map(commandForRoute),
+  command({
+    id: 'request',
+    keys: ['q'],
+    menu: 'cluster',
+    unavailableIn: ['recording'],
+    enabled: hasClients,
+    run: askRequest,
+  }),
+  command({ id: 'partition', menu: 'cluster', unavailableIn: ['recording'], run: showDialog({ type: 'partition' }) }),
+  command({
     id: 'heal',
-    keys: [],
+    menu: 'cluster',
+    unavailableIn: ['recording'],
+    enabled: (state) => Object.values(momentOf(state).world.links).some((link) => link.cut || link.held),
     run: (lab) => void activeLab(lab).choose({ type: 'heal' }),
-    available: (state) => Object.values(momentOf(state).world.links).some((link) => link.cut || link.held),
-  },
-  { id: 'network', keys: [], run: (lab) => lab.openDialog({ type: 'network' }) },
-  { id: 'scenario', keys: ['n'], run: (lab) => lab.openDialog({ type: 'scenario' }) },
-  { id: 'restart', keys: [], run: onFiles('restartScenario') },
-  { id: 'share', keys: ['$mod+Shift+s'], run: (lab) => lab.openDialog({ type: 'share' }) },
-  { id: 'save', keys: ['$mod+s'], run: onFiles('saveFile') },
-  { id: 'picture', keys: [], run: (lab) => lab.openDialog({ type: 'picture' }) },
-  { id: 'present', keys: ['z'], run: togglePresentation },
-  { id: 'open', keys: ['$mod+o'], run: onFiles('openFile') },
-  { id: 'compare', keys: [], run: (lab) => lab.openDialog({ type: 'compare' }) },
-  { id: 'palette', keys: ['$mod+k'], run: (lab) => lab.openDialog({ type: 'palette' }) },
-  { id: 'help', keys: ['Shift+?'], run: (lab) => lab.openDialog({ type: 'help' }) },
-  {
-    id: 'opening',
-    keys: [],
-    run: () => location.assign('?opening'),
-    available: ({ embedded }) => !embedded,
-  },
-  {
+  }),
+  command({ id: 'network', menu: 'cluster', unavailableIn: ['recording'], run: showDialog({ type: 'network' }) }),
+  command({
+    id: 'scenario',
+    keys: ['n'],
+    menu: 'run',
+    unavailableIn: ['attached'],
+    run: showDialog({ type: 'scenario' }),
+  }),
+  command({ id: 'restart', menu: 'run', unavailableIn: ['attached'], run: onFiles('restartScenario') }),
+  command({ id: 'share', keys: ['$mod+Shift+s'], menu: 'run', run: showDialog({ type: 'share' }) }),
+  command({ id: 'save', keys: ['$mod+s'], menu: 'run', run: onFiles('saveFile') }),
+  command({ id: 'picture', menu: 'output', run: showDialog({ type: 'picture' }) }),
+  command({
+    id: 'present',
+    keys: ['z'],
+    menu: 'output',
+    menuBefore: 'picture',
+    unavailableIn: ['live'],
+    run: togglePresentation,
+  }),
+  command({ id: 'open', keys: ['$mod+o'], menu: 'run', unavailableIn: ['live'], run: onFiles('openFile') }),
+  command({
+    id: 'compare',
+    menu: 'run',
+    menuBefore: 'share',
+    unavailableIn: ['attached'],
+    run: showDialog({ type: 'compare' }),
+  }),
+  command({ id: 'palette', keys: ['$mod+k'], menu: 'help', run: showDialog({ type: 'palette' }) }),
+  command({ id: 'help', keys: ['Shift+?'], menu: 'help', run: showDialog({ type: 'help' }) }),
+  command({ id: 'opening', menu: 'help', unavailableIn: ['embedded', 'live'], run: () => location.assign('?opening') }),
+  command({
     id: 'tour',
-    keys: [],
+    menu: 'help',
+    unavailableIn: ['embedded', 'attached'],
+    enabled: ({ presenting }) => !presenting,
     run: (lab) => void import('#ui/root/opening/tour.ts').then(({ openTour }) => openTour(lab)),
-    available: ({ embedded, presenting }) => !embedded && !presenting,
-  },
-  { id: 'terms', keys: [], run: (lab) => lab.openDialog({ type: 'terms' }) },
-  { id: 'references', keys: [], run: (lab) => lab.openDialog({ type: 'references', cited: null }) },
-  { id: 'zoomIn', keys: ['w', '+', 'Shift++'], run: onTimeline('zoomIn') },
-  { id: 'zoomOut', keys: ['s', '-'], run: onTimeline('zoomOut') },
-  { id: 'panLeft', keys: ['a'], run: onTimeline('panLeft') },
-  { id: 'panRight', keys: ['d'], run: onTimeline('panRight') },
-  { id: 'fit', keys: ['f'], run: onTimeline('fit') },
-  { id: 'filter', keys: ['/'], run: onTimeline('filter') },
-  { id: 'marker', keys: ['m'], run: onTimeline('marker') },
-  { id: 'cause', keys: ['['], run: onTimeline('cause') },
-  { id: 'effect', keys: [']'], run: onTimeline('effect') },
-  { id: 'firstWrong', keys: ['v'], run: (lab) => goToFirstWrong(activeLab(lab)), available: hasWrong },
-  {
-    id: 'order',
-    keys: ['o'],
-    run: onTimeline('order'),
-    available: ({ branch }) => branch.scenario.clients.length > 0,
-  },
+  }),
+  command({ id: 'terms', menu: 'help', menuBefore: 'opening', run: showDialog({ type: 'terms' }) }),
+  command({
+    id: 'references',
+    menu: 'help',
+    menuBefore: 'opening',
+    run: showDialog({ type: 'references', cited: null }),
+  }),
+  command({ id: 'zoomIn', keys: ['w', '+', 'Shift++'], run: onTimeline('zoomIn') }),
+  command({ id: 'zoomOut', keys: ['s', '-'], run: onTimeline('zoomOut') }),
+  command({ id: 'panLeft', keys: ['a'], run: onTimeline('panLeft') }),
+  command({ id: 'panRight', keys: ['d'], run: onTimeline('panRight') }),
+  command({ id: 'fit', keys: ['f'], run: onTimeline('fit') }),
+  command({ id: 'filter', keys: ['/'], run: onTimeline('filter') }),
+  command({ id: 'marker', keys: ['m'], run: onTimeline('marker') }),
+  command({ id: 'cause', keys: ['['], run: onTimeline('cause') }),
+  command({ id: 'effect', keys: [']'], run: onTimeline('effect') }),
+  command({ id: 'firstWrong', keys: ['v'], enabled: hasWrong, run: (lab) => goToFirstWrong(activeLab(lab)) }),
+  command({ id: 'order', keys: ['o'], enabled: hasClients, run: onTimeline('order') }),
 ];
 
-/** What needs simulated servers; what opens another run, which would take the place of the programs; what needs them. */
-const ABSENT: { readonly [where in 'attached' | 'live' | 'recording']: readonly CommandId[] } = {
-  attached: ['undo', 'redo', 'search', 'scenario', 'restart', 'compare', 'tour'],
-  live: ['home', 'learn', 'rules', 'placement', 'locks', 'open', 'opening', 'present'],
-  recording: ['request', 'partition', 'heal', 'network'],
-};
+export type CommandId = (typeof table)[number]['id'];
 
-/** Whether the kind of run on screen has this command at all. */
-export function isOffered(id: CommandId, state: LabState): boolean {
-  return !isAttached(state) || ![...ABSENT.attached, ...ABSENT[isRecording(state) ? 'recording' : 'live']].includes(id);
+export const commands: readonly Command<CommandId>[] = table;
+
+export function commandOf(id: CommandId): Command {
+  return commands.find((other) => other.id === id)!;
 }
 
-export const commands = all.map((command): Command => ({
-  ...command,
-  available: (state) => isOffered(command.id, state) && (command.available?.(state) ?? true),
-}));
+/** Whether the command is listed for this kind of run, even if it is disabled at the moment. */
+export function isOffered({ hidden = false, unavailableIn = [] }: Command, state: LabState): boolean {
+  const contexts: readonly Context[] = isAttached(state) ? ['attached', isRecording(state) ? 'recording' : 'live'] : [];
+  return !hidden && !contexts.some((context) => unavailableIn.includes(context));
+}
 
-/** A request goes to the selected node if there is one, else to whom the client likes. */
+/** Whether the command can run now. */
+export function isAvailable(entry: Command, state: LabState): boolean {
+  if (state.embedded && entry.unavailableIn?.includes('embedded')) return false;
+  return isOffered(entry, state) && (entry.enabled?.(state) ?? true);
+}
+
+/** The commands of the main menu, with one list per section. */
+export const menuSections: readonly (readonly Command[])[] = MENU_SECTIONS.map((section) => {
+  const items: Command[] = [];
+  for (const item of commands.filter(({ menu }) => menu === section)) {
+    const index = items.findIndex(({ id }) => id === item.menuBefore);
+    items.splice(index === -1 ? items.length : index, 0, item);
+  }
+  return items;
+});
+
+/** Defines a command whose label is the text with its id in `strings/en.ts`. */
+function command<Id extends keyof typeof commandStrings.en>(entry: Omit<Command<Id>, 'label'>): Command<Id> {
+  return defineCommand({ ...entry, label: labelFrom(commandStrings, entry.id) });
+}
+
+function commandForRoute({ name, strings, load: _load, ...options }: Route): Command<PageName> {
+  return {
+    ...options,
+    id: name,
+    label: inEachLanguage((language) => strings[language].label ?? strings[language].title),
+    run: (lab) => lab.openDialog({ type: name }),
+  };
+}
+
+/** Opens the request dialog. The request goes to the selected node, or else to the server that the client chooses. */
 function askRequest(lab: Lab): void {
   const state = activeLab(lab).store.getState();
   lab.openDialog(requestOf(state, state.selection?.type === 'node' ? state.selection.node : null));
-}
-
-export function commandOf(id: CommandId): Command {
-  return commands.find((command) => command.id === id)!;
 }

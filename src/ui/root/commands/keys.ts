@@ -13,16 +13,17 @@ import type { LabState } from '#app/state.ts';
 import { perform } from '#ui/run/faults/perform.ts';
 import { faultsOf, targetOf } from '#ui/run/faults/target.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
-import { commands } from './commands.ts';
+import type { Command } from './command.ts';
+import { commands, isAvailable } from './commands.ts';
 import { focusSelection } from '#ui/run/stage/interaction/focus-selection.ts';
 import { hasKeyboard, joinKeyboard } from '#ui/shared/keyboard/keyboard-owner.ts';
 import { followFocus, reachedByPointer } from '#ui/shared/keyboard/reached.ts';
-import { timeCommands, type Command } from './time-commands.ts';
+import { timeCommands } from './time-commands.ts';
 import { keptForDialog } from '#ui/shared/keyboard/typed-ahead.ts';
 import { TYPING } from '#ui/shared/keyboard/typing.ts';
 
-/** Keys of one layout alone; they go before the lab's commands. */
-export type OwnKeys = readonly (Omit<Command, 'id'> & { readonly id?: never })[];
+/** Shortcuts of one layout. They override commands with the same keys. */
+export type OwnKeys = readonly Pick<Command, 'keys' | 'enabled' | 'run'>[];
 
 /** For as long as the component is there; what it returns belongs to its `main`, which can have the focus. */
 export function useKeys(own?: OwnKeys): RefObject<HTMLElement | null> {
@@ -38,20 +39,22 @@ export function useKeys(own?: OwnKeys): RefObject<HTMLElement | null> {
 /** Returns how to unbind them. */
 function bindKeys(lab: Lab, ownKeys: OwnKeys = []): () => void {
   const bindings: { [key: string]: (event: KeyboardEvent) => void } = {};
-  for (const command of [...commands, ...ownKeys]) {
-    const { id, keys, run, available } = command;
-    // Keys may come faster than the run moves: whether there is a step back shows when its turn has come.
-    const canTry = timeCommands.some((other) => other.id === id) ? undefined : available;
+  const bind = ({ keys = [], run }: OwnKeys[number], canRun: Command['enabled'], isEdit = false): void => {
     for (const key of keys) {
-      const reach = !key.includes('$mod') ? 'single' : id === 'undo' || id === 'redo' ? 'edits' : 'everywhere';
+      const reach = !key.includes('$mod') ? 'single' : isEdit ? 'edits' : 'everywhere';
       bindings[key] = (event) => {
-        const state = activeLab(lab).store.getState();
-        if (rests(lab, event, reach) || (canTry !== undefined && !canTry(state))) return;
+        if (rests(lab, event, reach) || canRun?.(activeLab(lab).store.getState()) === false) return;
         event.preventDefault();
         run(lab);
       };
     }
+  };
+  for (const command of commands) {
+    // Key presses can arrive faster than the run moves, so the transport's commands are queued without a check.
+    const isQueued = timeCommands.some(({ id }) => id === command.id);
+    bind(command, (state) => isQueued || isAvailable(command, state), command.id === 'undo' || command.id === 'redo');
   }
+  for (const own of ownKeys) bind(own, own.enabled);
   const obeyCommand = createKeybindingsHandler(bindings);
   const obey = (event: KeyboardEvent): void => {
     if (hasKeyboard(lab) && keptForDialog(lab, event)) return event.preventDefault();

@@ -1,93 +1,28 @@
-/**
- * The commands of the transport, which the first frame has. All other commands stand in `commands.ts`, which comes
- * later.
- */
-import type { Lab } from '#app/lab.ts';
+/** The commands of the transport. They are separate from `commands.ts` because the first frame needs them. */
 import type { LabState } from '#app/state.ts';
-import type { TimelineCommand } from '#ui/run/timeline/commands.ts';
+import { labelFrom, type Command } from './command.ts';
 import { faster, slower } from './speeds.ts';
+import { timeCommandStrings } from './strings/time.ts';
 
-export type CommandId =
-  | 'toggle'
-  | 'back'
-  | 'on'
-  | 'roundBack'
-  | 'roundOn'
-  | 'landmarkBack'
-  | 'landmarkOn'
-  | 'start'
-  | 'newest'
-  | 'slower'
-  | 'faster'
-  | 'undo'
-  | 'redo'
-  | 'home'
-  | 'search'
-  | 'rules'
-  | 'learn'
-  | 'placement'
-  | 'locks'
-  | 'request'
-  | 'partition'
-  | 'heal'
-  | 'network'
-  | 'scenario'
-  | 'restart'
-  | 'share'
-  | 'save'
-  | 'picture'
-  | 'present'
-  | 'open'
-  | 'compare'
-  | 'palette'
-  | 'help'
-  | 'terms'
-  | 'references'
-  | 'opening'
-  | 'tour'
-  | 'firstWrong'
-  | TimelineCommand;
+export type TimeCommandId = keyof typeof timeCommandStrings.en;
 
-export interface Command {
-  readonly id: CommandId;
-  /** As tinykeys writes them; the first is shown. */
-  readonly keys: readonly string[];
-  readonly run: (lab: Lab) => void;
-  /** Absent: always. */
-  readonly available?: (state: LabState) => boolean;
-}
+const isPastStart = ({ cursor }: LabState): boolean => cursor > 0;
 
-export const timeCommands: readonly Command[] = [
+const table: readonly Omit<Command<TimeCommandId>, 'label'>[] = [
   { id: 'toggle', keys: ['Space', 'k'], run: (lab) => lab.toggle() },
-  { id: 'back', keys: [',', 'ArrowLeft'], run: (lab) => lab.step(-1), available: ({ cursor }) => cursor > 0 },
+  { id: 'back', keys: [',', 'ArrowLeft'], run: (lab) => lab.step(-1), enabled: isPastStart },
   { id: 'on', keys: ['.', 'ArrowRight'], run: (lab) => lab.step(1) },
-  { id: 'roundBack', keys: ['Shift+ArrowLeft'], run: (lab) => lab.round(-1), available: ({ cursor }) => cursor > 0 },
+  { id: 'roundBack', keys: ['Shift+ArrowLeft'], run: (lab) => lab.round(-1), enabled: isPastStart },
   { id: 'roundOn', keys: ['Shift+ArrowRight'], run: (lab) => lab.round(1) },
-  {
-    id: 'landmarkBack',
-    keys: ['PageUp', 'Shift+<', '<'],
-    run: (lab) => lab.landmark(-1),
-    available: ({ cursor }) => cursor > 0,
-  },
+  { id: 'landmarkBack', keys: ['PageUp', 'Shift+<', '<'], run: (lab) => lab.landmark(-1), enabled: isPastStart },
   { id: 'landmarkOn', keys: ['PageDown', 'Shift+>'], run: (lab) => lab.landmark(1) },
-  { id: 'start', keys: ['Home'], run: (lab) => lab.seek(0), available: ({ cursor }) => cursor > 0 },
+  { id: 'start', keys: ['Home'], run: (lab) => lab.seek(0), enabled: isPastStart },
   { id: 'newest', keys: ['End'], run: (lab) => lab.seek(lab.store.getState().branch.moments.length - 1) },
   { id: 'slower', keys: ['j'], run: (lab) => lab.setSpeed(slower(lab.store.getState().speed)) },
   { id: 'faster', keys: ['l'], run: (lab) => lab.setSpeed(faster(lab.store.getState().speed)) },
 ];
 
-/** `$mod+Shift+z` as a person reads it. */
-export function shownKey({ keyNames }: { readonly keyNames: { readonly [key: string]: string } }, key: string): string {
-  const mac = navigator.platform.startsWith('Mac');
-  return (
-    key
-      .replace('$mod', mac ? '⌘' : 'Control')
-      .replace('Arrow', '')
-      .replace('Shift+?', '?')
-      .replace('Shift+<', '<')
-      .replace('Shift+>', '>')
-      .split('+')
-      .map((part) => (part.length === 1 ? part.toUpperCase() : (keyNames[part] ?? part)))
-      .join(mac ? '' : '+') || '+'
-  );
-}
+export const timeCommands: readonly Command<TimeCommandId>[] = table.map((command) => ({
+  ...command,
+  label: labelFrom(timeCommandStrings, command.id),
+}));

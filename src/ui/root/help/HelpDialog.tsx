@@ -3,11 +3,11 @@ import { isAttached } from '#app/run/branch.ts';
 import { attachedStrings } from '#ui/run/attach/strings/strings.ts';
 import { faultStrings } from '#ui/run/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
-import { commands, isOffered } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { commandOf, commands, isOffered } from '#ui/root/commands/commands.ts';
+import { shownKey } from '#ui/root/commands/command.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { DialogFrame } from '#ui/shared/dialog/DialogFrame.tsx';
 import { FAULT_KEYS, sampleNodes } from './fault-keys.ts';
 import styles from '#ui/shared/dialog/dialogs.module.css';
@@ -19,6 +19,7 @@ export function HelpDialog() {
   const shell = useStrings(shellStrings);
   const faults = useStrings(faultStrings);
   const own = useStrings(attachedStrings).help;
+  const language = useLabState((state) => state.language);
   const attached = isAttached(lab.store.getState());
   return (
     <DialogFrame title={strings.title} text={attached ? own.text : strings.text} wide>
@@ -27,7 +28,7 @@ export function HelpDialog() {
         className={`${controls.button} ${styles.first}`}
         onClick={() => lab.openDialog({ type: 'terms' })}
       >
-        {shell.commands.terms}
+        {commandOf('terms').label[language]}
       </button>
       <h3 className={styles.sub}>{strings.mouse}</h3>
       <ul className={styles.lines}>
@@ -38,10 +39,10 @@ export function HelpDialog() {
       <h3 className={styles.sub}>{strings.keys}</h3>
       <ul className={styles.keys}>
         {commands
-          .filter(({ id, keys }) => keys.length > 0 && isOffered(id, lab.store.getState()))
-          .map(({ id, keys }) => (
+          .filter((command) => command.keys?.[0] !== undefined && isOffered(command, lab.store.getState()))
+          .map(({ id, label, keys = [] }) => (
             <li key={id}>
-              <span>{shell.commands[id]}</span>
+              <span>{label[language]}</span>
               <span>
                 {keys.slice(0, 2).map((key) => (
                   <kbd key={key} className={styles.kbd}>

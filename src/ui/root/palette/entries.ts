@@ -9,8 +9,8 @@ import type { Language } from '#model/language.ts';
 import { perform } from '#ui/run/faults/perform.ts';
 import { faultLabel } from '#ui/run/faults/target.ts';
 import { faultStrings } from '#ui/run/faults/strings/strings.ts';
-import { commands } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { commands, isAvailable } from '#ui/root/commands/commands.ts';
+import { shownKey } from '#ui/root/commands/command.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import type { Findable } from './ranking.ts';
 import { showItem } from './show-item.ts';
@@ -35,11 +35,11 @@ export function actsOf(state: LabState): readonly Entry[] {
   const shell = shellStrings[language];
   const act = { kind: null, protocol: null, text: '', about: null, weight: 3 };
   const plain = commands
-    .filter(({ id, available }) => id !== 'palette' && (available?.(state) ?? true))
-    .map(({ id, keys: [key], run }): Entry => ({
+    .filter((command) => command.id !== 'palette' && isAvailable(command, state))
+    .map(({ id, label, keys: [key] = [], run }): Entry => ({
       ...act,
       id,
-      title: shell.commands[id],
+      title: label[language],
       names: id,
       shortcut: key === undefined ? null : shownKey(shell, key),
       run,

@@ -1,7 +1,7 @@
 /** The few controls of a presentation. Everything else is found by the search, or has its usual key. */
 import { Eye, EyeOff, Search, X } from 'lucide-react';
 import { Transport } from '#ui/root/top-bar/Transport.tsx';
-import { shellStrings } from '#ui/root/strings/strings.ts';
+import { commandOf } from '#ui/root/commands/commands.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { IconButton } from '#ui/shared/theme/IconButton.tsx';
 import { useProtocolStrings, useLab, useStrings } from '#ui/shared/use-lab.ts';
@@ -21,7 +21,7 @@ interface Props {
 export function PresenterBar({ views, view, choose, results, toggleResults }: Props) {
   const lab = useLab();
   const strings = useStrings(presentationStrings);
-  const { commands } = useStrings(shellStrings);
+  const paletteLabel = useStrings(commandOf('palette').label);
   const Icon = results ? Eye : EyeOff;
   return (
     <header className={styles.bar}>
@@ -49,7 +49,7 @@ export function PresenterBar({ views, view, choose, results, toggleResults }: Pr
         <Icon aria-hidden />
         {strings.results}
       </button>
-      <IconButton label={commands.palette} onClick={() => lab.openDialog({ type: 'palette' })}>
+      <IconButton label={paletteLabel} onClick={() => lab.openDialog({ type: 'palette' })}>
         <Search aria-hidden />
       </IconButton>
       <IconButton label={strings.leave} onClick={() => togglePresentation(lab)}>

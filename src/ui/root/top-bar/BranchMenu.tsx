@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { CommandItem } from './CommandItem.tsx';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import { commonStrings } from '#ui/shared/strings/strings.ts';
 
@@ -13,7 +13,7 @@ export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
   const strings = useStrings(shellStrings);
   const common = useStrings(commonStrings);
   const { branches, branchId } = useLabState(({ branches, branchId }) => ({ branches, branchId }));
-  const compares = useLabState((state) => isOffered('compare', state));
+  const compares = useLabState((state) => isOffered(commandOf('compare'), state));
   return (
     <Menu.Root>
       <Menu.Trigger className={controls.button} aria-label={strings.branches} title={strings.branches}>
@@ -32,14 +32,7 @@ export function BranchMenu({ icon }: { readonly icon: ReactNode }) {
               ))}
             </Menu.RadioGroup>
             <div className={controls.separator} />
-            {compares && (
-              <Menu.Item className={controls.item} onClick={() => commandOf('compare').run(lab)}>
-                {strings.commands.compare}
-                <span className={controls.key}>
-                  {commandOf('compare').keys.map((key) => shownKey(strings, key))[0]}
-                </span>
-              </Menu.Item>
-            )}
+            {compares && <CommandItem command={commandOf('compare')} />}
             <Menu.Item className={controls.item} onClick={() => lab.openDialog({ type: 'branches' })}>
               {strings.rename}…
             </Menu.Item>

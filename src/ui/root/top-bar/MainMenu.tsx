@@ -1,4 +1,4 @@
-/** What is needed now and then: undo, files, the cluster's faults, how the lab looks and behaves. */
+/** The main menu: the commands that name a menu section, followed by the preferences. */
 import { Menu } from '@base-ui/react/menu';
 import { Ellipsis } from 'lucide-react';
 import { isAttached } from '#app/run/branch.ts';
@@ -7,18 +7,10 @@ import { availableLanguages } from '#app/screen/languages.ts';
 import type { Language } from '#model/language.ts';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
-import { commandOf, isOffered } from '#ui/root/commands/commands.ts';
-import { shownKey, type CommandId } from '#ui/root/commands/time-commands.ts';
+import { isOffered, menuSections } from '#ui/root/commands/commands.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
+import { CommandItem } from './CommandItem.tsx';
 
-const SECTIONS: readonly (readonly CommandId[])[] = [
-  ['undo', 'redo'],
-  ['request', 'partition', 'heal', 'network'],
-  ['learn', 'search', 'rules', 'placement', 'locks'],
-  ['home', 'scenario', 'restart', 'compare', 'share', 'save', 'open'],
-  ['present', 'picture'],
-  ['palette', 'help', 'terms', 'references', 'opening', 'tour'],
-];
 const TOGGLES = ['guides', 'skipQuiet', 'foldHeartbeats', 'stopAtViolation', 'keys'] as const;
 
 export function MainMenu() {
@@ -88,12 +80,14 @@ export function MainMenu() {
 }
 
 function Sections() {
-  const offered = useLabState((state) => SECTIONS.flat().filter((id) => isOffered(id, state)));
-  const sections = SECTIONS.map((ids) => ids.filter((id) => offered.includes(id))).filter((ids) => ids.length > 0);
+  const offered = useLabState((state) => menuSections.flat().filter((command) => isOffered(command, state)));
+  const sections = menuSections
+    .map((section) => section.filter((command) => offered.includes(command)))
+    .filter((section) => section.length > 0);
   return sections.map((section) => (
-    <div key={section[0]}>
-      {section.map((id) => (
-        <CommandItem key={id} id={id} />
+    <div key={section[0]!.menu}>
+      {section.map((command) => (
+        <CommandItem key={command.id} command={command} />
       ))}
       <div className={controls.separator} />
     </div>
@@ -104,20 +98,6 @@ function Sections() {
 function languageNames(): Record<Language, string> {
   const names = availableLanguages().map((tag) => [tag, new Intl.DisplayNames([tag], { type: 'language' }).of(tag)]);
   return Object.fromEntries(names) as Record<Language, string>;
-}
-
-function CommandItem({ id }: { readonly id: CommandId }) {
-  const lab = useLab();
-  const strings = useStrings(shellStrings);
-  const command = commandOf(id);
-  const available = useLabState((state) => command.available?.(state) ?? true);
-  const key = command.keys[0];
-  return (
-    <Menu.Item className={controls.item} disabled={!available} onClick={() => command.run(lab)}>
-      {strings.commands[id]}
-      {key !== undefined && <span className={controls.key}>{shownKey(strings, key)}</span>}
-    </Menu.Item>
-  );
 }
 
 function Choices<T extends Preferences['theme'] | Preferences['motion'] | Language>({

@@ -6,7 +6,7 @@ import { LIMITS } from '#model/world.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { commandOf } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { CommandItem } from './CommandItem.tsx';
 import { plugins, usePlugins } from '#ui/shared/loading/plugins.ts';
 import styles from './ProtocolMenu.module.css';
 import { ProtocolButton } from './ProtocolButton.tsx';
@@ -46,12 +46,8 @@ export function ProtocolMenu() {
               </Menu.RadioGroup>
             </Menu.Group>
             <div className={controls.separator} />
-            {(['home', 'scenario'] as const).map((id) => (
-              <Menu.Item key={id} className={controls.item} onClick={() => commandOf(id).run(lab)}>
-                {strings.commands[id]}
-                <span className={controls.key}>{shownKey(strings, commandOf(id).keys[0]!)}</span>
-              </Menu.Item>
-            ))}
+            <CommandItem command={commandOf('home')} />
+            <CommandItem command={commandOf('scenario')} />
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>

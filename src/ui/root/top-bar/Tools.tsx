@@ -4,7 +4,8 @@ import { isAttached } from '#app/run/branch.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { BranchMenu } from './BranchMenu.tsx';
-import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { commandOf } from '#ui/root/commands/commands.ts';
+import { shownKey } from '#ui/root/commands/command.ts';
 import { MainMenu } from './MainMenu.tsx';
 import { ExploreButton } from './ExploreButton.tsx';
 import styles from './TopBar.module.css';
@@ -36,6 +37,7 @@ export function Tools({ narrow }: { readonly narrow: boolean }) {
 function Branches({ narrow }: { readonly narrow: boolean }) {
   const lab = useLab();
   const strings = useStrings(shellStrings);
+  const compareLabel = useStrings(commandOf('compare').label);
   const several = useLabState(({ branches }) => branches.length > 1);
   const attached = useLabState(isAttached);
   return (
@@ -47,7 +49,7 @@ function Branches({ narrow }: { readonly narrow: boolean }) {
           className={`${controls.button} ${styles.compare}`}
           onClick={() => lab.openDialog({ type: 'compare' })}
           aria-label={strings.compare}
-          title={strings.commands.compare}
+          title={compareLabel}
         >
           <GitCompare size={16} aria-hidden />
           <span className={styles.compareName}>{strings.compare}</span>
@@ -61,6 +63,7 @@ function Branches({ narrow }: { readonly narrow: boolean }) {
 function Searches() {
   const lab = useLab();
   const strings = useStrings(shellStrings);
+  const paletteLabel = useStrings(commandOf('palette').label);
   const attached = useLabState(isAttached);
   return (
     <>
@@ -69,8 +72,8 @@ function Searches() {
         type="button"
         className={`${controls.icon} ${styles.palette}`}
         onClick={() => lab.openDialog({ type: 'palette' })}
-        aria-label={strings.commands.palette}
-        title={`${strings.commands.palette} (${shownKey(strings, '$mod+k')})`}
+        aria-label={paletteLabel}
+        title={`${paletteLabel} (${shownKey(strings, '$mod+k')})`}
       >
         <Search size={16} aria-hidden />
       </button>

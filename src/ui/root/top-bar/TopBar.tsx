@@ -5,8 +5,9 @@ import { Deferred } from '#ui/shared/loading/deferred.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import { useLab, useProtocolStrings, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import controls from '#ui/shared/theme/controls.module.css';
+import { homeRouteStrings } from '#ui/pages/home/strings/route.ts';
 import { ProtocolButton } from './ProtocolButton.tsx';
-import { shownKey } from '#ui/root/commands/time-commands.ts';
+import { shownKey } from '#ui/root/commands/command.ts';
 import { Transport } from './Transport.tsx';
 import styles from './TopBar.module.css';
 import { useFittingItems } from './use-fitting-items.ts';
@@ -44,6 +45,7 @@ export function TopBar({ narrow }: { readonly narrow: boolean }) {
 function Pickers() {
   const lab = useLab();
   const strings = useStrings(shellStrings);
+  const home = useStrings(homeRouteStrings);
   const alone = useLabState(({ embedded, live }) => embedded || live !== undefined);
   const attached = useLabState(isAttached);
   return (
@@ -55,7 +57,7 @@ function Pickers() {
             className={`${controls.button} ${styles.home}`}
             onClick={() => lab.openDialog({ type: 'home' })}
             aria-label={strings.protocols}
-            title={`${strings.commands.home} (${shownKey(strings, 'g')})`}
+            title={`${home.label} (${shownKey(strings, 'g')})`}
           >
             <LayoutGrid size={16} aria-hidden />
             <span className={styles.homeName}>{strings.protocols}</span>

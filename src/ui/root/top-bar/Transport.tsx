@@ -5,7 +5,8 @@ import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { measureStrings } from '#ui/shared/format/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { SPEEDS } from '#ui/root/commands/speeds.ts';
-import { shownKey, timeCommands, type CommandId } from '#ui/root/commands/time-commands.ts';
+import { shownKey } from '#ui/root/commands/command.ts';
+import { timeCommands, type TimeCommandId } from '#ui/root/commands/time-commands.ts';
 import styles from './Transport.module.css';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 
@@ -40,24 +41,25 @@ function TransportButton({
   primary = false,
   children,
 }: {
-  readonly id: CommandId;
+  readonly id: TimeCommandId;
   readonly primary?: boolean;
   readonly children: ReactNode;
 }) {
   const lab = useLab();
   const strings = useStrings(shellStrings);
   const command = timeCommands.find((other) => other.id === id)!;
-  const available = useLabState((state) => command.available?.(state) ?? true);
+  const available = useLabState((state) => command.enabled?.(state) ?? true);
   const playing = useLabState(({ status }) => status === 'playing');
-  const [key] = command.keys;
-  const title = key === undefined ? strings.commands[id] : `${strings.commands[id]} (${shownKey(strings, key)})`;
+  const label = useStrings(command.label);
+  const key = command.keys?.[0];
+  const title = key === undefined ? label : `${label} (${shownKey(strings, key)})`;
   return (
     <button
       type="button"
       className={primary ? `${controls.primary} ${styles.play}` : controls.icon}
       // Not `disabled`: a button that loses its use while it has the focus must not lose the keyboard.
       aria-disabled={!available}
-      aria-label={strings.commands[id]}
+      aria-label={label}
       aria-pressed={id === 'toggle' ? playing : undefined}
       title={title}
       onClick={() => {

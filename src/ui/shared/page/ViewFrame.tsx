@@ -10,6 +10,11 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLab } from '#ui/shared/use-lab.ts';
 import styles from './page.module.css';
 
+/** The props of a page's component. They come from its entry in the table of routes. */
+export interface PageProps {
+  readonly title: string;
+}
+
 /** `text`: one line under the title; `actions`: buttons at the end of the head; `fill`: the content fills the window and scrolls by itself. */
 export function ViewFrame({
   title,

@@ -1,7 +1,6 @@
 import { quantity } from '#base/english.ts';
 
 export const en = {
-  title: 'Learn',
   text: 'Predict what a run will do, watch it, and read why.',
   close: 'Back to the run',
   contents: 'Sections',

@@ -57,7 +57,6 @@ const models: { readonly [model: string]: string } = {
 
 export const en = {
   transactions,
-  title: 'A history',
   /** Shown under the title until a history is opened. */
   text: 'What clients of a system requested and received, checked for consistency. Drop a file or choose one.',
   about: (name: string, format: string, operations: number, processes: number) =>

@@ -1,7 +1,6 @@
 import { quantity } from '#base/english.ts';
 
 export const en = {
-  title: 'Protocols',
   /** `times` is the factor by which the runs are slowed down. */
   text: (times: number) =>
     `In each picture a cluster runs right now, ${times} times slower than its own clock. Choose one to take it apart.`,

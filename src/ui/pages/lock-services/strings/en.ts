@@ -1,7 +1,6 @@
 /** English for the page that compares lock services. */
 
 export const en = {
-  title: 'Lock services under the same faults',
   text: 'Each cell is a run that has just been played. Open it, or play two services side by side.',
   close: 'Close',
   scenarios: [

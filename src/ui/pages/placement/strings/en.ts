@@ -7,7 +7,6 @@ import type { Change, Plan } from '#placement/lab/plan.ts';
 const percent = (share: number): string => `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 2 : 1)}\u00a0%`;
 
 export const en = {
-  title: 'Placement',
   text: 'Which node keeps which key: hash rings, tables and ranges as real systems compute them. Add a node and see what moves.',
   close: 'Back to the run',
   copy: 'Copy the link',

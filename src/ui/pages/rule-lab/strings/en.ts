@@ -2,7 +2,6 @@ import { groupedQuantity } from '#base/english.ts';
 import type { KnownViolation } from '#app/rule-lab/violation.ts';
 
 export const en = {
-  title: 'Rule lab',
   text: 'Every safety rule of every protocol, the law that it guards, and the shortest run known that breaks it once the rule is switched off.',
   close: 'Back to the run',
   search: 'Search rules, laws, sources',

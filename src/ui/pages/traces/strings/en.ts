@@ -2,7 +2,6 @@ import { formatNumber, groupedQuantity } from '#base/english.ts';
 import type { MissingFeature, TraceFormat } from '#app/traces/trace.ts';
 
 export const en = {
-  title: 'Trace of another program',
   text: 'Logs of servers, traces of etcd-raft, Apalache, Quint and TLC, drawn as runs of the lab are.',
   close: 'Back to the run',
   open: 'Open a file',

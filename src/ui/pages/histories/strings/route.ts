@@ -1,0 +1,3 @@
+import { defineStrings } from '#model/language.ts';
+
+export const historyRouteStrings = defineStrings('historyRoute', { title: 'A history' });

@@ -1,0 +1,66 @@
+/** The definition of a command. This file is part of the first load; the table of all commands in `commands.ts` is not. */
+import type { Lab } from '#app/lab.ts';
+import type { LabState } from '#app/state.ts';
+import { inEachLanguage, type Localized } from '#model/language.ts';
+
+/** The sections of the main menu, from top to bottom. */
+export const MENU_SECTIONS = ['edit', 'cluster', 'pages', 'run', 'output', 'help'] as const;
+
+/**
+ * - `embedded`: the lab is in a frame of another site.
+ * - `live`: the run shows external programs that `lab attach` is running now.
+ * - `recording`: the run is a saved run of such programs.
+ * - `attached`: `live` or `recording`.
+ */
+export type Context = 'embedded' | 'attached' | 'live' | 'recording';
+
+/** Where the user finds a command. */
+export interface CommandOptions {
+  /** Shortcuts in the syntax of tinykeys. Menus show the first one, and the help shows the first two. */
+  readonly keys?: readonly string[];
+  /** Its section of the main menu. Without one, the command is not in the menu. */
+  readonly menu?: (typeof MENU_SECTIONS)[number];
+  /** The id of an earlier command in the same section that this one precedes. The default is the order of the table. */
+  readonly menuBefore?: string;
+  /** In an embedded lab the command is shown as disabled. In the other contexts it is left out. */
+  readonly unavailableIn?: readonly Context[];
+  /** Leaves the command out of the menu, the palette and the help in every context. */
+  readonly hidden?: boolean;
+}
+
+export interface Command<Id extends string = string> extends CommandOptions {
+  readonly id: Id;
+  readonly label: Localized<string>;
+  /** Whether the command can run in this state. The default is always. */
+  readonly enabled?: (state: LabState) => boolean;
+  readonly run: (lab: Lab) => void;
+}
+
+/** Keeps the id of a command in its type, so that `CommandId` can be derived from the table. */
+export function defineCommand<Id extends string>(command: Command<Id>): Command<Id> {
+  return command;
+}
+
+/** One text of a string table, for use as a label. */
+export function labelFrom<Key extends string>(
+  table: Localized<Record<Key, string>>,
+  key: NoInfer<Key>,
+): Localized<string> {
+  return inEachLanguage((language) => table[language][key]);
+}
+
+/** Formats a shortcut for display: `$mod+Shift+z` becomes `Ctrl+Shift+Z`. */
+export function shownKey({ keyNames }: { readonly keyNames: { readonly [key: string]: string } }, key: string): string {
+  const mac = navigator.platform.startsWith('Mac');
+  return (
+    key
+      .replace('$mod', mac ? '⌘' : 'Control')
+      .replace('Arrow', '')
+      .replace('Shift+?', '?')
+      .replace('Shift+<', '<')
+      .replace('Shift+>', '>')
+      .split('+')
+      .map((part) => (part.length === 1 ? part.toUpperCase() : (keyNames[part] ?? part)))
+      .join(mac ? '' : '+') || '+'
+  );
+}

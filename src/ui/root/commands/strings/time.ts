@@ -1,0 +1,16 @@
+/** Labels of the transport's commands. They are a separate table because they are part of the first load. */
+import { defineStrings } from '#model/language.ts';
+
+export const timeCommandStrings = defineStrings('timeCommands', {
+  toggle: 'Play or pause',
+  back: 'Previous event',
+  on: 'Next event',
+  roundBack: 'Previous round',
+  roundOn: 'Next round',
+  landmarkBack: 'Previous landmark',
+  landmarkOn: 'Next landmark',
+  start: 'Go to the start',
+  newest: 'Go to the newest event',
+  slower: 'Slower',
+  faster: 'Faster',
+});

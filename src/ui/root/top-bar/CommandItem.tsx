@@ -1,0 +1,21 @@
+/** A command as an item of a menu. */
+import { Menu } from '@base-ui/react/menu';
+import { shownKey, type Command } from '#ui/root/commands/command.ts';
+import { isAvailable } from '#ui/root/commands/commands.ts';
+import { shellStrings } from '#ui/root/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+
+export function CommandItem({ command }: { readonly command: Command }) {
+  const lab = useLab();
+  const strings = useStrings(shellStrings);
+  const label = useStrings(command.label);
+  const available = useLabState((state) => isAvailable(command, state));
+  const key = command.keys?.[0];
+  return (
+    <Menu.Item className={controls.item} disabled={!available} onClick={() => command.run(lab)}>
+      {label}
+      {key !== undefined && <span className={controls.key}>{shownKey(strings, key)}</span>}
+    </Menu.Item>
+  );
+}
