@@ -115,7 +115,7 @@ const site: UserConfig = {
             },
             { name: 'App', test: /ui[\\/]root[\\/]App\.tsx/ },
             // Pages and addresses need the table of routes even if the panels fail to load.
-            { name: 'routes', test: /ui[\\/]root[\\/]routes[\\/]/ },
+            { name: 'routes', test: /ui[\\/]root[\\/](routes\.ts|Overlay\.tsx)/ },
             // What follows the first picture on every visit, in one file instead of forty.
             { name: 'focus', test: /ui[\\/]shared[\\/]keyboard[\\/]focus\.ts|ui[\\/]run[\\/]guide[\\/]strings[\\/]/ },
             // The opening needs it without the rest.

@@ -1,5 +1,5 @@
 // Every full-page view loads. The tests of each view are in its own file.
-import { pageNames } from '#ui/root/routes/routes.ts';
+import { pageNames } from '#ui/root/routes.ts';
 import { expect, test } from './lab.ts';
 
 test('every full-page view opens by its address, and Escape closes it', { tag: '@smoke' }, async ({ lab, page }) => {

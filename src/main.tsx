@@ -67,7 +67,7 @@ async function begin(): Promise<void> {
   else keepPreferences(lab);
   const [{ syncAddress }, { pageNames }] = await Promise.all([
     import('#app/address/sync-address.ts'),
-    import('#ui/root/routes/routes.ts'),
+    import('#ui/root/routes.ts'),
   ]);
   syncAddress(lab, plugins, pageNames, { opened, since: begun });
 }

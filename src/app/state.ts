@@ -30,7 +30,7 @@ export interface Problem {
 }
 
 /**
- * Has one key per page. This layer cannot import the table of routes (`ui/root/routes/routes.ts`), so the table adds its
+ * Has one key per page. This layer cannot import the table of routes (`ui/root/routes.ts`), so the table adds its
  * names to this interface, and the compiler can check every use of a page's name.
  */
 export interface PageRegistry {}

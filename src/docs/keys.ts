@@ -5,7 +5,7 @@ import { helpStrings } from '#ui/root/help/strings/strings.ts';
 import { faultStrings } from '#ui/run/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
 import { commands } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/command.ts';
+import { shownKey } from '#ui/shared/command.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import { code, page, table } from './markdown.ts';
 

@@ -4,7 +4,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Guide } from '#model/guide.ts';
 import { plugins } from '#protocols/index.ts';
 import { transcribe } from '#testing/guide-transcript.ts';
-import { pageNames } from '#ui/root/routes/routes.ts';
+import { pageNames } from '#ui/root/routes.ts';
 
 const LONGEST_SENTENCE = 20;
 

@@ -4,7 +4,7 @@ import * as address from '#app/address/address.ts';
 import { connectPage } from '#app/address/embedding.ts';
 import { syncAddress } from '#app/address/sync-address.ts';
 import { settled } from '#testing/idle-lab.ts';
-import { pageNames } from '#ui/root/routes/routes.ts';
+import { pageNames } from '#ui/root/routes.ts';
 import { claimInAddress } from '#ui/shared/claim-address.ts';
 import { blocksOfKind, fieldMismatches, parseBlocks } from './fields.ts';
 import { labInFakePage, SOURCES } from './page.ts';

@@ -20,7 +20,7 @@ const Phone = lazyPart(async () => (await withExplanations(import('./layout/Phon
 const Presentation = lazyPart(
   async () => (await withExplanations(import('./presentation/Presentation.tsx'))).Presentation,
 );
-const Overlay = lazyPart(async () => (await import('./routes/Overlay.tsx')).Overlay);
+const Overlay = lazyPart(async () => (await import('./Overlay.tsx')).Overlay);
 
 /** `onWhole` is called when the panels have loaded and the shortcuts are bound. */
 export function App({ onWhole }: { readonly onWhole?: (() => void) | undefined }) {

@@ -22,7 +22,7 @@ export async function firstVisit(lab: Lab, plugins: readonly PluginSource[], roo
     const [{ App }, { syncAddress }, { pageNames }, tour] = await Promise.all([
       import('./App.tsx'),
       import('#app/address/sync-address.ts'),
-      import('./routes/routes.ts'),
+      import('./routes.ts'),
       to === 'tour' ? import('./opening/tour.ts') : null,
     ]);
     tour?.beginTour(lab);

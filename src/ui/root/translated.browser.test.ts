@@ -37,7 +37,7 @@ import { describeMoment } from '#ui/run/panels/why/describe-moment.ts';
 import { presentationStrings } from './presentation/strings/strings.ts';
 import { exploreStrings } from '#ui/pages/explore/strings/strings.ts';
 import { App } from './App.tsx';
-import { pageNames } from './routes/routes.ts';
+import { pageNames } from './routes.ts';
 import { shellStrings } from './strings/strings.ts';
 import { providePlugins } from '#ui/shared/loading/plugins.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';

@@ -2,7 +2,7 @@
 import { expect, expectTypeOf, test, vi } from 'vitest';
 import type { Lab } from '#app/lab.ts';
 import type { Dialog, PageName } from '#app/state.ts';
-import { pageNames } from '#ui/root/routes/routes.ts';
+import { pageNames } from '#ui/root/routes.ts';
 import { commandOf, commands, menuSections } from './commands.ts';
 
 const duplicates = (values: readonly string[]) => values.filter((value, index) => values.indexOf(value) !== index);

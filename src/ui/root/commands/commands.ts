@@ -11,8 +11,8 @@ import { goToFirstWrong, hasWrong } from '#ui/run/panels/clients/first-wrong.ts'
 import { togglePresentation } from './toggle-presentation.ts';
 import { timelineCommands, type TimelineCommand } from '#ui/run/timeline/commands.ts';
 import { inEachLanguage } from '#model/language.ts';
-import { routes, type Route } from '#ui/root/routes/routes.ts';
-import { defineCommand, labelFrom, MENU_SECTIONS, type Command, type Context } from './command.ts';
+import { routes, type Route } from '#ui/root/routes.ts';
+import { defineCommand, labelFrom, MENU_SECTIONS, type Command, type Context } from '#ui/shared/command.ts';
 import { commandStrings } from './strings/strings.ts';
 import { timeCommands } from './time-commands.ts';
 

@@ -13,7 +13,7 @@ import type { LabState } from '#app/state.ts';
 import { perform } from '#ui/run/faults/perform.ts';
 import { faultsOf, targetOf } from '#ui/run/faults/target.ts';
 import { useLab } from '#ui/shared/use-lab.ts';
-import type { Command } from './command.ts';
+import type { Command } from '#ui/shared/command.ts';
 import { commands, isAvailable } from './commands.ts';
 import { focusSelection } from '#ui/run/stage/interaction/focus-selection.ts';
 import { hasKeyboard, joinKeyboard } from '#ui/shared/keyboard/keyboard-owner.ts';

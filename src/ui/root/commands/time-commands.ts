@@ -1,6 +1,6 @@
 /** The commands of the transport. They are separate from `commands.ts` because the first frame needs them. */
 import type { LabState } from '#app/state.ts';
-import { labelFrom, type Command } from './command.ts';
+import { labelFrom, type Command } from '#ui/shared/command.ts';
 import { faster, slower } from './speeds.ts';
 import { timeCommandStrings } from './strings/time.ts';
 

@@ -4,7 +4,7 @@ import { attachedStrings } from '#ui/run/attach/strings/strings.ts';
 import { faultStrings } from '#ui/run/faults/strings/strings.ts';
 import { PRESENTER_KEYS } from '#ui/shared/keyboard/presenter-keys.ts';
 import { commandOf, commands, isOffered } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/command.ts';
+import { shownKey } from '#ui/shared/command.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';

@@ -10,7 +10,7 @@ import { perform } from '#ui/run/faults/perform.ts';
 import { faultLabel } from '#ui/run/faults/target.ts';
 import { faultStrings } from '#ui/run/faults/strings/strings.ts';
 import { commands, isAvailable } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/command.ts';
+import { shownKey } from '#ui/shared/command.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import type { Findable } from './ranking.ts';
 import { showItem } from './show-item.ts';

@@ -1,6 +1,6 @@
 /** A command as an item of a menu. */
 import { Menu } from '@base-ui/react/menu';
-import { shownKey, type Command } from '#ui/root/commands/command.ts';
+import { shownKey, type Command } from '#ui/shared/command.ts';
 import { isAvailable } from '#ui/root/commands/commands.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';

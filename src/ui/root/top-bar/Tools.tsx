@@ -5,7 +5,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { BranchMenu } from './BranchMenu.tsx';
 import { commandOf } from '#ui/root/commands/commands.ts';
-import { shownKey } from '#ui/root/commands/command.ts';
+import { shownKey } from '#ui/shared/command.ts';
 import { MainMenu } from './MainMenu.tsx';
 import { ExploreButton } from './ExploreButton.tsx';
 import styles from './TopBar.module.css';

@@ -7,7 +7,7 @@ import { useLab, useProtocolStrings, useLabState, useStrings } from '#ui/shared/
 import controls from '#ui/shared/theme/controls.module.css';
 import { homeRouteStrings } from '#ui/pages/home/strings/route.ts';
 import { ProtocolButton } from './ProtocolButton.tsx';
-import { shownKey } from '#ui/root/commands/command.ts';
+import { shownKey } from '#ui/shared/command.ts';
 import { Transport } from './Transport.tsx';
 import styles from './TopBar.module.css';
 import { useFittingItems } from './use-fitting-items.ts';

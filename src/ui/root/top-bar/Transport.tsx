@@ -5,7 +5,7 @@ import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { measureStrings } from '#ui/shared/format/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { SPEEDS } from '#ui/root/commands/speeds.ts';
-import { shownKey } from '#ui/root/commands/command.ts';
+import { shownKey } from '#ui/shared/command.ts';
 import { timeCommands, type TimeCommandId } from '#ui/root/commands/time-commands.ts';
 import styles from './Transport.module.css';
 import { shellStrings } from '#ui/root/strings/strings.ts';

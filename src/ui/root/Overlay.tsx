@@ -6,7 +6,7 @@ import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import { useLabState } from '#ui/shared/use-lab.ts';
 import { routes, type Route } from './routes.ts';
 
-const Dialogs = lazyPart(async () => (await withExplanations(import('#ui/root/Dialogs.tsx'))).Dialogs);
+const Dialogs = lazyPart(async () => (await withExplanations(import('./Dialogs.tsx'))).Dialogs);
 
 const pages: readonly (Route & { readonly Page: ComponentType<PageProps> })[] = routes.map((route) => ({
   ...route,

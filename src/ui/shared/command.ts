@@ -1,4 +1,4 @@
-/** The definition of a command. This file is part of the first load; the table of all commands in `commands.ts` is not. */
+/** The definition of a command. The table of all commands is in `ui/root/commands/commands.ts`. */
 import type { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
 import { inEachLanguage, type Localized } from '#model/language.ts';

@@ -13,7 +13,7 @@ import { locksRouteStrings } from '#ui/pages/lock-services/strings/route.ts';
 import { placementRouteStrings } from '#ui/pages/placement/strings/route.ts';
 import { rulesRouteStrings } from '#ui/pages/rule-lab/strings/route.ts';
 import { traceRouteStrings } from '#ui/pages/traces/strings/route.ts';
-import type { CommandOptions } from '#ui/root/commands/command.ts';
+import type { CommandOptions } from '#ui/shared/command.ts';
 import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
 
 /** A page. The inherited options apply to the command that opens it. */
