@@ -76,7 +76,7 @@ export class Lab {
     this.loaded.clear();
     this.requested.clear();
     await this.page.goto(`./${fragment}`);
-    await expect(this.page.locator('header').first()).toBeVisible(); // Under a view it is no key event.
+    await expect(this.page.locator('header').first()).toBeVisible(); // Under a view it is not an ARIA landmark.
   }
 
   /** Rests at an event of that run, or of another one. */
@@ -276,7 +276,7 @@ export class Lab {
       },
       [name, text] as const,
     );
-    // Under a view the page itself is no key event.
+    // Under a view the page itself is not an ARIA landmark.
     await this.page.locator('header').first().dispatchEvent('drop', { dataTransfer });
   }
 

@@ -1,6 +1,6 @@
 /** The library still has the exports, options, result fields and types that `testdata/library.txt` lists. */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -45,14 +45,14 @@ function statementFor(line: string, index: number): string {
 }
 
 test('exported types', () => {
-  // Compiling index.ts would compile every protocol. types.ts imports nothing.
+  // Compiling index.ts would compile every protocol. types.ts imports only the registry.
   expect(readFileSync(join(ROOT, 'src/library/index.ts'), 'utf8')).toContain("export type * from './types.ts';");
   const folder = mkdtempSync(join(tmpdir(), 'lab-types-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const lines = linesOf('types');
-  const source = [...lines.map(statementFor), "import type * as Library from './types';"];
-  const compilerOptions = { strict: true, noEmit: true, lib: ['ES5'], types: [] };
-  copyFileSync(join(ROOT, 'src/library/types.ts'), join(folder, 'types.ts'));
+  const source = [...lines.map(statementFor), "import type * as Library from './library/types.ts';"];
+  const compilerOptions = { strict: true, noEmit: true, allowImportingTsExtensions: true, lib: ['ES2015'], types: [] };
+  for (const file of ['library/types.ts', 'protocols/registry.ts']) cpSync(join(ROOT, 'src', file), join(folder, file));
   writeFileSync(join(folder, 'caller.ts'), source.join('\n'));
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
   const compiler = join(ROOT, 'node_modules/typescript/bin/tsc');

@@ -167,8 +167,8 @@ test('a write is not called lost because the lab cannot see a program’s memory
 test('a saved run has only the properties of its workload', async () => {
   const propertiesOf = async (code: ProgramCode, flags: string) => {
     const { out } = await labOn((await testRun(code, `${CALM} ${flags}`)).branch, 'replay run.lab.json --json');
-    const { properties, nothingToJudge } = JSON.parse(out) as { properties: object; nothingToJudge: string[] };
-    return [...Object.keys(properties), ...nothingToJudge];
+    const { laws, nothingToJudge } = JSON.parse(out) as { laws: object; nothingToJudge: string[] };
+    return [...Object.keys(laws), ...nothingToJudge];
   };
   expect(await propertiesOf(programs.set(), '-w g-set')).toEqual(['NothingLost', 'NothingInvented', 'KeepsRunning']);
   expect(await propertiesOf(programs.proxy('lin-kv'), '-w lin-kv --availability total')).toEqual([
