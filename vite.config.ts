@@ -75,6 +75,8 @@ const site: UserConfig = {
     format: 'es',
     rolldownOptions: {
       output: {
+        // Vite leaves `@__PURE__` annotations in workers, as if they were going to be bundled again.
+        comments: { annotation: false },
         codeSplitting: {
           // Each node fetches its code itself: three files for a server of Raft instead of eleven.
           groups: [
