@@ -60,7 +60,7 @@ test.describe('on a phone, with reduced motion', () => {
   test('a lesson that is due returns as a question, which the run answers', async ({ lab, page }) => {
     const progress = {
       format: 'consensus-lab progress 1',
-      scenarios: { [COURSE[0]!.id]: [0, 0, 0] },
+      lessons: { [COURSE[0]!.id]: [0, 0, 0] },
       challenges: {},
       reviews: {},
     };
