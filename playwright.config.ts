@@ -1,6 +1,6 @@
 // Browser tests of the built site, which e2e/site.ts serves. Tests tagged `@smoke` are part of `npm test`.
 import { defineConfig, devices } from '@playwright/test';
-import { findBrowser, testBrowserArguments } from './src/setup/browser.mjs';
+import { browserArguments, findBrowser } from './src/setup/browser.mjs';
 
 const executablePath = findBrowser();
 /** Set by the global setup before the worker processes load this file. */
@@ -30,7 +30,7 @@ export default defineConfig({
     trace: 'off',
     // The pages of one browser share a process, as tabs of a site do that open each other: see `test` in e2e/lab.ts.
     launchOptions: {
-      args: [...testBrowserArguments, '--process-per-site'],
+      args: [...browserArguments, '--process-per-site'],
       ...(executablePath === null ? {} : { executablePath }),
     },
   },

@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8';
 import { playwright } from '@vitest/browser-playwright';
 import { type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { findBrowser, testBrowserArguments } from './src/setup/browser.mjs';
+import { browserArguments, findBrowser } from './src/setup/browser.mjs';
 import { filesOutsideTier } from './src/setup/tiers.mjs';
 
 const executablePath = findBrowser();
@@ -65,7 +65,7 @@ export default defineConfig({
             headless: true,
             screenshotFailures: false,
             provider: playwright({
-              launchOptions: { args: testBrowserArguments, ...(executablePath === null ? {} : { executablePath }) },
+              launchOptions: { args: browserArguments, ...(executablePath === null ? {} : { executablePath }) },
             }),
             instances: [{ browser: 'chromium' }],
           },

@@ -17,15 +17,6 @@ export const browserArguments = [
   '--disable-sync',
 ];
 
-/**
- * For tests, but not for benchmarks. A test's page lives for only a few seconds, so V8's optimising compilers would use more
- * processor time than they save, and a larger young generation avoids most garbage collections.
- */
-export const testBrowserArguments = [
-  ...browserArguments,
-  '--js-flags=--no-turbofan --invocation-count-for-maglev=4000 --min-semi-space-size=32 --max-semi-space-size=32',
-];
-
 /** The shell draws no window, which makes the browser tests a fifth faster. */
 const systemNames = [
   'chromium-headless-shell',
