@@ -77,6 +77,9 @@ test('a rule of the rule lab: where it is missed, what breaks, and the same run 
 test('the address leads back to the question, for whoever reloads the page or gets the link', async ({ lab, page }) => {
   await lab.choose('Figure 8, with the rule off');
   const guide = page.getByRole('region', { name: 'Guide' });
+  // Until the guide has reached its first stop, Next only makes it go there faster.
+  await expect(guide).toContainText('n1 leads term 4.');
+  await expect(guide).toHaveAttribute('data-phase', 'standing');
   await guide.getByRole('button', { name: 'Next' }).click();
   await expect(guide).toContainText('Can it still be lost?');
   await expect(page).toHaveURL(/&t=20&g=figure-8-broken$/);
