@@ -3,23 +3,29 @@ import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { expect, test } from './lab.ts';
 
-test('one to nine nodes elect a leader', async ({ lab, page }) => {
-  await lab.open();
-  await lab.settles();
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('2×');
-  for (let servers = 1; servers <= 9; servers++) {
-    await test.step(`${servers} nodes`, async () => {
-      await lab.command('New scenario');
-      await page.getByRole('spinbutton', { name: 'Servers' }).fill(String(servers));
-      await lab.press('Enter');
-      await expect(lab.node(`n${servers}`)).toBeVisible();
-      await expect(lab.node(`n${servers + 1}`)).toHaveCount(0);
-      await expect(lab.root).toHaveAttribute('data-workers', String(servers + 2));
-      await expect(lab.leader).toBeVisible();
-      await page.evaluate(() => window.lab.pause()); // A fast run would slow down the next dialog.
-    });
-  }
-});
+for (const sizes of [
+  [1, 2, 3, 4],
+  [5, 6, 7],
+  [8, 9],
+]) {
+  test(`clusters of ${sizes.join(', ')} nodes elect a leader`, async ({ lab, page }) => {
+    await lab.open();
+    await lab.settles();
+    await page.getByRole('combobox', { name: 'Speed' }).selectOption('2×');
+    for (const servers of sizes) {
+      await test.step(`${servers} nodes`, async () => {
+        await lab.command('New scenario');
+        await page.getByRole('spinbutton', { name: 'Servers' }).fill(String(servers));
+        await lab.press('Enter');
+        await expect(lab.node(`n${servers}`)).toBeVisible();
+        await expect(lab.node(`n${servers + 1}`)).toHaveCount(0);
+        await expect(lab.root).toHaveAttribute('data-workers', String(servers + 2));
+        await expect(lab.leader).toBeVisible();
+        await page.evaluate(() => window.lab.pause()); // A fast run would slow down the next dialog.
+      });
+    }
+  });
+}
 
 test('what cannot start says why', async ({ lab, page }) => {
   await lab.openAt(60);
