@@ -21,10 +21,14 @@ test.each([
   ['plans-and-files', plansPage],
   ['keys', keysPage],
   ['limits', limitsPage],
-  ['lock-services', lockServicesPage],
   ['references', referencesPage],
 ])('%s', async (name, written) => {
   await expect(await written()).toMatchFileSnapshot(pageOf(name));
+});
+
+// This page plays every experiment on every lock service.
+test('lock-services', { tags: 'slow' }, async () => {
+  await expect(await lockServicesPage()).toMatchFileSnapshot(pageOf('lock-services'));
 });
 
 test.each(plugins)('$name', async ({ name, load }) => {

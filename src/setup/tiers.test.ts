@@ -41,4 +41,5 @@ test('the notice names tests and files that are over budget', () => {
   expect(budgetNotice(report(QUICK_FILE, withinBudget))).toEqual([]);
   expect(budgetNotice(report(QUICK_FILE, { duration: 1500 }))[1]).toMatch(/1\.5 s .*names\.test\.ts > a test$/);
   expect(budgetNotice(report(QUICK_FILE, ...Array(4).fill(withinBudget)))[1]).toMatch(/3\.6 s .*names\.test\.ts$/);
+  expect(budgetNotice(report('src/cli/compatibility.test.ts', { duration: 9000 }))).toEqual([]);
 });
