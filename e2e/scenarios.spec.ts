@@ -25,9 +25,17 @@ for (const part of PARTS) {
       await test.step(preset.id, async () => {
         await lab.choose(en.scenarios[preset.id]!.title);
         await expect(lab.picker).toContainText(en.scenarios[preset.id]!.title);
-        await page.waitForFunction((until) => Number(document.documentElement.dataset['now']) >= until, preset.until);
-        await lab.plays();
-        await page.getByRole('button', { name: 'Play or pause' }).click(); // Flat out it leaves nobody else the time to look.
+        // Pause from inside the page. At maximum speed, thousands of further events would pass before a click lands.
+        await page.waitForFunction(
+          ({ id, until }) => {
+            const { scenarioId, time, status } = window.lab.store.getState();
+            if (scenarioId !== id || time < until || status !== 'playing') return false;
+            window.lab.pause();
+            return true;
+          },
+          { id: preset.id, until: preset.until },
+        );
+        await expect(page.locator('html:not([data-status=playing])')).toBeVisible();
         const broken = lab.strip.getByRole('listitem').filter({ hasText: 'violated' });
         if (preset.violates === null) await expect(broken).toHaveCount(0);
         else await expect(broken.filter({ hasText: en.properties[preset.violates]!.title })).toHaveCount(1);
