@@ -182,7 +182,7 @@ export class Lab {
 
   // Runs
 
-  /** Begins a scenario; `lesson`: whose it is, for the picker. */
+  /** Starts a scenario. `scenarioId` names its preset for the picker. */
   open(plugin: ProtocolPlugin, scenario: Scenario, scenarioId: string | null): Promise<void> {
     return this.screen.act(this.run, () => this.run.open(plugin, scenario, scenarioId), undefined);
   }

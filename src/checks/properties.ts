@@ -44,7 +44,7 @@ export function initialCheckState(plugin: ProtocolPlugin, scenario: Scenario): C
   return { observed, violated: [], sighted: [], asked: askedOf(plugin.properties, observed) };
 }
 
-/** The check result of `moment`, given that of the moment before it. A property that is violated stays broken and is not asked again. */
+/** Checks `moment`, given the state after the previous one. A violated property stays violated and is not checked again. */
 export function checkMoment(plugin: ProtocolPlugin, before: CheckState, moment: Moment, was: World): CheckState {
   const observed = plugin.observer.observe(before.observed, moment, was);
   let { violated, sighted, asked } = before;

@@ -63,7 +63,7 @@ export type Effect<M, D> =
 
 export type Params = { readonly [name: string]: Plain };
 
-/** Claims that all protocols share come first, so that one check serves them all. */
+/** Claims that all protocols share come first, so that one checker serves them all. */
 export type Fact =
   | { readonly type: 'leads'; readonly epoch: number }
   | { readonly type: 'decides'; readonly slot: number; readonly value: Plain; readonly epoch: number }

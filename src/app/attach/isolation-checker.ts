@@ -7,7 +7,7 @@ import type { CheckState, Verdict } from '#checks/properties.ts';
 import { checkingIsolation, type IsolationVerdict } from '#checks/transactions/run.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
 
-/** It works for so long at a time, ms, and rests for so many times as long as a check result took. */
+/** The checker works for SLICE ms at a time, and after each check rests for REST times as long as the check took. */
 const SLICE = 8;
 const REST = 4;
 

@@ -48,7 +48,7 @@ export async function guideThrough(lab: Lab, property: string, open: () => Promi
   return opened;
 }
 
-/** Plays a run that was found. `law`: which breaks at its end; absent: none. */
+/** Plays a run that was found. `property` is the one violated at its end, if any. */
 export async function watchFinding(
   lab: Lab,
   plugin: ProtocolPlugin,

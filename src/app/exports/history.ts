@@ -12,7 +12,7 @@ import { exportStrings } from './strings/strings.ts';
 export const edn: Format = (run) => historyToEdn(history(run));
 export const json: Format = (run) => historyToJson(history(run));
 
-/** What such a history cannot hold of this run, a sentence each: another check may come to another verdict. */
+/** One sentence for each thing that the history cannot express, and that may lead another checker to a different verdict. */
 export function historyLacks({ plugin, scenario, language }: Run): readonly string[] {
   const strings = exportStrings[language].history;
   const { spec } = plugin;

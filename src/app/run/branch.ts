@@ -117,7 +117,7 @@ export function violatedAt(branch: Branch, seq: number): boolean {
   return branch.checkStates[seq]!.violated.length > 0 || branch.promises[seq] !== null;
 }
 
-/** True if something breaks at a moment that held before; `law`: this one, whatever else breaks. */
+/** True if a violation first appears at this moment. If `property` is given, only that one counts. */
 export function violatesAt(branch: Branch, seq: number, property: string | null): boolean {
   if (property === null) return firstViolation(branch, seq - 1, seq) !== null;
   const { checkStates } = branch;

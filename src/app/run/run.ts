@@ -303,7 +303,7 @@ export class Run {
 
   // Other runs in its place
 
-  /** Begins a scenario; `lesson`: whose it is, for the picker. */
+  /** Starts a scenario. `scenarioId` names its preset for the picker. */
   open(plugin: ProtocolPlugin, scenario: Scenario, scenarioId: string | null): Promise<void> {
     const now = this.store.getState();
     const about = scenario === now.branch.scenario ? now.about : '';

@@ -9,7 +9,7 @@ export interface Stage {
   readonly state: Plain;
 }
 
-/** The path through these states, given by their words; its last step breaks `law`, if it is a step that breaks it. */
+/** Rebuilds the path through these encoded states. If a step violates `property`, the path ends with that step. */
 export function pathThrough(space: Space, states: Int32Array, property: string | null): Path {
   const { width } = space;
   const out = new Successors(width);

@@ -38,7 +38,7 @@ export class Shrink {
   private played = 0;
   private readonly known = new Set<string>();
 
-  /** `trace` breaks `law` at its last moment. */
+  /** `trace` must violate `property` at its last moment. */
   constructor(plugin: ProtocolPlugin, { scenario, script, length }: Trace, property: string, budget = EVENT_BUDGET) {
     this.plugin = plugin;
     this.property = property;

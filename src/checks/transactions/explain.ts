@@ -11,7 +11,7 @@ import { anomalyStrings } from './strings/strings.ts';
 export interface ExplainedTransaction {
   /** T1, T2, … */
   readonly name: string;
-  /** Its place in the check result's list. */
+  /** The transaction's index in the checker's result. */
   readonly transaction: number;
   /** Events, by their index. */
   readonly call: number;

@@ -12,7 +12,7 @@ import { isRuledOut, type ConsistencyModel } from './consistency-models.ts';
 import { explained } from './explain.ts';
 import { anomalyStrings } from './strings/strings.ts';
 
-/** `unknown`: why it cannot be said whether the property holds; `broken`: where it first does not. */
+/** `unknown` is the reason why the property could not be checked. `violated` is its first violation. */
 export interface IsolationVerdict {
   readonly property: string;
   readonly violated: Verdict | null;

@@ -1,7 +1,7 @@
 /** The notes of a server in one table: the terms that each has, where its rule stands, and the switch that turns the rule off. */
 import type { RuleId } from '#model/protocol.ts';
 
-/** `terms` is always empty: it only gives the compiler the terms that the texts of the note may use. */
+/** `params` is never set. It only tells the compiler which parameters the note's texts may use. */
 export interface NoteSource<T> {
   readonly source: string;
   readonly rule: RuleId | null;

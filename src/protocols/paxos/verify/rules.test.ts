@@ -34,7 +34,7 @@ import { randomPaxos } from './random-tests.ts';
 
 const PAXOS_RULES = paxos.rules.map(({ id }) => id as PaxosRule);
 
-/** `lesson`: its end with the rule; without it the property breaks there. `randomTest`: the property that random faults break, within so many seeds. */
+/** Without the rule, the scenario violates the property. `randomTest` gives the one that random faults violate, and the seeds to try. */
 interface Proof {
   readonly scenarioId: ScenarioId;
   readonly property: PaxosProperty;

@@ -6,7 +6,7 @@ import type { TestResult, Trial } from './test-run.ts';
 const drop = (count: number): Fault => ({ kind: 'drop', on: { link: 'n0>n1', type: 'tell', count } });
 const ALL = Array.from({ length: 30 }, (_, index) => drop(index + 1));
 
-/** `law`: what a run with these messages dropped breaks; `run`: its number. */
+/** The callback returns the property that a run violates, given the dropped messages and the number of the run. */
 async function shrunk(property: (dropped: readonly (number | null)[], run: number) => string | null) {
   let runs = 0;
   const resultOf = (faults: readonly Fault[], violated: string | null) =>

@@ -67,7 +67,7 @@ export interface KeyEvent extends Point {
   readonly epoch: number;
 }
 
-/** `law` null: what clients were promised. */
+/** `property` is null if the clients' consistency guarantee was violated. */
 export interface Violation extends Point {
   readonly property: string | null;
 }
