@@ -1,5 +1,5 @@
 /** Decides whether a world permits a choice. The time of the choice does not matter. */
-import { LEADER, type Choice } from '#model/choice.ts';
+import { parseAlias, type Choice } from '#model/choice.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -121,7 +121,7 @@ function refuseTimer(world: World, node: NodeId, timer: string): Refusal | null 
 }
 
 function missing(id: NodeId): Refusal {
-  return id === LEADER ? { kind: 'no-leader' } : { kind: 'no-node', node: id };
+  return parseAlias(id)?.role === 'leader' ? { kind: 'no-leader' } : { kind: 'no-node', node: id };
 }
 
 function refuseClient(scenario: Scenario, id: NodeId): Refusal | null {

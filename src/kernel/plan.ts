@@ -1,6 +1,6 @@
 /** In a plan, `leader` refers to the node that is the leader when the line runs. */
 import { nodesOf, renameNodes } from '#model/choice-nodes.ts';
-import { LEADER, type Choice } from '#model/choice.ts';
+import { parseAlias, type Choice } from '#model/choice.ts';
 import type { NodeId, Protocol } from '#model/protocol.ts';
 import type { World } from '#model/world.ts';
 
@@ -15,19 +15,30 @@ export function leaderOf<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M
   return leader;
 }
 
+function resolve<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, id: NodeId): NodeId {
+  const alias = parseAlias(id);
+  if (alias === null) return id;
+  if (alias.shard === null) return leaderOf(protocol, world) ?? id;
+  const members = Object.entries(world.nodes).filter(([node]) => protocol.shardOf?.(node) === alias.shard);
+  if (alias.role === 'crashed') return members.find(([, { status }]) => status === 'down')?.[0] ?? id;
+  return leaderOf(protocol, { ...world, nodes: Object.fromEntries(members) }) ?? id;
+}
+
 /**
- * Replaces `leader` with the leader's name wherever the choice names a node. The choice is unchanged if there is no
- * leader. Packet ids are never changed, because their numbers belong to one particular sender.
+ * Replaces `leader` and the other aliases wherever the choice names a node. An alias stays if there is no such node.
+ * Packet ids are never changed, because their numbers belong to one particular sender.
  */
 export function withLeaderName<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, choice: Choice): Choice {
-  if ('packet' in choice || !nodesOf(choice).includes(LEADER)) return choice;
-  const leader = leaderOf(protocol, world);
-  return leader === null ? choice : renameNodes(leaving(choice, leader), (id) => (id === LEADER ? leader : id));
+  if ('packet' in choice) return choice;
+  return nodesOf(choice).reduce<Choice>((named, alias) => {
+    const node = resolve(protocol, world, alias);
+    return node === alias ? named : renameNodes(leaving(named, alias, node), (id) => (id === alias ? node : id));
+  }, choice);
 }
 
 /** `partition leader | n1,n2,n3,n4,n5`: the leader leaves the group in which it is also named. */
-function leaving(choice: Choice, leader: NodeId): Choice {
-  if (!('groups' in choice)) return choice;
-  const groups = choice.groups.map((group) => (group.includes(LEADER) ? group : group.filter((id) => id !== leader)));
+function leaving(choice: Choice, alias: NodeId, node: NodeId): Choice {
+  if (!('groups' in choice) || !nodesOf(choice).includes(alias)) return choice;
+  const groups = choice.groups.map((group) => (group.includes(alias) ? group : group.filter((id) => id !== node)));
   return { ...choice, groups: groups.filter((group) => group.length > 0) };
 }

@@ -69,6 +69,16 @@ export type ChoiceOf<T extends Choice['type'], C = Choice> = C extends { readonl
 export const LEADER = 'leader';
 
 /**
+ * A name that a plan resolves when its line runs: `leader`, or `leader:s2` and `crashed:s2` for the leader and the first
+ * crashed node of one shard. Returns null for any other name.
+ */
+export function parseAlias(id: NodeId): { readonly role: 'leader' | 'crashed'; readonly shard: string | null } | null {
+  if (id === LEADER) return { role: LEADER, shard: null };
+  const [role, shard] = id.split(':');
+  return shard !== undefined && (role === LEADER || role === 'crashed') ? { role, shard } : null;
+}
+
+/**
  * The category of each kind of choice. A `step` happens automatically, a `request` comes from a client, a `fault`
  * breaks something, and a `repair` ends a fault.
  */

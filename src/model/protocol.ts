@@ -114,6 +114,8 @@ export interface Protocol<S = unknown, M = unknown, D = unknown> {
   step(state: S, input: Input<M>): Step<S, M, D>;
   /** The epoch in which this node considers itself leader, or null. It determines what `leader` means in a plan. */
   leads(state: S): number | null;
+  /** The shard that a node belongs to, if any. Plans can then say `leader:s2` and `crashed:s2`. */
+  readonly shardOf?: (node: NodeId) => string | null;
   /**
    * Returns true for commands that an operator can send directly to a server. By default only clients take commands.
    */
@@ -236,6 +238,10 @@ export class Turn<S extends object, M, D> {
     new.target.latest = this;
   }
 
+  /** Passes on an effect of embedded code, such as a replicated log. */
+  add(effect: Effect<M, D>): void {
+    this.effects.push(effect);
+  }
   persist(durable: D): void {
     this.effects.push({ type: 'persist', durable });
   }

@@ -286,7 +286,7 @@ function name(word: string | undefined, what: keyof TextStrings['missing']): str
 
 function node(word: string | undefined): string {
   const id = name(word, 'node');
-  if (!/^[A-Za-z][\w.]*$/.test(id)) throw wrong((text) => text.notANode(id));
+  if (!/^(?:leader:|crashed:)?[A-Za-z][\w.]*$/.test(id)) throw wrong((text) => text.notANode(id));
   return id;
 }
 
@@ -304,7 +304,7 @@ function parseLinks(word: string | undefined): readonly LinkId[] {
   return name(word, 'link')
     .split(',')
     .flatMap((link) => {
-      const match = /^([\w.]+)([>-])([\w.]+)$/.exec(link);
+      const match = /^((?:leader:)?[\w.]+)([>-])((?:leader:)?[\w.]+)$/.exec(link);
       if (match === null) throw wrong((text) => text.notALink(link));
       const [, a, arrow, b] = match;
       return arrow === '>' ? [`${a}>${b}`] : [`${a}>${b}`, `${b}>${a}`];

@@ -28,6 +28,7 @@ export const REGISTRY = [
   { name: 'recovery', family: 'replication' },
   { name: 'sharded', family: 'partitioning' },
   { name: 'balancer', family: 'partitioning', measurable: true },
+  { name: 'store', family: 'partitioning', measurable: true, draft: true },
   { name: 'zookeeper-lock', family: 'locks' },
   { name: 'etcd-lock', family: 'locks' },
   { name: 'consul-lock', family: 'locks' },

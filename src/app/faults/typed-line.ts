@@ -1,6 +1,6 @@
 /** Parses typed text as a plan line. `cut n1>n2` runs immediately, and `500ms crash leader` runs at that time. */
 import { withLeaderName } from '#kernel/plan.ts';
-import { LEADER, type Choice } from '#model/choice.ts';
+import { parseAlias, type Choice } from '#model/choice.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Refusal } from '#model/refusal.ts';
 import { sentenceIn, TextError } from '#model/sentence.ts';
@@ -22,7 +22,8 @@ export function typedLine(state: LabState, typed: string): TypedLine | string | 
   if (!timed && !isVerb(first)) return null;
   const read = readLine(state, line, timed);
   // `crash recovery` is sought, `crash n9` is meant.
-  const meant = timed || /\b[a-z]?\d+(m?s)?\b|[>|#]/.test([second, ...rest].join(' ')) || second === LEADER;
+  const meant =
+    timed || /\b[a-z]?\d+(m?s)?\b|[>|#]/.test([second, ...rest].join(' ')) || parseAlias(second ?? '') !== null;
   return typeof read === 'string' && !meant ? null : read;
 }
 

@@ -1,6 +1,6 @@
 /** Edits the plan of a load test as text, so that comments and lines with mistakes are kept. */
 import { nodesOf } from '#model/choice-nodes.ts';
-import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
+import { CATEGORY, parseAlias, type Choice } from '#model/choice.ts';
 import type { TimeMark } from '#model/charts.ts';
 import type { FaultStep, FaultTemplate } from '#model/load-form.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
@@ -43,7 +43,7 @@ export function withFault(plan: string, scenario: Scenario, { fault, node, at, l
 /** Turns the lines that name other nodes into comments. */
 export function withoutMissingNodes(plan: string, nodes: readonly NodeId[]): string {
   const isPossible = (choice: Choice | undefined) =>
-    choice === undefined || nodesOf(choice).every((id) => id === LEADER || nodes.includes(id));
+    choice === undefined || nodesOf(choice).every((id) => parseAlias(id) !== null || nodes.includes(id));
   return plan
     .split('\n')
     .map((line) => (isPossible(readLine(line)?.[1]) ? line : `# ${line}`))

@@ -4,7 +4,7 @@
  */
 import { envOf } from '#kernel/initial-world.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import { LEADER, type Choice } from '#model/choice.ts';
+import { parseAlias, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -16,9 +16,11 @@ export function planLineProblem(plugin: ProtocolPlugin, scenario: Scenario, choi
   if (choice.type === 'plan') return detailed((strings) => strings.planInPlan);
   const known = [...servers, ...clients];
   const named = nodesOf(choice);
-  const stranger = named.find((id) => id !== LEADER && !known.includes(id));
+  const shards = [null, ...servers.map((id) => plugin.protocol.shardOf?.(id) ?? null)];
+  const isAlias = (id: string) => shards.some((shard) => shard === parseAlias(id)?.shard);
+  const stranger = named.find((id) => !isAlias(id) && !known.includes(id));
   if (stranger !== undefined) return detailed((strings) => strings.noNode(stranger, known));
-  if (choice.type === 'partition' && !named.includes(LEADER) && new Set(named).size < named.length)
+  if (choice.type === 'partition' && !named.some(isAlias) && new Set(named).size < named.length)
     return detailed((strings) => strings.twoGroups);
   if (choice.type !== 'request') return null;
   const { node, command } = choice;

@@ -6,13 +6,21 @@ import type { Sentence } from '#model/sentence.ts';
 import type { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { LoadMessage, LoadRequest } from './wire.ts';
 
+export interface NewRequest extends Pick<LoadRequest, 'id' | 'user' | 'sequence' | 'method' | 'uri'> {
+  readonly number: number;
+  /** The lowest number among the client's open requests, including this one. It will never retry an earlier one. */
+  readonly oldest: number;
+}
+
 /** What a protocol tells the generator about its requests. */
 export interface Workload<P> {
   /** Parses a user's command. `parseLoadCommand` handles all but the protocol's own payloads. May throw a TextError. */
   parse(text: string): LoadCommand<P>;
   /** The nodes that accept requests. Each user keeps to one, and moves to the next for a retry. */
   targets(env: Env): readonly NodeId[];
-  payload(request: Pick<LoadRequest, 'id' | 'user' | 'sequence' | 'method' | 'uri'>, env: Env): P;
+  /** Replaces the method and URI that the settings would give the user's request. `number` is the one in its id. */
+  choose?(env: Env, user: number, sequence: number, number: number): Pick<LoadRequest, 'method' | 'uri'>;
+  payload(request: NewRequest, env: Env): P;
   /** The request as an operation of the clients' history. Without this, requests are not part of the history. */
   operation?(request: LoadRequest<P>): Plain;
 }

@@ -1,6 +1,6 @@
 /** The life of one request at the client: its attempts, timeouts and retries, until it ends. */
 import { randomAt, streamNamed } from '#base/named-random.ts';
-import { heapKey, valueAt, withoutValue, withValue } from '#base/sorted-map.ts';
+import { firstValue, heapKey, valueAt, withoutValue, withValue } from '#base/sorted-map.ts';
 import type { RequestOutcome } from '#model/load.ts';
 import { ruleOn, type Millis, type NodeId, type Outcome } from '#model/protocol.ts';
 import { breakerAdmits, recordAttempt } from './breaker.ts';
@@ -57,8 +57,11 @@ export function beginRequest<P>(
   const { sequence, session, cookie } = visit;
   const given = typeof origin === 'string' ? null : origin;
   const id = `${env.self}.${number}`;
-  const method = given === null ? methodOf(env, user, sequence) : given.command.op === 'get' ? 'GET' : 'POST';
-  const uri = given?.command.uri ?? uriOf(env, user, sequence);
+  const chosen = given === null ? workload.choose?.(env, user, sequence, number) : undefined;
+  const method =
+    given === null ? (chosen?.method ?? methodOf(env, user, sequence)) : given.command.op === 'get' ? 'GET' : 'POST';
+  const uri = given?.command.uri ?? chosen?.uri ?? uriOf(env, user, sequence);
+  const oldest = firstValue(state.open)?.number ?? number;
   const request: LoadRequest<P> = {
     type: 'Request',
     id,
@@ -72,7 +75,7 @@ export function beginRequest<P>(
     method,
     uri,
     deadline: attemptDeadline(config, clock, clock),
-    payload: given?.command.payload ?? workload.payload({ id, user, sequence, method, uri }, env),
+    payload: given?.command.payload ?? workload.payload({ id, user, sequence, method, uri, number, oldest }, env),
   };
   turn.claim('request-begun', { id, number });
   if (workload.operation !== undefined) turn.invoke(id, workload.operation(request));

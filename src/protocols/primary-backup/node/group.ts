@@ -29,13 +29,16 @@ export interface PrimaryGroup<S, E> extends Group<ServerState, ServerMessage, Se
 /** These options concern the standalone protocol's clients. */
 const CLIENT_OPTIONS: readonly string[] = ['wtimeout', 'readConcern', 'statement_timeout', 'replica-serve-stale-data'];
 
-/** The embedder acknowledges a command when it is applied, so the primary applies it only after the wait. */
-function groupPolicy(cluster: Parameters<typeof policyOf>[0]): Policy {
-  return { ...policyOf(cluster), hidesWaiting: true };
-}
-
-/** The first of `env.servers` starts as the primary. With `failover=monitor`, the last is the monitor and has no data. */
-export function primaryGroup<S extends object, E>(given: Application<S, E>): PrimaryGroup<S, E> {
+/**
+ * The first of `env.servers` starts as the primary. With `failover=monitor`, the last is the monitor and has no data.
+ * `fixed` overrides what the preset's product would do.
+ */
+export function primaryGroup<S extends object, E>(
+  given: Application<S, E>,
+  fixed: Partial<Pick<Policy, 'copiesAutomatically'>> = {},
+): PrimaryGroup<S, E> {
+  // The embedder acknowledges a command when it is applied, so the primary applies it only after the wait.
+  const groupPolicy: Host['policy'] = (cluster) => ({ ...policyOf(cluster), ...fixed, hidesWaiting: true });
   const application = { ...given, text: given.text ?? JSON.stringify } as Host['application'];
   const run = (act: (host: Host) => ServerStep): PrimaryReady<E> => {
     const changes = { applied: [] };

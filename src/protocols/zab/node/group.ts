@@ -24,12 +24,15 @@ export const ZAB_GROUP = groupSettings(
   { fuzzySnapshots: false },
 );
 
+/** `fixed` overrides settings that the group does not offer. */
 export function zabGroup<S extends object, E>(
   application: Application<S, E>,
+  fixed: { readonly counterLimit?: number } = {},
 ): Group<ZabState, ZabMessage, ZabDisk, S, E> {
   return groupOf<ZabState, ZabMessage, ZabDisk, S, E>(
     {
       ...ZAB_GROUP,
+      config: { ...ZAB_GROUP.config, ...fixed },
       boot: bootServer,
       step(state, input, embedding) {
         if (input.type !== 'propose') return stepServer(state, input, embedding);

@@ -1,0 +1,82 @@
+/** The plugin for the whole store. Its notes, timers and properties depend on the log, so each log has a variant. */
+import { inEachLanguage, type Localized } from '#model/language.ts';
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { pluginWithDefaults } from '#protocols/kit/plugin.ts';
+import type { GroupStrings } from '#protocols/kit/strings/group.ts';
+import { notesOfGroup } from '#protocols/kit/verify/group.ts';
+import { propertiesFromTable } from '#protocols/kit/verify/properties.ts';
+import { rulesIn } from '#protocols/kit/verify/rules.ts';
+import { measurableWith } from '#protocols/load/measurable.ts';
+import { GENERATOR_TIMERS } from '#protocols/load/node/generator-state.ts';
+import { WORK_TIMERS } from '#protocols/load/node/work-state.ts';
+import { loadCommands } from '#protocols/load/text/commands.ts';
+import { LOAD_NOTES, LOAD_RULES, loadProperties } from '#protocols/load/verify/properties.ts';
+import { multiPaxosGroupStrings } from '#protocols/multi-paxos/strings/group.ts';
+import { primaryGroupStrings } from '#protocols/primary-backup/strings/group.ts';
+import { PROXY_NOTES } from '#protocols/proxy/node/notes.ts';
+import { PROXY_TIMERS } from '#protocols/proxy/node/state.ts';
+import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
+import { zabGroupStrings } from '#protocols/zab/strings/group.ts';
+import { STORE_NOTES } from './node/notes.ts';
+import { REPLICATIONS, type Replication } from './node/settings.ts';
+import { STORE_TIMERS, type Durable, type State } from './node/state.ts';
+import type { Message } from './node/wire.ts';
+import { STANDARD_RUN, STORE_SCENARIOS } from './scenarios/scenarios.ts';
+import { store } from './store.ts';
+import { storeStrings } from './strings/strings.ts';
+import { gaugesOf } from './verify/gauges.ts';
+import { LOG_CHECKERS } from './verify/log-checkers.ts';
+import { storeObserver, type Observed } from './verify/observer.ts';
+import { storeView } from './view/view.ts';
+
+const LOG_STRINGS: { readonly [replication in Replication]: Localized<GroupStrings<unknown>> } = {
+  raft: raftGroupStrings,
+  'multi-paxos': multiPaxosGroupStrings,
+  zab: zabGroupStrings,
+  'primary-sync': primaryGroupStrings,
+  'primary-async': primaryGroupStrings,
+};
+
+function stringsWith(replication: Replication) {
+  return inEachLanguage((language) => {
+    const { view: _view, experiments: _experiments, ...own } = storeStrings[language];
+    const { epoch, epochText, notes, timers, properties } = LOG_STRINGS[replication][language];
+    return {
+      ...own,
+      epoch,
+      epochText,
+      notes: { ...notes, ...own.notes },
+      timers: { ...timers, ...own.timers },
+      properties: { ...properties, ...own.properties },
+    };
+  });
+}
+
+const measurable = measurableWith<State>({
+  gauges: gaugesOf,
+  queueModel: () => null,
+  experiments: [STANDARD_RUN],
+  titles: inEachLanguage((language) => storeStrings[language].experiments),
+});
+
+function pluginWith(replication: Replication): ProtocolPlugin {
+  const checker = LOG_CHECKERS[replication];
+  return pluginWithDefaults<State, Message, Durable, Observed>({
+    protocol: store,
+    strings: stringsWith(replication),
+    views: inEachLanguage(storeView),
+    notes: { ...checker.notes, ...LOAD_NOTES, ...notesOfGroup(PROXY_NOTES), ...STORE_NOTES },
+    observer: storeObserver,
+    properties: propertiesFromTable(loadProperties<State, Message, Durable, Observed>(({ load }) => load)),
+    rules: rulesIn(LOAD_RULES),
+    commands: loadCommands,
+    scenarios: STORE_SCENARIOS,
+    measurable,
+    timers: [...STORE_TIMERS, ...PROXY_TIMERS, ...WORK_TIMERS, ...GENERATOR_TIMERS, ...checker.timers],
+    variant: ({ config }) => VARIANTS.get(config['replication']) ?? VARIANTS.get('raft')!,
+  });
+}
+
+const VARIANTS = new Map<unknown, ProtocolPlugin>(REPLICATIONS.map((one) => [one, pluginWith(one)]));
+
+export default VARIANTS.get('raft')!;

@@ -1,0 +1,100 @@
+/** How a router gets a call to a shard: finding the leader, following redirects, and resending within a budget. */
+import { withField } from '#base/copies.ts';
+import { valuesOf, withoutValue, withValue } from '#base/sorted-map.ts';
+import type { NodeId } from '#model/protocol.ts';
+import { ownerOf } from './layout.ts';
+import type { Job, RouterTurn } from './router-state.ts';
+import { storeConfig } from './settings.ts';
+import { shardName, topologyOf } from './topology.ts';
+import { SENDERS, type Call, type Command } from './wire.ts';
+
+/** How often a router looks for overdue calls, and how long it pauses while a shard has no leader. */
+export const RESEND_INTERVAL_MS = 25;
+/** A resend after a timeout costs this many tokens, and each request earns the budget's percentage in tokens. */
+const RETRY_COST = 100;
+/** The budget starts full and holds at most 100 resends. */
+export const MAX_TOKENS = 100 * RETRY_COST;
+const AVOID_MS = 2_000;
+/** Keeps a step within `LIMITS.effects`. */
+const MOST_RESENDS = 300;
+
+export function startCall(turn: RouterTurn, from: NodeId, request: Job['request'], command: Command): void {
+  const { id, user, sequence, attempt, deadline } = request;
+  const call: Call = { type: 'Call', id, tag: (turn.state.tag += SENDERS), user, sequence, attempt, deadline, command };
+  const { shard, to } = send(turn, { from, request, call, sends: 0, inDoubt: 0 });
+  turn.note('routes-call', { id, key: request.payload.key, shard: shardName(shard), to });
+}
+
+function isLocalRead({ state }: RouterTurn, { command }: Call): boolean {
+  return command.op === 'get' && storeConfig(state.env).readFrom === 'any';
+}
+
+function pickCopy({ state, clock }: RouterTurn, shard: number, offset: number): NodeId {
+  const all = topologyOf(state.env.config).shards[shard]!;
+  const responsive = all.filter((node) => (state.avoided[node] ?? 0) <= clock);
+  const copies = responsive.length > 0 ? responsive : all;
+  return copies[offset % copies.length]!;
+}
+
+function send(turn: RouterTurn, job: Pick<Job, 'from' | 'request' | 'call' | 'sends' | 'inDoubt'>): Job {
+  const { state, clock } = turn;
+  const { from, request, call, sends, inDoubt } = job;
+  const shard = ownerOf(state.env, request.payload.key);
+  const to = isLocalRead(turn, call)
+    ? pickCopy(turn, shard, Math.floor(call.tag / SENDERS) + sends)
+    : state.leaders[shard]!;
+  const due = clock + storeConfig(state.env).routerTimeout;
+  const sent = { from, request, call, shard, to, sends: sends + 1, inDoubt: inDoubt + 1, isPaused: false, due };
+  state.jobs = withValue(state.jobs, call.tag, sent);
+  turn.send(to, call);
+  return sent;
+}
+
+export function endCall({ state }: RouterTurn, { call }: Job): void {
+  state.jobs = withoutValue(state.jobs, call.tag);
+}
+
+/** Sends a rejected call again: at once if there is a better place to try, but never in a tight loop. */
+export function retryCall(turn: RouterTurn, job: Job, hasNews: boolean): void {
+  const { state, clock } = turn;
+  if (hasNews && job.sends === 1) send(turn, job);
+  else state.jobs = withValue(state.jobs, job.call.tag, { ...job, isPaused: true, due: clock });
+}
+
+/** Stops taking `node` for the shard's leader. Without a hint, the next copy is tried. */
+export function replaceLeader({ state }: RouterTurn, shard: number, node: NodeId, hint: NodeId | null): void {
+  if (state.leaders[shard] !== node) return;
+  const copies = topologyOf(state.env.config).shards[shard]!;
+  state.leaders = state.leaders.with(shard, hint ?? copies[(copies.indexOf(node) + 1) % copies.length]!);
+}
+
+/** Drops the requests whose users have stopped waiting, and resends the calls that are due. */
+export function resendOverdue(turn: RouterTurn): void {
+  const { state, clock } = turn;
+  let [expired, denied, resent] = [0, 0, 0];
+  for (const job of valuesOf(state.jobs)) {
+    if (job.request.deadline <= clock) {
+      endCall(turn, job);
+      expired += 1;
+    } else if (job.due > clock || resent >= MOST_RESENDS) continue;
+    else if (job.isPaused || onTimeout(turn, job)) {
+      turn.note('resends-call', { id: job.call.id, to: send(turn, job).to });
+      resent += 1;
+    } else denied += 1;
+  }
+  if (expired > 0) turn.note('drops-expired-requests', { count: expired });
+  if (denied > 0) turn.note('router-budget-spent', { count: denied });
+}
+
+/** Returns false if the budget allows no resend. The call then waits for another timeout. */
+function onTimeout(turn: RouterTurn, job: Job): boolean {
+  const { state, clock } = turn;
+  const { routerRetryBudget, routerTimeout } = storeConfig(state.env);
+  if (isLocalRead(turn, job.call)) state.avoided = withField(state.avoided, job.to, clock + AVOID_MS);
+  else replaceLeader(turn, job.shard, job.to, null);
+  if (routerRetryBudget === 0) return true;
+  const isAllowed = state.tokens >= RETRY_COST;
+  if (isAllowed) state.tokens -= RETRY_COST;
+  else state.jobs = withValue(state.jobs, job.call.tag, { ...job, due: clock + routerTimeout });
+  return isAllowed;
+}

@@ -1,0 +1,54 @@
+/** The replicated log of a shard, for each value of `replication`. */
+import type { Env } from '#model/protocol.ts';
+import type { Group } from '#protocols/kit/node/group.ts';
+import { multiPaxosGroup } from '#protocols/multi-paxos/node/group.ts';
+import { primaryGroup } from '#protocols/primary-backup/node/group.ts';
+import { raftGroup } from '#protocols/raft/node/group.ts';
+import { zabGroup } from '#protocols/zab/node/group.ts';
+import { shardApplication, type Machine } from './machine.ts';
+import { hasPrimaries, storeConfig, type Replication, type StoreConfig } from './settings.ts';
+import { MONITOR, topologyOf } from './topology.ts';
+
+/** The disk of a storage node is that of its log. */
+export interface LogDisk {
+  readonly kind: 'server';
+}
+
+export type ShardLog = Group<unknown, unknown, LogDisk, Machine, never>;
+
+/** ZAB elects a new leader when an epoch's counter is full, so the store uses the longest epochs that a zxid allows. */
+const ZAB_COUNTER_LIMIT = 99_998;
+
+const primary = primaryGroup(shardApplication, { copiesAutomatically: true });
+
+const LOGS: { readonly [replication in Replication]: unknown } = {
+  raft: raftGroup(shardApplication),
+  'multi-paxos': multiPaxosGroup(shardApplication),
+  zab: zabGroup(shardApplication, { counterLimit: ZAB_COUNTER_LIMIT }),
+  'primary-sync': primary,
+  'primary-async': primary,
+};
+
+export function logOf(env: Pick<Env, 'config'>): ShardLog {
+  return LOGS[storeConfig(env).replication] as ShardLog;
+}
+
+/**
+ * A synchronous primary waits until a majority of the copies have synced an entry. An asynchronous one acknowledges it
+ * at once, and syncs and ships its log at intervals.
+ */
+function primaryConfig({ replication, copies, replicationLag, failureTimeout }: StoreConfig): Env['config'] {
+  const commit =
+    replication === 'primary-sync'
+      ? { synchronous_standby_names: `ANY ${Math.floor(copies / 2)} (*)` }
+      : { synchronous_commit: 'off', wal_writer_delay: `${replicationLag}ms` };
+  return { ...commit, failover: 'monitor', failoverTimeout: failureTimeout, rejoin: 'rollback' };
+}
+
+/** The environment of this node's member of a shard's log. The monitor is a member of every primary-backup group. */
+export function logEnv(env: Env, shard: number): Env {
+  const config = storeConfig(env);
+  const copies = topologyOf(env.config).shards[shard]!;
+  if (!hasPrimaries(config)) return { ...env, servers: copies, clients: [] };
+  return { ...env, servers: [...copies, MONITOR], clients: [], config: { ...env.config, ...primaryConfig(config) } };
+}

@@ -1,0 +1,39 @@
+/** The notes, claims and rules of routers, storage nodes and the monitor. */
+import type { NodeId, OpId } from '#model/protocol.ts';
+import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
+
+export type StoreRule = 'apply-once';
+
+export const SOURCES = {
+  routing: 'Raft §6.2',
+  sessions: 'Raft §6.3',
+  reads: 'Raft §6.4',
+  batching: 'Raft §10.2.2',
+  overload: 'Site Reliability Engineering, ch. 21',
+} as const;
+
+const note = noteTable<{ id: OpId; key: string; shard: string; to: NodeId; node: NodeId }, StoreRule>();
+
+export const STORE_NOTES = {
+  'routes-call': note<'id' | 'key' | 'shard' | 'to'>(SOURCES.routing),
+  'resends-call': note<'id' | 'to'>(SOURCES.routing, 'apply-once'),
+  'router-budget-spent': note<'count'>(SOURCES.overload),
+  'drops-expired-requests': note<'count'>(SOURCES.overload),
+  'redirects-call': note<'id', { leader: NodeId | null }>(SOURCES.routing),
+  'drops-duplicate-call': note<'id'>(SOURCES.overload),
+  'reads-own-copy': note<'id' | 'key'>(SOURCES.reads),
+  'proposes-batch': note<'count'>(SOURCES.batching),
+  'answers-batch': note<'count'>(SOURCES.batching),
+  'suspects-node': notable(note<'node' | 'silence'>(SOURCES.routing)),
+  'hears-node-again': notable(note<'node'>(SOURCES.routing)),
+};
+
+export type StoreNotes = ParamsOf<typeof STORE_NOTES>;
+
+/** For each leader's tenure, the version of its last write that a copy has. */
+export type History = { readonly [tenure: string]: number };
+
+export interface StoreClaims {
+  /** A leader starts to serve its shard, with the writes in `history`. */
+  'takes-over': { shard: number; epoch: number; tenure: string; history: History };
+}

@@ -1,0 +1,86 @@
+/** A router turns a user's request into calls to the shard that owns its key. Its own work takes no time. */
+import { EMPTY_SORTED, valueAt } from '#base/sorted-map.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { NodeCode } from '#protocols/kit/node/code.ts';
+import { responseTo, type LoadResponse } from '#protocols/load/node/wire.ts';
+import { answerProbe, isProbe } from '#protocols/proxy/node/wire.ts';
+import {
+  endCall,
+  MAX_TOKENS,
+  replaceLeader,
+  RESEND_INTERVAL_MS,
+  resendOverdue,
+  retryCall,
+  startCall,
+} from './calls.ts';
+import { RouterTurn, type Job, type RouterState } from './router-state.ts';
+import { storeConfig } from './settings.ts';
+import { topologyOf } from './topology.ts';
+import type { Item, Message, Reply } from './wire.ts';
+
+export const routerCode: NodeCode<RouterState, Message, never> = {
+  boot(env) {
+    const { routers, shards } = topologyOf(env.config);
+    const [tag, leaders] = [routers.indexOf(env.self), shards.map((copies) => copies[0]!)];
+    const idle = { jobs: EMPTY_SORTED, avoided: {}, tokens: MAX_TOKENS, isTimerSet: false };
+    return [{ kind: 'server', role: 'router', env, tag, leaders, ...idle }, []];
+  },
+  step(before, input) {
+    const turn = new RouterTurn(before, input.clock);
+    const { state } = turn;
+    if (input.type === 'message') onMessage(turn, input.from, input.message);
+    else if (input.type === 'timer') {
+      state.isTimerSet = false;
+      resendOverdue(turn);
+    }
+    if (!state.isTimerSet && state.jobs.size > 0) {
+      state.isTimerSet = true;
+      turn.setTimer('resend', RESEND_INTERVAL_MS);
+    }
+    return turn.end();
+  },
+};
+
+function onMessage(turn: RouterTurn, from: NodeId, message: Message): void {
+  if (message.type === 'Request') onRequest(turn, from, message as Job['request']);
+  else if (message.type === 'Replies') for (const reply of message.replies) onReply(turn, from, reply);
+  else if (message.type === 'Ping') turn.send(from, { type: 'Pong', epoch: null });
+  else if (isProbe(message)) turn.send(from, answerProbe(message, true, turn.state.jobs.size));
+}
+
+function onRequest(turn: RouterTurn, from: NodeId, request: Job['request']): void {
+  const { state, clock } = turn;
+  const { payload, deadline } = request;
+  if (deadline <= clock) return turn.note('drops-expired-requests', { count: 1 });
+  state.tokens = Math.min(MAX_TOKENS, state.tokens + storeConfig(state.env).routerRetryBudget);
+  startCall(turn, from, request, payload.op === 'update' ? { op: 'get', key: payload.key } : payload);
+}
+
+/** Tags start again after a restart, so the id must match too. */
+function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): void {
+  const job = valueAt(turn.state.jobs, tag);
+  if (job === undefined || job.call.id !== id) return;
+  switch (outcome.status) {
+    case 'ok':
+      return onResult(turn, job, outcome.item);
+    case 'not-leader':
+      replaceLeader(turn, job.shard, from, outcome.leader);
+      return retryCall(turn, outcome.mayHaveRun ? job : { ...job, inDoubt: job.inDoubt - 1 }, outcome.leader !== null);
+    case 'overloaded':
+      return respond(turn, job, job.call.command.op === 'put' && job.inDoubt > 1 ? 'failed' : 'refused', null);
+    case 'expired':
+      return respond(turn, job, 'failed', null);
+  }
+}
+
+function onResult(turn: RouterTurn, job: Job, item: Item | null): void {
+  const { from, request, call } = job;
+  if (request.payload.op !== 'update' || call.command.op === 'put') return respond(turn, job, 'ok', item);
+  endCall(turn, job);
+  startCall(turn, from, request, { ...request.payload, op: 'put' });
+}
+
+function respond(turn: RouterTurn, job: Job, status: LoadResponse['status'], item: Item | null): void {
+  endCall(turn, job);
+  turn.send(job.from, responseTo(job.request, turn.state.env.self, status, item));
+}

@@ -1,0 +1,94 @@
+/** The store's settings. Where a setting can be switched off, 0 does that. */
+import { POOL_SETTINGS } from '#balancing/settings.ts';
+import type { Env, Setting } from '#model/protocol.ts';
+import { settingErrors } from '#protocols/kit/node/setting-error.ts';
+import { GENERATOR_SETTINGS, WORK_SETTINGS } from '#protocols/load/node/settings.ts';
+import { PROXY_SETTINGS } from '#protocols/proxy/node/settings.ts';
+
+export const REPLICATIONS = ['raft', 'multi-paxos', 'zab', 'primary-sync', 'primary-async'] as const;
+export type Replication = (typeof REPLICATIONS)[number];
+
+/** The cost of an event grows with the number of nodes. */
+export const MAX_NODES = 40;
+export const MAX_SHARDS = 12;
+export const MAX_COPIES = 5;
+export const MAX_ROUTERS = 6;
+
+const count = <K extends string>(key: K, value: number, min: number, max: number, unit = '') =>
+  ({ key, kind: 'number', value, min, max, unit }) as const;
+const time = <K extends string>(key: K, value: number, min = 0) => count(key, value, min, 60_000, 'ms');
+const choice = <K extends string, const O extends readonly [string, ...string[]]>(key: K, options: O) =>
+  ({ key, kind: 'choice', value: options[0], options }) as const;
+
+export const OWN_SETTINGS = [
+  choice('replication', REPLICATIONS),
+  count('shards', 3, 1, MAX_SHARDS),
+  count('copies', 3, 1, MAX_COPIES),
+  count('routers', 3, 1, MAX_ROUTERS),
+  choice('workload', ['ycsb-a', 'ycsb-b', 'ycsb-c', 'ycsb-d', 'ycsb-f', 'custom']),
+  choice('readFrom', ['leader', 'any']),
+  time('linger', 10),
+  time('diskLatency', 5),
+  time('replicationLag', 30, 1),
+  count('snapshotEvery', 64, 1, 200),
+  time('routerTimeout', 300, 1),
+  count('routerRetryBudget', 10, 0, 100, '%'),
+  { key: 'dropDuplicates', kind: 'switch', value: true },
+  time('pingInterval', 200, 10),
+  time('failureTimeout', 600, 100),
+] as const satisfies readonly Setting[];
+
+type ValueOf<S> = S extends { readonly options: readonly (infer O)[] }
+  ? O
+  : S extends { readonly kind: 'switch' }
+    ? boolean
+    : number;
+
+export type StoreConfig = { readonly [S in (typeof OWN_SETTINGS)[number] as S['key']]: ValueOf<S> };
+
+/** The settings must be complete, as they are in an `Env`. */
+export function storeConfig({ config }: Pick<Env, 'config'>): StoreConfig {
+  return config as StoreConfig;
+}
+
+const BALANCER_KEYS: readonly string[] = ['algorithm', 'maxConnections', 'responseTimeout', 'check', 'checkInterval'];
+const SHARED_DEFAULTS: Env['config'] = { serviceTime: 1, serviceDistribution: 'exponential', keyDistribution: 'zipf' };
+
+export const STORE_SETTINGS: readonly Setting[] = [
+  ...OWN_SETTINGS,
+  ...[...GENERATOR_SETTINGS, ...WORK_SETTINGS, ...POOL_SETTINGS.filter(({ key }) => BALANCER_KEYS.includes(key))].map(
+    (setting) => ({ ...setting, value: SHARED_DEFAULTS[setting.key] ?? setting.value }) as Setting,
+  ),
+];
+
+const defaultsOf = (settings: readonly Setting[]): Env['config'] =>
+  Object.fromEntries(settings.map(({ key, value }) => [key, value]));
+
+const DEFAULTS = defaultsOf(STORE_SETTINGS);
+
+export function withDefaults(config: Env['config']): Env['config'] {
+  return { ...DEFAULTS, ...config };
+}
+
+/** The balancer's other settings. It may send a write to a second router, because a shard applies each write once. */
+export const FIXED_BALANCER_CONFIG: Env['config'] = {
+  ...defaultsOf(PROXY_SETTINGS),
+  tries: 2,
+  retryOn: 'connect-error, connect-timeout, reset, timeout',
+  retryNonIdempotent: 'on',
+};
+
+/** What can be wrong with the settings. `strings/errors.ts` has the messages. */
+export interface SettingProblems {
+  tooManyNodes(nodes: number, limit: number): string;
+  primaryNeedsReplica(replication: Replication): string;
+  timeoutBelowPing(failureTimeout: number, pingInterval: number): string;
+  writesNeedCustom(workload: string): string;
+  wrongNodes(expected: readonly string[]): string;
+}
+
+export const settingError = settingErrors<SettingProblems>();
+
+export function hasPrimaries({ replication }: StoreConfig): boolean {
+  return replication === 'primary-sync' || replication === 'primary-async';
+}

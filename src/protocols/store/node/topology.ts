@@ -1,0 +1,54 @@
+/** The nodes that follow from the settings: `lb1`, the routers `r1`…, the copies `s1a`, `s1b`… of each shard, and `monitor`. */
+import { cachedPerObject } from '#balancing/cached.ts';
+import type { Env, NodeId } from '#model/protocol.ts';
+import { generatorConfig } from '#protocols/load/node/settings.ts';
+import { hasPrimaries, MAX_NODES, settingError, storeConfig, withDefaults } from './settings.ts';
+
+export const BALANCER: NodeId = 'lb1';
+export const MONITOR: NodeId = 'monitor';
+
+export interface Topology {
+  readonly routers: readonly NodeId[];
+  /** The copies of each shard. The code identifies a shard by its index here. */
+  readonly shards: readonly (readonly NodeId[])[];
+  /** The value for `Scenario.servers`. */
+  readonly servers: readonly NodeId[];
+}
+
+const times = <T>(length: number, make: (index: number) => T): readonly T[] =>
+  Array.from({ length }, (_, index) => make(index));
+
+export const shardName = (shard: number): string => `s${shard + 1}`;
+
+/** Returns null for a node that stores no data. */
+export function shardOfNode(node: NodeId): number | null {
+  return /^s\d+[a-z]$/.test(node) ? Number.parseInt(node.slice(1)) - 1 : null;
+}
+
+export const topologyOf = cachedPerObject((given: Env['config']): Topology => {
+  const config = storeConfig({ config: withDefaults(given) });
+  const routers = times(config.routers, (index) => `r${index + 1}`);
+  const shards = times(config.shards, (shard) => times(config.copies, (copy) => shardName(shard) + 'abcde'[copy]!));
+  return { routers, shards, servers: [BALANCER, ...routers, ...shards.flat(), MONITOR] };
+});
+
+/** Throws a `SettingError` if the store cannot be built with these settings. */
+export function checkSettings(env: Env): void {
+  const config = storeConfig(env);
+  const { servers } = topologyOf(env.config);
+  if (servers.length > MAX_NODES) throw settingError('tooManyNodes', servers.length, MAX_NODES);
+  if (servers.join() !== env.servers.join()) throw settingError('wrongNodes', servers);
+  if (hasPrimaries(config) && config.copies < 2) throw settingError('primaryNeedsReplica', config.replication);
+  if (config.failureTimeout <= config.pingInterval)
+    throw settingError('timeoutBelowPing', config.failureTimeout, config.pingInterval);
+  if (generatorConfig(env).writes > 0 && config.workload !== 'custom')
+    throw settingError('writesNeedCustom', config.workload);
+}
+
+export type Role = 'balancer' | 'router' | 'storage' | 'monitor';
+
+export function roleOf(server: NodeId): Role {
+  if (server === BALANCER) return 'balancer';
+  if (server === MONITOR) return 'monitor';
+  return /^r\d/.test(server) ? 'router' : 'storage';
+}

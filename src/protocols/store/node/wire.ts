@@ -1,0 +1,69 @@
+/** The store's commands and messages. Users, the balancer and routers exchange the load generator's messages. */
+import type { Millis, NodeId, OpId } from '#model/protocol.ts';
+import type { LoadRequest } from '#protocols/load/node/wire.ts';
+import type { ProxyMessage } from '#protocols/proxy/node/wire.ts';
+
+/** What a key holds. It is the result of a read, and of the write that stored it. */
+export type Item = {
+  /** Every write stores its own request id, so a read shows which write it saw. */
+  readonly value: OpId;
+  /** It increases with every write to the shard, and never falls behind the leader's clock. */
+  readonly version: number;
+  /** The shard and the tenure of the leader that stored it. */
+  readonly shard: number;
+  readonly tenure: string;
+};
+
+export type Get = { readonly op: 'get'; readonly key: string };
+
+/** `client` is the index of a load generator, and `number` and `oldest` are as in `NewRequest`. */
+export type Put = {
+  readonly op: 'put';
+  readonly key: string;
+  readonly value: OpId;
+  readonly client: number;
+  readonly number: number;
+  readonly oldest: number;
+};
+
+/** The payload of a user's request. An `update` reads the key and then writes it. */
+export type Operation = Get | Put | (Omit<Put, 'op'> & { readonly op: 'update' });
+
+export type Command = Get | Put;
+
+export type Outcome =
+  | { readonly status: 'ok'; readonly item: Item | null }
+  /** The client has stopped waiting for this write, so the shard no longer knows whether it has applied it. */
+  | { readonly status: 'expired' }
+  /** The node is not the leader. `mayHaveRun` is true if it had proposed the command while it still was. */
+  | { readonly status: 'not-leader'; readonly leader: NodeId | null; readonly mayHaveRun: boolean }
+  /** The node's queue rejected the call. */
+  | { readonly status: 'overloaded' };
+
+/** A command on its way to a shard. `user`, `sequence` and `attempt` determine its service time. */
+export type Call = Pick<LoadRequest, 'id' | 'user' | 'sequence' | 'attempt'> & {
+  readonly type: 'Call';
+  /** No two senders use the same tag, and a resent call keeps its tag. */
+  readonly tag: number;
+  readonly deadline: Millis | null;
+  readonly command: Command;
+};
+
+/** A tag is a multiple of this plus the sender's index. */
+export const SENDERS = 8;
+
+export type Reply = { readonly id: OpId; readonly tag: number; readonly outcome: Outcome };
+
+export type Message =
+  | ProxyMessage
+  | Call
+  /** A leader sends one message per router for all calls of a log entry. */
+  | { readonly type: 'Replies'; readonly replies: readonly Reply[] }
+  | { readonly type: 'Log'; readonly message: unknown }
+  | { readonly type: 'Ping' }
+  /** `epoch` is null unless the sender is the leader of its shard. */
+  | { readonly type: 'Pong'; readonly epoch: number | null };
+
+export function replyTo({ id, tag }: Call, outcome: Outcome): Message {
+  return { type: 'Replies', replies: [{ id, tag, outcome }] };
+}

@@ -1,0 +1,41 @@
+/** What the users ask for: the core workloads of YCSB, except for E, because the store has no scans. */
+import { randomAt, streamNamed } from '#base/named-random.ts';
+import type { Env } from '#model/protocol.ts';
+import type { NewRequest, Workload } from '#protocols/load/node/generator-state.ts';
+import { generatorConfig } from '#protocols/load/node/settings.ts';
+import { uriOf } from '#protocols/load/node/users.ts';
+import { storeConfig } from './settings.ts';
+import { BALANCER } from './topology.ts';
+import type { Operation } from './wire.ts';
+
+const WRITES = streamNamed('store writes');
+const WRITE_PERCENT = { 'ycsb-a': 50, 'ycsb-b': 5, 'ycsb-c': 0, 'ycsb-f': 50 } as const;
+/** Workload D inserts with 5 % of its requests. */
+const INSERT_EVERY = 20;
+const TARGETS = [BALANCER];
+
+const choose: NonNullable<Workload<Operation>['choose']> = (env, user, sequence, number) => {
+  const { workload } = storeConfig(env);
+  const { keys, writes } = generatorConfig(env);
+  const uri = uriOf(env, user, sequence);
+  if (workload !== 'ycsb-d') {
+    const percent = workload === 'custom' ? writes : WRITE_PERCENT[workload];
+    return { method: 100 * randomAt(env.seed!, WRITES, user, sequence) < percent ? 'POST' : 'GET', uri };
+  }
+  // Clients take turns to number the new keys. A read counts the key's rank back from the newest one.
+  const newest = keys + Math.floor(number / INSERT_EVERY) * env.clients.length - env.clients.indexOf(env.self);
+  if (number % INSERT_EVERY === 0) return { method: 'POST', uri: `/k${newest}` };
+  return { method: 'GET', uri: `/k${Math.max(1, newest + 1 - Number(uri.slice('/k'.length)))}` };
+};
+
+function payload({ id, method, uri, number, oldest }: NewRequest, env: Env): Operation {
+  const key = uri.slice(1);
+  if (method === 'GET') return { op: 'get', key };
+  const op = storeConfig(env).workload === 'ycsb-f' ? 'update' : 'put';
+  return { op, key, value: id, client: env.clients.indexOf(env.self), number, oldest };
+}
+
+/** A single `get /cart` reads the key `cart`, and `post /cart` writes it. */
+export function storeWorkload(parse: Workload<Operation>['parse']): Workload<Operation> {
+  return { parse, targets: () => TARGETS, choose, payload, operation: (request) => request.payload };
+}

@@ -1,0 +1,151 @@
+import { describe, expect, test } from 'vitest';
+import { assembleNew } from '#app/share/start-problem.ts';
+import { pluginFor } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
+import { countBetween } from '#testing/measured-run.ts';
+import { failuresOf, measureStore, notesNamed, playStore, type StoreMoment } from '#testing/store-run.ts';
+import { sweep } from '#testing/sweep.ts';
+import plugin from './index.ts';
+import { logOf } from './node/logs.ts';
+import { STORE_NOTES } from './node/notes.ts';
+import { REPLICATIONS } from './node/settings.ts';
+import { replicaIn } from './node/state.ts';
+import type { Item, Operation } from './node/wire.ts';
+import { storeScenario } from './scenarios/scenarios.ts';
+import { LOG_CHECKERS } from './verify/log-checkers.ts';
+
+const effectsOf = (moments: readonly StoreMoment[]) => moments.flatMap(({ effects }) => effects);
+const resultsOf = (moments: readonly StoreMoment[]) =>
+  effectsOf(moments).flatMap((effect) => (effect.type === 'reply' ? [effect.result as Item | null] : []));
+const operationsOf = (moments: readonly StoreMoment[]) =>
+  effectsOf(moments).flatMap((effect) => (effect.type === 'invoke' ? [effect.command as Operation] : []));
+
+function machineOf(moments: readonly StoreMoment[], node: string) {
+  const { env, log } = replicaIn(moments.at(-1)!.world.nodes[node]!.state)!;
+  return logOf(env).machine(log);
+}
+
+describe('every kind of replication', () => {
+  sweep(REPLICATIONS)('%s serves all requests through a leader crash, and the copies converge', (replication) => {
+    const plan = '1s crash leader:s2\n3s restart crashed:s2\n4s request c1 load off';
+    const moments = playStore(storeScenario({ replication, shards: 2, rate: 100, snapshotEvery: 8 }, plan), 5_500);
+    const crashed = moments.find(({ choice }) => choice?.type === 'crash')!.node;
+    expect(crashed).toMatch(/^s2[abc]$/);
+    const outcomes = effectsOf(moments).flatMap((effect) => (effect.type === 'reply' ? [effect.outcome] : []));
+    expect(outcomes).toEqual(operationsOf(moments).map(() => 'ok'));
+    expect(machineOf(moments, 's2a').items.size).toBeGreaterThan(20);
+    for (const node of ['s2b', 's2c']) expect(machineOf(moments, node).items).toEqual(machineOf(moments, 's2a').items);
+    expect(notesNamed(moments, 'suspects-node').map(({ node }) => node)).toEqual([crashed]);
+    expect(notesNamed(moments, 'hears-node-again')).toEqual([{ node: crashed }]);
+  });
+
+  sweep(REPLICATIONS)('%s has a text for every note, and a view of every node and message', (replication) => {
+    const scenario = storeScenario({ replication, shards: 1, rate: 20 }, '700ms crash leader:s1');
+    const { strings, views, notes, observer } = pluginFor(plugin, scenario);
+    const moments = playStore(scenario, 2_000);
+    for (const { node, effects, world } of moments) {
+      if (node !== null) expect(views.en.node(world.nodes[node]!, node).role).not.toBe('');
+      for (const effect of effects) {
+        if (effect.type === 'send') expect(views.en.message(effect.message).label).not.toBe('');
+        if (effect.type !== 'note') continue;
+        expect(notes[effect.note], effect.note).toBeDefined();
+        expect(JSON.stringify(strings.en.notes[effect.note]!(effect.with, node!))).not.toMatch(/undefined|NaN/);
+      }
+    }
+    const observed = observer.initial(scenario);
+    expect(views.en.cluster!(observed).columns!.flat().toSorted()).toEqual(scenario.servers.toSorted());
+    expect(views.en.panels(moments.at(-1)!, observed)).toMatchObject([{ rows: { length: 7 } }]);
+    expect(Object.keys(LOG_CHECKERS[replication].notes).filter((name) => name in STORE_NOTES)).toEqual([]);
+  });
+});
+
+test('the scenario’s read returns its write', () => {
+  const { scenario, until } = plugin.scenarios[0]!;
+  expect(resultsOf(playStore(scenario, until)).map((item) => item?.value)).toEqual(['c1.1', 'c1.1']);
+});
+
+test('a write that is sent again is applied once', () => {
+  const plan = `400ms request c1 get /x
+    500ms cut leader:s1>r1
+    500ms request c1 post /x
+    900ms heal`;
+  const moments = playStore(storeScenario({ shards: 1, routers: 1 }, plan), 2_000);
+  expect(notesNamed(moments, 'answers-batch').length).toBeGreaterThan(2);
+  // The version follows the clock of the leader that first applied the write.
+  expect(resultsOf(moments)).toHaveLength(2);
+  expect(resultsOf(moments)[1]!.version).toBeLessThan(600 * 100);
+});
+
+test('a shard forgets the results of writes that can no longer be retried', () => {
+  const moments = playStore(storeScenario({ shards: 1, rate: 200, startAfter: 400 }), 1_500);
+  expect(machineOf(moments, 's1a').sessions[0]!.receipts.size).toBeLessThan(15);
+});
+
+test('group commit puts several calls into one entry', () => {
+  const sizes = (linger: number) =>
+    notesNamed(playStore(storeScenario({ shards: 1, rate: 400, startAfter: 400, linger }), 700), 'proposes-batch');
+  expect(new Set(sizes(0).map(({ count }) => count))).toEqual(new Set([1]));
+  expect(sizes(10).length).toBeLessThan(sizes(0).length / 3);
+});
+
+test('a monitor that is cut off suspects nodes that are up', () => {
+  const moments = playStore(storeScenario({ shards: 1 }, '0ms cut monitor-r2'), 1_000);
+  expect(notesNamed(moments, 'suspects-node').map(({ node }) => node)).toEqual(['r2']);
+});
+
+test('requests survive the crash of a router', () => {
+  const run = measureStore(storeScenario({ shards: 1, rate: 200 }, '1s crash r2'), 2_000);
+  expect(run.ok + run.open).toBe(run.begun);
+  expect(countBetween(run, 'ok', 1_000, 2_000)).toBeGreaterThan(150);
+  expect(failuresOf(run)).toEqual({});
+});
+
+describe('workloads', () => {
+  const operations = (config: Scenario['config']) =>
+    operationsOf(playStore(storeScenario({ rate: 4_000, ...config }, '0ms crash lb1'), 200));
+
+  test.each([
+    ['ycsb-a', 'put', 0.5],
+    ['ycsb-b', 'put', 0.05],
+    ['ycsb-c', 'get', 1],
+    ['ycsb-d', 'put', 0.05],
+    ['ycsb-f', 'update', 0.5],
+  ])('%s has the share of %s that YCSB defines', (workload, op, share) => {
+    const all = operations({ workload });
+    expect(all.filter((one) => one.op === op).length / all.length).toBeCloseTo(share, 1);
+  });
+
+  test('D inserts new keys and mostly reads the latest', () => {
+    const all = operations({ workload: 'ycsb-d' });
+    const inserted = all.filter(({ op }) => op === 'put').map(({ key }) => key);
+    expect(inserted).toEqual(inserted.map((_, index) => `k${1_001 + index}`));
+    expect(all.slice(400).filter(({ key }) => inserted.includes(key)).length).toBeGreaterThan(all.length / 5);
+  });
+
+  test('F reads a key before it writes it', () => {
+    const moments = playStore(storeScenario({ workload: 'ycsb-f' }, '500ms request c1 post /x'), 700);
+    expect(notesNamed(moments, 'routes-call')).toHaveLength(2);
+    expect(resultsOf(moments)).toMatchObject([{ value: 'c1.1' }]);
+  });
+});
+
+describe('bad input', () => {
+  const errorsOf = (settings: Scenario['config'], ...plan: string[]) =>
+    JSON.stringify(assembleNew(plugin, { settings, plan }).loadErrors);
+
+  test.each([
+    [{ shards: 12, copies: 5 }, 'the limit is 40'],
+    [{ replication: 'primary-sync', copies: 1 }, 'needs a replica'],
+    [{ pingInterval: 1_000 }, 'between two pings'],
+    [{ writes: 20 }, 'workload=custom'],
+  ])('%j is refused', (settings, reason) => {
+    expect(errorsOf(settings)).toContain(reason);
+  });
+
+  test('a plan can name the leader of a shard that exists', () => {
+    const lines = ['1s crash leader:s3', '1s cut leader:s1-r1', '1s request leader:s1 slowdown 2'];
+    expect(errorsOf({}, ...lines)).toBe('[]');
+    expect(errorsOf({}, '1s crash leader:s4')).toContain('leader:s4');
+    expect(errorsOf({}, '1s request r1 slowdown 2')).toContain('not a command for r1');
+  });
+});

@@ -1,0 +1,82 @@
+/** The protocol: load generators, a balancer, routers, the copies of each shard, and a monitor. */
+import type { Connections, Env, NodeId, Protocol } from '#model/protocol.ts';
+import type { NodeCode } from '#protocols/kit/node/code.ts';
+import { protocolOf } from '#protocols/kit/protocol.ts';
+import { generatorCode } from '#protocols/load/node/generator.ts';
+import { parseLoadCommand, parseSlowdown } from '#protocols/load/text/commands.ts';
+import { balancerCode } from '#protocols/proxy/node/balancer.ts';
+import { readProxyConfig } from '#protocols/proxy/node/settings.ts';
+import { proxyConnections } from '#protocols/proxy/node/wire.ts';
+import { resolveOperatorCommand } from '#protocols/proxy/text/commands.ts';
+import { logOf, type LogDisk } from './node/logs.ts';
+import { monitorCode } from './node/monitor.ts';
+import { routerCode } from './node/router.ts';
+import { FIXED_BALANCER_CONFIG, MAX_COPIES, MAX_ROUTERS, MAX_SHARDS, STORE_SETTINGS } from './node/settings.ts';
+import { replicaIn, type Durable, type ServerState, type State } from './node/state.ts';
+import { storageCode } from './node/storage.ts';
+import { checkSettings, roleOf, shardName, shardOfNode, topologyOf, type Role } from './node/topology.ts';
+import type { Message, Operation } from './node/wire.ts';
+import { storeWorkload } from './node/workload.ts';
+import { storeError } from './strings/errors.ts';
+import { checkOperation, isOperation } from './text/commands.ts';
+
+const proxyConfigOf = ({ config }: Env) =>
+  readProxyConfig({ config: { ...FIXED_BALANCER_CONFIG, ...config } }, topologyOf(config).routers);
+
+/** Each role's code only ever gets its own state and disk. */
+const CODE = {
+  balancer: balancerCode(proxyConfigOf, resolveOperatorCommand),
+  router: routerCode,
+  storage: storageCode(parseSlowdown),
+  monitor: monitorCode,
+} as unknown as { readonly [role in Role]: NodeCode<ServerState, Message, LogDisk> };
+
+const front = proxyConnections<State, Message>((state) =>
+  state.kind === 'server' && state.role === 'balancer' ? state.nodes : undefined,
+);
+
+/** The balancer's connections to the routers, and those within each shard if its log has any. */
+const connections: Connections<State, Message> = {
+  ...front,
+  channel(message, sender) {
+    if (message.type !== 'Log') return front.channel(message, sender);
+    return logOf(sender.env).connections?.channel(message.message, replicaIn(sender)?.log) ?? 'datagram';
+  },
+  peers(state) {
+    const replica = replicaIn(state);
+    return (replica === null ? undefined : logOf(state.env).connections?.peers(replica.log)) ?? front.peers(state);
+  },
+};
+
+function shardOf(node: NodeId): string | null {
+  const shard = shardOfNode(node);
+  return shard === null ? null : shardName(shard);
+}
+
+export const store: Protocol<State, Message, Durable> = {
+  ...protocolOf({
+    name: 'store',
+    settings: STORE_SETTINGS,
+    usesSeed: true,
+    // `checkSettings` applies the real limit on nodes, and explains it.
+    limits: { servers: 2 * MAX_SHARDS * MAX_COPIES + MAX_ROUTERS + 3, clients: 5, inbox: 1_024 },
+    nodes: (config) => ({ servers: topologyOf(config).servers }),
+    connections,
+    operates: isOperation,
+    checkOperation,
+    server: {
+      boot(env, disk: LogDisk | null, clock) {
+        checkSettings(env);
+        return CODE[roleOf(env.self)].boot(env, disk, clock);
+      },
+      step: (state: ServerState, input) => CODE[state.role].step(state, input),
+      leads: (state) => replicaIn(state)?.tenure?.epoch ?? null,
+    },
+    client: generatorCode<Operation, Message>(storeWorkload(parseLoadCommand)),
+    format(): LogDisk {
+      throw storeError((strings) => strings.noDisks);
+    },
+    inputError: storeError,
+  }),
+  shardOf,
+};

@@ -1,0 +1,29 @@
+/** Explanations of the notes of routers, storage nodes and the monitor. */
+import { groupedQuantity } from '#base/english.ts';
+import { noteTexts } from '#protocols/kit/strings/texts.ts';
+import type { StoreNotes } from '#protocols/store/node/notes.ts';
+
+export const notesEnglish = noteTexts<StoreNotes>({
+  'routes-call': ({ id, key, shard, to }, node) => `${node} sends ${id} to ${to}
+    The key ${key} belongs to shard ${shard}.`,
+  'resends-call': ({ id, to }, node) => `${node} sends ${id} again, to ${to}
+    The previous call timed out, or the node could not serve it.`,
+  'router-budget-spent': ({ count }, node) => `${node} does not resend ${groupedQuantity(count, 'overdue call')}
+    Its retry budget is used up, so it keeps waiting for the replies.`,
+  'drops-expired-requests': ({ count }, node) => `${node} drops ${groupedQuantity(count, 'request')}
+    The deadline has passed, so no user is waiting for a response.`,
+  'redirects-call': ({ id, leader }, node) => `${node} rejects ${id}
+    It is not serving as the leader, and ${leader === null ? 'does not know of one' : `refers the router to ${leader}`}.`,
+  'drops-duplicate-call': ({ id }, node) => `${node} ignores a second copy of ${id}
+    The first one is still waiting, and will get a reply.`,
+  'reads-own-copy': ({ id, key }, node) => `${node} reads ${key} for ${id}
+    It answers from its own copy, which may lack the latest writes.`,
+  'proposes-batch': ({ count }, node) => `${node} proposes ${groupedQuantity(count, 'call')}
+    The calls that it has collected become one entry of the shard’s log.`,
+  'answers-batch': ({ count }, node) => `${node} answers ${groupedQuantity(count, 'call')}
+    It has applied their log entry.`,
+  'suspects-node': ({ node: other, silence }, node) => `${node} considers ${other} down
+    It has had no response for ${Math.round(silence)} ms. The node may also be paused or cut off.`,
+  'hears-node-again': ({ node: other }, node) => `${node} considers ${other} up again
+    The node has responded to a ping.`,
+});

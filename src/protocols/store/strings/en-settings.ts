@@ -1,0 +1,52 @@
+/** English strings for the store's own settings. */
+import { titledTexts } from '#protocols/kit/strings/texts.ts';
+import type { StoreConfig } from '#protocols/store/node/settings.ts';
+
+export const settingsEnglish = titledTexts<keyof StoreConfig>({
+  replication: `Replication
+    How the copies of a shard agree on its log.`,
+  shards: `Shards
+    The number of shards that own keys at the start. They are named s1, s2 and so on.`,
+  copies: `Copies
+    The number of nodes per shard. Those of s1 are named s1a, s1b and so on.`,
+  routers: `Routers
+    The number of routers, which pass each request to the shard that owns its key.`,
+  workload: `Workload
+    The mix of reads and writes. With a custom workload you choose the share of writes.`,
+  readFrom: `Read from
+    The leader passes reads through its log. Any other copy answers from its own state, which may be stale.`,
+  linger: `Group commit delay
+    How long a leader collects calls before it proposes them as one log entry. With 0, each call is its own entry.`,
+  diskLatency: `Disk latency
+    How long an fsync of the log takes. The lab’s Raft followers and Multi-Paxos sync instantly.`,
+  replicationLag: `Asynchronous replication lag
+    How long an asynchronous primary waits before it syncs new entries and sends them to its replicas.`,
+  snapshotEvery: `Snapshot interval
+    Raft, Multi-Paxos and ZAB compact their logs after this many entries. A primary drops what its replicas have.`,
+  routerTimeout: `Router timeout
+    How long a router waits for a shard before it sends the call again.`,
+  routerRetryBudget: `Router retry budget
+    Resends after a timeout, as a share of a router’s requests. With 0 there is no limit.`,
+  dropDuplicates: `Drop duplicate calls
+    A storage node ignores a resent call while the first one is still waiting.`,
+  pingInterval: `Ping interval
+    How often the monitor pings every node.`,
+  failureTimeout: `Failure timeout
+    How long a node may be silent before the monitor considers it down, and replaces it if it is a primary.`,
+});
+
+export const valuesEnglish: { readonly [value in Extract<StoreConfig[keyof StoreConfig], string>]: string } = {
+  raft: 'Raft',
+  'multi-paxos': 'Multi-Paxos',
+  zab: 'ZAB',
+  'primary-sync': 'synchronous primary-backup',
+  'primary-async': 'asynchronous primary-backup',
+  'ycsb-a': 'YCSB A: 50 % updates',
+  'ycsb-b': 'YCSB B: 5 % updates',
+  'ycsb-c': 'YCSB C: reads only',
+  'ycsb-d': 'YCSB D: 5 % inserts, reads of the latest keys',
+  'ycsb-f': 'YCSB F: 50 % read-modify-write',
+  custom: 'custom',
+  leader: 'the leader',
+  any: 'any copy',
+};

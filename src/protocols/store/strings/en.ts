@@ -1,0 +1,51 @@
+/** English strings for the store. The plugin adds those of the chosen log. */
+import { scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { loadEnglish } from '#protocols/load/strings/en.ts';
+import { proxySettingsEnglish, proxyValuesEnglish } from '#protocols/proxy/strings/en-settings.ts';
+import { proxyEnglish } from '#protocols/proxy/strings/en.ts';
+import type { StoreRule } from '#protocols/store/node/notes.ts';
+import { notesEnglish } from './en-notes.ts';
+import { settingsEnglish, valuesEnglish } from './en-settings.ts';
+
+const rules = titledTexts<StoreRule>({
+  'apply-once': `Apply each write once
+    A shard remembers the results of writes that may still be retried. Without this rule, a retry can overwrite a later write.`,
+});
+
+export const storeEnglish = {
+  name: 'The whole store',
+  system: 'The store',
+  promise: 'A balancer, routers and replicated shards serve many users as if there were one copy of each key.',
+  rules: { ...rules, ...loadEnglish.rules },
+  properties: loadEnglish.properties,
+  conditions: loadEnglish.conditions,
+  notes: { ...loadEnglish.notes, ...proxyEnglish.notes, ...notesEnglish },
+  scenarios: scenarioTexts({
+    'one-request': `One request through all the layers
+      A write passes the balancer and a router, and is replicated within its shard. A read then returns it.`,
+  }),
+  experiments: scenarioTexts({
+    standard: `1,000 users, and a leader crashes
+      The leader of s1 is down from 20 s to 40 s. Its requests wait for the election, and none fails.`,
+  }),
+  settings: { ...proxySettingsEnglish, ...loadEnglish.settings, ...settingsEnglish },
+  values: { ...proxyValuesEnglish, ...loadEnglish.values, ...valuesEnglish },
+  timers: {
+    ...loadEnglish.timers,
+    ...proxyEnglish.timers,
+    linger: 'group commit',
+    resend: 'check for overdue calls',
+    ping: 'next ping',
+  },
+  view: {
+    roles: { balancer: 'balancer', router: 'router', storage: 'copy', monitor: 'monitor', leader: 'leader' },
+    fields: { open: 'open requests', keys: 'keys', applied: 'applied index' },
+    legend: { request: 'request', reply: 'response', heartbeat: 'replication or ping' },
+    monitor: {
+      title: 'Monitor',
+      empty: 'The monitor is down.',
+      columns: ['Node', 'According to the monitor', 'Actually'],
+      states: { up: 'up', down: 'down', paused: 'paused', leader: 'leader' },
+    },
+  },
+};
