@@ -115,6 +115,22 @@ export interface MeasuredProperty {
   readonly at: Millis | null;
 }
 
+/** A response that a check found to be wrong. The violation text of `property` explains `params`. */
+export interface WrongAnswer {
+  readonly at: Millis;
+  readonly seq: number;
+  readonly property: string;
+  readonly params: Params;
+}
+
+/** They are counted whether or not the settings guarantee the property. */
+export interface WrongAnswers {
+  readonly total: number;
+  readonly byProperty: { readonly [property: string]: number };
+  /** In the order of their events. A plugin may list only the first ones of very many. */
+  readonly listed: readonly WrongAnswer[];
+}
+
 /** The counts cover the whole run, so that begun = ok + refused + failed + unknown + open. */
 export interface Report extends Counts {
   readonly open: number;
@@ -138,6 +154,8 @@ export interface Report extends Counts {
   /** Messages that were lost because too many were in flight to one node. */
   readonly overflowed: number;
   readonly properties: readonly MeasuredProperty[];
+  /** Present if the plugin checks every response. */
+  readonly wrongAnswers?: WrongAnswers;
   readonly marks: readonly Mark[];
   readonly events: number;
   /** Eight hex digits that depend on the time, outcome and latency of every request. */
@@ -202,6 +220,8 @@ export interface Measurable<S = unknown> {
   readonly counters: readonly string[];
   /** The requests that a client has begun and not ended. */
   openRequests(state: S): number;
+  /** Reads the wrong answers so far from the state of the plugin's observer. */
+  wrongAnswers?(observed: unknown): WrongAnswers;
   load(scenario: Scenario): LoadSummary;
   /** The same system under a steady open load, without the plan's later faults. */
   atRate(scenario: Scenario, rate: number): Scenario;

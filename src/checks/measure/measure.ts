@@ -75,6 +75,7 @@ export function* measuring(
     backlog: { queued: queued.at(-1)!, growing: isGrowing(queued, counts.sent) },
     overflowed: meter.overflowed,
     properties: run.properties(),
+    ...(measurable.wrongAnswers && { wrongAnswers: measurable.wrongAnswers(run.checkState.observed) }),
     marks,
     events: run.world.seq,
     checksum: meter.checksum(run.world),

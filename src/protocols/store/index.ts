@@ -4,13 +4,11 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import { pluginWithDefaults } from '#protocols/kit/plugin.ts';
 import type { GroupStrings } from '#protocols/kit/strings/group.ts';
 import { notesOfGroup } from '#protocols/kit/verify/group.ts';
-import { propertiesFromTable } from '#protocols/kit/verify/properties.ts';
-import { rulesIn } from '#protocols/kit/verify/rules.ts';
 import { measurableWith } from '#protocols/load/measurable.ts';
 import { GENERATOR_TIMERS } from '#protocols/load/node/generator-state.ts';
 import { WORK_TIMERS } from '#protocols/load/node/work-state.ts';
 import { loadCommands } from '#protocols/load/text/commands.ts';
-import { LOAD_NOTES, LOAD_RULES, loadProperties } from '#protocols/load/verify/properties.ts';
+import { LOAD_NOTES } from '#protocols/load/verify/properties.ts';
 import { multiPaxosGroupStrings } from '#protocols/multi-paxos/strings/group.ts';
 import { primaryGroupStrings } from '#protocols/primary-backup/strings/group.ts';
 import { PROXY_NOTES } from '#protocols/proxy/node/notes.ts';
@@ -26,7 +24,8 @@ import { store } from './store.ts';
 import { storeStrings } from './strings/strings.ts';
 import { gaugesOf } from './verify/gauges.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
-import { storeObserver, type Observed } from './verify/observer.ts';
+import { storeObserver, wrongAnswersIn, type Observed } from './verify/observer.ts';
+import { STORE_RULES, storeProperties } from './verify/properties.ts';
 import { storeView } from './view/view.ts';
 
 const LOG_STRINGS: { readonly [replication in Replication]: Localized<GroupStrings<unknown>> } = {
@@ -54,6 +53,7 @@ function stringsWith(replication: Replication) {
 
 const measurable = measurableWith<State>({
   gauges: gaugesOf,
+  wrongAnswers: wrongAnswersIn,
   queueModel: () => null,
   experiments: [STANDARD_RUN],
   titles: inEachLanguage((language) => storeStrings[language].experiments),
@@ -67,8 +67,8 @@ function pluginWith(replication: Replication): ProtocolPlugin {
     views: inEachLanguage(storeView),
     notes: { ...checker.notes, ...LOAD_NOTES, ...notesOfGroup(PROXY_NOTES), ...STORE_NOTES },
     observer: storeObserver,
-    properties: propertiesFromTable(loadProperties<State, Message, Durable, Observed>(({ load }) => load)),
-    rules: rulesIn(LOAD_RULES),
+    properties: storeProperties(checker),
+    rules: STORE_RULES,
     commands: loadCommands,
     scenarios: STORE_SCENARIOS,
     measurable,

@@ -5,6 +5,7 @@ import { proxySettingsEnglish, proxyValuesEnglish } from '#protocols/proxy/strin
 import { proxyEnglish } from '#protocols/proxy/strings/en.ts';
 import type { StoreRule } from '#protocols/store/node/notes.ts';
 import { notesEnglish } from './en-notes.ts';
+import { conditionsEnglish, failuresEnglish, propertiesEnglish } from './en-properties.ts';
 import { settingsEnglish, valuesEnglish } from './en-settings.ts';
 
 const rules = titledTexts<StoreRule>({
@@ -17,8 +18,9 @@ export const storeEnglish = {
   system: 'The store',
   promise: 'A balancer, routers and replicated shards serve many users as if there were one copy of each key.',
   rules: { ...rules, ...loadEnglish.rules },
-  properties: loadEnglish.properties,
-  conditions: loadEnglish.conditions,
+  properties: { ...propertiesEnglish, ...loadEnglish.properties },
+  failures: failuresEnglish,
+  conditions: { ...conditionsEnglish, ...loadEnglish.conditions },
   notes: { ...loadEnglish.notes, ...proxyEnglish.notes, ...notesEnglish },
   scenarios: scenarioTexts({
     'one-request': `One request through all the layers

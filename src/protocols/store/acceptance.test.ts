@@ -1,0 +1,99 @@
+/**
+ * The store under heavy load. The runs are shorter than the standard run, which `npm run bench -- store` measures.
+ * @module-tag slow
+ */
+import { describe, expect, test } from 'vitest';
+import { mergeHistograms, summarise } from '#model/histogram.ts';
+import type { Scenario } from '#model/trace.ts';
+import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
+import { countBetween, measuredRun, type MeasuredRun } from '#testing/measured-run.ts';
+import { failuresOf, measureStore } from '#testing/store-run.ts';
+import { STANDARD_LOAD, storeScenario } from './scenarios/scenarios.ts';
+
+function p99Between({ buckets }: MeasuredRun, from: number, to: number): number {
+  return summarise(mergeHistograms(buckets.filter(({ at }) => at >= from && at < to).map((one) => one.latency)))!.p99;
+}
+
+test('1,000 users get 960 to 1,000 responses per second, and notice a leader crash only as a delay', () => {
+  const run = measureStore(storeScenario(STANDARD_LOAD, '7s crash leader:s1\n8s restart crashed:s1'), 12_000, 3_000);
+  expect(run.throughput).toBeGreaterThan(960);
+  expect(run.throughput).toBeLessThan(1_000);
+  expect(p99Between(run, 3_000, 7_000)).toBeLessThan(35);
+  expect(p99Between(run, 7_000, 8_000)).toBeGreaterThan(200);
+  expect(run.begun).toBe(run.ok + run.open);
+  expect(run.wrongAnswers!.total).toBe(0);
+});
+
+describe('queueing theory', () => {
+  // Both runs have the same arrivals and service times. The load generator's tests compare the bare server with theory.
+  test('one copy at 80 % load has the latency of an M/M/1 queue', () => {
+    const load = { rate: 80, serviceTime: 10, serviceDistribution: 'exponential', startAfter: 500 };
+    const single = { shards: 1, copies: 1, routers: 1, linger: 0, diskLatency: 0, routerTimeout: 5_000 };
+    const { latency } = measureStore(storeScenario({ ...single, ...load }, '0ms latency 0ms'), 30_000);
+    const bare = measuredRun(loadedServer, loadedScenario(load), { until: 30_000 }).latency!;
+    expect(Math.abs(latency!.mean / bare.mean - 1)).toBeLessThan(0.01);
+    expect(Math.abs(latency!.p99 / bare.p99 - 1)).toBeLessThan(0.01);
+  });
+
+  test('without think time, the mean latency times the throughput is the number of users', () => {
+    const { latency, throughput } = measureStore(storeScenario({ loop: 'closed', users: 100, think: 0 }), 4_000, 1_000);
+    expect(Math.abs((latency!.mean * throughput) / 1_000 / 100 - 1)).toBeLessThan(0.02);
+  });
+});
+
+/** Shards are four times slower here, so that a quarter of the requests saturate them. */
+const SLOW = { serviceTime: 4 };
+
+describe('with a p99 of at most 130 ms, six shards carry 1.7 to 2 times the load of three', () => {
+  const p99 = (shards: number, rate: number) =>
+    measureStore(storeScenario({ ...SLOW, shards, rate, startAfter: 500 }), 8_000, 1_000).latency!.p99;
+
+  test.each([
+    [3, 600, 650],
+    [6, 1_100, 1_200],
+  ])('%i shards carry between %i and %i requests per second', (shards, less, more) => {
+    expect(p99(shards, less)).toBeLessThanOrEqual(130);
+    expect(p99(shards, more)).toBeGreaterThan(130);
+  });
+});
+
+test.each(['raft', 'multi-paxos', 'zab', 'primary-sync'])('%s gives no wrong answer in 20 seeds', (replication) => {
+  const config = { replication, shards: 1, rate: 60, keys: 3, clientTimeout: 500, clientRetries: 2 };
+  for (let seed = 1; seed <= 20; seed++) {
+    const plan = `${800 + seed}ms crash leader:s1 lose 5\n${900 + 50 * seed}ms restart crashed:s1`;
+    const run = measureStore(storeScenario(config, plan, seed), 2_500);
+    expect(failuresOf(run), `seed ${seed}`).toEqual({});
+    expect(countBetween(run, 'ok', 2_000, 2_500), `seed ${seed}`).toBeGreaterThan(10);
+  }
+});
+
+test('routers that are paused for 5 s cause no election', () => {
+  const plan = ['r1', 'r2', 'r3'].map((router) => `1s pause ${router}\n6s resume ${router}`).join('\n');
+  const run = measureStore(storeScenario({ rate: 700 }, plan), 7_000);
+  expect(run.overflowed).toBeGreaterThan(0);
+  expect(run.marks.filter(({ kind, at }) => kind === 'leader' && at >= 1_000)).toEqual([]);
+});
+
+describe('storms', () => {
+  /** The successful requests per second from 3 s after the fault has ended. */
+  function throughputAfter(config: Scenario['config'], plan: string): number {
+    const run = measureStore(storeScenario({ ...SLOW, shards: 1, ...config }, plan), 10_000);
+    expect(run.wrongAnswers!.total).toBe(0);
+    return countBetween(run, 'ok', 6_000, 10_000) / 4;
+  }
+
+  test('clients’ retries keep a shard overloaded after a stall, unless its queue is limited', () => {
+    const config = { rate: 150, clientTimeout: 500, clientRetries: 2 };
+    const stall = '1s request leader:s1 slowdown 20\n3s request leader:s1 slowdown off';
+    expect(throughputAfter(config, stall)).toBeLessThan(15);
+    expect(throughputAfter({ ...config, queueLimit: 25 }, stall)).toBeGreaterThan(135);
+  });
+
+  test('routers’ resends keep a shard overloaded, unless it drops duplicates or they have a budget', () => {
+    const config = { loop: 'closed', users: 250, think: 0, routerRetryBudget: 0, dropDuplicates: false };
+    const crash = '3s crash leader:s1';
+    expect(throughputAfter(config, crash)).toBeLessThan(150);
+    expect(throughputAfter({ ...config, dropDuplicates: true }, crash)).toBeGreaterThan(200);
+    expect(throughputAfter({ ...config, routerRetryBudget: 10 }, crash)).toBeGreaterThan(200);
+  });
+});

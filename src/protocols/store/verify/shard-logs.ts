@@ -1,0 +1,99 @@
+/**
+ * Checks the safety properties of each shard's log. The log's own checker sees a world with only that shard's copies,
+ * and only the events in which the log took a step.
+ */
+import type { Property } from '#model/property.ts';
+import type { Effect, Env, NodeId, Params } from '#model/protocol.ts';
+import type { Moment, NodeRecord, World } from '#model/world.ts';
+import { storeConfig } from '#protocols/store/node/settings.ts';
+import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
+import { topologyOf } from '#protocols/store/node/topology.ts';
+import type { Message } from '#protocols/store/node/wire.ts';
+import { LOG_CHECKERS, type LogChecker } from './log-checkers.ts';
+
+type StoreWorld = World<State, Message, Durable>;
+
+export interface ObservedLogs {
+  /** The state of the log's observer for each shard. */
+  readonly shards: readonly unknown[];
+  /** The properties that have had something to check in some shard. */
+  readonly tried: readonly string[];
+  /** The first violation of each property. */
+  readonly violations: { readonly [property: string]: Params };
+}
+
+const checkerOf = (config: Env['config']): LogChecker => LOG_CHECKERS[storeConfig({ config }).replication];
+
+export function initialLogs(config: Env['config']): ObservedLogs {
+  const shards = topologyOf(config).shards.map((copies) => checkerOf(config).initial(copies));
+  return { shards, tried: [], violations: {} };
+}
+
+function projectRecord(record: NodeRecord<State, Durable>): NodeRecord {
+  const { status, state, durable, unsynced, timers, clock, sent, boots, error } = record;
+  return { status, state: replicaIn(state)?.log ?? null, durable, unsynced, timers, clock, sent, boots, error };
+}
+
+function projectWorld(whole: StoreWorld, copies: readonly NodeId[]): World {
+  const nodes: { [id: NodeId]: NodeRecord } = {};
+  for (const id of copies) nodes[id] = projectRecord(whole.nodes[id]!);
+  const { seq, now, prng, links, network, planned } = whole;
+  return { seq, now, prng, nodes, packets: [], links, network, planned };
+}
+
+function projectEffects(effects: readonly Effect<Message, Durable>[]): readonly Effect<unknown, unknown>[] {
+  const own: Effect<unknown, unknown>[] = [];
+  for (const effect of effects) {
+    if (effect.type !== 'send') own.push(effect);
+    else if (effect.message.type === 'Log') own.push({ type: 'send', to: effect.to, message: effect.message.message });
+  }
+  return own;
+}
+
+export function observeLogs(
+  logs: ObservedLogs,
+  config: Env['config'],
+  { choice, node, effects, world }: Moment<State, Message, Durable>,
+  was: StoreWorld,
+): ObservedLogs {
+  if (node === null) return logs;
+  const [before, after] = [replicaIn(was.nodes[node]!.state), replicaIn(world.nodes[node]!.state)];
+  const checker = checkerOf(config);
+  if (before?.log === after?.log || checker.properties.length === 0) return logs;
+  const { shard } = (after ?? before)!;
+  const copies = topologyOf(config).shards[shard]!;
+  const [ownWas, ownWorld] = [projectWorld(was, copies), projectWorld(world, copies)];
+  const own = {
+    choice,
+    node,
+    packet: null,
+    effects: projectEffects(effects),
+    losses: [],
+    refused: null,
+    world: ownWorld,
+  };
+  const observed = checker.observe(logs.shards[shard], own, ownWas);
+  let { tried, violations } = logs;
+  for (const property of checker.properties) {
+    const { name } = property;
+    if (!tried.includes(name) && (property.appliesTo?.(own, ownWas, observed) ?? true)) tried = [...tried, name];
+    const params = violations[name] === undefined ? property.check(own, ownWas, observed) : null;
+    if (params !== null) violations = { ...violations, [name]: params };
+  }
+  const isSame = observed === logs.shards[shard] && tried === logs.tried && violations === logs.violations;
+  return isSame ? logs : { shards: logs.shards.with(shard, observed), tried, violations };
+}
+
+/** The log's properties, each of which covers all shards. */
+export function logProperties<G extends { readonly logs: ObservedLogs }>({
+  properties,
+}: LogChecker): readonly Property<State, Message, Durable, G>[] {
+  return properties.map(({ name, kind, source }) => ({
+    name,
+    kind,
+    source,
+    of: 'states',
+    appliesTo: (_moment, _was, { logs }) => logs.tried.includes(name),
+    check: (_moment, _was, { logs }) => logs.violations[name] ?? null,
+  }));
+}
