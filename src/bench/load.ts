@@ -23,7 +23,7 @@ export function summary(): Promise<readonly Result[]> {
 
 const WARM_UP_ROUNDS = 3;
 
-function costIn(thread: WorkerLike, request: CostRequest): Promise<Cost> {
+export function costIn(thread: WorkerLike, request: CostRequest): Promise<Cost> {
   return new Promise((resolve, reject) => {
     thread.onmessage = ({ data }: MessageEvent<Cost>) => resolve(data);
     thread.onerror = ({ message }) => reject(new Error(message));

@@ -9,11 +9,19 @@ import type { Bucket, Report } from '#model/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import balancer from '#protocols/balancer/index.ts';
+import store from '#protocols/store/index.ts';
+import { STANDARD_LOAD, STANDARD_PLAN, storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { loadProtocol } from './cluster.ts';
 import { collectGarbage, createRuns } from './kernel-runs.ts';
 
-/** `raft` asks for the kernel benchmark's run with all properties checked. */
-export type CostRequest = 'raft' | { readonly settings: Scenario['config']; readonly until: Millis };
+/** `raft` asks for the kernel benchmark's run with all properties checked. The default subject is the balancer. */
+export type CostRequest = 'raft' | RunRequest;
+
+interface RunRequest {
+  readonly subject?: 'store';
+  readonly settings: Scenario['config'];
+  readonly until: Millis;
+}
 
 export interface Cost {
   readonly events: number;
@@ -26,7 +34,7 @@ self.onmessage = async ({ data }: MessageEvent<CostRequest>) => {
     data === 'raft'
       ? costOf(createRuns(await loadProtocol('raft')).checked, ({ length }) => length)
       : costOf(
-          () => run(data.settings, data.until),
+          () => run(data),
           ({ report }) => report.events,
         ),
   );
@@ -45,9 +53,13 @@ interface Kept {
 }
 
 /** Keeps everything that the page keeps. */
-function run(settings: Scenario['config'], until: Millis): Kept {
+function run({ subject, settings, until }: RunRequest): Kept {
   const [buckets, checkpoints]: [Bucket[], Checkpoints] = [[], new Checkpoints()];
-  const running = measuring(balancer, scenarioWith(settings), { until, checkpoints });
+  const [plugin, scenario] =
+    subject === 'store'
+      ? [store, storeScenario({ ...STANDARD_LOAD, ...settings }, STANDARD_PLAN)]
+      : [balancer, scenarioWith(settings)];
+  const running = measuring(plugin, scenario, { until, checkpoints });
   let next = running.next();
   for (; next.done !== true; next = running.next()) buckets.push(next.value);
   const violated = next.value.properties.find(({ state }) => state === 'violated');

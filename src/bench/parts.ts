@@ -48,6 +48,11 @@ export const PARTS: readonly Part[] = [
     load: () => import('./load.ts'),
   },
   {
+    name: 'store',
+    description: 'processor time and memory of the whole store’s standard run, compared with Raft',
+    load: () => import('./store.ts'),
+  },
+  {
     name: 'histories',
     description: 'speed of the linearizability and transaction checkers',
     load: () => import('./histories.ts'),

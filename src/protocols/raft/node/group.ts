@@ -30,14 +30,19 @@ export const RAFT_GROUP = groupSettings(RAFT_SETTINGS, [
   'diskLatency',
 ]);
 
-/** `off` lets an embedder disable rules that are newer than its saved runs (`CORRECTIONS`). */
+/**
+ * `off` lets an embedder disable rules that are newer than its saved runs (`CORRECTIONS`). For `piggybackCommits`, see
+ * `announcesCommits`.
+ */
 export function raftGroup<S extends object, E>(
   application: Application<S, E>,
   off: readonly RuleId[] = [],
+  fixed: { readonly piggybackCommits?: true } = {},
 ): Group<RaftState, RaftMessage, RaftDisk, S, E> {
   return groupOf<ServerState, RaftMessage, RaftDisk, S, E>(
     {
       ...RAFT_GROUP,
+      config: { ...RAFT_GROUP.config, ...fixed },
       off,
       boot: bootServer,
       step(state, input, embedding) {

@@ -3,7 +3,7 @@
  * finds where their logs match, and then streams entries. A follower that is too far behind gets a snapshot.
  */
 import { withField } from '#base/copies.ts';
-import { ruleOn, type NodeId } from '#model/protocol.ts';
+import { type Env, ruleOn, type NodeId } from '#model/protocol.ts';
 import { agreementBefore, entriesFrom, lastIndex, termAt } from './log.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { numberSetting } from './settings.ts';
@@ -89,6 +89,14 @@ function sendHeartbeat(turn: ServerTurn, to: NodeId): void {
 
 const NO_ENTRIES: readonly never[] = [];
 
+/**
+ * Whether the leader sends a new commit index at once. A group can choose to send it only with the next entries or
+ * heartbeat, as in figure 3.1, which halves its messages under load.
+ */
+export function announcesCommits({ config }: Env): boolean {
+  return config['piggybackCommits'] !== true;
+}
+
 /** Sends pending entries, or else a heartbeat, to every follower whose match index is above `beyond`. */
 export function sendToPeers(turn: ServerTurn, beyond = -1): void {
   const { peers } = turn.state.leading!;
@@ -130,7 +138,7 @@ export function onAppendResponse(turn: ServerTurn, from: NodeId, message: Answer
   if (next === progress) return;
   setProgress(turn, from, next);
   const isNews = next.matchIndex > progress.matchIndex && progress.matchIndex < commitIndex;
-  if (!sendEntries(turn, from) && isNews) sendHeartbeat(turn, from);
+  if (!sendEntries(turn, from) && isNews && announcesCommits(turn.state.env)) sendHeartbeat(turn, from);
 }
 
 /** Updates nextIndex and matchIndex after a success. In probe mode, only a reply to the probe itself ends probing. */

@@ -24,7 +24,7 @@ import {
   progressReads,
   answerAppliedReads,
 } from './reads.ts';
-import { onAppendResponse, sendToPeers } from './replication.ts';
+import { announcesCommits, onAppendResponse, sendToPeers } from './replication.ts';
 import { onClientCall } from './requests.ts';
 import { ServerTurn } from './server-turn.ts';
 import { booleanSetting } from './settings.ts';
@@ -147,7 +147,7 @@ function commitAndReply(turn: ServerTurn, was: number): void {
   extendLease(turn);
   while (advanceCommit(turn)) leaveJoint(turn);
   const moved = turn.state.commitIndex > was;
-  if (moved) sendToPeers(turn, was);
+  if (moved && announcesCommits(turn.state.env)) sendToPeers(turn, was);
   progressChange(turn);
   progressTransfer(turn);
   progressReads(turn);

@@ -6,6 +6,8 @@ import { member } from '#placement/placement.ts';
 import { mod } from '#placement/schemes/modulo.ts';
 import { shardName, topologyOf } from './topology.ts';
 
+const MOST_CACHED_KEYS = 10_000;
+
 const placementOf = cachedPerObject((config: Env['config']) =>
   built(
     mod,
@@ -13,6 +15,11 @@ const placementOf = cachedPerObject((config: Env['config']) =>
   ),
 );
 
+const owners = cachedPerObject((_: Env['config']) => new Map<string, number>());
+
 export function ownerOf({ config }: Env, key: string): number {
-  return placementOf(config).assign([key])[0]!;
+  const known = owners(config);
+  if (known.size >= MOST_CACHED_KEYS) known.clear();
+  if (!known.has(key)) known.set(key, placementOf(config).assign([key])[0]!);
+  return known.get(key)!;
 }

@@ -22,7 +22,7 @@ const ZAB_COUNTER_LIMIT = 99_998;
 const primary = primaryGroup(shardApplication, { copiesAutomatically: true });
 
 const LOGS: { readonly [replication in Replication]: unknown } = {
-  raft: raftGroup(shardApplication),
+  raft: raftGroup(shardApplication, [], { piggybackCommits: true }),
   'multi-paxos': multiPaxosGroup(shardApplication),
   zab: zabGroup(shardApplication, { counterLimit: ZAB_COUNTER_LIMIT }),
   'primary-sync': primary,

@@ -77,9 +77,27 @@ function applyBatch(before: Machine, batch: Batch, env: Env): Transition<Machine
   return { state: machine, result, events: [] };
 }
 
+/**
+ * Copies that run in one thread apply the same batch object to the same state object, so they share the result. This
+ * saves time and memory, and cannot be observed, because applying a batch is a pure function.
+ */
+const latest = new Map<number, readonly Applied[]>();
+type Applied = { readonly before: Machine; readonly batch: Batch; readonly after: Transition<Machine, never> };
+/** Followers are usually this close to their leader. */
+const SHARED_BATCHES = 8;
+
+function applyShared(before: Machine, batch: Batch, env: Env): Transition<Machine, never> {
+  const known = latest.get(batch.shard) ?? [];
+  const same = known.find((one) => one.batch === batch && one.before === before);
+  if (same !== undefined) return same.after;
+  const after = applyBatch(before, batch, env);
+  latest.set(batch.shard, [{ before, batch, after }, ...known.slice(0, SHARED_BATCHES - 1)]);
+  return after;
+}
+
 /** The result of a batch has one `Outcome` per command. */
 export const shardApplication: Application<Machine, never> = {
   initial: () => EMPTY,
-  apply: (machine, batch, _index, env) => applyBatch(machine, batch as Batch, env),
+  apply: (machine, batch, _index, env) => applyShared(machine, batch as Batch, env),
   text: (batch) => `batch ${(batch as Batch).tenure}#${(batch as Batch).number}`,
 };

@@ -23,10 +23,11 @@ export const STORE_SCENARIOS: readonly ScenarioPreset[] = defineScenarios(storeS
 });
 
 export const STANDARD_LOAD = { loop: 'closed', users: 1_000, think: 1_000 } as const;
+export const STANDARD_PLAN = '20s crash leader:s1\n40s restart crashed:s1';
 
 export const STANDARD_RUN: Experiment = {
   id: 'standard',
-  scenario: storeScenario(STANDARD_LOAD, '20s crash leader:s1\n40s restart crashed:s1'),
+  scenario: storeScenario(STANDARD_LOAD, STANDARD_PLAN),
   until: 60_000,
   warmUp: 5_000,
 };

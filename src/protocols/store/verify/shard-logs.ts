@@ -1,10 +1,12 @@
 /**
  * Checks the safety properties of each shard's log. The log's own checker sees a world with only that shard's copies,
- * and only the events in which the log took a step.
+ * and only the events in which the log did more than exchange heartbeats.
  */
 import type { Property } from '#model/property.ts';
 import type { Effect, Env, NodeId, Params } from '#model/protocol.ts';
 import type { Moment, NodeRecord, World } from '#model/world.ts';
+import { logOf } from '#protocols/store/node/logs.ts';
+import type { Replica } from '#protocols/store/node/replica.ts';
 import { storeConfig } from '#protocols/store/node/settings.ts';
 import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
 import { topologyOf } from '#protocols/store/node/topology.ts';
@@ -50,6 +52,13 @@ function projectEffects(effects: readonly Effect<Message, Durable>[]): readonly 
   return own;
 }
 
+/** True for a step such as a heartbeat, in which the log neither stored nor applied anything. */
+function isRoutine(before: Replica, after: Replica, effects: readonly Effect<Message, Durable>[]): boolean {
+  if (effects.some(({ type }) => type === 'persist' || type === 'write')) return false;
+  const log = logOf(after.env);
+  return log.status(before.log).applied === log.status(after.log).applied;
+}
+
 export function observeLogs(
   logs: ObservedLogs,
   config: Env['config'],
@@ -58,8 +67,11 @@ export function observeLogs(
 ): ObservedLogs {
   if (node === null) return logs;
   const [before, after] = [replicaIn(was.nodes[node]!.state), replicaIn(world.nodes[node]!.state)];
+  if (before?.log === after?.log) return logs;
   const checker = checkerOf(config);
-  if (before?.log === after?.log || checker.properties.length === 0) return logs;
+  if (checker.properties.length === 0) return logs;
+  const hasFacts = effects.some(({ type }) => type === 'fact');
+  if (!hasFacts && before !== null && after !== null && isRoutine(before, after, effects)) return logs;
   const { shard } = (after ?? before)!;
   const copies = topologyOf(config).shards[shard]!;
   const [ownWas, ownWorld] = [projectWorld(was, copies), projectWorld(world, copies)];
@@ -76,6 +88,7 @@ export function observeLogs(
   let { tried, violations } = logs;
   for (const property of checker.properties) {
     const { name } = property;
+    if (property.of === 'facts' && !hasFacts) continue;
     if (!tried.includes(name) && (property.appliesTo?.(own, ownWas, observed) ?? true)) tried = [...tried, name];
     const params = violations[name] === undefined ? property.check(own, ownWas, observed) : null;
     if (params !== null) violations = { ...violations, [name]: params };

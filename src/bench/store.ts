@@ -1,0 +1,63 @@
+/** The cost of the whole store's standard run, expressed in events of Raft with all properties checked. */
+import { workerThread } from '#cli/thread.ts';
+import type { Scenario } from '#model/trace.ts';
+import { figure, medianOf, type Result } from './figures.ts';
+import { costIn } from './load.ts';
+
+const MOST_RAFT_EVENTS = 600_000;
+const MOST_MEGABYTES = 150;
+const RAFT_WARM_UP_ROUNDS = 4;
+
+const VARIANTS: readonly Scenario['config'][] = [
+  { shards: 6 },
+  { replication: 'multi-paxos' },
+  { replication: 'zab' },
+  { replication: 'primary-sync' },
+  { replication: 'primary-async' },
+];
+
+export function full(): Promise<readonly Result[]> {
+  return measure(3, VARIANTS);
+}
+
+export function summary(): Promise<readonly Result[]> {
+  return measure(1, []);
+}
+
+/** Each store runs in a new thread, after a shorter run that lets V8 compile its code. */
+async function costOf(settings: Scenario['config'], rounds: number) {
+  const [ours, rafts] = [workerThread('bench/load.worker.ts'), workerThread('bench/load.worker.ts')];
+  try {
+    await costIn(ours, { subject: 'store', settings, until: 25_000 });
+    for (let round = 0; round < RAFT_WARM_UP_ROUNDS; round++) await costIn(rafts, 'raft');
+    const costs = [];
+    for (let round = 0; round < rounds; round++) {
+      const raft = [await costIn(rafts, 'raft'), await costIn(rafts, 'raft')];
+      const run = await costIn(ours, { subject: 'store', settings, until: 60_000 });
+      raft.push(await costIn(rafts, 'raft'));
+      costs.push({ ...run, raftEvents: run.seconds * medianOf(raft.map(({ events, seconds }) => events / seconds)) });
+    }
+    return costs.toSorted((a, b) => a.raftEvents - b.raftEvents)[rounds >> 1]!;
+  } finally {
+    ours.terminate();
+    rafts.terminate();
+  }
+}
+
+async function measure(rounds: number, variants: readonly Scenario['config'][]): Promise<readonly Result[]> {
+  const standard = await costOf({}, rounds);
+  const results = [
+    `info   standard run: ${standard.events} events in ${standard.seconds.toFixed(1)} s of processor time`,
+    figure('processor time of the standard run', standard.raftEvents, 'Raft events', MOST_RAFT_EVENTS, 'at most'),
+    figure('memory kept after the standard run', standard.megabytes, 'MB', MOST_MEGABYTES, 'at most'),
+  ];
+  for (const settings of variants) {
+    const { events, raftEvents, megabytes } = await costOf(settings, 1);
+    const name = Object.entries(settings).flat().join('=');
+    results.push(
+      `info   ${name}: ${events} events in the processor time of ${Math.round(raftEvents)} Raft events`,
+      figure(`memory kept with ${name}`, megabytes, 'MB', MOST_MEGABYTES, 'at most'),
+    );
+  }
+  return results;
+}
