@@ -18,7 +18,7 @@ import { checkSettings, roleOf, shardName, shardOfNode, topologyOf, type Role } 
 import type { Message, Operation } from './node/wire.ts';
 import { storeWorkload } from './node/workload.ts';
 import { storeError } from './strings/errors.ts';
-import { checkOperation, isOperation } from './text/commands.ts';
+import { checkOperation, isOperation, parseMonitorCommand } from './text/commands.ts';
 
 const proxyConfigOf = ({ config }: Env) =>
   readProxyConfig({ config: { ...FIXED_BALANCER_CONFIG, ...config } }, topologyOf(config).routers);
@@ -28,7 +28,7 @@ const CODE = {
   balancer: balancerCode(proxyConfigOf, resolveOperatorCommand),
   router: routerCode,
   storage: storageCode(parseSlowdown),
-  monitor: monitorCode,
+  monitor: monitorCode(parseMonitorCommand),
 } as unknown as { readonly [role in Role]: NodeCode<ServerState, Message, LogDisk> };
 
 const front = proxyConnections<State, Message>((state) =>

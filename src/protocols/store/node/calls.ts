@@ -2,11 +2,11 @@
 import { withField } from '#base/copies.ts';
 import { valuesOf, withoutValue, withValue } from '#base/sorted-map.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { ownerOf } from './layout.ts';
+import { ownerOf, slotOf } from './layout.ts';
 import type { Job, RouterTurn } from './router-state.ts';
 import { storeConfig } from './settings.ts';
 import { shardName, topologyOf } from './topology.ts';
-import { SENDERS, type Call, type Command } from './wire.ts';
+import { SENDERS, type Call, type KeyCommand } from './wire.ts';
 
 /** How often a router looks for overdue calls, and how long it pauses while a shard has no leader. */
 export const RESEND_INTERVAL_MS = 25;
@@ -18,11 +18,15 @@ const AVOID_MS = 2_000;
 /** Keeps a step within `LIMITS.effects`. */
 const MOST_RESENDS = 300;
 
-export function startCall(turn: RouterTurn, from: NodeId, request: Job['request'], command: Command): void {
+export function startCall(turn: RouterTurn, from: NodeId, request: Job['request'], command: KeyCommand): void {
   const { id, user, sequence, attempt, deadline } = request;
   const call: Call = { type: 'Call', id, tag: (turn.state.tag += SENDERS), user, sequence, attempt, deadline, command };
   const { shard, to } = send(turn, { from, request, call, sends: 0, inDoubt: 0 });
-  turn.note('routes-call', { id, key: request.payload.key, shard: shardName(shard), to });
+  turn.note('routes-call', { id, key: command.key, shard: shardName(shard), to });
+  const { loads } = turn.state;
+  if (loads.length === 0) return;
+  const slot = slotOf(command.key);
+  turn.state.loads = loads.with(slot, loads[slot]! + 1);
 }
 
 function isLocalRead({ state }: RouterTurn, { command }: Call): boolean {
@@ -39,7 +43,7 @@ function pickCopy({ state, clock }: RouterTurn, shard: number, offset: number): 
 function send(turn: RouterTurn, job: Pick<Job, 'from' | 'request' | 'call' | 'sends' | 'inDoubt'>): Job {
   const { state, clock } = turn;
   const { from, request, call, sends, inDoubt } = job;
-  const shard = ownerOf(state.env, request.payload.key);
+  const shard = ownerOf(state.layout, request.payload.key);
   const to = isLocalRead(turn, call)
     ? pickCopy(turn, shard, Math.floor(call.tag / SENDERS) + sends)
     : state.leaders[shard]!;

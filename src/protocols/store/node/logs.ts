@@ -5,7 +5,8 @@ import { multiPaxosGroup } from '#protocols/multi-paxos/node/group.ts';
 import { primaryGroup } from '#protocols/primary-backup/node/group.ts';
 import { raftGroup } from '#protocols/raft/node/group.ts';
 import { zabGroup } from '#protocols/zab/node/group.ts';
-import { shardApplication, type Machine } from './machine.ts';
+import type { Machine } from './machine-state.ts';
+import { shardApplication } from './machine.ts';
 import { hasPrimaries, storeConfig, type Replication, type StoreConfig } from './settings.ts';
 import { MONITOR, topologyOf } from './topology.ts';
 

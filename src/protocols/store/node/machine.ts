@@ -1,45 +1,22 @@
 /** The state machine that the copies of a shard replicate. An entry of the log is a batch of commands. */
 import { withField } from '#base/copies.ts';
-import { EMPTY_MAP, lookUp, withEntry, type PersistentMap } from '#base/persistent-map.ts';
-import { EMPTY_SORTED, firstValue, valueAt, withoutValue, withValue, type SortedMap } from '#base/sorted-map.ts';
+import { lookUp, withEntry } from '#base/persistent-map.ts';
+import { firstValue, valueAt, withoutValue, withValue } from '#base/sorted-map.ts';
 import type { Application, Transition } from '#model/application.ts';
-import { ruleOn, type Draft, type Env, type Millis } from '#model/protocol.ts';
-import type { History, StoreRule } from './notes.ts';
+import { ruleOn, type Draft, type Env } from '#model/protocol.ts';
+import { handOver, install, refusalFor } from './handover.ts';
+import { EMPTY_MACHINE, NEW_SESSION, type Batch, type Machine } from './machine-state.ts';
+import type { StoreRule } from './notes.ts';
 import type { Command, Item, Outcome, Put } from './wire.ts';
 
 const APPLY_ONCE: StoreRule = 'apply-once';
 /** Versions follow the leader's clock, so that a new leader does not reuse those of writes that it has missed. */
 const VERSIONS_PER_MS = 100;
 
-export type Batch = {
-  readonly shard: number;
-  /** Names one period in which one node was the leader. `number` counts its batches. */
-  readonly tenure: string;
-  readonly number: number;
-  /** The leader's clock. */
-  readonly now: Millis;
-  readonly commands: readonly Command[];
-};
-
-export type Receipt = { readonly number: number; readonly key: string; readonly item: Item };
-
-/** The results of the writes that one client may still retry, by request number. It has ended all before `oldest`. */
-export type Session = { readonly oldest: number; readonly receipts: SortedMap<Receipt> };
-
-export interface Machine {
-  readonly items: PersistentMap<Item>;
-  /** By the client's index. */
-  readonly sessions: { readonly [client: string]: Session };
-  readonly version: number;
-  readonly history: History;
-}
-
-const EMPTY: Machine = { items: EMPTY_MAP, sessions: {}, version: 0, history: {} };
-const NEW_SESSION: Session = { oldest: 0, receipts: EMPTY_SORTED };
 const EXPIRED: Outcome = { status: 'expired' };
 
-export function read(machine: Machine, key: string): Outcome {
-  return { status: 'ok', item: lookUp(machine.items, key) ?? null };
+export function read(machine: Machine, shard: number, key: string, env: Env): Outcome {
+  return refusalFor(machine, shard, key, env) ?? { status: 'ok', item: lookUp(machine.items, key) ?? null };
 }
 
 function write(machine: Draft<Machine>, command: Put, batch: Batch, env: Env): Outcome {
@@ -64,9 +41,13 @@ function write(machine: Draft<Machine>, command: Put, batch: Batch, env: Env): O
 function execute(machine: Draft<Machine>, command: Command, batch: Batch, env: Env): Outcome {
   switch (command.op) {
     case 'get':
-      return read(machine, command.key);
+      return read(machine, batch.shard, command.key, env);
     case 'put':
-      return write(machine, command, batch, env);
+      return refusalFor(machine, batch.shard, command.key, env) ?? write(machine, command, batch, env);
+    case 'hand-over':
+      return handOver(machine, batch.shard, command.move);
+    case 'install':
+      return install(machine, batch.shard, command);
   }
 }
 
@@ -97,7 +78,7 @@ function applyShared(before: Machine, batch: Batch, env: Env): Transition<Machin
 
 /** The result of a batch has one `Outcome` per command. */
 export const shardApplication: Application<Machine, never> = {
-  initial: () => EMPTY,
+  initial: () => EMPTY_MACHINE,
   apply: (machine, batch, _index, env) => applyShared(machine, batch as Batch, env),
   text: (batch) => `batch ${(batch as Batch).tenure}#${(batch as Batch).number}`,
 };

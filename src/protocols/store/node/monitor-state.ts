@@ -1,9 +1,10 @@
 /** The state of the monitor. */
 import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
+import type { Layout } from './layout.ts';
 import type { LogDisk } from './logs.ts';
 import type { StoreNotes } from './notes.ts';
-import type { Message } from './wire.ts';
+import type { Call, Message, Move } from './wire.ts';
 
 /** What the monitor has concluded from its pings. It can be wrong. */
 export interface Belief {
@@ -16,7 +17,18 @@ export interface Belief {
 export interface MonitorDisk {
   readonly kind: 'server';
   readonly logs: readonly (LogDisk | null)[];
+  readonly layout: Layout;
+  /** The change of layout that is in progress. */
+  readonly move: Move | null;
 }
+
+export interface Transfer {
+  readonly shard: number;
+  readonly call: Call;
+}
+
+/** `add-shards 3`. `rebalance` adds none. */
+export type MonitorCommand = { readonly op: 'add-shards'; readonly count: number };
 
 export interface MonitorState {
   readonly kind: 'server';
@@ -26,6 +38,10 @@ export interface MonitorState {
   /** Its member of each shard's primary-backup group. It has none if the shards elect their own leaders. */
   readonly logs: readonly unknown[];
   readonly disk: MonitorDisk;
+  /** The move's calls that have no reply yet. */
+  readonly transfers: readonly Transfer[];
+  /** With a directory, the recent calls per slot. */
+  readonly loads: readonly number[];
 }
 
 export class MonitorTurn extends NamedTurn<MonitorState, Message, MonitorDisk, StoreNotes, string> {

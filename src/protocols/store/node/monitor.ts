@@ -3,39 +3,68 @@
  * group's failover monitor, which promotes the most advanced replica when the primary falls silent.
  */
 import { withField } from '#base/copies.ts';
-import type { NodeId } from '#model/protocol.ts';
+import type { Env, Millis, NodeId } from '#model/protocol.ts';
+import { errorSentence } from '#model/sentence.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import type { GroupInput, Ready } from '#protocols/kit/node/group.ts';
 import { timerName } from '#protocols/kit/node/timer-name.ts';
+import { initialLayout } from './layout.ts';
 import { logEnv, logOf, type LogDisk } from './logs.ts';
-import { MonitorTurn, type MonitorDisk, type MonitorState } from './monitor-state.ts';
+import { MonitorTurn, type MonitorCommand, type MonitorDisk, type MonitorState } from './monitor-state.ts';
+import { addShards, beginMove, onTransferReply, sendTransfer } from './rebalancing.ts';
 import { hasPrimaries, storeConfig } from './settings.ts';
 import { BALANCER, shardName, shardOfNode, topologyOf } from './topology.ts';
 import type { Message } from './wire.ts';
 
-export const monitorCode: NodeCode<MonitorState, Message, MonitorDisk> = {
-  boot(env, found, clock) {
-    const groups = hasPrimaries(storeConfig(env)) ? topologyOf(env.config).shards : [];
-    const disk = found ?? { kind: 'server', logs: groups.map(() => null) };
-    const others = env.servers.filter((node) => node !== env.self);
-    const beliefs = Object.fromEntries(others.map((node) => [node, { isUp: true, heard: clock, epoch: null }]));
-    const turn = new MonitorTurn({ kind: 'server', role: 'monitor', env, beliefs, logs: disk.logs, disk }, clock);
-    disk.logs.forEach((log, shard) => adopt(turn, shard, logOf(env).boot(logEnv(env, shard), log, clock)));
-    turn.setTimer('ping', storeConfig(env).pingInterval);
-    return turn.end();
-  },
-  step(state, input) {
-    const turn = new MonitorTurn(state, input.clock);
-    if (input.type === 'message') onMessage(turn, input.from, input.message);
-    else if (input.type === 'timer') onTimer(turn, input.timer);
-    return turn.end();
-  },
-};
+/** The share of a slot's load that is remembered from one ping to the next. */
+const LOAD_MEMORY = 0.9;
+
+/** Throws a TextError if the text is not a command for this monitor. */
+type Parser = (text: string, env: Env) => MonitorCommand;
+
+export function monitorCode(parse: Parser): NodeCode<MonitorState, Message, MonitorDisk> {
+  return {
+    boot: bootMonitor,
+    step(state, input) {
+      const turn = new MonitorTurn(state, input.clock);
+      if (input.type === 'message') onMessage(turn, input.from, input.message);
+      else if (input.type === 'timer') onTimer(turn, input.timer);
+      else if (input.type === 'request') onCommand(turn, input.command, parse);
+      return turn.end();
+    },
+  };
+}
+
+function bootMonitor(env: Env, found: MonitorDisk | null, clock: Millis) {
+  const groups = hasPrimaries(storeConfig(env)) ? topologyOf(env.config).shards : [];
+  const disk = found ?? { kind: 'server', logs: groups.map(() => null), layout: initialLayout(env.config), move: null };
+  const others = env.servers.filter((node) => node !== env.self);
+  const beliefs = Object.fromEntries(others.map((node) => [node, { isUp: true, heard: clock, epoch: null }]));
+  const memory = { beliefs, logs: disk.logs, transfers: [], loads: [] };
+  const turn = new MonitorTurn({ kind: 'server', role: 'monitor', env, disk, ...memory }, clock);
+  disk.logs.forEach((log, shard) => adopt(turn, shard, logOf(env).boot(logEnv(env, shard), log, clock)));
+  beginMove(turn);
+  turn.setTimer('ping', storeConfig(env).pingInterval);
+  return turn.end();
+}
+
+function onCommand(turn: MonitorTurn, text: string, parse: Parser): void {
+  let command: MonitorCommand;
+  try {
+    command = parse(text, turn.state.env);
+  } catch (error) {
+    return turn.note('monitor-rejects-command', { text, why: errorSentence(error) });
+  }
+  addShards(turn, command.count);
+}
 
 function onMessage(turn: MonitorTurn, from: NodeId, message: Message): void {
-  const { clock } = turn;
-  if (message.type === 'Pong') hear(turn, from, message.epoch);
-  else if (message.type === 'HealthReport') hear(turn, from, null);
+  const { state, clock } = turn;
+  if (message.type === 'Pong') {
+    hear(turn, from, message.epoch);
+    state.loads = message.loads?.map((load, slot) => load + (state.loads[slot] ?? 0)) ?? state.loads;
+  } else if (message.type === 'HealthReport') hear(turn, from, null);
+  else if (message.type === 'Replies') for (const reply of message.replies) onTransferReply(turn, reply);
   else if (message.type === 'Log')
     stepLog(turn, shardOfNode(from)!, { type: 'message', from, message: message.message, clock });
 }
@@ -62,8 +91,13 @@ function ping(turn: MonitorTurn): void {
       turn.note('suspects-node', { node, silence });
       state.beliefs = withField(state.beliefs, node, { ...belief, isUp: false });
     }
-    turn.send(node, node === BALANCER ? { type: 'HealthCheck', serial: 0 } : { type: 'Ping' });
+    turn.send(
+      node,
+      node === BALANCER ? { type: 'HealthCheck', serial: 0 } : { type: 'Ping', layout: state.disk.layout },
+    );
   }
+  state.loads = state.loads.map((load) => load * LOAD_MEMORY);
+  for (const transfer of state.transfers) sendTransfer(turn, transfer);
   turn.setTimer('ping', pingInterval);
 }
 

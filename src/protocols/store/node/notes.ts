@@ -1,18 +1,23 @@
 /** The notes, claims and rules of routers, storage nodes and the monitor. */
 import type { NodeId, OpId } from '#model/protocol.ts';
+import type { Sentence } from '#model/sentence.ts';
 import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
 
-export type StoreRule = 'apply-once';
+export type StoreRule = 'apply-once' | 'wait-for-moved-keys';
 
 export const SOURCES = {
   routing: 'Raft §6.2',
   sessions: 'Raft §6.3',
   reads: 'Raft §6.4',
   batching: 'Raft §10.2.2',
+  moves: 'MongoDB: balancer',
   overload: 'Site Reliability Engineering, ch. 21',
 } as const;
 
-const note = noteTable<{ id: OpId; key: string; shard: string; to: NodeId; node: NodeId }, StoreRule>();
+const note = noteTable<
+  { id: OpId; key: string; shard: string; target: string; text: string; why: Sentence; to: NodeId; node: NodeId },
+  StoreRule
+>();
 
 export const STORE_NOTES = {
   'routes-call': note<'id' | 'key' | 'shard' | 'to'>(SOURCES.routing),
@@ -26,6 +31,12 @@ export const STORE_NOTES = {
   'answers-batch': note<'count'>(SOURCES.batching),
   'suspects-node': notable(note<'node' | 'silence'>(SOURCES.routing)),
   'hears-node-again': notable(note<'node'>(SOURCES.routing)),
+  'begins-move': notable(note<'before' | 'after'>(SOURCES.moves)),
+  'moves-keys': note<'count' | 'shard' | 'target'>(SOURCES.moves, 'wait-for-moved-keys'),
+  'ends-move': notable(note<'after'>(SOURCES.moves)),
+  'move-in-progress': notable(note(SOURCES.moves)),
+  'too-few-spares': notable(note<'count'>(SOURCES.moves)),
+  'monitor-rejects-command': notable(note<'text' | 'why'>(SOURCES.moves)),
 };
 
 export type StoreNotes = ParamsOf<typeof STORE_NOTES>;

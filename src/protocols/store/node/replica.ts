@@ -8,7 +8,8 @@ import type { NodeCode } from '#protocols/kit/node/code.ts';
 import type { Ready } from '#protocols/kit/node/group.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import { logEnv, logOf, type LogDisk } from './logs.ts';
-import { read, type Batch } from './machine.ts';
+import type { Batch } from './machine-state.ts';
+import { read } from './machine.ts';
 import type { StoreClaims, StoreNotes } from './notes.ts';
 import { storeConfig } from './settings.ts';
 import { shardOfNode } from './topology.ts';
@@ -87,7 +88,10 @@ function onCall(turn: ReplicaTurn, from: NodeId, call: Call): void {
   const { id, command } = call;
   if (command.op === 'get' && isLocalRead(state, call)) {
     turn.note('reads-own-copy', { id, key: command.key });
-    return turn.send(from, replyTo(call, read(logOf(state.env).machine(state.log), command.key)));
+    return turn.send(
+      from,
+      replyTo(call, read(logOf(state.env).machine(state.log), state.shard, command.key, state.env)),
+    );
   }
   if (state.tenure === null) {
     const leader = knownLeader(state);

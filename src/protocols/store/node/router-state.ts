@@ -3,6 +3,7 @@ import type { SortedMap } from '#base/sorted-map.ts';
 import type { Draft, Env, Millis, NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { LoadRequest } from '#protocols/load/node/wire.ts';
+import type { Layout } from './layout.ts';
 import type { StoreNotes } from './notes.ts';
 import type { Call, Message, Operation } from './wire.ts';
 
@@ -30,6 +31,10 @@ export interface RouterState {
   readonly tag: number;
   /** By the tag of their calls. */
   readonly jobs: SortedMap<Job>;
+  /** The latest layout that it has heard of. */
+  readonly layout: Layout;
+  /** With a directory, the calls per slot since the monitor's last ping. */
+  readonly loads: readonly number[];
   /** The node that it takes for the leader of each shard. */
   readonly leaders: readonly NodeId[];
   /** Until when reads avoid a copy that did not reply. */
@@ -41,8 +46,8 @@ export interface RouterState {
 
 /** Listing the fields is faster than a spread. */
 function draftOf(state: RouterState): Draft<RouterState> {
-  const { kind, role, env, tag, jobs, leaders, avoided, tokens, isTimerSet } = state;
-  return { kind, role, env, tag, jobs, leaders, avoided, tokens, isTimerSet };
+  const { kind, role, env, tag, jobs, layout, loads, leaders, avoided, tokens, isTimerSet } = state;
+  return { kind, role, env, tag, jobs, layout, loads, leaders, avoided, tokens, isTimerSet };
 }
 
 export class RouterTurn extends NamedTurn<RouterState, Message, never, StoreNotes, 'resend'> {

@@ -13,6 +13,7 @@ import {
   retryCall,
   startCall,
 } from './calls.ts';
+import { initialLayout, ownerOf, type Layout } from './layout.ts';
 import { RouterTurn, type Job, type RouterState } from './router-state.ts';
 import { storeConfig } from './settings.ts';
 import { topologyOf } from './topology.ts';
@@ -23,7 +24,9 @@ export const routerCode: NodeCode<RouterState, Message, never> = {
     const { routers, shards } = topologyOf(env.config);
     const [tag, leaders] = [routers.indexOf(env.self), shards.map((copies) => copies[0]!)];
     const idle = { jobs: EMPTY_SORTED, avoided: {}, tokens: MAX_TOKENS, isTimerSet: false };
-    return [{ kind: 'server', role: 'router', env, tag, leaders, ...idle }, []];
+    const layout = initialLayout(env.config);
+    const loads = layout.sharding === 'directory' ? layout.table.map(() => 0) : [];
+    return [{ kind: 'server', role: 'router', env, tag, layout, loads, leaders, ...idle }, []];
   },
   step(before, input) {
     const turn = new RouterTurn(before, input.clock);
@@ -44,8 +47,19 @@ export const routerCode: NodeCode<RouterState, Message, never> = {
 function onMessage(turn: RouterTurn, from: NodeId, message: Message): void {
   if (message.type === 'Request') onRequest(turn, from, message as Job['request']);
   else if (message.type === 'Replies') for (const reply of message.replies) onReply(turn, from, reply);
-  else if (message.type === 'Ping') turn.send(from, { type: 'Pong', epoch: null });
+  else if (message.type === 'Ping') onPing(turn, from, message.layout);
   else if (isProbe(message)) turn.send(from, answerProbe(message, true, turn.state.jobs.size));
+}
+
+function learnLayout({ state }: RouterTurn, layout: Layout): void {
+  if (layout.version > state.layout.version) state.layout = layout;
+}
+
+function onPing(turn: RouterTurn, from: NodeId, layout: Layout): void {
+  const { loads } = turn.state;
+  learnLayout(turn, layout);
+  turn.send(from, { type: 'Pong', epoch: null, loads });
+  turn.state.loads = loads.map(() => 0);
 }
 
 function onRequest(turn: RouterTurn, from: NodeId, request: Job['request']): void {
@@ -66,9 +80,16 @@ function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): v
     case 'not-leader':
       replaceLeader(turn, job.shard, from, outcome.leader);
       return retryCall(turn, outcome.mayHaveRun ? job : { ...job, inDoubt: job.inDoubt - 1 }, outcome.leader !== null);
+    case 'wrong-shard':
+      learnLayout(turn, outcome.layout);
+      return retryCall(
+        turn,
+        { ...job, inDoubt: job.inDoubt - 1 },
+        ownerOf(turn.state.layout, job.request.payload.key) !== job.shard,
+      );
     case 'overloaded':
       return respond(turn, job, job.call.command.op === 'put' && job.inDoubt > 1 ? 'failed' : 'refused', null);
-    case 'expired':
+    default:
       return respond(turn, job, 'failed', null);
   }
 }

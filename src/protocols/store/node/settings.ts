@@ -23,6 +23,8 @@ const choice = <K extends string, const O extends readonly [string, ...string[]]
 export const OWN_SETTINGS = [
   choice('replication', REPLICATIONS),
   count('shards', 3, 1, MAX_SHARDS),
+  count('spareShards', 0, 0, MAX_SHARDS),
+  choice('sharding', ['hash', 'consistent-hash', 'range', 'directory']),
   count('copies', 3, 1, MAX_COPIES),
   count('routers', 3, 1, MAX_ROUTERS),
   choice('workload', ['ycsb-a', 'ycsb-b', 'ycsb-c', 'ycsb-d', 'ycsb-f', 'custom']),
@@ -84,6 +86,7 @@ export interface SettingProblems {
   primaryNeedsReplica(replication: Replication): string;
   timeoutBelowPing(failureTimeout: number, pingInterval: number): string;
   writesNeedCustom(workload: string): string;
+  movesNeedDurability(): string;
   wrongNodes(expected: readonly string[]): string;
 }
 

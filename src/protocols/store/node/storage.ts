@@ -6,7 +6,8 @@ import { EMPTY_SORTED, valueAt, withoutValue, withValue, type SortedMap } from '
 import type { Env, Input, Step } from '#model/protocol.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import { serviceTime } from '#protocols/load/node/service-time.ts';
-import type { Working, WorkRules } from '#protocols/load/node/work-state.ts';
+import { workConfig } from '#protocols/load/node/settings.ts';
+import type { Task, Working, WorkRules } from '#protocols/load/node/work-state.ts';
 import { withWork } from '#protocols/load/node/work.ts';
 import type { LogDisk } from './logs.ts';
 import type { StoreNotes } from './notes.ts';
@@ -25,13 +26,22 @@ export interface StorageState {
 
 type Result = Step<StorageState, Message, LogDisk>;
 
+/** Installing this many moved keys takes as long as one call. */
+const KEYS_PER_SERVICE_TIME = 10;
+
+/** The monitor's calls go first, because the keys that they move cannot be served in the meantime. */
+function taskOf(call: Call, env: Env): Task {
+  const { id, tag, deadline, command } = call;
+  if ('key' in command) return { id, tag, cost: serviceTime(env, call), deadline };
+  const keys = command.op === 'install' ? command.parcel.items.length : 0;
+  const cost = 1_000 * workConfig(env).serviceTime * (1 + keys / KEYS_PER_SERVICE_TIME);
+  return { id, tag, cost, deadline, isUrgent: true };
+}
+
 export function storageCode(parse: WorkRules<Replica, Message>['parse']): NodeCode<StorageState, Message, LogDisk> {
   const working = withWork(replicaCode, {
     parse,
-    task: (call, replica) =>
-      call.type === 'Call' && serves(replica, call)
-        ? { id: call.id, tag: call.tag, cost: serviceTime(replica.env, call), deadline: call.deadline }
-        : null,
+    task: (call, replica) => (call.type === 'Call' && serves(replica, call) ? taskOf(call, replica.env) : null),
     reject: (call) => replyTo(call as Call, { status: 'overloaded' }),
   });
   return {

@@ -9,7 +9,7 @@ export const MONITOR: NodeId = 'monitor';
 
 export interface Topology {
   readonly routers: readonly NodeId[];
-  /** The copies of each shard. The code identifies a shard by its index here. */
+  /** The copies of each shard, including the spares. The code identifies a shard by its index here. */
   readonly shards: readonly (readonly NodeId[])[];
   /** The value for `Scenario.servers`. */
   readonly servers: readonly NodeId[];
@@ -28,7 +28,9 @@ export function shardOfNode(node: NodeId): number | null {
 export const topologyOf = cachedPerObject((given: Env['config']): Topology => {
   const config = storeConfig({ config: withDefaults(given) });
   const routers = times(config.routers, (index) => `r${index + 1}`);
-  const shards = times(config.shards, (shard) => times(config.copies, (copy) => shardName(shard) + 'abcde'[copy]!));
+  const shards = times(config.shards + config.spareShards, (shard) =>
+    times(config.copies, (copy) => shardName(shard) + 'abcde'[copy]!),
+  );
   return { routers, shards, servers: [BALANCER, ...routers, ...shards.flat(), MONITOR] };
 });
 
@@ -39,6 +41,7 @@ export function checkSettings(env: Env): void {
   if (servers.length > MAX_NODES) throw settingError('tooManyNodes', servers.length, MAX_NODES);
   if (servers.join() !== env.servers.join()) throw settingError('wrongNodes', servers);
   if (hasPrimaries(config) && config.copies < 2) throw settingError('primaryNeedsReplica', config.replication);
+  if (config.spareShards > 0 && config.replication === 'primary-async') throw settingError('movesNeedDurability');
   if (config.failureTimeout <= config.pingInterval)
     throw settingError('timeoutBelowPing', config.failureTimeout, config.pingInterval);
   if (generatorConfig(env).writes > 0 && config.workload !== 'custom')

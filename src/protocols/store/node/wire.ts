@@ -2,6 +2,7 @@
 import type { Millis, NodeId, OpId } from '#model/protocol.ts';
 import type { LoadRequest } from '#protocols/load/node/wire.ts';
 import type { ProxyMessage } from '#protocols/proxy/node/wire.ts';
+import type { Layout } from './layout.ts';
 
 /** What a key holds. It is the result of a read, and of the write that stored it. */
 export type Item = {
@@ -29,7 +30,28 @@ export type Put = {
 /** The payload of a user's request. An `update` reads the key and then writes it. */
 export type Operation = Get | Put | (Omit<Put, 'op'> & { readonly op: 'update' });
 
-export type Command = Get | Put;
+/** The result of a write, kept for a retry. */
+export type Receipt = { readonly number: number; readonly key: string; readonly item: Item };
+
+export type Move = { readonly from: Layout; readonly to: Layout };
+
+/** The keys that one shard hands to another, with the receipts for them. */
+export type Parcel = {
+  readonly version: number;
+  readonly items: readonly (readonly [key: string, item: Item])[];
+  readonly sessions: readonly {
+    readonly client: string;
+    readonly oldest: number;
+    readonly receipts: readonly Receipt[];
+  }[];
+};
+
+export type Install = { readonly op: 'install'; readonly move: Move; readonly from: number; readonly parcel: Parcel };
+
+export type KeyCommand = Get | Put;
+
+/** The commands without a key come from the monitor. */
+export type Command = KeyCommand | { readonly op: 'hand-over'; readonly move: Move } | Install;
 
 export type Outcome =
   | { readonly status: 'ok'; readonly item: Item | null }
@@ -37,6 +59,10 @@ export type Outcome =
   | { readonly status: 'expired' }
   /** The node is not the leader. `mayHaveRun` is true if it had proposed the command while it still was. */
   | { readonly status: 'not-leader'; readonly leader: NodeId | null; readonly mayHaveRun: boolean }
+  /** The key belongs to another shard in this layout, or has not arrived yet. */
+  | { readonly status: 'wrong-shard'; readonly layout: Layout }
+  /** After `hand-over`, there is a parcel for each shard of the new layout. */
+  | { readonly status: 'moved'; readonly parcels: readonly Parcel[] }
   /** The node's queue rejected the call. */
   | { readonly status: 'overloaded' };
 
@@ -49,7 +75,7 @@ export type Call = Pick<LoadRequest, 'id' | 'user' | 'sequence' | 'attempt'> & {
   readonly command: Command;
 };
 
-/** A tag is a multiple of this plus the sender's index. */
+/** A tag is a multiple of this plus the router's index. The monitor has the last one. */
 export const SENDERS = 8;
 
 export type Reply = { readonly id: OpId; readonly tag: number; readonly outcome: Outcome };
@@ -60,9 +86,9 @@ export type Message =
   /** A leader sends one message per router for all calls of a log entry. */
   | { readonly type: 'Replies'; readonly replies: readonly Reply[] }
   | { readonly type: 'Log'; readonly message: unknown }
-  | { readonly type: 'Ping' }
-  /** `epoch` is null unless the sender is the leader of its shard. */
-  | { readonly type: 'Pong'; readonly epoch: number | null };
+  | { readonly type: 'Ping'; readonly layout: Layout }
+  /** Only a shard's leader has an `epoch`. With a directory, a router adds its calls per slot since the last ping. */
+  | { readonly type: 'Pong'; readonly epoch: number | null; readonly loads?: readonly number[] };
 
 export function replyTo({ id, tag }: Call, outcome: Outcome): Message {
   return { type: 'Replies', replies: [{ id, tag, outcome }] };

@@ -26,4 +26,16 @@ export const notesEnglish = noteTexts<StoreNotes>({
     It has had no response for ${Math.round(silence)} ms. The node may also be paused or cut off.`,
   'hears-node-again': ({ node: other }, node) => `${node} considers ${other} up again
     The node has responded to a ping.`,
+  'begins-move': ({ before, after }, node) => `${node} starts to move keys
+    The keys of ${groupedQuantity(before, 'shard')} will be spread over ${after}.`,
+  'moves-keys': ({ count, shard, target }, node) => `${node} moves ${groupedQuantity(count, 'key')} to ${target}
+    Shard ${shard} has stopped serving them.`,
+  'ends-move': ({ after }, node) => `${node} has finished moving keys
+    The new layout has ${groupedQuantity(after, 'shard')}.`,
+  'move-in-progress': (_params, node) => `${node} ignores the command
+    It is still moving keys. Repeat the command when it has finished.`,
+  'too-few-spares': ({ count }, node) => `${node} cannot add these shards
+    It has ${groupedQuantity(count, 'spare shard')} left.`,
+  'monitor-rejects-command': ({ text, why }, node) => `${node} rejects “${text}”
+    ${why.en}`,
 });

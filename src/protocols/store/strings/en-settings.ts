@@ -7,6 +7,10 @@ export const settingsEnglish = titledTexts<keyof StoreConfig>({
     How the copies of a shard agree on its log.`,
   shards: `Shards
     The number of shards that own keys at the start. They are named s1, s2 and so on.`,
+  spareShards: `Spare shards
+    Further shards that run without keys until the monitor gets the command add-shards.`,
+  sharding: `Sharding
+    How keys are assigned to shards, which also decides how many move when shards are added.`,
   copies: `Copies
     The number of nodes per shard. Those of s1 are named s1a, s1b and so on.`,
   routers: `Routers
@@ -41,6 +45,10 @@ export const valuesEnglish: { readonly [value in Extract<StoreConfig[keyof Store
   zab: 'ZAB',
   'primary-sync': 'synchronous primary-backup',
   'primary-async': 'asynchronous primary-backup',
+  hash: 'hash',
+  'consistent-hash': 'consistent hashing',
+  range: 'range',
+  directory: 'load-aware directory',
   'ycsb-a': 'YCSB A: 50 % updates',
   'ycsb-b': 'YCSB B: 5 % updates',
   'ycsb-c': 'YCSB C: reads only',

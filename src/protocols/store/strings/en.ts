@@ -11,6 +11,8 @@ import { settingsEnglish, valuesEnglish } from './en-settings.ts';
 const rules = titledTexts<StoreRule>({
   'apply-once': `Apply each write once
     A shard remembers the results of writes that may still be retried. Without this rule, a retry can overwrite a later write.`,
+  'wait-for-moved-keys': `Wait for moved keys
+    A shard serves a key that it gains only after the key has arrived. Without this rule, reads miss earlier writes.`,
 });
 
 export const storeEnglish = {

@@ -11,13 +11,19 @@ const problems: SettingProblems = {
   timeoutBelowPing: (failureTimeout, pingInterval) =>
     `with failureTimeout=${failureTimeout} and pingInterval=${pingInterval}, the monitor would suspect every node between two pings; make failureTimeout the longer one`,
   writesNeedCustom: (workload) => `workload=${workload} has its own share of writes; set workload=custom to choose one`,
+  movesNeedDurability: () =>
+    'keys cannot be moved with replication=primary-async, because a failover could undo a handover and leave them with two owners or none',
   wrongNodes: (expected) => `the store’s nodes follow from its settings, and must be ${expected.join(', ')}`,
 };
 
 export const storeErrorStrings = defineStrings('storeError', {
   ...problems,
   notForNode: (text: string, node: string) =>
-    `'${text}' is not a command for ${node}; storage nodes take slowdown, and lb1 takes drain, disable, enable and weight`,
+    `'${text}' is not a command for ${node}; storage nodes take slowdown, lb1 takes drain, disable, enable and weight, and the monitor takes add-shards and rebalance`,
+  monitorUsage: "expected a command like 'add-shards 3' or 'rebalance'",
+  rebalanceNeedsDirectory: 'only a directory can follow the load; set sharding=directory',
+  tooFewSpares: (count: number, spares: number) =>
+    `add-shards ${count} needs spareShards=${count} or more, but it is ${spares}`,
   noDisks: 'the store always starts empty, so its nodes cannot be given a disk',
 });
 

@@ -76,6 +76,9 @@ export function storeProperties(checker: LogChecker): readonly Property<State, M
 }
 
 export const STORE_RULES = [
-  ...rulesIn<StoreRule>({ 'apply-once': guarded(SOURCES.sessions, 'ValidResponses') }),
+  ...rulesIn<StoreRule>({
+    'apply-once': guarded(SOURCES.sessions, 'ValidResponses'),
+    'wait-for-moved-keys': guarded(SOURCES.moves, 'NoStaleReads'),
+  }),
   ...rulesIn(LOAD_RULES),
 ];

@@ -1,0 +1,45 @@
+/** The state that the copies of a shard replicate, and the entries of their log. */
+import { EMPTY_MAP, type PersistentMap } from '#base/persistent-map.ts';
+import { EMPTY_SORTED, type SortedMap } from '#base/sorted-map.ts';
+import type { Millis } from '#model/protocol.ts';
+import type { History } from './notes.ts';
+import type { Command, Item, Move, Parcel, Receipt } from './wire.ts';
+
+export type Batch = {
+  readonly shard: number;
+  /** Names one period in which one node was the leader. `number` counts its batches. */
+  readonly tenure: string;
+  readonly number: number;
+  /** The leader's clock. */
+  readonly now: Millis;
+  readonly commands: readonly Command[];
+};
+
+/** The results of the writes that one client may still retry, by request number. It has ended all before `oldest`. */
+export type Session = { readonly oldest: number; readonly receipts: SortedMap<Receipt> };
+
+export interface Machine {
+  readonly items: PersistentMap<Item>;
+  /** By the client's index. */
+  readonly sessions: { readonly [client: string]: Session };
+  readonly version: number;
+  readonly history: History;
+  /** The latest change of layout, or null if the first layout still applies. */
+  readonly move: Move | null;
+  /** The shards whose keys have not arrived yet. */
+  readonly awaited: readonly number[];
+  /** What this shard has handed to each shard in that move. It is kept in case the monitor asks again. */
+  readonly parcels: readonly Parcel[];
+}
+
+export const NEW_SESSION: Session = { oldest: 0, receipts: EMPTY_SORTED };
+
+export const EMPTY_MACHINE: Machine = {
+  items: EMPTY_MAP,
+  sessions: {},
+  version: 0,
+  history: {},
+  move: null,
+  awaited: [],
+  parcels: [],
+};
