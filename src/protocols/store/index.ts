@@ -22,7 +22,7 @@ import type { Message } from './node/wire.ts';
 import { STANDARD_RUN, STORE_SCENARIOS } from './scenarios/scenarios.ts';
 import { store } from './store.ts';
 import { storeStrings } from './strings/strings.ts';
-import { gaugesOf } from './verify/gauges.ts';
+import { gaugesOf, STORE_COUNTERS } from './verify/gauges.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
 import { storeObserver, wrongAnswersIn, type Observed } from './verify/observer.ts';
 import { STORE_RULES, storeProperties } from './verify/properties.ts';
@@ -53,6 +53,7 @@ function stringsWith(replication: Replication) {
 
 const measurable = measurableWith<State>({
   gauges: gaugesOf,
+  counters: STORE_COUNTERS,
   wrongAnswers: wrongAnswersIn,
   queueModel: () => null,
   experiments: [STANDARD_RUN],

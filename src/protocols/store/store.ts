@@ -8,6 +8,7 @@ import { balancerCode } from '#protocols/proxy/node/balancer.ts';
 import { readProxyConfig } from '#protocols/proxy/node/settings.ts';
 import { proxyConnections } from '#protocols/proxy/node/wire.ts';
 import { resolveOperatorCommand } from '#protocols/proxy/text/commands.ts';
+import { cacheCode } from './node/cache.ts';
 import { logOf, type LogDisk } from './node/logs.ts';
 import { monitorCode } from './node/monitor.ts';
 import { routerCode } from './node/router.ts';
@@ -27,6 +28,7 @@ const proxyConfigOf = ({ config }: Env) =>
 const CODE = {
   balancer: balancerCode(proxyConfigOf, resolveOperatorCommand),
   router: routerCode,
+  cache: cacheCode,
   storage: storageCode(parseSlowdown),
   monitor: monitorCode(parseMonitorCommand),
 } as unknown as { readonly [role in Role]: NodeCode<ServerState, Message, LogDisk> };

@@ -5,7 +5,7 @@ import type { NodeId } from '#model/protocol.ts';
 import { ownerOf, slotOf } from './layout.ts';
 import type { Job, RouterTurn } from './router-state.ts';
 import { storeConfig } from './settings.ts';
-import { shardName, topologyOf } from './topology.ts';
+import { CACHE, shardName, topologyOf } from './topology.ts';
 import { SENDERS, type Call, type KeyCommand } from './wire.ts';
 
 /** How often a router looks for overdue calls, and how long it pauses while a shard has no leader. */
@@ -18,11 +18,32 @@ const AVOID_MS = 2_000;
 /** Keeps a step within `LIMITS.effects`. */
 const MOST_RESENDS = 300;
 
-export function startCall(turn: RouterTurn, from: NodeId, request: Job['request'], command: KeyCommand): void {
+function newCall({ state }: RouterTurn, request: Job['request'], command: KeyCommand): Call {
   const { id, user, sequence, attempt, deadline } = request;
-  const call: Call = { type: 'Call', id, tag: (turn.state.tag += SENDERS), user, sequence, attempt, deadline, command };
-  const { shard, to } = send(turn, { from, request, call, sends: 0, inDoubt: 0 });
-  turn.note('routes-call', { id, key: command.key, shard: shardName(shard), to });
+  return { type: 'Call', id, tag: (state.tag += SENDERS), user, sequence, attempt, deadline, command };
+}
+
+/** Starts a read at the cache. Returns false if there is none, or it has recently failed to reply. */
+export function askCache(turn: RouterTurn, from: NodeId, request: Job['request'], command: KeyCommand): boolean {
+  const { state, clock } = turn;
+  const { cache, routerTimeout } = storeConfig(state.env);
+  if (!cache || (state.avoided[CACHE] ?? 0) > clock) return false;
+  const [call, due] = [newCall(turn, request, command), clock + routerTimeout];
+  const job = { from, request, call, shard: 0, to: CACHE, sends: 1, inDoubt: 0, isPaused: false, due };
+  state.jobs = withValue(state.jobs, call.tag, job);
+  turn.send(CACHE, call);
+  return true;
+}
+
+/** Ends the job's call, and makes another for the same request. */
+export function nextCall(turn: RouterTurn, job: Job, command: KeyCommand): void {
+  endCall(turn, job);
+  startCall(turn, job.from, job.request, command);
+}
+
+export function startCall(turn: RouterTurn, from: NodeId, request: Job['request'], command: KeyCommand): void {
+  const { shard, to } = send(turn, { from, request, call: newCall(turn, request, command), sends: 0, inDoubt: 0 });
+  turn.note('routes-call', { id: request.id, key: command.key, shard: shardName(shard), to });
   const { loads } = turn.state;
   if (loads.length === 0) return;
   const slot = slotOf(command.key);
@@ -81,7 +102,11 @@ export function resendOverdue(turn: RouterTurn): void {
       endCall(turn, job);
       expired += 1;
     } else if (job.due > clock || resent >= MOST_RESENDS) continue;
-    else if (job.isPaused || onTimeout(turn, job)) {
+    else if (job.to === CACHE) {
+      state.avoided = withField(state.avoided, CACHE, clock + AVOID_MS);
+      nextCall(turn, job, { op: 'get', key: job.request.payload.key });
+      resent += 1;
+    } else if (job.isPaused || onTimeout(turn, job)) {
       turn.note('resends-call', { id: job.call.id, to: send(turn, job).to });
       resent += 1;
     } else denied += 1;

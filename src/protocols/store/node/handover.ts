@@ -3,7 +3,7 @@
  * and serves the keys that it gains only once they have arrived. Both commands can be repeated.
  */
 import { withField } from '#base/copies.ts';
-import { entriesOf, withEntry, withoutEntry } from '#base/persistent-map.ts';
+import { EMPTY_MAP, entriesOf, withEntry, withoutEntry } from '#base/persistent-map.ts';
 import { valuesOf, withValue } from '#base/sorted-map.ts';
 import { ruleOn, type Draft, type Env } from '#model/protocol.ts';
 import { initialLayout, ownerOf } from './layout.ts';
@@ -37,6 +37,8 @@ function pack({ items, sessions, version }: Machine, isIncluded: (key: string) =
 function begin(machine: Draft<Machine>, shard: number, move: Move): void {
   if (move.to.version <= (machine.move?.to.version ?? 0)) return;
   machine.move = move;
+  // Locks do not move. Their holders are treated as if their leases had ended.
+  machine.leases = EMPTY_MAP;
   machine.awaited = [...Array(move.from.shards).keys()].filter((other) => other !== shard);
   machine.parcels = Array.from({ length: move.to.shards }, (_, to) =>
     pack(machine, (key) => to !== shard && ownerOf(move.to, key) === to),

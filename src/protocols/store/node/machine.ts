@@ -5,14 +5,13 @@ import { firstValue, valueAt, withoutValue, withValue } from '#base/sorted-map.t
 import type { Application, Transition } from '#model/application.ts';
 import { ruleOn, type Draft, type Env } from '#model/protocol.ts';
 import { handOver, install, refusalFor } from './handover.ts';
-import { EMPTY_MACHINE, NEW_SESSION, type Batch, type Machine } from './machine-state.ts';
+import { acquire, release } from './locks.ts';
+import { EMPTY_MACHINE, NEW_SESSION, nextVersion, type Batch, type Machine } from './machine-state.ts';
 import type { StoreRule } from './notes.ts';
+import { storeConfig } from './settings.ts';
 import type { Command, Item, Outcome, Put } from './wire.ts';
 
 const APPLY_ONCE: StoreRule = 'apply-once';
-/** Versions follow the leader's clock, so that a new leader does not reuse those of writes that it has missed. */
-const VERSIONS_PER_MS = 100;
-
 const EXPIRED: Outcome = { status: 'expired' };
 
 export function read(machine: Machine, shard: number, key: string, env: Env): Outcome {
@@ -20,15 +19,18 @@ export function read(machine: Machine, shard: number, key: string, env: Env): Ou
 }
 
 function write(machine: Draft<Machine>, command: Put, batch: Batch, env: Env): Outcome {
-  const { key, value, client, number } = command;
+  const { key, value, client, number, lock } = command;
+  const isHolder = release(machine, command);
   const session = machine.sessions[client] ?? NEW_SESSION;
   if (ruleOn(env, APPLY_ONCE)) {
     if (number < session.oldest) return EXPIRED;
     const receipt = valueAt(session.receipts, number);
     if (receipt !== undefined) return { status: 'ok', item: receipt.item };
   }
-  machine.version = Math.max(machine.version + 1, Math.floor(batch.now) * VERSIONS_PER_MS);
-  const item: Item = { value, version: machine.version, shard: batch.shard, tenure: batch.tenure };
+  if (!isHolder && storeConfig(env).locks === 'fenced') return { status: 'fenced' };
+  let item: Item = { value, version: nextVersion(machine, batch), shard: batch.shard, tenure: batch.tenure };
+  if (lock !== undefined)
+    item = { ...item, update: { read: lock.read, replaced: lookUp(machine.items, key)?.version ?? 0 } };
   machine.items = withEntry(machine.items, key, item);
   const oldest = Math.max(session.oldest, command.oldest);
   let receipts = withValue(session.receipts, number, { number, key, item });
@@ -44,6 +46,8 @@ function execute(machine: Draft<Machine>, command: Command, batch: Batch, env: E
       return read(machine, batch.shard, command.key, env);
     case 'put':
       return refusalFor(machine, batch.shard, command.key, env) ?? write(machine, command, batch, env);
+    case 'lock':
+      return refusalFor(machine, batch.shard, command.key, env) ?? acquire(machine, command, batch, env);
     case 'hand-over':
       return handOver(machine, batch.shard, command.move);
     case 'install':
@@ -52,7 +56,8 @@ function execute(machine: Draft<Machine>, command: Command, batch: Batch, env: E
 }
 
 function applyBatch(before: Machine, batch: Batch, env: Env): Transition<Machine, never> {
-  const machine: Draft<Machine> = { ...before };
+  const { items, sessions, leases, version, history, move, awaited, parcels } = before;
+  const machine: Draft<Machine> = { items, sessions, leases, version, history, move, awaited, parcels };
   const result = batch.commands.map((command) => execute(machine, command, batch, env));
   if (machine.version !== before.version) machine.history = withField(machine.history, batch.tenure, machine.version);
   return { state: machine, result, events: [] };
@@ -80,5 +85,5 @@ function applyShared(before: Machine, batch: Batch, env: Env): Transition<Machin
 export const shardApplication: Application<Machine, never> = {
   initial: () => EMPTY_MACHINE,
   apply: (machine, batch, _index, env) => applyShared(machine, batch as Batch, env),
-  text: (batch) => `batch ${(batch as Batch).tenure}#${(batch as Batch).number}`,
+  text: (batch) => (batch as Batch).name,
 };

@@ -11,6 +11,7 @@ export const SOURCES = {
   reads: 'Raft §6.4',
   batching: 'Raft §10.2.2',
   moves: 'MongoDB: balancer',
+  locks: 'Chubby §2.4',
   overload: 'Site Reliability Engineering, ch. 21',
 } as const;
 
@@ -29,6 +30,9 @@ export const STORE_NOTES = {
   'reads-own-copy': note<'id' | 'key'>(SOURCES.reads),
   'proposes-batch': note<'count'>(SOURCES.batching),
   'answers-batch': note<'count'>(SOURCES.batching),
+  'cache-hit': note<'id' | 'key'>(SOURCES.reads),
+  'cache-miss': note<'id' | 'key'>(SOURCES.reads),
+  'write-fenced': notable(note<'id' | 'key'>(SOURCES.locks)),
   'suspects-node': notable(note<'node' | 'silence'>(SOURCES.routing)),
   'hears-node-again': notable(note<'node'>(SOURCES.routing)),
   'begins-move': notable(note<'before' | 'after'>(SOURCES.moves)),

@@ -27,7 +27,7 @@ export interface Replica {
   readonly batches: number;
   /** The calls for the next batch. */
   readonly waiting: readonly Waiting[];
-  readonly proposed: readonly { readonly number: number; readonly calls: readonly Waiting[] }[];
+  readonly proposed: readonly { readonly name: string; readonly calls: readonly Waiting[] }[];
 }
 
 const NONE: readonly never[] = [];
@@ -108,11 +108,11 @@ function propose(turn: ReplicaTurn): void {
   const { state, clock } = turn;
   const { shard, tenure, waiting: calls } = state;
   if (tenure === null || calls.length === 0) return;
-  const number = (state.batches += 1);
+  const name = `batch ${tenure.name}#${(state.batches += 1)}`;
   const commands = calls.map(({ call }) => call.command);
-  const batch: Batch = { shard, tenure: tenure.name, number, now: clock, commands };
+  const batch: Batch = { name, shard, tenure: tenure.name, now: clock, commands };
   state.waiting = NONE;
-  state.proposed = withLast(state.proposed, { number, calls });
+  state.proposed = withLast(state.proposed, { name, calls });
   turn.note('proposes-batch', { count: calls.length });
   adopt(turn, logOf(state.env).step(state.log, { type: 'propose', clock, command: batch }));
 }
@@ -124,8 +124,7 @@ function adopt(turn: ReplicaTurn, { group, effects, applied }: Ready<unknown, un
   for (const effect of effects) turn.perform(effect);
   updateTenure(turn);
   for (const { command, result } of applied) {
-    const { tenure, number } = command as Batch;
-    const place = tenure === state.tenure?.name ? state.proposed.findIndex((one) => one.number === number) : -1;
+    const place = state.proposed.findIndex(({ name }) => name === (command as Batch).name);
     if (place < 0) continue;
     const { calls } = state.proposed[place]!;
     state.proposed = state.proposed.toSpliced(place, 1);

@@ -37,7 +37,7 @@ export interface RouterState {
   readonly loads: readonly number[];
   /** The node that it takes for the leader of each shard. */
   readonly leaders: readonly NodeId[];
-  /** Until when reads avoid a copy that did not reply. */
+  /** Until when reads avoid a copy or a cache that did not reply. */
   readonly avoided: { readonly [node: NodeId]: Millis };
   /** The retry budget, in hundredths of a retry. */
   readonly tokens: number;

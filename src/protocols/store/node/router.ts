@@ -5,7 +5,9 @@ import type { NodeCode } from '#protocols/kit/node/code.ts';
 import { responseTo, type LoadResponse } from '#protocols/load/node/wire.ts';
 import { answerProbe, isProbe } from '#protocols/proxy/node/wire.ts';
 import {
+  askCache,
   endCall,
+  nextCall,
   MAX_TOKENS,
   replaceLeader,
   RESEND_INTERVAL_MS,
@@ -16,8 +18,8 @@ import {
 import { initialLayout, ownerOf, type Layout } from './layout.ts';
 import { RouterTurn, type Job, type RouterState } from './router-state.ts';
 import { storeConfig } from './settings.ts';
-import { topologyOf } from './topology.ts';
-import type { Item, Message, Reply } from './wire.ts';
+import { CACHE, topologyOf } from './topology.ts';
+import type { Item, KeyCommand, Message, Operation, Put, Reply } from './wire.ts';
 
 export const routerCode: NodeCode<RouterState, Message, never> = {
   boot(env) {
@@ -67,7 +69,14 @@ function onRequest(turn: RouterTurn, from: NodeId, request: Job['request']): voi
   const { payload, deadline } = request;
   if (deadline <= clock) return turn.note('drops-expired-requests', { count: 1 });
   state.tokens = Math.min(MAX_TOKENS, state.tokens + storeConfig(state.env).routerRetryBudget);
-  startCall(turn, from, request, payload.op === 'update' ? { op: 'get', key: payload.key } : payload);
+  if (payload.op !== 'get' || !askCache(turn, from, request, payload))
+    startCall(turn, from, request, firstCommand(turn, payload));
+}
+
+function firstCommand({ state }: RouterTurn, operation: Operation): KeyCommand {
+  if (operation.op !== 'update') return operation;
+  const { key, value: holder } = operation;
+  return storeConfig(state.env).locks === 'none' ? { op: 'get', key } : { op: 'lock', key, holder };
 }
 
 /** Tags start again after a restart, so the id must match too. */
@@ -77,6 +86,17 @@ function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): v
   switch (outcome.status) {
     case 'ok':
       return onResult(turn, job, outcome.item);
+    case 'granted': {
+      const lock = { token: outcome.token, read: outcome.item?.version ?? 0 };
+      return nextCall(turn, job, { ...(job.request.payload as Put), op: 'put', lock });
+    }
+    case 'locked':
+      return retryCall(turn, job, false);
+    case 'fenced':
+      turn.note('write-fenced', { id, key: job.request.payload.key });
+      return nextCall(turn, job, firstCommand(turn, job.request.payload));
+    case 'miss':
+      return nextCall(turn, job, firstCommand(turn, job.request.payload));
     case 'not-leader':
       replaceLeader(turn, job.shard, from, outcome.leader);
       return retryCall(turn, outcome.mayHaveRun ? job : { ...job, inDoubt: job.inDoubt - 1 }, outcome.leader !== null);
@@ -95,10 +115,10 @@ function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): v
 }
 
 function onResult(turn: RouterTurn, job: Job, item: Item | null): void {
-  const { from, request, call } = job;
-  if (request.payload.op !== 'update' || call.command.op === 'put') return respond(turn, job, 'ok', item);
-  endCall(turn, job);
-  startCall(turn, from, request, { ...request.payload, op: 'put' });
+  const { payload } = job.request;
+  if (payload.op === 'update' && job.call.command.op === 'get') return nextCall(turn, job, { ...payload, op: 'put' });
+  if (job.to !== CACHE && storeConfig(turn.state.env).cache) turn.send(CACHE, { type: 'Fill', key: payload.key, item });
+  respond(turn, job, 'ok', item);
 }
 
 function respond(turn: RouterTurn, job: Job, status: LoadResponse['status'], item: Item | null): void {

@@ -29,6 +29,10 @@ export const OWN_SETTINGS = [
   count('routers', 3, 1, MAX_ROUTERS),
   choice('workload', ['ycsb-a', 'ycsb-b', 'ycsb-c', 'ycsb-d', 'ycsb-f', 'custom']),
   choice('readFrom', ['leader', 'any']),
+  { key: 'cache', kind: 'switch', value: false },
+  time('cacheTtl', 10_000, 1),
+  choice('locks', ['none', 'unfenced', 'fenced']),
+  time('lease', 500, 1),
   time('linger', 10),
   time('diskLatency', 5),
   time('replicationLag', 30, 1),
@@ -87,6 +91,7 @@ export interface SettingProblems {
   timeoutBelowPing(failureTimeout: number, pingInterval: number): string;
   writesNeedCustom(workload: string): string;
   movesNeedDurability(): string;
+  locksNeedUpdates(): string;
   wrongNodes(expected: readonly string[]): string;
 }
 

@@ -1,6 +1,7 @@
 /** The states and disks of all the store's nodes. */
 import type { GeneratorDurable, GeneratorState } from '#protocols/load/node/generator-state.ts';
 import type { BalancerState } from '#protocols/proxy/node/state.ts';
+import type { CacheState } from './cache.ts';
 import type { LogDisk } from './logs.ts';
 import type { MonitorDisk, MonitorState } from './monitor-state.ts';
 import type { Replica } from './replica.ts';
@@ -8,7 +9,7 @@ import type { RouterState } from './router-state.ts';
 import type { StorageState } from './storage.ts';
 import type { Operation } from './wire.ts';
 
-export type ServerState = BalancerState | RouterState | StorageState | MonitorState;
+export type ServerState = BalancerState | RouterState | CacheState | StorageState | MonitorState;
 export type State = GeneratorState<Operation> | ServerState;
 export type Durable = GeneratorDurable | LogDisk | MonitorDisk;
 

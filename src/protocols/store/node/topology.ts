@@ -1,10 +1,11 @@
-/** The nodes that follow from the settings: `lb1`, the routers `r1`…, the copies `s1a`, `s1b`… of each shard, and `monitor`. */
+/** The nodes that follow from the settings: `lb1`, the routers `r1`…, `cache`, the copies `s1a`, `s1b`… of each shard, and `monitor`. */
 import { cachedPerObject } from '#balancing/cached.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { generatorConfig } from '#protocols/load/node/settings.ts';
 import { hasPrimaries, MAX_NODES, settingError, storeConfig, withDefaults } from './settings.ts';
 
 export const BALANCER: NodeId = 'lb1';
+export const CACHE: NodeId = 'cache';
 export const MONITOR: NodeId = 'monitor';
 
 export interface Topology {
@@ -18,6 +19,9 @@ export interface Topology {
 const times = <T>(length: number, make: (index: number) => T): readonly T[] =>
   Array.from({ length }, (_, index) => make(index));
 
+/** Node names are compared and used as keys at every event, which is faster with the engine's own copy of a key. */
+const interned = (name: string): string => Object.keys({ [name]: null })[0]!;
+
 export const shardName = (shard: number): string => `s${shard + 1}`;
 
 /** Returns null for a node that stores no data. */
@@ -27,11 +31,15 @@ export function shardOfNode(node: NodeId): number | null {
 
 export const topologyOf = cachedPerObject((given: Env['config']): Topology => {
   const config = storeConfig({ config: withDefaults(given) });
-  const routers = times(config.routers, (index) => `r${index + 1}`);
+  const routers = times(config.routers, (index) => interned(`r${index + 1}`));
   const shards = times(config.shards + config.spareShards, (shard) =>
-    times(config.copies, (copy) => shardName(shard) + 'abcde'[copy]!),
+    times(config.copies, (copy) => interned(shardName(shard) + 'abcde'[copy]!)),
   );
-  return { routers, shards, servers: [BALANCER, ...routers, ...shards.flat(), MONITOR] };
+  return {
+    routers,
+    shards,
+    servers: [BALANCER, ...routers, ...(config.cache ? [CACHE] : []), ...shards.flat(), MONITOR],
+  };
 });
 
 /** Throws a `SettingError` if the store cannot be built with these settings. */
@@ -42,16 +50,18 @@ export function checkSettings(env: Env): void {
   if (servers.join() !== env.servers.join()) throw settingError('wrongNodes', servers);
   if (hasPrimaries(config) && config.copies < 2) throw settingError('primaryNeedsReplica', config.replication);
   if (config.spareShards > 0 && config.replication === 'primary-async') throw settingError('movesNeedDurability');
+  if (config.locks !== 'none' && config.workload !== 'ycsb-f') throw settingError('locksNeedUpdates');
   if (config.failureTimeout <= config.pingInterval)
     throw settingError('timeoutBelowPing', config.failureTimeout, config.pingInterval);
   if (generatorConfig(env).writes > 0 && config.workload !== 'custom')
     throw settingError('writesNeedCustom', config.workload);
 }
 
-export type Role = 'balancer' | 'router' | 'storage' | 'monitor';
+export type Role = 'balancer' | 'router' | 'cache' | 'storage' | 'monitor';
 
 export function roleOf(server: NodeId): Role {
   if (server === BALANCER) return 'balancer';
+  if (server === CACHE) return 'cache';
   if (server === MONITOR) return 'monitor';
   return /^r\d/.test(server) ? 'router' : 'storage';
 }

@@ -13,6 +13,8 @@ export type Item = {
   /** The shard and the tenure of the leader that stored it. */
   readonly shard: number;
   readonly tenure: string;
+  /** For a write under a lock: the version that its request had read, and the one that it replaced. 0 means none. */
+  readonly update?: { readonly read: number; readonly replaced: number };
 };
 
 export type Get = { readonly op: 'get'; readonly key: string };
@@ -25,7 +27,11 @@ export type Put = {
   readonly client: number;
   readonly number: number;
   readonly oldest: number;
+  /** The fencing token, and the version that was read under the lock. */
+  readonly lock?: { readonly token: number; readonly read: number };
 };
+
+export type Lock = { readonly op: 'lock'; readonly key: string; readonly holder: OpId };
 
 /** The payload of a user's request. An `update` reads the key and then writes it. */
 export type Operation = Get | Put | (Omit<Put, 'op'> & { readonly op: 'update' });
@@ -48,13 +54,16 @@ export type Parcel = {
 
 export type Install = { readonly op: 'install'; readonly move: Move; readonly from: number; readonly parcel: Parcel };
 
-export type KeyCommand = Get | Put;
+export type KeyCommand = Get | Put | Lock;
 
 /** The commands without a key come from the monitor. */
 export type Command = KeyCommand | { readonly op: 'hand-over'; readonly move: Move } | Install;
 
 export type Outcome =
   | { readonly status: 'ok'; readonly item: Item | null }
+  | { readonly status: 'granted'; readonly item: Item | null; readonly token: number }
+  /** Another request holds the lock, the write's token is out of date, or the cache lacks the key. */
+  | { readonly status: 'locked' | 'fenced' | 'miss' }
   /** The client has stopped waiting for this write, so the shard no longer knows whether it has applied it. */
   | { readonly status: 'expired' }
   /** The node is not the leader. `mayHaveRun` is true if it had proposed the command while it still was. */
@@ -85,6 +94,7 @@ export type Message =
   | Call
   /** A leader sends one message per router for all calls of a log entry. */
   | { readonly type: 'Replies'; readonly replies: readonly Reply[] }
+  | { readonly type: 'Fill'; readonly key: string; readonly item: Item | null }
   | { readonly type: 'Log'; readonly message: unknown }
   | { readonly type: 'Ping'; readonly layout: Layout }
   /** Only a shard's leader has an `epoch`. With a directory, a router adds its calls per slot since the last ping. */

@@ -22,6 +22,12 @@ export const notesEnglish = noteTexts<StoreNotes>({
     The calls that it has collected become one entry of the shard’s log.`,
   'answers-batch': ({ count }, node) => `${node} answers ${groupedQuantity(count, 'call')}
     It has applied their log entry.`,
+  'cache-hit': ({ id, key }, node) => `${node} answers ${id}
+    It has an entry for ${key} that has not expired.`,
+  'cache-miss': ({ id, key }, node) => `${node} cannot answer ${id}
+    It has no current entry for ${key}, so the router has to ask the shard.`,
+  'write-fenced': ({ id, key }, node) => `${node} starts ${id} again
+    The shard rejected its write, because it no longer held the lock on ${key}.`,
   'suspects-node': ({ node: other, silence }, node) => `${node} considers ${other} down
     It has had no response for ${Math.round(silence)} ms. The node may also be paused or cut off.`,
   'hears-node-again': ({ node: other }, node) => `${node} considers ${other} up again
@@ -36,6 +42,6 @@ export const notesEnglish = noteTexts<StoreNotes>({
     It is still moving keys. Repeat the command when it has finished.`,
   'too-few-spares': ({ count }, node) => `${node} cannot add these shards
     It has ${groupedQuantity(count, 'spare shard')} left.`,
-  'monitor-rejects-command': ({ text, why }, node) => `${node} rejects “${text}”
-    ${why.en}`,
+  'monitor-rejects-command': ({ text, why }, node) => `${node} cannot run this command
+    “${text.replaceAll('\n', ' ')}”: ${why.en}.`,
 });

@@ -19,6 +19,14 @@ export const settingsEnglish = titledTexts<keyof StoreConfig>({
     The mix of reads and writes. With a custom workload you choose the share of writes.`,
   readFrom: `Read from
     The leader passes reads through its log. Any other copy answers from its own state, which may be stale.`,
+  cache: `Cache
+    Routers ask a cache before they read from a shard. It loses its contents when it restarts.`,
+  cacheTtl: `Cache TTL
+    How long the cache keeps a value.`,
+  locks: `Locks
+    Whether a read-modify-write request locks its key. With fencing, a shard rejects the write of an earlier holder.`,
+  lease: `Lock lease
+    How long a lock is held if its holder does not write.`,
   linger: `Group commit delay
     How long a leader collects calls before it proposes them as one log entry. With 0, each call is its own entry.`,
   diskLatency: `Disk latency
@@ -54,6 +62,9 @@ export const valuesEnglish: { readonly [value in Extract<StoreConfig[keyof Store
   'ycsb-c': 'YCSB C: reads only',
   'ycsb-d': 'YCSB D: 5 % inserts, reads of the latest keys',
   'ycsb-f': 'YCSB F: 50 % read-modify-write',
+  none: 'none',
+  unfenced: 'without fencing',
+  fenced: 'with fencing',
   custom: 'custom',
   leader: 'the leader',
   any: 'any copy',

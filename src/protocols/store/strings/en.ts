@@ -42,7 +42,14 @@ export const storeEnglish = {
     ping: 'next ping',
   },
   view: {
-    roles: { balancer: 'balancer', router: 'router', storage: 'copy', monitor: 'monitor', leader: 'leader' },
+    roles: {
+      balancer: 'balancer',
+      router: 'router',
+      cache: 'cache',
+      storage: 'copy',
+      monitor: 'monitor',
+      leader: 'leader',
+    },
     fields: { open: 'open requests', keys: 'keys', applied: 'applied index' },
     legend: { request: 'request', reply: 'response', heartbeat: 'replication or ping' },
     monitor: {

@@ -13,6 +13,7 @@ const problems: SettingProblems = {
   writesNeedCustom: (workload) => `workload=${workload} has its own share of writes; set workload=custom to choose one`,
   movesNeedDurability: () =>
     'keys cannot be moved with replication=primary-async, because a failover could undo a handover and leave them with two owners or none',
+  locksNeedUpdates: () => 'locks protect read-modify-write requests, which only workload=ycsb-f has',
   wrongNodes: (expected) => `the store’s nodes follow from its settings, and must be ${expected.join(', ')}`,
 };
 

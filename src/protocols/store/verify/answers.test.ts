@@ -93,7 +93,10 @@ describe('runs', () => {
     const run = measureStore(storeScenario(BUSY, CRASH), 2_000);
     expect(run.wrongAnswers).toEqual({ total: 0, byProperty: {}, listed: [] });
     const others = run.properties.filter(({ state }) => state !== 'holds');
-    expect(others).toMatchObject([{ name: 'ClientRetryBudgetKept', state: 'not-applicable' }]);
+    expect(others).toMatchObject([
+      { name: 'NoLostUpdates', state: 'not-applicable' },
+      { name: 'ClientRetryBudgetKept', state: 'not-applicable' },
+    ]);
     expect(run.properties.map(({ name }) => name)).toContain('LeaderCompleteness');
   });
 

@@ -22,12 +22,13 @@ import {
 /** Further wrong answers are only counted. */
 const MOST_LISTED = 100_000;
 
-export type Problem = ResponseProblem | 'lost-write';
+export type Problem = ResponseProblem | 'lost-write' | 'lost-update';
 
 /** The property that each problem violates. */
 export const PROPERTY_OF = {
   'stale-read': 'NoStaleReads',
   'lost-write': 'AcknowledgedWritesSurvive',
+  'lost-update': 'NoLostUpdates',
   'write-out-of-order': 'ValidResponses',
   'applied-twice': 'ValidResponses',
   'unknown-value': 'ValidResponses',
@@ -100,6 +101,8 @@ function onReply(all: Draft<Answers>, moment: Moment, client: NodeId, reply: Rep
     const item = reply.result as Item | null;
     const [problem, value] = [checkResponse(all, id, request, item), item?.value ?? null];
     if (problem !== null) report(all, moment, { problem, id, value, newer: request.floor?.value ?? null });
+    if (request.isWrite && item?.update?.read !== item?.update?.replaced)
+      report(all, moment, { problem: 'lost-update', id, value, newer: null });
     if (request.isWrite && value === id && recordAcknowledged(all, item!))
       report(all, moment, { problem: 'lost-write', id, value, newer: null });
   } else if (outcome === 'fail' && request.version !== null)

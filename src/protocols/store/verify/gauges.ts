@@ -5,6 +5,8 @@ import { workGauges } from '#protocols/load/node/work.ts';
 import { logOf } from '#protocols/store/node/logs.ts';
 import type { State } from '#protocols/store/node/state.ts';
 
+export const STORE_COUNTERS = ['hits', 'misses'];
+
 /** A storage node adds the levels `keys` and `leader` (1 or 0), and the monitor has `suspected`. */
 export function gaugesOf(state: State, clock: Millis): Gauges | null {
   if (state.kind === 'client') return null;
@@ -13,6 +15,8 @@ export function gaugesOf(state: State, clock: Millis): Gauges | null {
       return { open: state.requests.size, waiting: state.queue.size };
     case 'router':
       return { open: state.jobs.size };
+    case 'cache':
+      return { hits: state.hits, misses: state.misses };
     case 'monitor':
       return { suspected: Object.values(state.beliefs).filter(({ isUp }) => !isUp).length };
     case 'storage': {

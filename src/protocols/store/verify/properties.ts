@@ -14,20 +14,27 @@ import type { Observed } from './observer.ts';
 import { logProperties } from './shard-logs.ts';
 
 export type AnswerProperty = (typeof PROPERTY_OF)[Problem];
-export type StoreCondition = 'asynchronous-replication' | 'reads-from-any-copy';
+export type StoreCondition =
+  | 'asynchronous-replication'
+  | 'reads-from-any-copy'
+  | 'cached-reads'
+  | 'no-fencing'
+  | 'no-locks';
 
 type Entry = PropertyEntry<State, Message, Durable, Observed, AnswerParams>;
 
 const whenAsynchronous = ({ replication }: StoreConfig): StoreCondition | null =>
   replication === 'primary-async' ? 'asynchronous-replication' : null;
 
-const whenReadsMayLag = (config: StoreConfig): StoreCondition | null =>
-  config.readFrom === 'any' ? 'reads-from-any-copy' : whenAsynchronous(config);
+function whenReadsMayLag(config: StoreConfig): StoreCondition | null {
+  return config.readFrom === 'any' ? 'reads-from-any-copy' : whenAsynchronous(config);
+}
 
 /** Why the settings do not guarantee each property, or null if they do. */
 export const UNGUARANTEED: { readonly [name in AnswerProperty]: (config: StoreConfig) => StoreCondition | null } = {
   AcknowledgedWritesSurvive: whenAsynchronous,
-  NoStaleReads: whenReadsMayLag,
+  NoStaleReads: (config) => (config.cache ? 'cached-reads' : whenReadsMayLag(config)),
+  NoLostUpdates: (config) => (config.locks === 'unfenced' ? 'no-fencing' : whenAsynchronous(config)),
   // A replica can show a write that a failover then rolls back, and that a retry applies again.
   ValidResponses: (config) => (hasPrimaries(config) ? whenReadsMayLag(config) : null),
 };
@@ -64,6 +71,11 @@ const ANSWER_PROPERTIES: { readonly [name in AnswerProperty]: Entry } = {
     severity: 1,
   },
   NoStaleReads: answerProperty('NoStaleReads', SOURCES.reads, (isWrite) => !isWrite),
+  NoLostUpdates: {
+    ...answerProperty('NoLostUpdates', SOURCES.locks, (isWrite) => isWrite),
+    notApplicable: (cluster) =>
+      storeConfig(cluster).locks === 'none' ? exemptionOf('no-locks' satisfies StoreCondition) : null,
+  },
   ValidResponses: answerProperty('ValidResponses', SOURCES.sessions, () => true),
 };
 

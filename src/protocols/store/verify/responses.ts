@@ -3,7 +3,6 @@
  * so there is no order to search for. The history is linearizable if no operation returns something older than what was
  * known when it began, and every value comes from one write that has one version.
  */
-import { withField } from '#base/copies.ts';
 import { EMPTY_MAP, lookUp, withEntry, type PersistentMap } from '#base/persistent-map.ts';
 import {
   EMPTY_SORTED,
@@ -57,6 +56,13 @@ const LISTS = ['open', 'acknowledged', 'unknown'] as const;
 
 const numberOf = (id: OpId): number => Number(id.slice(id.indexOf('.') + 1));
 
+/** A spread that only sees ledgers is faster than the shared one in `withField`. */
+function setLedger(all: Draft<Responses>, client: NodeId, ledger: Ledger): void {
+  const ledgers = { ...all.ledgers };
+  ledgers[client] = ledger;
+  all.ledgers = ledgers;
+}
+
 /** Two primaries can assign the same version, so the value breaks ties. */
 function compare(a: Item | null, b: Item | null): number {
   if (a === b) return 0;
@@ -74,7 +80,7 @@ export function beginRequest(all: Draft<Responses>, client: NodeId, id: OpId, op
   const { key, op } = operation;
   const number = numberOf(id);
   const request = { number, key, isWrite: op !== 'get', floor: lookUp(all.newest, key) ?? null, seq, version: null };
-  all.ledgers = withField(all.ledgers, client, { open: withValue(open, number, request), acknowledged, unknown });
+  setLedger(all, client, { open: withValue(open, number, request), acknowledged, unknown });
 }
 
 /** Returns what is wrong with a successful response to an open request, or null. */
@@ -104,7 +110,7 @@ function attribute(all: Draft<Responses>, key: string, item: Item): ResponseProb
     if (write.version !== null) return write.version === item.version ? null : 'applied-twice';
     const changed: Draft<Ledger> = { open: ledger.open, acknowledged: ledger.acknowledged, unknown: ledger.unknown };
     changed[list] = withValue(ledger[list], number, withVersion(write, write.seq, item.version));
-    all.ledgers = withField(all.ledgers, client, changed);
+    setLedger(all, client, changed);
     return compare(item, write.floor) > 0 ? null : 'write-out-of-order';
   }
   return 'unknown-value';
@@ -131,7 +137,7 @@ export function endRequest(all: Draft<Responses>, client: NodeId, number: number
     first = firstValue(acknowledged)
   )
     acknowledged = withoutValue(acknowledged, first.number);
-  all.ledgers = withField(all.ledgers, client, { open, acknowledged, unknown });
+  setLedger(all, client, { open, acknowledged, unknown });
 }
 
 /** The client has crashed, so the outcome of its open requests is unknown. */

@@ -1,0 +1,51 @@
+/**
+ * A cache in memory, which routers ask before they read from a shard. They fill it with the result of every read and
+ * write, without waiting, so it can lag behind the shards. Its work takes no time.
+ */
+import { EMPTY_MAP, lookUp, withEntry, type PersistentMap } from '#base/persistent-map.ts';
+import type { Env, Millis, NodeId } from '#model/protocol.ts';
+import type { NodeCode } from '#protocols/kit/node/code.ts';
+import { NamedTurn } from '#protocols/kit/node/turn.ts';
+import type { StoreNotes } from './notes.ts';
+import { storeConfig } from './settings.ts';
+import { replyTo, type Call, type Item, type Message } from './wire.ts';
+
+export interface CacheState {
+  readonly kind: 'server';
+  readonly role: 'cache';
+  readonly env: Env;
+  readonly entries: PersistentMap<{ readonly item: Item | null; readonly until: Millis }>;
+  readonly hits: number;
+  readonly misses: number;
+}
+
+class CacheTurn extends NamedTurn<CacheState, Message, never, StoreNotes, never> {}
+
+export const cacheCode: NodeCode<CacheState, Message, never> = {
+  boot: (env) => [{ kind: 'server', role: 'cache', env, entries: EMPTY_MAP, hits: 0, misses: 0 }, []],
+  step(state, input) {
+    if (input.type !== 'message') return [state, []];
+    const { from, message, clock } = input;
+    const turn = new CacheTurn(state, clock);
+    if (message.type === 'Call' && message.command.op === 'get') look(turn, from, message, message.command.key);
+    else if (message.type === 'Fill') fill(turn, message.key, message.item);
+    else if (message.type === 'Ping') turn.send(from, { type: 'Pong', epoch: null });
+    return turn.end();
+  },
+};
+
+function look(turn: CacheTurn, from: NodeId, call: Call, key: string): void {
+  const { state, clock } = turn;
+  const entry = lookUp(state.entries, key);
+  const isHit = entry !== undefined && entry.until > clock;
+  state[isHit ? 'hits' : 'misses'] += 1;
+  turn.note(isHit ? 'cache-hit' : 'cache-miss', { id: call.id, key });
+  turn.send(from, replyTo(call, isHit ? { status: 'ok', item: entry.item } : { status: 'miss' }));
+}
+
+/** A slow read must not replace the result of a later write, so versions are compared. */
+function fill({ state, clock }: CacheTurn, key: string, item: Item | null): void {
+  const entry = lookUp(state.entries, key);
+  if (entry !== undefined && entry.until > clock && (entry.item?.version ?? 0) > (item?.version ?? 0)) return;
+  state.entries = withEntry(state.entries, key, { item, until: clock + storeConfig(state.env).cacheTtl });
+}
