@@ -90,7 +90,7 @@ describe('commands that cannot be carried out', () => {
   test('the monitor makes one move at a time, and only with spares that are left', () => {
     const plan = [500, 501, 900].map((at) => `${at}ms request monitor add-shards 1`).join('\n');
     const moments = playStore(storeScenario({ shards: 1, spareShards: 1 }, plan), 1_000);
-    for (const note of ['ends-move', 'move-in-progress', 'too-few-spares'])
+    for (const note of ['ends-move', 'monitor-busy', 'too-few-spares'])
       expect(notesNamed(moments, note), note).toHaveLength(1);
   });
 });

@@ -1,6 +1,6 @@
 /**
  * A shard's side of a change of layout. It stops serving the keys that it gives away in the same entry that packs them,
- * and serves the keys that it gains only once they have arrived. Both commands can be repeated.
+ * and serves the keys that it gains only once they have arrived. Backups use the same parcels. Every command can be repeated.
  */
 import { withField } from '#base/copies.ts';
 import { EMPTY_MAP, entriesOf, withEntry, withoutEntry } from '#base/persistent-map.ts';
@@ -9,7 +9,7 @@ import { ruleOn, type Draft, type Env } from '#model/protocol.ts';
 import { initialLayout, ownerOf } from './layout.ts';
 import { NEW_SESSION, type Machine } from './machine-state.ts';
 import type { StoreRule } from './notes.ts';
-import type { Install, Move, Outcome, Parcel } from './wire.ts';
+import type { Install, Move, Outcome, Parcel, Restore } from './wire.ts';
 
 const WAIT_FOR_MOVED_KEYS: StoreRule = 'wait-for-moved-keys';
 
@@ -48,7 +48,7 @@ function begin(machine: Draft<Machine>, shard: number, move: Move): void {
 
 export function handOver(machine: Draft<Machine>, shard: number, move: Move): Outcome {
   begin(machine, shard, move);
-  return { status: 'moved', parcels: machine.parcels };
+  return { status: 'done', parcels: machine.parcels };
 }
 
 export function install(machine: Draft<Machine>, shard: number, { move, from, parcel }: Install): Outcome {
@@ -57,7 +57,7 @@ export function install(machine: Draft<Machine>, shard: number, { move, from, pa
     machine.awaited = machine.awaited.filter((other) => other !== from);
     unpack(machine, parcel);
   }
-  return { status: 'moved', parcels: [] };
+  return { status: 'done', parcels: [] };
 }
 
 function unpack(machine: Draft<Machine>, { version, items, sessions }: Parcel): void {
@@ -70,4 +70,18 @@ function unpack(machine: Draft<Machine>, { version, items, sessions }: Parcel): 
       receipts: receipts.reduce((all, receipt) => withValue(all, receipt.number, receipt), own.receipts),
     });
   }
+}
+
+export function backUp(machine: Machine): Outcome {
+  return { status: 'done', parcels: [{ ...pack(machine, () => true), sessions: [] }] };
+}
+
+/** The sessions stay, so a retry does not bring back a write that the restore has undone. */
+export function restore(machine: Draft<Machine>, { task, parcel }: Restore): Outcome {
+  if (task > (machine.restored?.task ?? 0)) {
+    machine.restored = { task, after: parcel.version, upTo: machine.version };
+    machine.items = machine.leases = EMPTY_MAP;
+    unpack(machine, parcel);
+  }
+  return { status: 'done', parcels: [] };
 }

@@ -5,7 +5,7 @@ import { multiPaxosGroup } from '#protocols/multi-paxos/node/group.ts';
 import { primaryGroup } from '#protocols/primary-backup/node/group.ts';
 import { raftGroup } from '#protocols/raft/node/group.ts';
 import { zabGroup } from '#protocols/zab/node/group.ts';
-import type { Machine } from './machine-state.ts';
+import type { Machine, Restored } from './machine-state.ts';
 import { shardApplication } from './machine.ts';
 import { hasPrimaries, storeConfig, type Replication, type StoreConfig } from './settings.ts';
 import { MONITOR, topologyOf } from './topology.ts';
@@ -15,7 +15,7 @@ export interface LogDisk {
   readonly kind: 'server';
 }
 
-export type ShardLog = Group<unknown, unknown, LogDisk, Machine, never>;
+export type ShardLog = Group<unknown, unknown, LogDisk, Machine, Restored>;
 
 /** ZAB elects a new leader when an epoch's counter is full, so the store uses the longest epochs that a zxid allows. */
 const ZAB_COUNTER_LIMIT = 99_998;

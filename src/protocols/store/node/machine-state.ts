@@ -22,6 +22,9 @@ export type Batch = {
 /** The results of the writes that one client may still retry, by request number. It has ended all before `oldest`. */
 export type Session = { readonly oldest: number; readonly receipts: SortedMap<Receipt> };
 
+/** The monitor's latest restore, and the versions that it has undone. It is also the state machine's only event. */
+export type Restored = { readonly task: number; readonly after: number; readonly upTo: number };
+
 export interface Machine {
   readonly items: PersistentMap<Item>;
   /** By the client's index. */
@@ -36,6 +39,7 @@ export interface Machine {
   readonly awaited: readonly number[];
   /** What this shard has handed to each shard in that move. It is kept in case the monitor asks again. */
   readonly parcels: readonly Parcel[];
+  readonly restored: Restored | null;
 }
 
 export const NEW_SESSION: Session = { oldest: 0, receipts: EMPTY_SORTED };
@@ -49,6 +53,7 @@ export const EMPTY_MACHINE: Machine = {
   move: null,
   awaited: [],
   parcels: [],
+  restored: null,
 };
 
 export function nextVersion(machine: Draft<Machine>, { now }: Batch): number {

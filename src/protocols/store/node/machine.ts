@@ -4,9 +4,9 @@ import { lookUp, withEntry } from '#base/persistent-map.ts';
 import { firstValue, valueAt, withoutValue, withValue } from '#base/sorted-map.ts';
 import type { Application, Transition } from '#model/application.ts';
 import { ruleOn, type Draft, type Env } from '#model/protocol.ts';
-import { handOver, install, refusalFor } from './handover.ts';
+import { backUp, handOver, install, refusalFor, restore } from './handover.ts';
 import { acquire, release } from './locks.ts';
-import { EMPTY_MACHINE, NEW_SESSION, nextVersion, type Batch, type Machine } from './machine-state.ts';
+import { EMPTY_MACHINE, NEW_SESSION, nextVersion, type Batch, type Machine, type Restored } from './machine-state.ts';
 import type { StoreRule } from './notes.ts';
 import { storeConfig } from './settings.ts';
 import type { Command, Item, Outcome, Put } from './wire.ts';
@@ -50,17 +50,21 @@ function execute(machine: Draft<Machine>, command: Command, batch: Batch, env: E
       return refusalFor(machine, batch.shard, command.key, env) ?? acquire(machine, command, batch, env);
     case 'hand-over':
       return handOver(machine, batch.shard, command.move);
+    case 'backup':
+      return backUp(machine);
+    case 'restore':
+      return restore(machine, command);
     case 'install':
       return install(machine, batch.shard, command);
   }
 }
 
-function applyBatch(before: Machine, batch: Batch, env: Env): Transition<Machine, never> {
-  const { items, sessions, leases, version, history, move, awaited, parcels } = before;
-  const machine: Draft<Machine> = { items, sessions, leases, version, history, move, awaited, parcels };
+function applyBatch(before: Machine, batch: Batch, env: Env): Transition<Machine, Restored> {
+  const { items, sessions, leases, version, history, move, awaited, parcels, restored } = before;
+  const machine: Draft<Machine> = { items, sessions, leases, version, history, move, awaited, parcels, restored };
   const result = batch.commands.map((command) => execute(machine, command, batch, env));
   if (machine.version !== before.version) machine.history = withField(machine.history, batch.tenure, machine.version);
-  return { state: machine, result, events: [] };
+  return { state: machine, result, events: machine.restored === restored ? [] : [machine.restored!] };
 }
 
 /**
@@ -68,11 +72,11 @@ function applyBatch(before: Machine, batch: Batch, env: Env): Transition<Machine
  * saves time and memory, and cannot be observed, because applying a batch is a pure function.
  */
 const latest = new Map<number, readonly Applied[]>();
-type Applied = { readonly before: Machine; readonly batch: Batch; readonly after: Transition<Machine, never> };
+type Applied = { readonly before: Machine; readonly batch: Batch; readonly after: Transition<Machine, Restored> };
 /** Followers are usually this close to their leader. */
 const SHARED_BATCHES = 8;
 
-function applyShared(before: Machine, batch: Batch, env: Env): Transition<Machine, never> {
+function applyShared(before: Machine, batch: Batch, env: Env): Transition<Machine, Restored> {
   const known = latest.get(batch.shard) ?? [];
   const same = known.find((one) => one.batch === batch && one.before === before);
   if (same !== undefined) return same.after;
@@ -82,7 +86,7 @@ function applyShared(before: Machine, batch: Batch, env: Env): Transition<Machin
 }
 
 /** The result of a batch has one `Outcome` per command. */
-export const shardApplication: Application<Machine, never> = {
+export const shardApplication: Application<Machine, Restored> = {
   initial: () => EMPTY_MACHINE,
   apply: (machine, batch, _index, env) => applyShared(machine, batch as Batch, env),
   text: (batch) => (batch as Batch).name,

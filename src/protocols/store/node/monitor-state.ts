@@ -4,7 +4,7 @@ import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { Layout } from './layout.ts';
 import type { LogDisk } from './logs.ts';
 import type { StoreNotes } from './notes.ts';
-import type { Call, Message, Move } from './wire.ts';
+import type { Call, Message, Move, Parcel } from './wire.ts';
 
 /** What the monitor has concluded from its pings. It can be wrong. */
 export interface Belief {
@@ -20,6 +20,11 @@ export interface MonitorDisk {
   readonly layout: Layout;
   /** The change of layout that is in progress. */
   readonly move: Move | null;
+  /** Counts the moves, backups and restores. Only one is in progress at a time. */
+  readonly tasks: number;
+  /** One parcel per shard, and the version of the layout that they belong to. */
+  readonly backup: { readonly layout: number; readonly parcels: readonly Parcel[] } | null;
+  readonly isRestoring: boolean;
 }
 
 export interface Transfer {
@@ -28,7 +33,9 @@ export interface Transfer {
 }
 
 /** `add-shards 3`. `rebalance` adds none. */
-export type MonitorCommand = { readonly op: 'add-shards'; readonly count: number };
+export type MonitorCommand =
+  | { readonly op: 'add-shards'; readonly count: number }
+  | { readonly op: 'backup' | 'restore' };
 
 export interface MonitorState {
   readonly kind: 'server';
@@ -38,8 +45,10 @@ export interface MonitorState {
   /** Its member of each shard's primary-backup group. It has none if the shards elect their own leaders. */
   readonly logs: readonly unknown[];
   readonly disk: MonitorDisk;
-  /** The move's calls that have no reply yet. */
+  /** The task's calls that have no reply yet. */
   readonly transfers: readonly Transfer[];
+  /** The parts of the latest backup that have arrived. */
+  readonly collected: readonly (Parcel | null)[];
   /** With a directory, the recent calls per slot. */
   readonly loads: readonly number[];
 }

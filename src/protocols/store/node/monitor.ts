@@ -8,13 +8,15 @@ import { errorSentence } from '#model/sentence.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import type { GroupInput, Ready } from '#protocols/kit/node/group.ts';
 import { timerName } from '#protocols/kit/node/timer-name.ts';
+import { beginBackup, beginRestore, onBackedUp, onRestored, resumeRestore } from './backups.ts';
 import { initialLayout } from './layout.ts';
 import { logEnv, logOf, type LogDisk } from './logs.ts';
 import { MonitorTurn, type MonitorCommand, type MonitorDisk, type MonitorState } from './monitor-state.ts';
-import { addShards, beginMove, onTransferReply, sendTransfer } from './rebalancing.ts';
+import { addShards, beginMove, onMoved } from './rebalancing.ts';
 import { hasPrimaries, storeConfig } from './settings.ts';
 import { BALANCER, shardName, shardOfNode, topologyOf } from './topology.ts';
-import type { Message } from './wire.ts';
+import { sendTransfer } from './transfers.ts';
+import type { Message, Reply } from './wire.ts';
 
 /** The share of a slot's load that is remembered from one ping to the next. */
 const LOAD_MEMORY = 0.9;
@@ -37,13 +39,15 @@ export function monitorCode(parse: Parser): NodeCode<MonitorState, Message, Moni
 
 function bootMonitor(env: Env, found: MonitorDisk | null, clock: Millis) {
   const groups = hasPrimaries(storeConfig(env)) ? topologyOf(env.config).shards : [];
-  const disk = found ?? { kind: 'server', logs: groups.map(() => null), layout: initialLayout(env.config), move: null };
+  const noTasks = { layout: initialLayout(env.config), move: null, tasks: 0, backup: null, isRestoring: false };
+  const disk = found ?? { kind: 'server', logs: groups.map(() => null), ...noTasks };
   const others = env.servers.filter((node) => node !== env.self);
   const beliefs = Object.fromEntries(others.map((node) => [node, { isUp: true, heard: clock, epoch: null }]));
-  const memory = { beliefs, logs: disk.logs, transfers: [], loads: [] };
+  const memory = { beliefs, logs: disk.logs, transfers: [], collected: [], loads: [] };
   const turn = new MonitorTurn({ kind: 'server', role: 'monitor', env, disk, ...memory }, clock);
   disk.logs.forEach((log, shard) => adopt(turn, shard, logOf(env).boot(logEnv(env, shard), log, clock)));
   beginMove(turn);
+  resumeRestore(turn);
   turn.setTimer('ping', storeConfig(env).pingInterval);
   return turn.end();
 }
@@ -55,7 +59,21 @@ function onCommand(turn: MonitorTurn, text: string, parse: Parser): void {
   } catch (error) {
     return turn.note('monitor-rejects-command', { text, why: errorSentence(error) });
   }
-  addShards(turn, command.count);
+  if (turn.state.transfers.length > 0) turn.note('monitor-busy', {});
+  else if (command.op === 'add-shards') addShards(turn, command.count);
+  else if (command.op === 'backup') beginBackup(turn);
+  else beginRestore(turn);
+}
+
+function onTransferReply(turn: MonitorTurn, { tag, outcome }: Reply): void {
+  const { state } = turn;
+  const transfer = state.transfers.find(({ call }) => call.tag === tag);
+  if (transfer === undefined || outcome.status !== 'done') return;
+  state.transfers = state.transfers.filter((other) => other !== transfer);
+  const { op } = transfer.call.command;
+  if (op === 'backup') onBackedUp(turn, transfer.shard, outcome.parcels[0]!);
+  else if (op === 'restore') onRestored(turn);
+  else onMoved(turn, transfer.shard, outcome.parcels);
 }
 
 function onMessage(turn: MonitorTurn, from: NodeId, message: Message): void {
@@ -105,7 +123,7 @@ function stepLog(turn: MonitorTurn, shard: number, input: GroupInput<unknown>): 
   adopt(turn, shard, logOf(turn.state.env).step(turn.state.logs[shard], input));
 }
 
-function adopt(turn: MonitorTurn, shard: number, { group, effects }: Ready<unknown, unknown, LogDisk, never>): void {
+function adopt(turn: MonitorTurn, shard: number, { group, effects }: Ready<unknown, unknown, LogDisk, unknown>): void {
   const { state } = turn;
   state.logs = state.logs.with(shard, group);
   for (const effect of effects) {

@@ -12,6 +12,7 @@ export const SOURCES = {
   batching: 'Raft §10.2.2',
   moves: 'MongoDB: balancer',
   locks: 'Chubby §2.4',
+  snapshots: 'Raft §5.1',
   overload: 'Site Reliability Engineering, ch. 21',
 } as const;
 
@@ -38,7 +39,10 @@ export const STORE_NOTES = {
   'begins-move': notable(note<'before' | 'after'>(SOURCES.moves)),
   'moves-keys': note<'count' | 'shard' | 'target'>(SOURCES.moves, 'wait-for-moved-keys'),
   'ends-move': notable(note<'after'>(SOURCES.moves)),
-  'move-in-progress': notable(note(SOURCES.moves)),
+  'monitor-busy': notable(note(SOURCES.moves)),
+  'ends-backup': notable(note<'count'>(SOURCES.snapshots)),
+  'ends-restore': notable(note(SOURCES.snapshots)),
+  'no-usable-backup': notable(note<never, { hasBackup: boolean }>(SOURCES.snapshots)),
   'too-few-spares': notable(note<'count'>(SOURCES.moves)),
   'monitor-rejects-command': notable(note<'text' | 'why'>(SOURCES.moves)),
 };
@@ -51,4 +55,6 @@ export type History = { readonly [tenure: string]: number };
 export interface StoreClaims {
   /** A leader starts to serve its shard, with the writes in `history`. */
   'takes-over': { shard: number; epoch: number; tenure: string; history: History };
+  /** A restore has undone the shard's writes with these versions. Every copy reports it. */
+  restores: { shard: number; after: number; upTo: number };
 }

@@ -26,14 +26,14 @@ export interface StorageState {
 
 type Result = Step<StorageState, Message, LogDisk>;
 
-/** Installing this many moved keys takes as long as one call. */
+/** Installing this many moved or restored keys takes as long as one call. */
 const KEYS_PER_SERVICE_TIME = 10;
 
 /** The monitor's calls go first, because the keys that they move cannot be served in the meantime. */
 function taskOf(call: Call, env: Env): Task {
   const { id, tag, deadline, command } = call;
   if ('key' in command) return { id, tag, cost: serviceTime(env, call), deadline };
-  const keys = command.op === 'install' ? command.parcel.items.length : 0;
+  const keys = 'parcel' in command ? command.parcel.items.length : 0;
   const cost = 1_000 * workConfig(env).serviceTime * (1 + keys / KEYS_PER_SERVICE_TIME);
   return { id, tag, cost, deadline, isUrgent: true };
 }

@@ -54,10 +54,17 @@ export type Parcel = {
 
 export type Install = { readonly op: 'install'; readonly move: Move; readonly from: number; readonly parcel: Parcel };
 
+export type Restore = { readonly op: 'restore'; readonly task: number; readonly parcel: Parcel };
+
 export type KeyCommand = Get | Put | Lock;
 
 /** The commands without a key come from the monitor. */
-export type Command = KeyCommand | { readonly op: 'hand-over'; readonly move: Move } | Install;
+export type Command =
+  | KeyCommand
+  | { readonly op: 'hand-over'; readonly move: Move }
+  | Install
+  | { readonly op: 'backup' }
+  | Restore;
 
 export type Outcome =
   | { readonly status: 'ok'; readonly item: Item | null }
@@ -70,8 +77,8 @@ export type Outcome =
   | { readonly status: 'not-leader'; readonly leader: NodeId | null; readonly mayHaveRun: boolean }
   /** The key belongs to another shard in this layout, or has not arrived yet. */
   | { readonly status: 'wrong-shard'; readonly layout: Layout }
-  /** After `hand-over`, there is a parcel for each shard of the new layout. */
-  | { readonly status: 'moved'; readonly parcels: readonly Parcel[] }
+  /** For the monitor. `hand-over` returns a parcel for each shard of the new layout, and `backup` returns one. */
+  | { readonly status: 'done'; readonly parcels: readonly Parcel[] }
   /** The node's queue rejected the call. */
   | { readonly status: 'overloaded' };
 

@@ -38,8 +38,14 @@ export const notesEnglish = noteTexts<StoreNotes>({
     Shard ${shard} has stopped serving them.`,
   'ends-move': ({ after }, node) => `${node} has finished moving keys
     The new layout has ${groupedQuantity(after, 'shard')}.`,
-  'move-in-progress': (_params, node) => `${node} ignores the command
-    It is still moving keys. Repeat the command when it has finished.`,
+  'monitor-busy': (_params, node) => `${node} ignores the command
+    A move, backup or restore is in progress. Repeat the command when it has finished.`,
+  'ends-backup': ({ count }, node) => `${node} has completed a backup
+    It has stored ${groupedQuantity(count, 'key')} on its disk.`,
+  'ends-restore': (_params, node) => `${node} has restored the backup
+    The writes since the backup are gone.`,
+  'no-usable-backup': ({ hasBackup }, node) => `${node} cannot restore a backup
+    ${hasBackup ? 'Keys have moved between shards since its backup was made.' : 'It has not made one yet.'}`,
   'too-few-spares': ({ count }, node) => `${node} cannot add these shards
     It has ${groupedQuantity(count, 'spare shard')} left.`,
   'monitor-rejects-command': ({ text, why }, node) => `${node} cannot run this command

@@ -41,6 +41,7 @@ export const conditionsEnglish: { readonly [kind in StoreCondition]: () => strin
   'asynchronous-replication': () => 'with asynchronous replication',
   'cached-reads': () => 'when a cache answers reads',
   'no-fencing': () => 'with locks that have no fencing',
+  'restored-backup': () => 'after a backup has been restored',
   'no-locks': () => 'without locks',
   'reads-from-any-copy': () => 'when any copy may answer reads',
 };

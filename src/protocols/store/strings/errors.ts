@@ -20,8 +20,8 @@ const problems: SettingProblems = {
 export const storeErrorStrings = defineStrings('storeError', {
   ...problems,
   notForNode: (text: string, node: string) =>
-    `'${text}' is not a command for ${node}; storage nodes take slowdown, lb1 takes drain, disable, enable and weight, and the monitor takes add-shards and rebalance`,
-  monitorUsage: "expected a command like 'add-shards 3' or 'rebalance'",
+    `'${text}' is not a command for ${node}; storage nodes take slowdown, lb1 takes drain, disable, enable and weight, and the monitor takes add-shards, rebalance, backup and restore`,
+  monitorUsage: "expected a command like 'add-shards 3', 'rebalance', 'backup' or 'restore'",
   rebalanceNeedsDirectory: 'only a directory can follow the load; set sharding=directory',
   tooFewSpares: (count: number, spares: number) =>
     `add-shards ${count} needs spareShards=${count} or more, but it is ${spares}`,

@@ -1,6 +1,6 @@
 /**
- * An operator's commands: `slowdown 3` for a storage node, `drain r2` and the like for the balancer, and `add-shards 3`
- * and `rebalance` for the monitor.
+ * An operator's commands: `slowdown 3` for a storage node, `drain r2` and the like for the balancer, and `add-shards 3`,
+ * `rebalance`, `backup` and `restore` for the monitor.
  */
 import type { Env } from '#model/protocol.ts';
 import { isSlowdown, parseSlowdown } from '#protocols/load/text/commands.ts';
@@ -11,7 +11,7 @@ import { roleOf, type Role } from '#protocols/store/node/topology.ts';
 import { storeError } from '#protocols/store/strings/errors.ts';
 
 function roleFor(text: string): Role | null {
-  if (/^\s*(?:add-shards|rebalance)(?:\s|$)/.test(text)) return 'monitor';
+  if (/^\s*(?:add-shards|rebalance|backup|restore)(?:\s|$)/.test(text)) return 'monitor';
   if (isSlowdown(text)) return 'storage';
   return isOperatorCommand(text) ? 'balancer' : null;
 }
@@ -24,6 +24,7 @@ export function isOperation(text: string): boolean {
 export function parseMonitorCommand(text: string, env: Env): MonitorCommand {
   const { sharding, spareShards, replication } = storeConfig(env);
   const line = text.trim();
+  if (line === 'backup' || line === 'restore') return { op: line };
   const count = line === 'rebalance' ? 0 : Number(/^add-shards\s+([1-9]\d*)$/.exec(line)?.[1]);
   if (Number.isNaN(count)) throw storeError((strings) => strings.monitorUsage);
   if (replication === 'primary-async') throw storeError((strings) => strings.movesNeedDurability());

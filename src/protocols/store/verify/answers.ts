@@ -7,7 +7,14 @@ import type { Moment } from '#model/world.ts';
 import type { StoreClaims } from '#protocols/store/node/notes.ts';
 import { shardOfNode } from '#protocols/store/node/topology.ts';
 import type { Item, Operation } from '#protocols/store/node/wire.ts';
-import { forgetEpoch, NO_WRITES, recordAcknowledged, recordTakeover, type Durability } from './durability.ts';
+import {
+  forgetEpoch,
+  NO_WRITES,
+  recordAcknowledged,
+  recordRestore,
+  recordTakeover,
+  type Durability,
+} from './durability.ts';
 import {
   abandonRequests,
   beginRequest,
@@ -63,8 +70,8 @@ export const NO_ANSWERS: Answers = {
 
 /** Listing the fields is faster than a spread. */
 function draftOf(answers: Answers): Draft<Answers> {
-  const { newest, ledgers, takeovers, writes, counts, listed, latest, hasDuplicates } = answers;
-  return { newest, ledgers, takeovers, writes, counts, listed, latest, hasDuplicates };
+  const { newest, ledgers, restores, takeovers, writes, counts, listed, latest, hasDuplicates } = answers;
+  return { newest, ledgers, restores, takeovers, writes, counts, listed, latest, hasDuplicates };
 }
 
 export function observeAnswers(before: Answers, moment: Moment): Answers {
@@ -76,10 +83,15 @@ export function observeAnswers(before: Answers, moment: Moment): Answers {
     if (effect.type === 'invoke')
       beginRequest((next ??= draftOf(before)), node!, effect.op, effect.command as Operation, world.seq);
     else if (effect.type === 'reply') onReply((next ??= draftOf(before)), moment, node!, effect);
-    else if (effect.type === 'fact' && effect.fact.type === 'claims' && effect.fact.claim === 'takes-over') {
+    else if (effect.type === 'fact' && effect.fact.type === 'claims') {
+      const { claim, with: params } = effect.fact;
+      if (claim !== 'takes-over' && claim !== 'restores') continue;
       next ??= draftOf(before);
-      for (const { value } of recordTakeover(next, effect.fact.with as StoreClaims['takes-over']))
-        report(next, moment, { problem: 'lost-write', id: value, value, newer: null });
+      const lost =
+        claim === 'restores'
+          ? recordRestore(next, params as StoreClaims['restores'])
+          : recordTakeover(next, params as StoreClaims['takes-over']);
+      for (const { value } of lost) report(next, moment, { problem: 'lost-write', id: value, value, newer: null });
     }
   }
   if (node !== null && node in before.ledgers && world.nodes[node]!.state === null)

@@ -19,7 +19,8 @@ export type StoreCondition =
   | 'reads-from-any-copy'
   | 'cached-reads'
   | 'no-fencing'
-  | 'no-locks';
+  | 'no-locks'
+  | 'restored-backup';
 
 type Entry = PropertyEntry<State, Message, Durable, Observed, AnswerParams>;
 
@@ -39,6 +40,8 @@ export const UNGUARANTEED: { readonly [name in AnswerProperty]: (config: StoreCo
   ValidResponses: (config) => (hasPrimaries(config) ? whenReadsMayLag(config) : null),
 };
 
+const UNDONE_BY_RESTORE: readonly AnswerProperty[] = ['AcknowledgedWritesSurvive', 'NoStaleReads'];
+
 /** Whether the event has a successful response that `matches`. A write's result is the item that it stored. */
 function hasResponse({ effects }: Moment, matches: (isWrite: boolean, item: Item | null) => boolean): boolean {
   return effects.some((effect) => {
@@ -55,7 +58,8 @@ function answerProperty(name: AnswerProperty, source: string, matches: Parameter
     of: 'facts',
     appliesTo: (moment) => hasResponse(moment, matches),
     exemption(_params, observed) {
-      const condition = UNGUARANTEED[name](storeConfig(observed));
+      const isUndone = observed.answers.restores.length > 0 && UNDONE_BY_RESTORE.includes(name);
+      const condition: StoreCondition | null = isUndone ? 'restored-backup' : UNGUARANTEED[name](storeConfig(observed));
       return condition === null ? null : exemptionOf(condition);
     },
     check({ world }, _was, { answers }) {

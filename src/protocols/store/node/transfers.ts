@@ -1,0 +1,22 @@
+/** The monitor's calls to shards. Each is sent again with every ping until it succeeds. */
+import { believedLeader, type MonitorTurn, type Transfer } from './monitor-state.ts';
+import { shardName, topologyOf } from './topology.ts';
+import { SENDERS, type Command } from './wire.ts';
+
+/** More than there can be shards. */
+const SHARD_TAGS = 32;
+
+/** The data of shard `from` is taken from or brought to `shard`. A task's tags are the same after a restart. */
+export function startTransfer(turn: MonitorTurn, from: number, shard: number, command: Command): void {
+  const { state } = turn;
+  const sequence = (state.disk.tasks * SHARD_TAGS + from) * SHARD_TAGS + shard;
+  const [id, tag] = [`${command.op} ${shardName(from)}`, sequence * SENDERS + SENDERS - 1];
+  const call = { type: 'Call', id, tag, user: 0, sequence, attempt: 1, deadline: null, command } as const;
+  state.transfers = [...state.transfers, { shard, call }];
+  sendTransfer(turn, { shard, call });
+}
+
+export function sendTransfer(turn: MonitorTurn, { shard, call }: Transfer): void {
+  const leader = believedLeader(turn.state, topologyOf(turn.state.env.config).shards[shard]!);
+  if (leader !== null) turn.send(leader, call);
+}
