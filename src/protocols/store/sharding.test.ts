@@ -68,7 +68,7 @@ sweep(['raft', 'multi-paxos', 'zab', 'primary-sync'])(
 
 test('a directory evens out the load of hot keys', { tags: 'slow' }, () => {
   const spread = (plan: string) => {
-    const run = measureStore(storeScenario({ sharding: 'directory', shards: 4, rate: 500, keys: 50 }, plan), 5_000);
+    const run = measureStore(storeScenario({ sharding: 'directory', shards: 4, rate: 1_000, keys: 50 }, plan), 6_000);
     const served = ['s1', 's2', 's3', 's4'].map((shard) => sumOf(run, shard, 'served', 3_000));
     return Math.max(...served) / Math.min(...served);
   };

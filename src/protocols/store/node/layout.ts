@@ -44,10 +44,17 @@ function boundsFor(keys: number): readonly string[] {
   return split(ONE_RANGE, sorted, Math.ceil(keys * RANGE_SHARE)).bounds;
 }
 
+/** The nodes of one thread share their first layout, and with it the cache of owners. */
+let lastInitial: { readonly name: string; readonly layout: Layout } | null = null;
+
 export const initialLayout = cachedPerObject((config: Env['config']): Layout => {
-  const { sharding, shards } = storeConfig({ config });
-  const bounds = sharding === 'range' ? boundsFor(generatorConfig({ config }).keys) : [];
-  return nextLayout({ version: 0, sharding, shards, bounds, table: [] }, shards, []);
+  const [{ sharding, shards }, { keys }] = [storeConfig({ config }), generatorConfig({ config })];
+  const name = `${sharding} ${shards} ${keys}`;
+  if (lastInitial?.name !== name) {
+    const bounds = sharding === 'range' ? boundsFor(keys) : [];
+    lastInitial = { name, layout: nextLayout({ version: 0, sharding, shards, bounds, table: [] }, shards, []) };
+  }
+  return lastInitial.layout;
 });
 
 /** `loads` are the recent requests per slot, which only the directory takes into account. */
@@ -75,8 +82,11 @@ const lookupOf = cachedPerObject(({ sharding, shards, bounds, table }: Layout) =
   return { known, find: (key: string) => placement.assign([key])[0]! };
 });
 
+let lastUsed: { readonly layout: Layout; readonly lookup: ReturnType<typeof lookupOf> } | null = null;
+
 export function ownerOf(layout: Layout, key: string): number {
-  const { known, find } = lookupOf(layout);
+  if (lastUsed?.layout !== layout) lastUsed = { layout, lookup: lookupOf(layout) };
+  const { known, find } = lastUsed.lookup;
   let owner = known.get(key);
   if (owner !== undefined) return owner;
   if (known.size >= MOST_CACHED_KEYS) known.clear();

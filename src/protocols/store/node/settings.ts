@@ -34,7 +34,7 @@ export const OWN_SETTINGS = [
   choice('locks', ['none', 'unfenced', 'fenced']),
   time('lease', 500, 1),
   time('linger', 10),
-  time('diskLatency', 5),
+  time('diskLatency', 0),
   time('replicationLag', 30, 1),
   count('snapshotEvery', 64, 1, 200),
   time('routerTimeout', 300, 1),

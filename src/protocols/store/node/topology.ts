@@ -24,6 +24,9 @@ const interned = (name: string): string => Object.keys({ [name]: null })[0]!;
 
 export const shardName = (shard: number): string => `s${shard + 1}`;
 
+/** A quick test for code that runs at every event. */
+export const mayBeStorage = (node: NodeId): boolean => node.startsWith('s');
+
 /** Returns null for a node that stores no data. */
 export function shardOfNode(node: NodeId): number | null {
   return /^s\d+[a-z]$/.test(node) ? Number.parseInt(node.slice(1)) - 1 : null;

@@ -30,7 +30,7 @@ export const settingsEnglish = titledTexts<keyof StoreConfig>({
   linger: `Group commit delay
     How long a leader collects calls before it proposes them as one log entry. With 0, each call is its own entry.`,
   diskLatency: `Disk latency
-    How long an fsync of the log takes. The lab’s Raft followers and Multi-Paxos sync instantly.`,
+    How long an fsync of the log takes. The lab’s Raft followers and Multi-Paxos sync instantly, so keep it at 0 to compare logs.`,
   replicationLag: `Asynchronous replication lag
     How long an asynchronous primary waits before it syncs new entries and sends them to its replicas.`,
   snapshotEvery: `Snapshot interval

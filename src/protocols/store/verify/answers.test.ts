@@ -101,7 +101,10 @@ describe('runs', () => {
   });
 
   test('an asynchronous primary loses writes in a crash, which it does not guarantee to keep', () => {
-    const run = measureStore(storeScenario({ ...BUSY, replication: 'primary-async', rate: 600 }, CRASH), 2_000);
+    const run = measureStore(
+      storeScenario({ ...BUSY, replication: 'primary-async', replicationLag: 300 }, CRASH),
+      2_000,
+    );
     expect(failuresOf(run)['AcknowledgedWritesSurvive']).toBe('failed-not-guaranteed');
     expect(Object.values(failuresOf(run))).not.toContain('violated');
     const { total, listed } = run.wrongAnswers!;
@@ -191,7 +194,11 @@ sweep<[string, Scenario, boolean]>([
   ['ZAB with a crash', storeScenario({ ...BUSY, replication: 'zab' }, CRASH), true],
   ['a synchronous primary with a crash', storeScenario({ ...BUSY, replication: 'primary-sync' }, CRASH), true],
   ['lost replies', storeScenario(BUSY, LOST_REPLIES), true],
-  ['lost replies without sessions', { ...storeScenario(BUSY, LOST_REPLIES), off: ['apply-once'] }, false],
+  [
+    'lost replies without sessions',
+    { ...storeScenario({ ...BUSY, rate: 100 }, LOST_REPLIES), off: ['apply-once'] },
+    false,
+  ],
   ['reads from any copy', storeScenario({ ...BUSY, readFrom: 'any', replication: 'primary-async' }), false],
   [
     'an asynchronous primary with a crash',

@@ -9,7 +9,7 @@ import { logOf } from '#protocols/store/node/logs.ts';
 import type { Replica } from '#protocols/store/node/replica.ts';
 import { storeConfig } from '#protocols/store/node/settings.ts';
 import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
-import { topologyOf } from '#protocols/store/node/topology.ts';
+import { mayBeStorage, topologyOf } from '#protocols/store/node/topology.ts';
 import type { Message } from '#protocols/store/node/wire.ts';
 import { LOG_CHECKERS, type LogChecker } from './log-checkers.ts';
 
@@ -36,9 +36,10 @@ function projectRecord(record: NodeRecord<State, Durable>): NodeRecord {
   return { status, state: replicaIn(state)?.log ?? null, durable, unsynced, timers, clock, sent, boots, error };
 }
 
-function projectWorld(whole: StoreWorld, copies: readonly NodeId[]): World {
-  const nodes: { [id: NodeId]: NodeRecord } = {};
-  for (const id of copies) nodes[id] = projectRecord(whole.nodes[id]!);
+/** Only the records of `changed` differ from those in `base`. */
+function projectWorld(whole: StoreWorld, changed: readonly NodeId[], base: World['nodes'] = {}): World {
+  const nodes = { ...base };
+  for (const id of changed) nodes[id] = projectRecord(whole.nodes[id]!);
   const { seq, now, prng, links, network, planned } = whole;
   return { seq, now, prng, nodes, packets: [], links, network, planned };
 }
@@ -65,7 +66,7 @@ export function observeLogs(
   { choice, node, effects, world }: Moment<State, Message, Durable>,
   was: StoreWorld,
 ): ObservedLogs {
-  if (node === null) return logs;
+  if (node === null || !mayBeStorage(node)) return logs;
   const [before, after] = [replicaIn(was.nodes[node]!.state), replicaIn(world.nodes[node]!.state)];
   if (before?.log === after?.log) return logs;
   const checker = checkerOf(config);
@@ -74,7 +75,8 @@ export function observeLogs(
   if (!hasFacts && before !== null && after !== null && isRoutine(before, after, effects)) return logs;
   const { shard } = (after ?? before)!;
   const copies = topologyOf(config).shards[shard]!;
-  const [ownWas, ownWorld] = [projectWorld(was, copies), projectWorld(world, copies)];
+  const ownWorld = projectWorld(world, copies);
+  const ownWas = projectWorld(was, [node], ownWorld.nodes);
   const own = {
     choice,
     node,
