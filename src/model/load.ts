@@ -2,6 +2,7 @@
  * Measured runs. A load generator reports its requests as claims, `checks/measure` summarises them while the ordinary
  * kernel runs, and the page and the command line show the summaries. Everything here except `Measurable` is plain data.
  */
+import type { Bottleneck, ChecklistItemOf, Design, DesignWarning } from './design-review.ts';
 import type { Localized } from './language.ts';
 import type { Exemption, PropertyState } from './property.ts';
 import type { Millis, NodeId, OpId, Params } from './protocol.ts';
@@ -212,6 +213,8 @@ export interface Experiment {
   readonly variants?: readonly { readonly id: string; readonly scenario: Scenario }[];
 }
 
+export type ChecklistItem = ChecklistItemOf<Report>;
+
 /** What a plugin provides so that its runs can be measured. `measurableWith` in `protocols/load` builds one. */
 export interface Measurable<S = unknown> {
   /** Returns null for a node with nothing to show. `clock` is the node's own clock. */
@@ -231,4 +234,11 @@ export interface Measurable<S = unknown> {
   readonly experiments: readonly Experiment[];
   /** The texts of the experiments and their variants, by id. `ID/main` can name the run that variants are compared with. */
   readonly titles: Localized<{ readonly [id: string]: { readonly title: string; readonly watch: string } }>;
+  /** The first one is the default. */
+  readonly designs?: readonly Design[];
+  /** The risks of the scenario's settings, the most serious first. */
+  warnings?(scenario: Scenario): readonly DesignWarning[];
+  /** Tests of the scenario's settings, in the order of their kinds. They replace its plan with their own. */
+  checklist?(scenario: Scenario): readonly ChecklistItem[];
+  bottleneck?(scenario: Scenario, report: Report): Bottleneck;
 }
