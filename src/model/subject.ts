@@ -7,7 +7,7 @@ import type { Localized } from './language.ts';
 import type { ScenarioPreset } from './scenario-preset.ts';
 
 /** In the order of the home page. A new family needs a name and a picture, and the compiler reports where. */
-export const FAMILIES = ['consensus', 'replication', 'transactions', 'partitioning', 'locks'] as const;
+export const FAMILIES = ['consensus', 'replication', 'transactions', 'partitioning', 'locks', 'systems'] as const;
 export type Family = (typeof FAMILIES)[number];
 
 export const SCENARIO_GROUPS = ['basics', 'failures', 'bugs', 'advanced'] as const;

@@ -28,7 +28,6 @@ export const REGISTRY = [
   { name: 'recovery', family: 'replication' },
   { name: 'sharded', family: 'partitioning' },
   { name: 'balancer', family: 'partitioning', measurable: true },
-  { name: 'store', family: 'partitioning', measurable: true, draft: true },
   { name: 'zookeeper-lock', family: 'locks' },
   { name: 'etcd-lock', family: 'locks' },
   { name: 'consul-lock', family: 'locks' },
@@ -36,6 +35,7 @@ export const REGISTRY = [
   { name: 'redis-lock', family: 'locks' },
   { name: 'redlock', family: 'locks' },
   { name: 'row-lock', family: 'locks' },
+  { name: 'store', family: 'systems', measurable: true, draft: true },
   { name: 'skeleton', family: 'replication', draft: true },
 ] as const satisfies readonly Registration[];
 

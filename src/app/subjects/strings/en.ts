@@ -8,6 +8,7 @@ export const en = {
     transactions: { title: 'Transactions', question: 'How do servers commit together?' },
     partitioning: { title: 'Partitioning and load', question: 'Which server gets a key or request?' },
     locks: { title: 'Locks', question: 'Which client may write?' },
+    systems: { title: 'Whole systems', question: 'How do the parts work together?' },
   } satisfies Record<Family, { readonly title: string; readonly question: string }>,
   groups: {
     basics: { title: 'Basics', text: 'How it normally works.' },

@@ -93,6 +93,22 @@ const PICTURES: { readonly [name in PictureName]: { readonly colour: string; rea
       </>
     ),
   },
+  // Users, a balancer and three replicated shards.
+  systems: {
+    colour: 'var(--epoch-4)',
+    drawing: (
+      <>
+        <path className={styles.line} d="M20 30h7m12 0h15M45 30V19q0-4 4-4h5M45 30v11q0 4 4 4h5" />
+        <circle cx={15} cy={30} r={5} />
+        <rect className={faint} x={27} y={24} width={12} height={12} rx={3} />
+        {[15, 30, 45].flatMap((y) =>
+          [58, 70, 82].map((x) => (
+            <circle key={`${x} ${y}`} className={x === 58 ? solid : undefined} cx={x} cy={y} r={4} />
+          )),
+        )}
+      </>
+    ),
+  },
   // A terminal.
   own: {
     colour: 'var(--ink-soft)',
