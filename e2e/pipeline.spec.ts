@@ -1,4 +1,5 @@
 // Tests the storage pipeline page.
+import { readFileSync } from 'node:fs';
 import { findingsLightAndDark } from './axe.ts';
 import { expect, test } from './lab.ts';
 
@@ -52,4 +53,19 @@ test('dropped files stay in the browser, and one that is too large is refused', 
   await expect(page.getByRole('heading', { level: 3 })).toHaveText(['<b>secret', 'secret copy']);
   await expect(page).toHaveURL(/#\/tools\/pipeline$/);
   expect(requests.filter((request) => !request.startsWith('GET ') || request.includes('secret'))).toEqual([]);
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save the restored secret copy' }).click();
+  expect(readFileSync(await (await saved).path())).toEqual(Buffer.alloc(5_000));
+});
+
+test('the address opens an experiment and follows the settings, and a bad one is explained', async ({ lab, page }) => {
+  await lab.open('#/tools/pipeline?experiment=collision');
+  await expect(page.getByText('Reads back wrong')).toBeVisible();
+  await page.getByRole('combobox', { name: 'Hash' }).selectOption('SHA-256');
+  await expect(page).toHaveURL(/#\/tools\/pipeline\?sample=collision$/);
+  await expect(page.getByText('Reads back intact')).toBeVisible();
+  await page.goto('./#/tools/pipeline?hash=sha1');
+  await expect(page.getByRole('alert')).toContainText('“hash” cannot be “sha1”. Use sha256 or md5.');
+  await page.goBack();
+  await expect(page.getByRole('alert')).toHaveCount(0);
 });

@@ -68,7 +68,7 @@ function presetOf({ scenarios }: ProtocolPlugin, id: string) {
 }
 
 function canOpen(opens: string): boolean {
-  if (opens.startsWith('#')) return pageNames.some((name) => opens === `#${name}`);
+  if (opens.startsWith('#')) return pageNames.some((name) => opens.split('?')[0] === `#${name}`);
   const [name, id] = opens.split('/');
   const plugin = all.find(({ protocol }) => protocol.name === name);
   return plugin !== undefined && (id === undefined || plugin.scenarios.some((preset) => preset.id === id));

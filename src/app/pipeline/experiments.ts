@@ -1,4 +1,4 @@
-/** The ready-made settings of the storage pipeline page. */
+/** The ready-made settings and samples of the storage pipeline page. Their names appear in addresses. */
 import type { PipelineSettings } from '#chunking/pipeline.ts';
 
 export const DEFAULT_SETTINGS: PipelineSettings = {
@@ -15,7 +15,7 @@ export const DEFAULT_SETTINGS: PipelineSettings = {
 const CHANGES = {
   edit: {},
   fixed: { chunker: 'fixed' },
-  encryptFirst: { order: ['encrypt', 'chunk', 'deduplicate', 'compress'] },
+  'encrypt-first': { order: ['encrypt', 'chunk', 'deduplicate', 'compress'] },
   convergent: { order: ['chunk', 'compress', 'encrypt', 'deduplicate'], encryption: 'convergent' },
   collision: { hash: 'md5' },
   failures: { failed: [0, 3, 7] },
@@ -24,6 +24,14 @@ const CHANGES = {
 export type Experiment = keyof typeof CHANGES;
 
 export const EXPERIMENTS = Object.keys(CHANGES) as readonly Experiment[];
+
+export const SAMPLES = ['log', 'inserted-byte', 'collision'] as const;
+
+export type Sample = (typeof SAMPLES)[number];
+
+export function sampleOf(experiment: Experiment): Sample {
+  return experiment === 'collision' ? 'collision' : 'log';
+}
 
 export function settingsOf(experiment: Experiment): PipelineSettings {
   return { ...DEFAULT_SETTINGS, ...CHANGES[experiment] };

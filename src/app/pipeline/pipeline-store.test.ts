@@ -2,12 +2,14 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { PIPELINE_LIMITS } from '#chunking/pipeline.ts';
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
 import { startPipelineRunner } from '#hosts/pipeline/pipeline-runner.ts';
+import { encodePipelineQuery } from './pipeline-address.ts';
 import {
   addFiles,
   changeSettings,
   editCopy,
   moveStage,
   openExperiment,
+  openPipelineQuery,
   pipeline,
   removeFile,
   watchPipeline,
@@ -73,6 +75,18 @@ test('experiments keep the user’s files and text', async () => {
   openExperiment('collision');
   removeFile(pipeline.getState().files[0]!);
   expect([pipeline.getState().source, pipeline.getState().copies.log, names()]).toEqual(['collision', 'mine', ['b']]);
+});
+
+test('the user’s files and text stay out of the address, and no address discards them', async () => {
+  editCopy('log', 'mine');
+  await addFiles([file('a')]);
+  openExperiment('fixed');
+  expect(encodePipelineQuery(pipeline.getState())).toBe('experiment=fixed');
+  openPipelineQuery('hash=sha1');
+  expect(pipeline.getState()).toMatchObject({ source: 'files', experiment: 'fixed', refusal: { name: 'hash' } });
+  openPipelineQuery('experiment=convergent');
+  expect(pipeline.getState()).toMatchObject({ source: 'log', copies: { log: 'mine' }, refusal: null });
+  expect(names()).toEqual(['a']);
 });
 
 test('a stage swaps places with its neighbour, and stops at the ends', () => {

@@ -1,16 +1,18 @@
-/** The state of the storage pipeline page. It outlives the page, but is never saved and never enters an address. */
+/** The state of the storage pipeline page. It outlives the page, but is never saved. */
 import { createStore } from 'zustand/vanilla';
 import { PIPELINE_LIMITS, type PipelineSettings, type StageName } from '#chunking/pipeline.ts';
 import { MD5_COLLISION, sampleLog } from '#chunking/samples.ts';
 import { startPipelineRunner } from '#hosts/pipeline/pipeline-runner.ts';
 import type { PipelineJob, PipelineOutcome } from '#hosts/pipeline/run-pipeline.ts';
-import { DEFAULT_SETTINGS, settingsOf, type Experiment } from './experiments.ts';
+import { DEFAULT_SETTINGS, settingsOf, type Experiment, type Sample } from './experiments.ts';
+import { appliesTo, decodePipelineQuery, encodePipelineQuery } from './pipeline-address.ts';
+import type { Addressed, AddressProblem } from './pipeline-address.ts';
 
-type Sample = 'log' | 'collision';
-export type Source = Sample | 'files';
+type Source = Addressed['source'];
 
 /** Why the user's last input was refused. The previous input is kept. */
 export type Refusal =
+  | AddressProblem
   | { readonly kind: 'tooLarge'; readonly bytes: number }
   | { readonly kind: 'tooMany' | 'tooLong' }
   | { readonly kind: 'unreadable'; readonly name: string };
@@ -19,14 +21,10 @@ export interface PageJob extends PipelineJob {
   readonly source: Source;
 }
 
-export interface PipelineState {
-  readonly source: Source;
+export interface PipelineState extends Addressed {
   /** The second version of each sample, which the user can edit. */
   readonly copies: Readonly<Record<Sample, string>>;
   readonly files: readonly File[];
-  readonly settings: PipelineSettings;
-  /** The experiment that the settings come from, until one of them is changed. */
-  readonly experiment: Experiment | null;
   readonly refusal: Refusal | null;
   /** The latest finished job. It lags behind the fields above while `isBusy` is set. */
   readonly shown: { readonly job: PageJob; readonly outcome: PipelineOutcome } | null;
@@ -34,11 +32,15 @@ export interface PipelineState {
 }
 
 const LOG = sampleLog(1_000);
-export const ORIGINALS = { log: LOG, collision: MD5_COLLISION[0] };
+export const ORIGINALS = { log: LOG, 'inserted-byte': LOG, collision: MD5_COLLISION[0] };
 
 export const pipeline = createStore<PipelineState>(() => ({
   source: 'log',
-  copies: { log: LOG.replace('\n00003', '\nThis line was inserted.\n00003'), collision: MD5_COLLISION[1] },
+  copies: {
+    log: LOG.replace('\n00003', '\nThis line was inserted.\n00003'),
+    'inserted-byte': LOG.replace('\n00003', '\n*00003'),
+    collision: MD5_COLLISION[1],
+  },
   files: [],
   settings: DEFAULT_SETTINGS,
   experiment: 'edit',
@@ -75,12 +77,23 @@ export function openExperiment(experiment: Experiment): void {
     refusal: null,
     ...(experiment === 'collision'
       ? { source: 'collision', copies: { ...copies, collision: MD5_COLLISION[1] } }
-      : { source: source === 'files' ? 'files' : 'log' }),
+      : { source: source === 'collision' ? 'log' : source }),
   });
 }
 
+/** An empty query keeps the settings of an earlier visit to the page. The user's files and text are always kept. */
+export function openPipelineQuery(query: string): void {
+  const state = pipeline.getState();
+  if (query === '' || query === encodePipelineQuery(state)) {
+    if (state.refusal?.kind === 'address') pipeline.setState({ refusal: null });
+    return;
+  }
+  const decoded = decodePipelineQuery(query);
+  pipeline.setState('kind' in decoded ? { refusal: decoded } : { ...decoded, refusal: null });
+}
+
 export function changeSettings(change: Partial<PipelineSettings>): void {
-  pipeline.setState(({ settings }) => ({ settings: { ...settings, ...change }, experiment: null }));
+  pipeline.setState(({ settings }) => ({ settings: { ...settings, ...change }, experiment: null, refusal: null }));
 }
 
 export function moveStage(stage: StageName, by: -1 | 1): void {
@@ -99,8 +112,7 @@ export function toggleServer(server: number): void {
 
 export function chooseSource(source: Source): void {
   const { experiment } = pipeline.getState();
-  const stillApplies = (experiment === 'collision') === (source === 'collision');
-  pipeline.setState({ source, refusal: null, experiment: stillApplies ? experiment : null });
+  pipeline.setState({ source, refusal: null, experiment: appliesTo(experiment, source) ? experiment : null });
 }
 
 export function editCopy(sample: Sample, text: string): void {

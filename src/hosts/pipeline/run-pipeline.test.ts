@@ -55,7 +55,7 @@ test('with fixed-size chunks, an inserted byte changes every later chunk', async
 });
 
 test('encrypting first defeats deduplication and compression', async () => {
-  const { bytes } = await run(settingsOf('encryptFirst'));
+  const { bytes } = await run(settingsOf('encrypt-first'));
   expect(bytes['deduplicate']).toBeGreaterThan(bytes['input']! + 50);
   expect(bytes['compress']).toBeGreaterThan(bytes['deduplicate']!);
 });

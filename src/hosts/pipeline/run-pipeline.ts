@@ -15,14 +15,20 @@ export interface PipelineJob {
 /** Browsers only offer encryption to pages that were loaded over HTTPS or from localhost. */
 export type PipelineProblem = { readonly kind: 'no-encryption' } | { readonly kind: 'failed'; readonly detail: string };
 
-export type PipelineOutcome = { readonly result: PipelineResult } | { readonly problem: PipelineProblem };
+interface Finished {
+  readonly result: PipelineResult;
+  /** The files as they were read back. The list is empty if too few servers are left. */
+  readonly restored: readonly Blob[];
+}
+
+export type PipelineOutcome = Finished | { readonly problem: PipelineProblem };
 
 /** Never rejects. */
 export async function runPipeline({ files, settings }: PipelineJob): Promise<PipelineOutcome> {
   if (settings.encryption !== 'none' && crypto.subtle === undefined) return { problem: { kind: 'no-encryption' } };
   try {
     const originals = await Promise.all(files.map(async (file) => new Uint8Array(await file.arrayBuffer())));
-    return { result: await writeAndRead(originals, settings) };
+    return await writeAndRead(originals, settings);
   } catch (error) {
     return { problem: { kind: 'failed', detail: String(error) } };
   }
@@ -33,7 +39,7 @@ async function cipherFor({ encryption }: PipelineSettings): Promise<Codec | null
   return encryption === 'convergent' ? convergentEncryption : createRandomEncryption();
 }
 
-async function writeAndRead(originals: readonly Bytes[], settings: PipelineSettings): Promise<PipelineResult> {
+async function writeAndRead(originals: readonly Bytes[], settings: PipelineSettings): Promise<Finished> {
   const chunking = chunkingOf(settings.chunker, chunkSizeFor(settings, totalLength(originals)));
   const sizeOf = (arrays: readonly Uint8Array[]) => ({ bytes: totalLength(arrays), pieces: arrays.length });
   const outputs: PipelineResult['outputs'][number][] = [{ stage: 'input', ...sizeOf(originals) }];
@@ -61,5 +67,8 @@ async function writeAndRead(originals: readonly Bytes[], settings: PipelineSetti
   let restored = read(parts.map((part, server) => (settings.failed.includes(server) ? null : part)));
   if (restored !== null) for (const reader of readers) restored = await reader(restored);
   const differences = restored?.map((bytes, file) => firstDifference(bytes, originals[file]!)) ?? null;
-  return { outputs, chunks: indexed.chunks, lookups: indexed.lookups, differences };
+  return {
+    result: { outputs, chunks: indexed.chunks, lookups: indexed.lookups, differences },
+    restored: restored?.map((bytes) => new Blob([bytes])) ?? [],
+  };
 }

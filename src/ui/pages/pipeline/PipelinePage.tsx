@@ -13,12 +13,14 @@ import { Problem } from './Problem.tsx';
 import { ReadBack, ReadSummary } from './ReadBack.tsx';
 import { Stages } from './Stages.tsx';
 import { pipelineStrings } from './strings/strings.ts';
+import { useAddress } from './use-address.ts';
 import { useDroppedFiles } from './use-dropped-files.ts';
 
-export function PipelinePage({ title }: PageProps) {
+export function PipelinePage({ title, query }: PageProps) {
   const strings = useStrings(pipelineStrings);
   const experiment = useStore(pipeline, (state) => state.experiment);
   const isBusy = useStore(pipeline, (state) => state.isBusy);
+  useAddress(query);
   useEffect(() => watchPipeline(), []);
   const isDragging = useDroppedFiles(addFiles);
   return (

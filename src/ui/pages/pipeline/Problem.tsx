@@ -8,6 +8,7 @@ import type { en } from './strings/en.ts';
 import { pipelineStrings } from './strings/strings.ts';
 
 function refusalText({ refusals }: typeof en, refusal: Refusal): string {
+  if (refusal.kind === 'address') return refusals.address(refusal.name, refusal.value, refusal.allowed);
   if (refusal.kind === 'tooLarge') return refusals.tooLarge(refusal.bytes, PIPELINE_LIMITS.bytes);
   if (refusal.kind === 'unreadable') return refusals.unreadable(refusal.name);
   if (refusal.kind === 'tooMany') return refusals.tooMany(PIPELINE_LIMITS.files);

@@ -1,9 +1,10 @@
 /** The servers, which the user can fail, and the result of reading the files back from the others. */
-import { CircleCheck, CircleX, Server, ServerOff } from 'lucide-react';
+import { CircleCheck, CircleX, Download, Server, ServerOff } from 'lucide-react';
 import { useId } from 'react';
 import { useStore } from 'zustand';
 import { pipeline, toggleServer } from '#app/pipeline/pipeline-store.ts';
 import { REDUNDANCY } from '#chunking/pipeline.ts';
+import { download } from '#ui/shared/files.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './pipeline.module.css';
@@ -49,8 +50,27 @@ export function ReadBack() {
       <div role="status" className={styles.status}>
         <Verdict />
       </div>
+      <RestoredFiles />
     </section>
   );
+}
+
+/** Lets the user save their own files as they were read back. */
+function RestoredFiles() {
+  const strings = useStrings(pipelineStrings);
+  const result = useResult();
+  if (result?.job.source !== 'files') return null;
+  return result.restored.map((file, at) => (
+    <button
+      key={at}
+      type="button"
+      className={`${controls.plain} ${styles.save}`}
+      onClick={() => download(file, result.names[at]!, 'application/octet-stream')}
+    >
+      <Download size={14} aria-hidden />
+      <span>{strings.save(result.names[at]!)}</span>
+    </button>
+  ));
 }
 
 /** A short form of the verdict for the top of the page, because the servers are out of sight in a small window. */

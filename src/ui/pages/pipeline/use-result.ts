@@ -4,11 +4,17 @@ import type { PipelineResult } from '#chunking/pipeline.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import { pipelineStrings } from './strings/strings.ts';
 
+interface ShownResult extends PipelineResult {
+  readonly job: PageJob;
+  readonly names: readonly string[];
+  readonly restored: readonly Blob[];
+}
+
 /** The latest result, with the job that produced it and the names of that job's files. */
-export function useResult(): (PipelineResult & { readonly job: PageJob; readonly names: readonly string[] }) | null {
+export function useResult(): ShownResult | null {
   const { versions } = useStrings(pipelineStrings);
   const shown = useStore(pipeline, (state) => state.shown);
   if (shown === null || !('result' in shown.outcome)) return null;
   const names = shown.job.files.map((file, at) => (file instanceof File ? file.name : versions[at]!));
-  return { ...shown.outcome.result, job: shown.job, names };
+  return { ...shown.outcome.result, job: shown.job, names, restored: shown.outcome.restored };
 }

@@ -8,7 +8,8 @@ import { plugins } from '#ui/shared/loading/plugins.ts';
 export function openNext(lab: Lab, opens: string): void {
   if (opens === 'review') return void import('#app/review/round.ts').then(({ askNext }) => askNext(lab));
   // `guides.test.ts` checks that every guide names a page that exists.
-  if (opens.startsWith('#')) return lab.openDialog({ type: opens.slice(1) as PageName });
+  const [page = '', query] = opens.slice(1).split('?');
+  if (opens.startsWith('#')) return lab.openDialog({ type: page as PageName, ...(query !== undefined && { query }) });
   const [protocol = '', scenarioId] = opens.split('/');
   void openScenario(lab, plugins(), protocol, scenarioId);
 }

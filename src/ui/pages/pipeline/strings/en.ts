@@ -1,4 +1,4 @@
-import { formatNumber, groupedQuantity, plural, quantity } from '#base/english.ts';
+import { formatNumber, groupedQuantity, joinList, plural, quantity } from '#base/english.ts';
 
 const bytes = (count: number): string => groupedQuantity(count, 'byte');
 const megabytes = (count: number): string => `${formatNumber(Math.ceil(count / 100_000) / 10)} MB`;
@@ -15,7 +15,7 @@ export const en = {
       title: 'Fixed-size chunks',
       text: 'An insertion shifts all the bytes after it, so every later chunk is new. Overwriting a byte changes only one.',
     },
-    encryptFirst: {
+    'encrypt-first': {
       title: 'Encrypt first',
       text: 'Encrypted data looks random, so the later stages find no duplicates and nothing to compress.',
     },
@@ -64,7 +64,12 @@ export const en = {
     redundancy: 'Redundancy',
   },
   options: {
-    source: { log: 'Sample log', collision: 'MD5 collision', files: 'Your files' },
+    source: {
+      log: 'Sample log',
+      'inserted-byte': 'One inserted byte',
+      collision: 'MD5 collision',
+      files: 'Your files',
+    },
     chunker: { cdc: 'Content-defined', fixed: 'Fixed size' },
     hash: { sha256: 'SHA-256', md5: 'MD5' },
     compression: { deflate: 'Deflate', none: 'None' },
@@ -95,6 +100,15 @@ export const en = {
   privacy: (files: number, total: number) =>
     `You can add up to ${files} files and ${megabytes(total)} in total. They never leave your browser, and are not part of any link.`,
   refusals: {
+    address: (name: string, value: string | null, allowed: readonly string[]): string => {
+      const ignored = 'The settings in this address were not applied';
+      if (value === null) return `${ignored}, because there is no setting “${name}”. Use ${joinList(allowed, 'or')}.`;
+      const advice =
+        name === 'order'
+          ? `List ${joinList(allowed)} once each, separated by commas.`
+          : `Use ${joinList(allowed, 'or')}.`;
+      return `${ignored}, because “${name}” cannot be “${value}”. ${advice}`;
+    },
     tooLarge: (total: number, limit: number) =>
       `Nothing was added: that would make ${megabytes(total)}, and the limit is ${megabytes(limit)} in total. The command “consensus-lab dedup” takes files of any size.`,
     tooMany: (limit: number) =>
@@ -124,5 +138,6 @@ export const en = {
     left === 0
       ? 'Every server has failed.'
       : `It takes ${needed} servers, and only ${left} ${plural(left, 'is', 'are')} left.`,
+  save: (name: string) => `Save the restored ${name}`,
   nothingStored: 'Add a file to store it on these servers.',
 };
