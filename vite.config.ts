@@ -64,6 +64,7 @@ const inNode: UserConfig = {
         'library/index.js': 'src/library/index.ts',
         'hosts/explore/explore.worker.js': 'src/hosts/explore/explore.worker.ts',
         'hosts/fuzz/fuzz.worker.js': 'src/hosts/fuzz/fuzz.worker.ts',
+        'hosts/measure/batch.worker.js': 'src/hosts/measure/batch.worker.ts',
         'setup/thread.mjs': 'src/setup/thread.mjs',
       },
       output: { entryFileNames: '[name]', chunkFileNames: 'cli/[name]-[hash].js' },

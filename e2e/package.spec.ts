@@ -94,6 +94,12 @@ test('the installed commands give the same results as those of a checkout', asyn
   expect(await lab('run', 'raft', '--plan', 'plan.txt')).toMatchObject({ code: 2, out: '' });
 });
 
+test('a sweep of the store gives the same results in the package’s threads as in one thread', async () => {
+  const words = ['store', '--users', '5', '--for', '1s', '--sweep', 'shards=1,2', '--json', '--workers'];
+  const threaded = await lab(...words, '2');
+  expect(threaded).toEqual({ ...(await lab(...words, '1')), code: 0, err: '' });
+});
+
 test('the library’s examples run and type-check against the package', async () => {
   const page = readFileSync(join(root, 'docs/library.md'), 'utf8');
   const examples = [...page.matchAll(/```ts\n([^]*?)```/g)].map(([, code]) => code!);

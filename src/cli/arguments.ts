@@ -34,7 +34,7 @@ export function wholeNumber(
  */
 export function time(context: Context, flag: string, text: string): Millis {
   const at = readText(() => parseMillis(text), flag);
-  if (/^[\d.]+$/.test(text)) context.warn(cli.wrong.noUnit(flag, text));
+  if (at !== 0 && /^[\d.]+$/.test(text)) context.warn(cli.wrong.noUnit(flag, text));
   return at;
 }
 

@@ -18,6 +18,8 @@ export interface Environment {
   readonly plugins: readonly PluginSource[];
   /** The base of relative paths. The default is the working directory. */
   readonly folder?: string;
+  /** The number of threads that measured runs use by default. Without it, they run in the calling thread. */
+  readonly cores?: number;
   /** Writes text to stdout. */
   write(text: string): void;
   /** Writes a line to stderr. */

@@ -21,6 +21,7 @@ import { run } from './commands/run.ts';
 import { schemes } from './commands/placement/schemes.ts';
 import { serve } from './commands/serve.ts';
 import { shrink } from './commands/shrink.ts';
+import { store } from './commands/store/store.ts';
 import { trace } from './commands/trace/trace.ts';
 import { cli } from './strings/strings.ts';
 
@@ -41,6 +42,7 @@ export const COMMANDS: readonly Command[] = [
   move,
   schemes,
   balance,
+  store,
   dedup,
   scenarios,
   rules,

@@ -1,5 +1,6 @@
 /** The command line's entry point, which connects the commands to files, stdout and stderr. */
 import { closeSync, fstatSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { admitFile, textOfFile } from '#app/files/file-text.ts';
 import { plugins } from '#protocols/index.ts';
@@ -28,6 +29,7 @@ function readAll(file: number, admit: (bytes: number) => void): Uint8Array {
 const surroundings: Environment = {
   plugins,
   folder,
+  cores: availableParallelism(),
   write: (text) => {
     process.stdout.write(text);
   },

@@ -35,7 +35,7 @@ const EXIT_CODES = table(
   ['exit code', ''],
   [
     ['0', 'success'],
-    ['1', 'a property was violated, or a replay diverged'],
+    ['1', 'a property was violated, a replay diverged, or an expectation was missed'],
     ['2', 'bad input; one line on stderr says what is wrong and where'],
     ['3', 'internal error'],
     ['4', 'undecided, for example because a limit was reached'],

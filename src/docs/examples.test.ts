@@ -11,13 +11,16 @@ import { written } from './written.ts';
 const SHORT: readonly (readonly [as: RegExp, instead: string])[] = [
   [/^fuzz (?!--merge)/, 'fuzz --seeds 1 --workers 1 '],
   [/--minutes \d+/, ''],
-  [/--shard \S+/, '--shard 1/1'],
+  [/(?<=^fuzz .*)--shard \S+/, '--shard 1/1'],
+  [/^store (?!--merge|--list)(.*?)(?= > |$)/, 'store $1 --for 500ms --set startAfter=400'],
+  [/(?<=^store .*)--seeds \d+/, '--seeds 1'],
 ];
 const ENDLESS = ['', 'serve', 'node', 'attach', 'test'];
 
 const files = new Map([
   ['history.edn', '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n'],
   ['faults.txt', '2s crash leader\n'],
+  ['crash.txt', '300ms crash s1a\n'],
   ['links.txt', 'student 1,#challenge=two-leaders\n'],
   ['keys.txt', 'apple\nbanana\n'],
   ['servers.log', 'n1-1  | starts\nn2-1  | starts\n'],

@@ -5,7 +5,7 @@ import { plain } from '#app/share/checked.ts';
 import { PROMISES } from '#checks/histories/choose-checker.ts';
 import { HISTORY_FORMATS } from '#checks/histories/read.ts';
 import type { DedupOptions } from './dedup-types.ts';
-import type { MeasureOptions } from './measure-types.ts';
+import type { ChecklistOptions, MeasureOptions, SweepOptions } from './measure-types.ts';
 import type {
   ExploreOptions,
   FuzzOptions,
@@ -42,15 +42,28 @@ export const RunForm: v.GenericSchema<unknown, RunOptions> = v.strictObject({
   events: count,
 });
 
-export const MeasureForm: v.GenericSchema<unknown, MeasureOptions> = v.strictObject({
+const MEASURE_FIELDS = {
   ...SCENARIO_FIELDS,
+  design: text,
   rate: v.optional(v.number()),
   users: count,
   think: count,
   duration: count,
   warmUp: count,
+};
+
+export const MeasureForm: v.GenericSchema<unknown, MeasureOptions> = v.strictObject({
+  ...MEASURE_FIELDS,
   buckets: v.optional(v.boolean()),
 });
+
+export const SweepForm: v.GenericSchema<unknown, SweepOptions> = v.strictObject({
+  ...MEASURE_FIELDS,
+  vary: v.optional(v.record(v.string(), v.array(v.union([v.string(), v.number(), v.boolean()])))),
+  seeds: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
+});
+
+export const ChecklistForm: v.GenericSchema<unknown, ChecklistOptions> = v.strictObject(MEASURE_FIELDS);
 
 export const ExploreForm: v.GenericSchema<unknown, ExploreOptions> = v.strictObject({
   off: texts,

@@ -3,18 +3,40 @@
  * check histories.
  * Invalid input throws a `BadInput`, whose message says what is wrong and how to correct it.
  */
+import { runChecklist } from './checklist.ts';
 import type { DedupInput, DedupOptions, DedupResult } from './dedup-types.ts';
 import { dedupFiles } from './dedup.ts';
 import { exploreProtocol } from './explore.ts';
-import { DedupForm, ExploreForm, FuzzForm, JudgeForm, MeasureForm, PlaceForm, RunForm, ShrinkForm } from './forms.ts';
+import {
+  ChecklistForm,
+  DedupForm,
+  ExploreForm,
+  FuzzForm,
+  JudgeForm,
+  MeasureForm,
+  PlaceForm,
+  RunForm,
+  ShrinkForm,
+  SweepForm,
+} from './forms.ts';
 import { fuzzProtocol, shrinkRun } from './fuzz.ts';
 import { checkedOptions } from './input.ts';
 import { checkText } from './judge.ts';
-import type { MeasureOptions, MeasureResult } from './measure-types.ts';
+import type {
+  ChecklistOptions,
+  ChecklistResult,
+  MeasureOptions,
+  MeasureResult,
+  StoreResult,
+  SweepOptions,
+  SweepResult,
+} from './measure-types.ts';
 import { measureProtocol } from './measure.ts';
 import { placeKeys } from './place.ts';
 import { pluginOf, sources } from './protocols.ts';
 import { linkTo, playRun, replayRun, savedRun } from './run.ts';
+import { measureStore } from './store.ts';
+import { runSweep } from './sweep.ts';
 import type {
   ExploreOptions,
   FuzzOptions,
@@ -43,9 +65,24 @@ export function run(protocol: ProtocolName, options: RunOptions = {}): RunResult
   return playRun(pluginOf(protocol), checkedOptions('run', RunForm, options));
 }
 
-/** Puts load on a protocol that has load generators, such as `balancer`, and measures its throughput and latency. */
-export function measure(protocol: ProtocolName, options: MeasureOptions = {}): MeasureResult {
-  return measureProtocol(pluginOf(protocol), checkedOptions('measure', MeasureForm, options));
+/** Puts load on `store` or `balancer`, and measures its throughput and latency. Every response of the store is checked. */
+export function measure(protocol: 'store', options?: MeasureOptions): StoreResult;
+export function measure(protocol: ProtocolName, options?: MeasureOptions): MeasureResult;
+export function measure(protocol: string, options: MeasureOptions = {}): MeasureResult | StoreResult {
+  const measureOne = protocol === 'store' ? measureStore : measureProtocol;
+  return measureOne(pluginOf(protocol), checkedOptions('measure', MeasureForm, options));
+}
+
+/** Measures every combination of the values in `vary`, with one or more seeds. */
+export function sweep(protocol: 'store', options: SweepOptions): SweepResult;
+export function sweep(protocol: ProtocolName, options: SweepOptions): SweepResult<MeasureResult>;
+export function sweep(protocol: string, options: SweepOptions): SweepResult<MeasureResult | StoreResult> {
+  return runSweep(pluginOf(protocol), checkedOptions('sweep', SweepForm, options));
+}
+
+/** Runs the functional, performance, stability and recovery tests on a design of the store. */
+export function checklist(protocol: 'store', options: ChecklistOptions = {}): ChecklistResult {
+  return runChecklist(pluginOf(protocol), checkedOptions('checklist', ChecklistForm, options));
 }
 
 /**

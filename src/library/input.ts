@@ -16,6 +16,8 @@ export const strings = en;
 
 export function badInputOf(loadError: LoadError): BadInput {
   const text = explain(loadError, LANGUAGE);
+  if (loadError.kind === 'bad-setting' && loadError.setting.kind === 'choice' && typeof loadError.value === 'string')
+    return new BadInput(withSuggestion(text, loadError.value, loadError.setting.options));
   return new BadInput('known' in loadError ? withSuggestion(text, loadError.name, loadError.known) : text);
 }
 

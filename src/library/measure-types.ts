@@ -1,8 +1,13 @@
-/** The options and the result of `measure`. All times are virtual milliseconds. */
+/** The options and the results of `measure`, `sweep` and `checklist`. All times are virtual milliseconds. */
 import type { PropertyStates, RunOptions } from './types.ts';
 
 export interface MeasureOptions extends Omit<RunOptions, 'until' | 'events'> {
-  /** Requests per second in an open loop. If nothing gives a load, the default is 70 % of the servers' capacity. */
+  /** A ready-made design of the store. It replaces the scenario's settings, except for its load. */
+  readonly design?: string | undefined;
+  /**
+   * Requests per second in an open loop. If nothing gives a load, the balancer gets 70 % of its servers' capacity, and the
+   * store gets a closed loop of 1,000 users.
+   */
   readonly rate?: number | undefined;
   /** Without `rate`, this many users form a closed loop. With it, the requests come from this many users. */
   readonly users?: number | undefined;
@@ -78,4 +83,90 @@ export interface MeasureResult extends RequestCounts, PropertyStates {
   readonly checksum: string;
   /** One entry for every 100 ms. It is present only if the options ask for it. */
   readonly buckets?: readonly (RequestCounts & { readonly at: number; readonly gauges: NodeGauges })[];
+}
+
+/** The store has no `failed`. A write that ended with an error may have been applied, so it counts as `unknown`. */
+export interface StoreCounts extends Omit<RequestCounts, 'failed' | 'unknown'> {
+  /** May or may not have taken effect: timed out, ended with an error, or lost when their client crashed. */
+  readonly unknown: number;
+  /** The part of `unknown` that ended with an error response. */
+  readonly errorResponses: number;
+}
+
+export interface WrongAnswer {
+  readonly at: number;
+  readonly event: number;
+  /** The kind of wrong answer, such as `NoStaleReads` or `AcknowledgedWritesSurvive`. */
+  readonly property: string;
+  /** What was wrong, with the requests involved. */
+  readonly text: string;
+}
+
+/** The counts cover the whole run, and `begun` is the sum of `ok`, `refused`, `unknown` and `open`. */
+export interface StoreResult extends StoreCounts, Omit<MeasureResult, keyof RequestCounts | 'buckets'> {
+  /** Every response is checked. Wrong answers are counted even if the settings permit them. */
+  readonly wrongAnswers: number;
+  /** A property without wrong answers has no entry. */
+  readonly wrongAnswersByProperty: { readonly [property: string]: number };
+  /** The first 100. */
+  readonly firstWrongAnswers: readonly WrongAnswer[];
+  /** What limited the run. `saturated` is false if the store could have served more. */
+  readonly bottleneck: { readonly text: string; readonly node: string | null; readonly saturated: boolean } | null;
+  /** The risks of the settings, each with the name of a scenario that shows it. */
+  readonly risks: readonly { readonly id: string; readonly text: string; readonly scenario: string }[];
+  readonly buckets?: readonly (StoreCounts & { readonly at: number; readonly gauges: NodeGauges })[];
+}
+
+export type SweepValue = string | number | boolean;
+
+/** One value for each thing that a sweep varies. */
+export type SweepValues = { readonly [key: string]: SweepValue };
+
+export interface SweepOptions extends Omit<MeasureOptions, 'buckets'> {
+  /** The values to try for any settings, or for `design`. Every combination is measured. */
+  readonly vary?: { readonly [key: string]: readonly SweepValue[] } | undefined;
+  /** Measures each combination with this many consecutive seeds, starting at `seed`. The default is 1. */
+  readonly seeds?: number | undefined;
+}
+
+/** One combination of values, over all its seeds. */
+export interface SweepPoint {
+  readonly values: SweepValues;
+  /** The mean of the runs. */
+  readonly throughput: number;
+  /** The latency of the successful requests of all runs together. */
+  readonly latency: Latency | null;
+  /** The share of the ended requests that did not succeed, from 0 to 1. It is null if none ended. */
+  readonly errors: number | null;
+  /** The total of the runs. Only the store has it. */
+  readonly wrongAnswers?: number;
+}
+
+export interface SweepResult<Result = StoreResult> {
+  /** The last key of `vary` changes fastest. */
+  readonly points: readonly SweepPoint[];
+  /** One per point and seed, in the same order. */
+  readonly runs: readonly (Result & { readonly values: SweepValues })[];
+}
+
+export type ChecklistOptions = Omit<MeasureOptions, 'buckets'>;
+
+export interface ChecklistItem<Result = StoreResult> {
+  readonly id: string;
+  readonly kind: 'functional' | 'performance' | 'stability' | 'recovery';
+  readonly title: string;
+  /** What the test does, and when it passes. */
+  readonly criterion: string;
+  readonly state: 'passed' | 'failed' | 'not-applicable';
+  /** What was measured, or why the test does not apply. */
+  readonly text: string;
+  readonly runs: readonly Result[];
+}
+
+export interface ChecklistResult<Result = StoreResult> {
+  /** True if no item failed and no run violated a property. */
+  readonly passed: boolean;
+  readonly items: readonly ChecklistItem<Result>[];
+  /** The run that `measure` would make with the same options. The items have their own faults and durations. */
+  readonly run: Result;
 }

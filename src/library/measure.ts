@@ -8,8 +8,9 @@ import { defaultWarmUp, hasLoad, measureProblem } from '#checks/measure/limits.t
 import { measuring } from '#checks/measure/measure.ts';
 import { measureStrings } from '#checks/measure/strings/strings.ts';
 import { usualRate } from '#checks/measure/sweep.ts';
+import type { Design } from '#model/design-review.ts';
 import type { Bucket, Experiment, Measurable, Report } from '#model/load.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -27,6 +28,11 @@ export interface MeasuredSetup {
   readonly scenario: Scenario;
   readonly until: Millis;
   readonly warmUp: Millis;
+}
+
+export interface MeasuredRun {
+  readonly setup: MeasuredSetup;
+  readonly report: Report;
 }
 
 /** What the options modify. */
@@ -55,23 +61,66 @@ export function startNamed(plugin: ProtocolPlugin, typed: string): Start {
   throw new BadInput(withSuggestion(strings.unknownScenario(typed, offered), typed, known));
 }
 
-/** The parts of the start, or else a healthy system on the network of the plugin's experiments. */
-export function startParts(plugin: ProtocolPlugin, start: Start | undefined): ScenarioParts {
-  if (start !== undefined) return partsOf(start.scenario);
-  const { servers, network } = measurableOf(plugin).experiments[0]?.scenario ?? {};
-  return { servers, network };
+/** Throws BadInput. */
+export function designNamed(plugin: ProtocolPlugin, typed: string): Design {
+  const { designs = [] } = measurableOf(plugin);
+  const known = designs.map(({ id }) => id);
+  const design = designs[known.indexOf(matchName(typed, known))];
+  if (design !== undefined) return design;
+  if (known.length === 0) throw new BadInput(strings.noDesigns(plugin.protocol.name));
+  throw new BadInput(withSuggestion(strings.unknownDesign(typed, known), typed, known));
 }
 
-/** The load generator's settings for these options. A paced loop stays paced. */
+type Config = Scenario['config'];
+
+/** The settings that say how much load there is, and when. */
+const LOAD_KEYS = [
+  ...['loop', 'rate', 'users', 'think', 'arrivals'],
+  ...['startAfter', 'rampUp', 'burstRate', 'burstEvery', 'burstFor'],
+];
+
+export function loadIn(config: Config): Config {
+  return Object.fromEntries(Object.entries(config).filter(([key]) => LOAD_KEYS.includes(key)));
+}
+
+/**
+ * The parts of the start, or else a healthy system on the network of the plugin's experiments. A design replaces the
+ * start's settings, except for its load. If neither has a load, the default design supplies one.
+ */
+export function startParts(plugin: ProtocolPlugin, start: Start | undefined, designName?: string): ScenarioParts {
+  const measurable = measurableOf(plugin);
+  const design = designName === undefined ? undefined : designNamed(plugin, designName);
+  const usualLoad = loadIn((design ?? measurable.designs?.[0])?.settings ?? {});
+  if (start === undefined) {
+    const { servers, network } = measurable.experiments[0]?.scenario ?? {};
+    return { servers, network, settings: design?.settings ?? usualLoad };
+  }
+  const { config } = start.scenario;
+  const isChanged = ([key, value]: [string, unknown]) =>
+    plugin.protocol.settings.some((setting) => setting.key === key && setting.value !== value);
+  const load = hasLoad(measurable, start.scenario)
+    ? loadIn(config)
+    : { ...usualLoad, ...Object.fromEntries(Object.entries(loadIn(config)).filter(isChanged)) };
+  return { ...partsOf(start.scenario), settings: { ...(design?.settings ?? config), ...load } };
+}
+
+/**
+ * The load generator's settings for these options. A paced loop stays paced. `chosen` are the settings that the user gave
+ * by name. Designs come with a closed loop, which would ignore a rate among them, so such a rate opens the loop too.
+ */
 export function loadSettings(
+  plugin: ProtocolPlugin,
   { rate, users, think }: Pick<MeasureOptions, 'rate' | 'users' | 'think'>,
-  base: ScenarioParts['settings'] = {},
-): Scenario['config'] {
+  base: Config = {},
+  chosen: Config = {},
+): Config {
   if (rate !== undefined && think !== undefined) throw new BadInput(strings.rateAndThink);
   const given = Object.entries({ rate, users, think }).filter(([, value]) => value !== undefined);
+  const isRateChosen = measurableOf(plugin).designs !== undefined && Number.parseFloat(String(chosen['rate'])) > 0;
+  const hasRate = rate !== undefined || (think === undefined && isRateChosen);
   const isPaced = base['loop'] === 'paced' && think === undefined;
-  const loop = isPaced ? 'paced' : rate === undefined ? 'closed' : 'open';
-  return given.length === 0 ? base : { ...base, ...Object.fromEntries(given), loop };
+  const loop = isPaced ? 'paced' : hasRate ? 'open' : 'closed';
+  return given.length === 0 && !hasRate ? base : { ...base, ...Object.fromEntries(given), loop };
 }
 
 /** Fills in the default load and times. Throws BadInput if the run is beyond the limits. */
@@ -91,9 +140,10 @@ export function completeSetup(
   return { scenario, until, warmUp };
 }
 
-export function measureProtocol(plugin: ProtocolPlugin, options: MeasureOptions): MeasureResult {
+/** Throws BadInput. */
+export function setupFor(plugin: ProtocolPlugin, options: MeasureOptions): MeasuredSetup {
   const start = options.scenario === undefined ? undefined : startNamed(plugin, options.scenario);
-  const base = startParts(plugin, start);
+  const base = startParts(plugin, start, options.design);
   const { servers = base.servers, clients = base.clients, seed = base.seed, off = base.off, plan } = options;
   const { scenario, loadErrors } = assembleNew(plugin, {
     ...base,
@@ -102,11 +152,15 @@ export function measureProtocol(plugin: ProtocolPlugin, options: MeasureOptions)
     seed,
     off,
     network: { ...base.network, ...options.network },
-    settings: { ...loadSettings(options, base.settings), ...options.settings },
+    settings: { ...loadSettings(plugin, options, base.settings, options.settings), ...options.settings },
     plan: plan === undefined ? base.plan : splitLines(plan),
   });
   throwFirstLoadError(loadErrors);
-  const setup = completeSetup(plugin, scenario, start, options);
+  return completeSetup(plugin, scenario, start, options);
+}
+
+export function measureProtocol(plugin: ProtocolPlugin, options: MeasureOptions): MeasureResult {
+  const setup = setupFor(plugin, options);
   const buckets: Bucket[] = [];
   const report = measureSetup(plugin, setup, (bucket) => options.buckets === true && buckets.push(bucket));
   const result = measureResult(plugin, setup.scenario, report);
@@ -116,12 +170,12 @@ export function measureProtocol(plugin: ProtocolPlugin, options: MeasureOptions)
 export function measureSetup(
   plugin: ProtocolPlugin,
   setup: MeasuredSetup,
-  onBucket: (bucket: Bucket) => unknown,
+  onBucket?: (bucket: Bucket) => unknown,
 ): Report {
   const run = measuring(plugin, setup.scenario, setup);
   for (let next = run.next(); ; next = run.next()) {
     if (next.done === true) return next.value;
-    onBucket(next.value);
+    onBucket?.(next.value);
   }
 }
 
@@ -129,7 +183,7 @@ export function measureResult(plugin: ProtocolPlugin, scenario: Scenario, report
   const timeOf = (event: number) => report.properties.find(({ failure }) => failure?.seq === event)!.at!;
   return {
     ...reportFields(scenario, report),
-    ...statesOf(plugin, report.properties, timeOf),
+    ...statesOf(pluginFor(plugin, scenario), report.properties, timeOf),
     warnings: warningsOf(scenario, report),
   };
 }

@@ -1,6 +1,6 @@
 /** Measured runs as CSV and JSON. The column and field names are data, so they are not translated. */
 import { summarise } from '#model/histogram.ts';
-import type { Bucket, LatencySummary, Mark, Report, SweepPoint } from '#model/load.ts';
+import type { Bucket, Counts, LatencySummary, Mark, Report, SweepPoint } from '#model/load.ts';
 import { print, printPlan } from '#model/text.ts';
 import type { Scenario } from '#model/trace.ts';
 
@@ -15,15 +15,24 @@ export function csvCell(cell: Cell): string {
   return /[",;\t\r\n]/.test(guarded) ? `"${guarded.replaceAll('"', '""')}"` : guarded;
 }
 
-function csv(rows: readonly (readonly Cell[])[]): string {
+export function csv(rows: readonly (readonly Cell[])[]): string {
   return rows.map((row) => `${row.map(csvCell).join()}\r\n`).join('');
 }
 
 const COUNTS = ['begun', 'sent', 'ok', 'refused', 'failed', 'unknown', 'open'] as const;
+export const CHECKED_COUNTS = ['begun', 'sent', 'ok', 'refused', 'unknown', 'errorResponses', 'open'] as const;
 const FIGURES = ['mean', 'p50', 'p95', 'p99', 'max'] as const;
-const FIGURE_COLUMNS = FIGURES.map((figure) => `${figure}_ms`);
+export const FIGURE_COLUMNS = FIGURES.map((figure) => `${figure}_ms`);
 
-const figuresOf = (latency: LatencySummary | null) => FIGURES.map((figure) => latency?.[figure]);
+export const figuresOf = (latency: LatencySummary | null) => FIGURES.map((figure) => latency?.[figure]);
+
+/**
+ * The counts of a system whose responses are checked. An error response does not say whether a write was applied, so the
+ * checks treat it like a timeout, and so do these counts.
+ */
+export function withErrorsAsUnknown<T extends Pick<Counts, 'failed' | 'unknown'>>({ failed, ...others }: T) {
+  return { ...others, unknown: others.unknown + failed, errorResponses: failed };
+}
 
 export function markText(mark: Mark): string {
   switch (mark.kind) {
@@ -38,20 +47,23 @@ export function markText(mark: Mark): string {
   }
 }
 
-/** One row per bucket, with a column such as `s1.queue` for each gauge. */
-export function bucketsCsv(buckets: readonly Bucket[]): string {
+/** One row per bucket, with a column such as `s1.queue` for each gauge. `isChecked`: see `withErrorsAsUnknown`. */
+export function bucketsCsv(buckets: readonly Bucket[], isChecked = false): string {
   const columns = new Map<string, readonly [node: string, name: string]>();
   for (const { gauges } of buckets)
     for (const node in gauges) for (const name in gauges[node]) columns.set(`${node}.${name}`, [node, name]);
   const rows = buckets.map((bucket) => [
     bucket.at,
-    ...COUNTS.map((count) => bucket[count]),
+    ...(isChecked
+      ? CHECKED_COUNTS.map((count) => withErrorsAsUnknown(bucket)[count])
+      : COUNTS.map((count) => bucket[count])),
     ...figuresOf(summarise(bucket.latency)),
     summarise(bucket.intendedLatency)?.p99,
     ...[...columns.values()].map(([node, name]) => bucket.gauges[node]?.[name]),
     bucket.marks.map(markText).join(' | '),
   ]);
-  return csv([['time_ms', ...COUNTS, ...FIGURE_COLUMNS, 'intended_p99_ms', ...columns.keys(), 'events'], ...rows]);
+  const counts = isChecked ? CHECKED_COUNTS : COUNTS;
+  return csv([['time_ms', ...counts, ...FIGURE_COLUMNS, 'intended_p99_ms', ...columns.keys(), 'events'], ...rows]);
 }
 
 export function sweepCsv(points: readonly SweepPoint[]): string {
@@ -60,7 +72,7 @@ export function sweepCsv(points: readonly SweepPoint[]): string {
 }
 
 /** The fields that the page's export, the command line and the library have in common. */
-export function reportFields(scenario: Scenario, { properties, marks, histogram, ...report }: Report) {
+export function reportFields(scenario: Scenario, { properties, marks, histogram, wrongAnswers: _, ...report }: Report) {
   return {
     protocol: scenario.protocol,
     seed: scenario.seed,
@@ -71,6 +83,10 @@ export function reportFields(scenario: Scenario, { properties, marks, histogram,
   };
 }
 
+export function wrongAnswerFields({ wrongAnswers }: Report) {
+  return { wrongAnswers: wrongAnswers!.total, wrongAnswersByProperty: wrongAnswers!.byProperty };
+}
+
 export function bucketFields({ latency, intendedLatency, marks: _, ...bucket }: Bucket) {
   return { ...bucket, latency: summarise(latency), intendedLatency: summarise(intendedLatency) };
 }
@@ -79,5 +95,15 @@ export function bucketFields({ latency, intendedLatency, marks: _, ...bucket }: 
 export function reportJson(scenario: Scenario, report: Report, buckets?: readonly Bucket[]): string {
   const { servers, clients, network, config: settings, off, plan } = scenario;
   const setup = { servers, clients, network, settings, off, plan: printPlan(plan) };
-  return `${JSON.stringify({ ...reportFields(scenario, report), setup, buckets: buckets?.map(bucketFields) }, null, 2)}\n`;
+  const [fields, rows] = [reportFields(scenario, report), buckets?.map(bucketFields)];
+  const document =
+    report.wrongAnswers === undefined
+      ? { ...fields, setup, buckets: rows }
+      : {
+          ...withErrorsAsUnknown(fields),
+          ...wrongAnswerFields(report),
+          setup,
+          buckets: rows?.map(withErrorsAsUnknown),
+        };
+  return `${JSON.stringify(document, null, 2)}\n`;
 }

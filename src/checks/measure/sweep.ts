@@ -25,7 +25,7 @@ export function usualRate(plugin: ProtocolPlugin, scenario: Scenario): number {
 }
 
 /**
- * Yields each point when it is done, and null after each slice of work. `onReport` receives the whole report of each rate.
+ * Yields each point when it is done, and null after each slice of work.
  * The first `next()` throws a TextError if any rate is beyond the limits.
  */
 export function* sweeping(
@@ -33,7 +33,6 @@ export function* sweeping(
   scenario: Scenario,
   rates: readonly number[],
   { until, warmUp }: Pick<MeasuringOptions, 'until' | 'warmUp'>,
-  onReport?: (report: Report) => void,
 ): Generator<SweepPoint | null, readonly SweepPoint[]> {
   const atRate = (rate: number) => pluginFor(plugin, scenario).measurable?.atRate(scenario, rate) ?? scenario;
   for (const rate of rates) {
@@ -45,18 +44,19 @@ export function* sweeping(
     const run = measuring(plugin, atRate(rate), { until, warmUp });
     let next = run.next();
     for (; next.done !== true; next = run.next()) yield null;
-    onReport?.(next.value);
     points.push(pointOf(rate, next.value));
     yield points.at(-1)!;
   }
   return points;
 }
 
-function pointOf(
-  rate: number,
-  { ok, refused, failed, unknown, throughput, latency, stopped, backlog }: Report,
-): SweepPoint {
-  const bad = refused + failed + unknown;
-  const errors = bad === 0 ? 0 : Math.round((bad / (ok + bad)) * 10_000) / 10_000;
+export function pointOf(rate: number, report: Report): SweepPoint {
+  const { throughput, latency, stopped, backlog } = report;
+  const errors = Math.round((errorShare(report) ?? 0) * 10_000) / 10_000;
   return { rate, throughput, latency, errors, overloaded: backlog.growing || stopped === 'backlog', stopped };
+}
+
+/** The share of the ended requests that did not succeed, or null if none ended. */
+export function errorShare({ begun, ok, open }: Pick<Report, 'begun' | 'ok' | 'open'>): number | null {
+  return begun === open ? null : (begun - open - ok) / (begun - open);
 }

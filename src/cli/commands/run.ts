@@ -206,7 +206,7 @@ async function runAndReport(
   return record.verdicts().violated.length > 0 ? EXIT.broken : EXIT.ok;
 }
 
-function save(context: Context, path: string, text: string): void {
+export function save(context: Context, path: string, text: string): void {
   try {
     context.save(path, text);
   } catch (error) {

@@ -48,6 +48,10 @@ const LOAD_FLAGS = {
   off: { value: OFF_FLAG.value, repeatable: true, about: OFF_FLAG.about },
   latency: { value: '1-2ms', about: 'the latency of every link' },
   loss: { value: '1%', about: 'the percentage of messages that are lost' },
+  workers: {
+    value: 'N',
+    about: 'the number of threads, each of which measures one run at a time (default: one per core)',
+  },
   csv: { about: 'prints CSV, with one row for every 100ms, or for every rate of a sweep' },
 } as const satisfies FlagTable;
 

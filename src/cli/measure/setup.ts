@@ -1,12 +1,12 @@
 /** Turns the flags into the runs to measure. */
-import { fragmentOf } from '#app/share/codec.ts';
+import { decodeLink, fragmentOf } from '#app/share/codec.ts';
 import { startProblem } from '#app/share/start-problem.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { sweepRates } from '#checks/measure/sweep.ts';
-import { splitList, time, wholeNumber } from '#cli/arguments.ts';
+import { settingsIn, splitList, time, wholeNumber } from '#cli/arguments.ts';
 import { BadInput, type Context } from '#cli/command.ts';
 import { scenarioOf } from '#cli/commands/run.ts';
-import { isLink, openScenario } from '#cli/input.ts';
+import { isLink, openScenario, requireLoaded, warnOfOldFormat } from '#cli/input.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import {
@@ -25,20 +25,48 @@ import type { MeasureFlags } from './flags.ts';
 
 const MOST_SWEEP_RATES = 100;
 
+export type SetupFlags = Omit<MeasureFlags, 'sweep'> & { readonly design?: string };
+
+/** Several runs may use the plan, but stdin can be read only once, and each warning is needed only once. */
+export function withoutRepeats(context: Context): Context {
+  const [texts, warnings] = [new Map<string, string>(), new Set<string>()];
+  const read: Context['read'] = (path, ...rest) => {
+    if (!texts.has(path)) texts.set(path, context.read(path, ...rest));
+    return texts.get(path)!;
+  };
+  const warn = (line: string): void => {
+    if (!warnings.has(line)) context.warn(line);
+    warnings.add(line);
+  };
+  return { ...context, read, warn };
+}
+
+/** Opens a link, a file or a ready-made scenario. By default, only a word that looks like a path names a file. */
 export async function startOf(
   context: Context,
   plugin: ProtocolPlugin,
   typed: string | undefined,
+  isFile = /[.\\]|^[/-]/.test(typed ?? ''),
 ): Promise<Start | undefined> {
   if (typed === undefined) return undefined;
-  if (!isLink(typed) && !/[.\\]|^[/-]/.test(typed)) return startNamed(plugin, typed);
+  if (!isLink(typed) && !isFile) return startNamed(plugin, typed);
   const query = isLink(typed) ? new URLSearchParams(typed.slice(typed.lastIndexOf('?') + 1)) : null;
   if (query?.has('experiment') === true && fragmentOf(typed)?.has('s') !== true)
     return startNamed(plugin, query.get('experiment')!);
-  const { scenario } = (await openScenario(context, typed)).shared.trace;
+  // The link to a late second has more events than an ordinary run may have.
+  const opened =
+    query === null
+      ? await openScenario(context, typed)
+      : requireLoaded(
+          typed,
+          await decodeLink(context.plugins, typed.replace(/#\/\w+\?/, '#'), Number.MAX_SAFE_INTEGER),
+        );
+  const { scenario, script } = opened.shared.trace;
   const { name } = plugin.protocol;
   if (scenario.protocol !== name)
     throw new BadInput(cli.wrong.otherProtocol(query === null ? typed : cli.wrong.theLink, scenario.protocol, name));
+  warnOfOldFormat(context, opened);
+  if (script.length > 0) context.warn(strings.scriptIgnored(script.length));
   const warmUp = query?.get('warmUp') ?? null;
   return {
     scenario,
@@ -51,7 +79,7 @@ export async function startOf(
 export function setupOf(
   context: Context,
   plugin: ProtocolPlugin,
-  flags: MeasureFlags,
+  flags: SetupFlags,
   start: Start | undefined,
   settings: Scenario['config'],
 ): MeasuredSetup {
@@ -59,8 +87,9 @@ export function setupOf(
     flags[flag] === undefined ? undefined : time(context, `--${flag}`, flags[flag]);
   const rate = flags.rate === undefined ? undefined : parseRate('--rate', flags.rate);
   const load = { rate, users: wholeNumber('--users', flags.users, 1, LOAD_LIMITS.users), think: timeOf('think') };
-  const base = startParts(plugin, start);
-  const parts = { ...base, settings: loadSettings(load, { ...base.settings, ...settings }) };
+  const base = startParts(plugin, start, flags.design);
+  const chosen = settingsIn(plugin.protocol.settings, flags.set);
+  const parts = { ...base, settings: loadSettings(plugin, load, { ...base.settings, ...settings }, chosen) };
   const scenario = scenarioOf(context, flags, { plugin, parts });
   const problem = startProblem({ plugin, scenario });
   if (problem !== null) throw new BadInput(problem[LANGUAGE]);
@@ -86,5 +115,10 @@ export function ratesOf(plugin: ProtocolPlugin, scenario: Scenario, text: string
   const [from = 0, to = 0, step = 1] = rates;
   const length = range === null ? rates.length : Math.floor((to - from) / step + 1e-9) + 1;
   if (length < 1 || length > MOST_SWEEP_RATES) throw new BadInput(strings.sweepLength(MOST_SWEEP_RATES));
-  return range === null ? rates : Array.from({ length }, (_, index) => Number((from + index * step).toPrecision(12)));
+  return range === null ? rates : steps(from, step, length);
+}
+
+/** Rounding removes floating-point errors, as in 0.1 + 0.2. */
+export function steps(from: number, step: number, length: number): readonly number[] {
+  return Array.from({ length }, (_, index) => Number((from + index * step).toPrecision(12)));
 }

@@ -1,12 +1,13 @@
 /** Measured runs as text. A latency is always shown with the loop, the warm-up and the errors, which it depends on. */
 import { formatNumber } from '#base/english.ts';
 import { measureStrings } from '#checks/measure/strings/strings.ts';
+import { errorShare } from '#checks/measure/sweep.ts';
 import { predict, theoryCurve } from '#checks/measure/theory.ts';
 import { table } from '#cli/command.ts';
 import { namesIn, stateCounts, unguaranteedLines } from '#cli/state-lines.ts';
 import { measureEnglish as strings } from '#cli/strings/en-measure.ts';
 import { cli, LANGUAGE } from '#cli/strings/strings.ts';
-import type { MeasureResult } from '#library/measure-types.ts';
+import type { MeasureResult, SweepPoint } from '#library/measure-types.ts';
 import type { QueueModel } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 
@@ -15,14 +16,23 @@ const { heads } = strings;
 /** The width of the first column, in characters. */
 const WIDTH = 12;
 
-const headed = (head: string, text: string) => `${head.padEnd(WIDTH)}${text}\n`;
-const warningLines = (warnings: readonly string[]) => [...new Set(warnings)].map((line) => headed(heads.warning, line));
+/** What the results of all subjects have in common. */
+type Result = Omit<MeasureResult, 'failed' | 'buckets'>;
 
-function title({ strings: own }: ProtocolPlugin, { seed, duration, warmUp }: MeasureResult, load: string): string {
-  return `${strings.title(own[LANGUAGE].name, load, texts.time(duration), warmUp === 0 ? null : texts.time(warmUp), seed)}\n`;
+export const headed = (head: string, text: string) => `${head.padEnd(WIDTH)}${text}\n`;
+export const warningLines = (warnings: readonly string[]) =>
+  [...new Set(warnings)].map((line) => headed(heads.warning, line));
+
+export function title(
+  { strings: own }: ProtocolPlugin,
+  { seed, duration, warmUp }: Result,
+  load: string,
+  seeds = 1,
+): string {
+  return `${strings.title(own[LANGUAGE].name, load, texts.time(duration), warmUp === 0 ? null : texts.time(warmUp), seed, seeds)}\n`;
 }
 
-function violationLines(result: MeasureResult, prefix = ''): readonly string[] {
+export function violationLines(result: Result, prefix = ''): readonly string[] {
   return namesIn(result, 'violated').map((name) => {
     const { event, at, failure } = result.propertyDetails[name]!;
     return headed(cli.summary.heads.broken, `${prefix}${name}: ${cli.summary.violatedAt(event!, at!, failure!)}`);
@@ -35,29 +45,37 @@ interface RunDocument extends MeasureResult {
 }
 
 export function runText(plugin: ProtocolPlugin, result: RunDocument): string {
-  const { latency, intendedLatency } = result;
-  const isLate = intendedLatency !== null && intendedLatency.mean !== latency!.mean;
   return [
     title(plugin, result, texts.load(result.load)),
     headed(heads.requests, strings.requests(result)),
-    headed(heads.throughput, strings.throughput(result.throughput)),
-    headed(heads.latency, latency === null ? strings.noLatency : strings.latency(latency, errorShare(result))),
-    ...(isLate ? [headed(heads.intended, strings.intendedLatency(intendedLatency))] : []),
-    ...(result.outcome.state === 'violated' ? [] : [headed(cli.summary.heads.properties, stateCounts(result))]),
-    ...violationLines(result),
-    ...unguaranteedLines(result).map((line) => headed(cli.summary.heads.failed, line)),
+    ...figureLines(result),
+    ...propertyLines(result),
     ...warningLines(result.warnings),
-    `\n${serverTable(result)}\n`,
+    `\n${serverTable(result, result.names)}\n`,
     headed(heads.checksum, strings.checksum(result.checksum, result.events)),
     headed(cli.summary.heads.link, result.link),
   ].join('');
 }
 
-function errorShare({ ok, refused, failed, unknown }: MeasureResult): number {
-  return (refused + failed + unknown) / Math.max(1, ok + refused + failed + unknown);
+export function figureLines(result: Result): readonly string[] {
+  const { latency, intendedLatency } = result;
+  const isLate = intendedLatency !== null && intendedLatency.mean !== latency!.mean;
+  return [
+    headed(heads.throughput, strings.throughput(result.throughput)),
+    headed(heads.latency, latency === null ? strings.noLatency : strings.latency(latency, errorShare(result)!)),
+    ...(isLate ? [headed(heads.intended, strings.intendedLatency(intendedLatency))] : []),
+  ];
 }
 
-function serverTable({ nodes, names, duration, warmUp }: RunDocument): string {
+export function propertyLines(result: Result): readonly string[] {
+  return [
+    ...(result.outcome.state === 'violated' ? [] : [headed(cli.summary.heads.properties, stateCounts(result))]),
+    ...violationLines(result),
+    ...unguaranteedLines(result).map((line) => headed(cli.summary.heads.failed, line)),
+  ];
+}
+
+export function serverTable({ nodes, duration, warmUp }: Result, names?: RunDocument['names']): string {
   const label = (node: string) =>
     names?.[node] === undefined || names[node] === node ? node : `${node} (${names[node]})`;
   const rows = Object.entries(nodes).flatMap(([node, { served, busyMs = 0, queue = 0, wasted = 0, rejected = 0 }]) =>
@@ -74,12 +92,14 @@ function serverTable({ nodes, names, duration, warmUp }: RunDocument): string {
   return table([strings.serverHeads, ...rows]);
 }
 
-function figureCells(result: MeasureResult): readonly string[] {
+export function pointCells({ throughput, errors, latency }: Omit<SweepPoint, 'values'>): readonly string[] {
   const latencies = (['mean', 'p50', 'p95', 'p99'] as const).map((figure) =>
-    result.latency === null ? '–' : formatNumber(result.latency[figure]),
+    latency === null ? '–' : formatNumber(latency[figure]),
   );
-  return [formatNumber(result.throughput), strings.percent(errorShare(result)), ...latencies];
+  return [formatNumber(throughput), errors === null ? '–' : strings.percent(errors), ...latencies];
 }
+
+const figureCells = (result: Result) => pointCells({ ...result, errors: errorShare(result) });
 
 /** The failures and warnings of one row of a table. */
 function rowNotes(name: string, result: MeasureResult): readonly string[] {

@@ -19,11 +19,14 @@ export const measureEnglish = {
   planChangesLoad: 'the plan has load commands, which replace the load from the options when they run',
   progress: (done: number, until: number) =>
     `measured ${formatNumber(done / 1_000)} of ${formatNumber(until / 1_000)} s`,
-  sweepProgress: (done: number, rates: number) => `measured ${done} of ${rates} rates`,
+  batchProgress: (done: number, runs: number, share: number) =>
+    `measured ${formatNumber(done)} of ${groupedQuantity(runs, 'run')} (${Math.floor(share * 100)}%)`,
+  scriptIgnored: (actions: number) =>
+    `a measured run uses only the plan, so it leaves out ${groupedQuantity(actions, 'manual action')} of the saved run`,
   sweepIgnores: (lines: number) =>
     `A sweep uses a steady load without later faults, so it left out ${groupedQuantity(lines, 'line')} of the plan.`,
-  title: (name: string, load: string, duration: string, warmUp: string | null, seed: number) =>
-    `${name}: ${load}; ${duration} ${warmUp === null ? 'without a warm-up' : `including a warm-up of ${warmUp}`}; seed ${seed}`,
+  title: (name: string, load: string, duration: string, warmUp: string | null, seed: number, seeds: number) =>
+    `${name}: ${load}; ${duration} ${warmUp === null ? 'without a warm-up' : `including a warm-up of ${warmUp}`}; ${seeds === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + seeds - 1}`}`,
   heads: {
     requests: 'requests',
     throughput: 'throughput',

@@ -39,7 +39,7 @@ export const en = {
     more: (protocols: readonly string[]) =>
       `Protocols: ${protocols.join(', ')}.\nMore help: consensus-lab help COMMAND, help plan, help file, help nodes, help document. Version: consensus-lab --version.`,
     exitCodes:
-      'Exit codes: 0 success, 1 a property was violated or a replay diverged, 2 bad input, 3 internal error, 4 undecided.',
+      'Exit codes: 0 success, 1 a property was violated, a replay diverged or an expectation was missed, 2 bad input, 3 internal error, 4 undecided.',
     planLines: {
       request: 'a client sends a request; write c1>n3 to choose the server',
       crash: 'the server loses its memory but keeps its disk; with `lose 1` it also loses its last unsynced write',

@@ -39,3 +39,7 @@ export interface Progress<T extends Task['type'] = Task['type']> {
 }
 
 export type FromMeasurer = readonly Progress[];
+
+/** The messages of `batch.worker.ts`. */
+export type ToBatchWorker = { readonly scenario: Scenario; readonly until: Millis; readonly warmUp: Millis };
+export type FromBatchWorker = { readonly reached: Millis } | { readonly report: Report };

@@ -1,3 +1,5 @@
+import { formatNumber } from '#base/english.ts';
+
 export const en = {
   didYouMean: (name: string) => `did you mean ${name}?`,
   nothingViolated: 'this run does not violate any property',
@@ -12,6 +14,18 @@ export const en = {
     "judge: the history must be a string; read a file with readFileSync(path, 'utf8'), or pass JSON.stringify(events)",
   unknownScenario: (name: string, known: readonly string[]) =>
     `unknown scenario '${name}'; use one of: ${known.join(', ')}`,
+  unknownDesign: (name: string, known: readonly string[]) =>
+    `unknown design '${name}'; use one of: ${known.join(', ')}`,
+  noDesigns: (protocol: string) => `${protocol} has no ready-made designs`,
+  noChecklist: (protocol: string) => `${protocol} has no checklist`,
+  sweep: {
+    noValues: (key: string) => `the sweep has no values for ${key}`,
+    seed: 'a sweep does not vary the seed like a setting; give the number of seeds instead',
+    tooLarge: (runs: number, limit: number) =>
+      `this sweep has ${formatNumber(runs)} runs, and the limit is ${formatNumber(limit)}; use fewer values or seeds`,
+    alreadyGiven: (key: string) => `${key} is both set and swept; remove one of the two`,
+    atPoint: (point: string, problem: string) => `with ${point}: ${problem}`,
+  },
   rateAndThink:
     'a think time belongs to a closed loop, which has no rate; give either a rate, or users and a think time',
   unknownTimer: (name: string, known: readonly string[]) => `unknown timer '${name}'; use one of: ${known.join(', ')}`,

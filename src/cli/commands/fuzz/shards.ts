@@ -14,13 +14,19 @@ import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 
 const { shards: strings } = cli.fuzz;
 
+/** Parses a shard such as `3/64`. */
+export function parseShard(text: string): Pick<Shard, 'index' | 'count'> {
+  const [index = 0, count = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).slice(1).map(Number);
+  if (index < 1 || index > count) throw new BadInput(strings.noShard(text));
+  return { index, count };
+}
+
 /**
- * Parses a shard such as `3/64` and returns its seeds. They are consecutive, because some kinds of runs occur only at
+ * Parses a shard and returns its seeds. They are consecutive, because some kinds of runs occur only at
  * every second or fourth seed.
  */
 export function shardOf(text: string, all: Shard['all']): { readonly shard: Shard; readonly seeds: Shard['all'] } {
-  const [index = 0, count = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).slice(1).map(Number);
-  if (index < 1 || index > count) throw new BadInput(strings.noShard(text));
+  const { index, count } = parseShard(text);
   const seeds = all.last - all.from + 1;
   if (seeds < count) throw new BadInput(strings.tooMany(count, seeds));
   const begin = (shard: number) => all.from + Math.floor(((shard - 1) * seeds) / count);
@@ -99,7 +105,7 @@ function documentIn(context: Context, file: string): ShardDocument | string {
   return shard === null ? strings.whole : { ...output, shard };
 }
 
-function parsedJson(text: string): unknown {
+export function parsedJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,0 +1,53 @@
+/** The result of a measured run of the whole store, for both the library and the command line. */
+import { violationText } from '#app/explore/property-strings.ts';
+import { bucketFields, withErrorsAsUnknown, wrongAnswerFields } from '#checks/measure/export.ts';
+import type { Bucket, Report } from '#model/load.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
+import { LANGUAGE } from './input.ts';
+import type { MeasureOptions, StoreResult } from './measure-types.ts';
+import { measureResult, measureSetup, setupFor, type MeasuredRun } from './measure.ts';
+
+const LISTED_WRONG_ANSWERS = 100;
+
+export function measureStore(plugin: ProtocolPlugin, options: MeasureOptions): StoreResult {
+  const setup = setupFor(plugin, options);
+  const buckets: Bucket[] = [];
+  const report = measureSetup(plugin, setup, (bucket) => options.buckets === true && buckets.push(bucket));
+  const result = storeResult(plugin, { setup, report });
+  return options.buckets === true ? { ...result, buckets: buckets.map(bucketFields).map(withErrorsAsUnknown) } : result;
+}
+
+/** Drops the wrong answers that a result does not list. A sweep would otherwise keep millions of them. */
+export function shortReport(report: Report): Report {
+  const { wrongAnswers: all } = report;
+  return all === undefined
+    ? report
+    : { ...report, wrongAnswers: { ...all, listed: all.listed.slice(0, LISTED_WRONG_ANSWERS) } };
+}
+
+export function storeResult(general: ProtocolPlugin, { setup: { scenario }, report }: MeasuredRun): StoreResult {
+  const plugin = pluginFor(general, scenario);
+  const measurable = plugin.measurable!;
+  const { buckets: _, ...measured } = measureResult(plugin, scenario, report);
+  const { protocol, seed, begun, ok, refused, unknown, open, throughput, latency, ...details } =
+    withErrorsAsUnknown(measured);
+  const bottleneck = measurable.bottleneck?.(scenario, report);
+  return {
+    // The main figures come first, for people who read the JSON.
+    ...{ protocol, seed, begun, ok, refused, unknown, open, throughput, latency },
+    ...wrongAnswerFields(report),
+    bottleneck: bottleneck === undefined ? null : { ...bottleneck, text: bottleneck.text[LANGUAGE] },
+    risks: (measurable.warnings?.(scenario) ?? []).map(({ id, text, experiment }) => ({
+      id,
+      text: text[LANGUAGE],
+      scenario: experiment,
+    })),
+    ...details,
+    firstWrongAnswers: shortReport(report).wrongAnswers!.listed.map(({ at, seq, property, params }) => ({
+      at,
+      event: seq,
+      property,
+      text: violationText(plugin, LANGUAGE, property, params),
+    })),
+  };
+}
