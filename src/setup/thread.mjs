@@ -1,9 +1,10 @@
 // The entry point of the command line's worker threads. It registers the TypeScript loader if needed, and provides
 // `self` and `postMessage` as in a web worker.
 import { parentPort, workerData } from 'node:worker_threads';
+import { registerTypeScript } from './typescript.mjs';
 
 if (workerData.program.endsWith('.ts')) {
-  (await import('tsx/esm/api')).register();
+  await registerTypeScript();
   // Only a thread's error messages are shown, and reading source maps would slow its start considerably.
   process.setSourceMapsEnabled(false);
 }
