@@ -2,6 +2,8 @@
 export function cachedPerObject<K extends object, V>(compute: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, V>();
   return (key) => {
+    const value = known.get(key);
+    if (value !== undefined) return value;
     if (!known.has(key)) known.set(key, compute(key));
     return known.get(key)!;
   };

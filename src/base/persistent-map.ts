@@ -17,7 +17,10 @@ export const EMPTY_MAP: PersistentMap<never> = { size: 0, root: null };
 const childAt = (hash: number, level: number): number => (hash >>> (level * BITS)) % (1 << BITS);
 
 export function lookUp<T>({ root }: PersistentMap<T>, key: string): T | undefined {
-  const hash = hashOfText(key);
+  return valueIn(root, hashOfText(key), key);
+}
+
+function valueIn<T>(root: Trie<T>, hash: number, key: string): T | undefined {
   let trie = root;
   for (let level = 0; level < LEVELS && trie !== null; level++)
     trie = (trie as readonly Trie<T>[])[childAt(hash, level)]!;
@@ -26,17 +29,20 @@ export function lookUp<T>({ root }: PersistentMap<T>, key: string): T | undefine
 
 export function withEntry<T>(map: PersistentMap<T>, key: string, value: T): PersistentMap<T> {
   const hash = hashOfText(key);
-  const changed = (trie: Trie<T>, level: number): Trie<T> => {
-    if (level === LEVELS) {
-      const leaf = { ...(trie as { readonly [key: string]: T } | null) };
-      setOwn(leaf, key, value);
-      return leaf;
-    }
-    const children = (trie ?? NO_CHILDREN) as readonly Trie<T>[];
-    const at = childAt(hash, level);
-    return children.with(at, changed(children[at]!, level + 1));
-  };
-  return { size: map.size + (lookUp(map, key) === undefined ? 1 : 0), root: changed(map.root, 0) };
+  const isNew = valueIn(map.root, hash, key) === undefined;
+  return { size: map.size + (isNew ? 1 : 0), root: insert(map.root, 0, hash, key, value) };
+}
+
+function insert<T>(trie: Trie<T>, level: number, hash: number, key: string, value: T): Trie<T> {
+  if (level === LEVELS) {
+    const leaf = { ...(trie as { readonly [key: string]: T } | null) };
+    setOwn(leaf, key, value);
+    return leaf;
+  }
+  const children = ((trie ?? NO_CHILDREN) as readonly Trie<T>[]).slice();
+  const at = childAt(hash, level);
+  children[at] = insert(children[at]!, level + 1, hash, key, value);
+  return children;
 }
 
 /** Returns the same map if it has no such key. Empty branches are dropped, so equal maps have equal fingerprints. */

@@ -5,7 +5,7 @@
 import type { Choice } from '#model/choice.ts';
 import type { Millis, NodeId, Protocol } from '#model/protocol.ts';
 import type { Scenario, Scripted } from '#model/trace.ts';
-import type { NodeRecord, Packet, Timer, World } from '#model/world.ts';
+import type { NodeRecord, Packet, World } from '#model/world.ts';
 import { willArrive } from './network.ts';
 import { refusal, hasNeverRun } from './permits.ts';
 
@@ -50,41 +50,54 @@ function firstToArrive(world: World, limit: Millis): Packet | null {
   return first;
 }
 
-/** The timer of a node that fires first. Ties go to the one that was set first. `timer` is null if none is running. */
+/** A node's first timer, if the node is up. Ties go to the timer that was set first. */
 interface NextTimer {
-  readonly timers: NodeRecord['timers'];
-  readonly name: string;
-  readonly timer: Timer | null;
+  record: NodeRecord;
+  name: string;
+  /** Null if no timer can fire. */
+  due: Millis | null;
 }
 
-function nextTimerOf(timers: NodeRecord['timers']): NextTimer {
-  let name = '';
-  let timer: Timer | null = null;
-  for (const other in timers) {
-    if (timer !== null && timers[other]!.due >= timer.due) continue;
-    name = other;
-    timer = timers[other]!;
+function updateNextTimer(next: NextTimer, record: NodeRecord): void {
+  const { timers, status } = record;
+  const isSame = timers === next.record.timers && status === next.record.status;
+  next.record = record;
+  if (!isSame) findNextTimer(next);
+}
+
+function findNextTimer(next: NextTimer): NextTimer {
+  const { timers, status } = next.record;
+  next.due = null;
+  if (status !== 'up') return next;
+  for (const name in timers) {
+    const { due } = timers[name]!;
+    if (next.due !== null && due >= next.due) continue;
+    next.name = name;
+    next.due = due;
   }
-  return { timers, name, timer };
+  return next;
 }
 
 /**
  * Starts a node that has never run, or else fires the earliest timer before `limit`. Ties go to the first node. `known`
- * caches each node's next timer, which pays off because a moment changes the timers of at most one node.
+ * caches each node's next timer, which pays off because a moment changes at most one node.
  */
 function firstToAct({ nodes, now }: World, known: NextTimer[], limit: Millis): Next | null {
   let soonest = limit;
   let first: NodeId | null = null;
   let name = '';
-  let place = -1;
+  let place = 0;
   for (const node in nodes) {
     const record = nodes[node]!;
+    let next = known[place];
+    if (next?.record !== record) {
+      if (hasNeverRun(record)) return [now, { type: 'restart', node }];
+      if (next === undefined) next = known[place] = findNextTimer({ record, name: '', due: null });
+      else updateNextTimer(next, record);
+    }
     place += 1;
-    if (hasNeverRun(record)) return [now, { type: 'restart', node }];
-    if (known[place]?.timers !== record.timers) known[place] = nextTimerOf(record.timers);
-    const next = known[place]!;
-    if (record.status !== 'up' || next.timer === null || next.timer.due >= soonest) continue;
-    soonest = next.timer.due;
+    if (next.due === null || next.due >= soonest) continue;
+    soonest = next.due;
     first = node;
     name = next.name;
   }

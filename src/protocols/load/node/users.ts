@@ -52,8 +52,12 @@ export function methodOf(env: Env, user: number, sequence: number): LoadRequest[
 export function uriOf(env: Env, user: number, sequence: number): string {
   const { keys, keyDistribution } = generatorConfig(env);
   const random = randomAt(env.seed!, KEYS, user, sequence);
-  return `/k${1 + (keyDistribution === 'zipf' ? zipfIndex(keys, random) : Math.floor(keys * random))}`;
+  const index = keyDistribution === 'zipf' ? zipfIndex(keys, random) : Math.floor(keys * random);
+  return POPULAR_URIS[index] ?? `/k${index + 1}`;
 }
+
+/** The engine hashes a string only once, so looking up a string that is reused is faster. */
+const POPULAR_URIS = Array.from({ length: 1_000 }, (_, index) => `/k${index + 1}`);
 
 /** The running sums of the keys' weights. A larger table serves every smaller number of keys too. */
 const zipfSums: number[] = [];

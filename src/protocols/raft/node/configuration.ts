@@ -51,13 +51,25 @@ export function cannotWin(env: Env, config: Configuration, refused: readonly Nod
  */
 export function quorumIndex(env: Env, config: Configuration, matchOf: (id: NodeId) => number): number {
   const countSelf = !ruleOn(env, 'removed-leader-not-counted');
-  return Math.min(
-    ...halves(env, config).map((voters) => {
-      const holders = countSelf && !voters.includes(env.self) ? [...voters, env.self] : voters;
-      const matches = holders.map(matchOf).sort((a, b) => b - a);
-      return matches[majority(env, voters.length) - 1] ?? 0;
-    }),
-  );
+  let lowest: number | null = null;
+  for (const voters of halves(env, config)) {
+    const holders = countSelf && !voters.includes(env.self) ? [...voters, env.self] : voters;
+    const held = nthLargest(holders.map(matchOf), majority(env, voters.length));
+    if (lowest === null || held < lowest) lowest = held;
+  }
+  return lowest ?? Infinity;
+}
+
+/** Returns 0 if there are fewer than `n` values. For so few values, counting is much faster than sorting. */
+function nthLargest(values: readonly number[], n: number): number {
+  let best = 0;
+  for (const value of values) {
+    if (value <= best) continue;
+    let count = 0;
+    for (const other of values) if (other >= value) count += 1;
+    if (count >= n) best = value;
+  }
+  return best;
 }
 
 /** Returns all voters, from both halves of a joint configuration. */

@@ -99,7 +99,9 @@ const REMEMBERED: {
     if (index <= observed.committed.length) return observed;
     const committed = append(padded(observed.committed, index - 1, null), { term, commitTerm, value, by });
     const configs = config === null ? observed.configs : [...observed.configs, { index, config }];
-    return { ...observed, committed, configs };
+    // This runs for every entry, and listing the fields is faster than a spread.
+    const { leaders, votes, reads, executed, stable, isolated, leaderless, handover } = observed;
+    return { leaders, votes, committed, configs, reads, executed, stable, isolated, leaderless, handover };
   },
   applies(observed, { client, session, seq, index, executed }) {
     if (!executed || session === null || client == null || seq < 1) return observed;

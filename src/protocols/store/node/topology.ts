@@ -20,7 +20,7 @@ const times = <T>(length: number, make: (index: number) => T): readonly T[] =>
   Array.from({ length }, (_, index) => make(index));
 
 /** Node names are compared and used as keys at every event, which is faster with the engine's own copy of a key. */
-const interned = (name: string): string => Object.keys({ [name]: null })[0]!;
+export const interned = (name: string): string => Object.keys({ [name]: null })[0]!;
 
 export const shardName = (shard: number): string => `s${shard + 1}`;
 

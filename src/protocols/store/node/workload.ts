@@ -5,7 +5,7 @@ import type { NewRequest, Workload } from '#protocols/load/node/generator-state.
 import { generatorConfig } from '#protocols/load/node/settings.ts';
 import { uriOf } from '#protocols/load/node/users.ts';
 import { storeConfig } from './settings.ts';
-import { BALANCER } from './topology.ts';
+import { BALANCER, interned } from './topology.ts';
 import type { Operation } from './wire.ts';
 
 const WRITES = streamNamed('store writes');
@@ -28,8 +28,20 @@ const choose: NonNullable<Workload<Operation>['choose']> = (env, user, sequence,
   return { method: 'GET', uri: `/k${Math.max(1, newest + 1 - Number(uri.slice('/k'.length)))}` };
 };
 
+const MOST_REUSED_KEYS = 2_000;
+const reusedKeys = new Map<string, string>();
+
+/** A key is looked up many times on its way through the store, which is faster if its string is reused. */
+function keyOf(uri: string): string {
+  let key = reusedKeys.get(uri);
+  if (key !== undefined) return key;
+  key = interned(uri.slice(1));
+  if (reusedKeys.size < MOST_REUSED_KEYS) reusedKeys.set(uri, key);
+  return key;
+}
+
 function payload({ id, method, uri, number, oldest }: NewRequest, env: Env): Operation {
-  const key = uri.slice(1);
+  const key = keyOf(uri);
   if (method === 'GET') return { op: 'get', key };
   const op = storeConfig(env).workload === 'ycsb-f' ? 'update' : 'put';
   return { op, key, value: id, client: env.clients.indexOf(env.self), number, oldest };

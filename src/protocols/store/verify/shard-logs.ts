@@ -26,9 +26,16 @@ export interface ObservedLogs {
 
 const checkerOf = (config: Env['config']): LogChecker => LOG_CHECKERS[storeConfig({ config }).replication];
 
+const NO_VIOLATIONS: ObservedLogs['violations'] = {};
+
+/** Looking up a missing key is slow, and this runs several times per event. */
+function violationOf({ violations }: ObservedLogs, name: string): Params | null {
+  return violations === NO_VIOLATIONS ? null : (violations[name] ?? null);
+}
+
 export function initialLogs(config: Env['config']): ObservedLogs {
   const shards = topologyOf(config).shards.map((copies) => checkerOf(config).initial(copies));
-  return { shards, tried: [], violations: {} };
+  return { shards, tried: [], violations: NO_VIOLATIONS };
 }
 
 function projectRecord(record: NodeRecord<State, Durable>): NodeRecord {
@@ -92,7 +99,7 @@ export function observeLogs(
     const { name } = property;
     if (property.of === 'facts' && !hasFacts) continue;
     if (!tried.includes(name) && (property.appliesTo?.(own, ownWas, observed) ?? true)) tried = [...tried, name];
-    const params = violations[name] === undefined ? property.check(own, ownWas, observed) : null;
+    const params = violationOf(logs, name) === null ? property.check(own, ownWas, observed) : null;
     if (params !== null) violations = { ...violations, [name]: params };
   }
   const isSame = observed === logs.shards[shard] && tried === logs.tried && violations === logs.violations;
@@ -109,6 +116,6 @@ export function logProperties<G extends { readonly logs: ObservedLogs }>({
     source,
     of: 'states',
     appliesTo: (_moment, _was, { logs }) => logs.tried.includes(name),
-    check: (_moment, _was, { logs }) => logs.violations[name] ?? null,
+    check: (_moment, _was, { logs }) => violationOf(logs, name),
   }));
 }
