@@ -3,8 +3,9 @@ import { fileKindOf, isConfigFile } from '#app/files/files.ts';
 import { decodeLink } from '#app/share/codec.ts';
 import { readFile } from '#app/share/file.ts';
 import type { Opened } from '#app/share/shared.ts';
-import { explain, shareStrings } from '#app/share/strings/strings.ts';
+import { shareStrings } from '#app/share/strings/strings.ts';
 import { splitLines } from '#base/lines.ts';
+import { badInputOf } from '#library/input.ts';
 import { TextError } from '#model/sentence.ts';
 import { readingWithoutExtraWords } from '#model/text.ts';
 import { attachedSource } from '#protocols/index.ts';
@@ -69,8 +70,8 @@ export async function openScenario(context: Context, word: string): Promise<Whol
 
 /** Throws BadInput if there is a load error. `word` is the link or path that was opened. */
 export function requireLoaded(word: string, answer: Opened): Whole {
-  if (answer.plugin === null) throw refused(word, explain(answer.loadError, LANGUAGE));
-  if (answer.loadError !== null) throw refused(word, explain(answer.loadError, LANGUAGE));
+  if (answer.plugin === null) throw refused(word, badInputOf(answer.loadError).message);
+  if (answer.loadError !== null) throw refused(word, badInputOf(answer.loadError).message);
   return answer;
 }
 

@@ -24,6 +24,9 @@ export const storeEnglish = {
   twoScenarios: 'give the scenario either as an argument or with --scenario, not both',
   twoInputs: 'the scenario and the plan cannot both come from stdin; put one of them in a file',
   isDesign: (id: string) => `${id} is a design, not a scenario; use --design ${id}`,
+  isPlan: (path: string) => `${path}: this is a plan; use --plan ${path}`,
+  otherJson: (path: string) =>
+    `${path}: this is not a scenario file, because it has no field 'consensusLab'; --save writes one to start from, and --merge reads the parts of a sweep`,
   saveToStdout: '--save needs a file name, because the results go to stdout',
   linkAfterEnd: (text: string, until: number) =>
     `--link: the run ends at ${formatNumber(until / 1_000)} s, so it has no moment at ${text}; make it longer with --for`,

@@ -1,4 +1,5 @@
 /** Checks the flags of `store`, and measures what they ask for. */
+import { fileKindOf } from '#app/files/files.ts';
 import { writeFile } from '#app/share/file.ts';
 import { bucketsCsv } from '#checks/measure/export.ts';
 import { time } from '#cli/arguments.ts';
@@ -76,7 +77,7 @@ export async function runStore(given: Context, positionals: readonly string[], f
   return printBatch(context, plugin, batch, await measure(setups), flags);
 }
 
-/** The argument is a file or a link. If no file has its name, it may be a ready-made experiment or design. */
+/** The argument is a file or a link. If no file has its name, it may name a ready-made experiment. */
 async function startIn(
   context: Context,
   plugin: ProtocolPlugin,
@@ -88,7 +89,10 @@ async function startIn(
   const typed = word ?? scenario;
   if (typed === undefined) return undefined;
   if (typed === '-' && plan === '-') throw new BadInput(strings.twoInputs);
-  if (exists(context, typed)) return startOf(context, plugin, typed, true);
+  const text = textIfFile(context, typed);
+  if (text !== null && fileKindOf(text) === 'plan') throw new BadInput(strings.isPlan(typed));
+  if (text !== null && /^\s*\{/.test(text) && !text.includes('"consensusLab"')) throw new BadInput(strings.otherJson(typed));
+  if (text !== null) return startOf(context, plugin, typed, true);
   try {
     return await startOf(context, plugin, typed);
   } catch (error) {
@@ -97,12 +101,11 @@ async function startIn(
   }
 }
 
-function exists(context: Context, path: string): boolean {
+function textIfFile(context: Context, path: string): string | null {
   try {
-    context.read(path);
-    return true;
+    return context.read(path);
   } catch {
-    return false;
+    return null;
   }
 }
 

@@ -54,6 +54,8 @@ const FILES = {
   'down.txt': '0s crash lb1\n',
   'routers.txt': '500ms pause r1\n500ms pause r2\n500ms pause r3\n',
   'six.json': '{"consensusLab": 4, "protocol": "store", "settings": {"shards": 6, "users": 2}}',
+  'flat.json': '{"shards": 6}',
+  'typo.json': '{"consensusLab": 4, "protocol": "store", "settings": {"replication": "zap"}}',
   'raft.json': '{"consensusLab": 4, "protocol": "raft"}',
 };
 const SMALL = '--users 4 --think 30ms --for 1s';
@@ -281,6 +283,9 @@ test.each([
   ['--design smal', 'did you mean small?'],
   ['small', 'use --design small'],
   ['missing.json', 'missing.json: '],
+  ['crash.txt', 'use --plan crash.txt'],
+  ['flat.json', 'not a scenario file'],
+  ['typo.json', 'did you mean zab?'],
   ['raft.json', 'is a scenario for raft'],
   ['six.json --scenario standard', 'not both'],
   ['- --plan -', 'cannot both come from stdin'],
