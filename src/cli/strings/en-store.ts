@@ -44,9 +44,13 @@ export const storeEnglish = {
   /** `changed` are the other settings that differ from their defaults. */
   design({ config: { shards, copies, replication }, network, plan }: Scenario, changed: readonly string[]): string {
     const size = `${groupedQuantity(Number(shards), 'shard')} of ${groupedQuantity(Number(copies), 'copy', 'copies')}`;
-    const faults = plan.length === 0 ? 'no faults' : `a plan of ${groupedQuantity(plan.length, 'line')}`;
+    const faults = [
+      ...(network.loss === 0 ? [] : [`${formatNumber(100 * network.loss)}% loss`]),
+      ...(network.duplicate === 0 ? [] : [`${formatNumber(100 * network.duplicate)}% duplication`]),
+      ...(plan.length === 0 ? [] : [`a plan of ${groupedQuantity(plan.length, 'line')}`]),
+    ];
     const links = `links of ${[...new Set(network.latency)].join('-')} ms`;
-    return `${[size, `replication=${String(replication)}`, ...changed].join(', ')}; ${links}; ${faults}`;
+    return `${[size, `replication=${String(replication)}`, ...changed].join(', ')}; ${links}; ${joinList(faults) || 'no faults'}`;
   },
   requests: ({ begun, sent, ok, refused, unknown, errorResponses, open }: StoreCounts) =>
     [

@@ -91,7 +91,8 @@ async function startIn(
   if (typed === '-' && plan === '-') throw new BadInput(strings.twoInputs);
   const text = textIfFile(context, typed);
   if (text !== null && fileKindOf(text) === 'plan') throw new BadInput(strings.isPlan(typed));
-  if (text !== null && /^\s*\{/.test(text) && !text.includes('"consensusLab"')) throw new BadInput(strings.otherJson(typed));
+  if (text !== null && /^\s*\{/.test(text) && !text.includes('"consensusLab"'))
+    throw new BadInput(strings.otherJson(typed));
   if (text !== null) return startOf(context, plugin, typed, true);
   try {
     return await startOf(context, plugin, typed);
