@@ -25,6 +25,8 @@ export const LOAD_LIMITS = {
   /** A run stops when one second has more than either of these, as when users who never think are refused instantly. */
   eventsPerSecond: 500_000,
   requestsPerSecond: 50_000,
+  /** A run with at most this many requests is also given to the linearizability checker. */
+  historyRequests: 2_000,
 } as const;
 
 /**
@@ -128,8 +130,17 @@ export interface WrongAnswer {
 export interface WrongAnswers {
   readonly total: number;
   readonly byProperty: { readonly [property: string]: number };
-  /** In the order of their events. A plugin may list only the first ones of very many. */
+  /** In the order of their events. A plugin may list only the first 100,000 of each property. */
   readonly listed: readonly WrongAnswer[];
+}
+
+/** The verdict of the general linearizability checker. It is 'unknown' if the search reached its limit. */
+export interface Linearizability {
+  readonly verdict: boolean | 'unknown';
+  readonly operations: number;
+  /** The first request that no order explains, and the time of its response, if the search has found it. */
+  readonly op: OpId | null;
+  readonly at: Millis | null;
 }
 
 /** The counts cover the whole run, so that begun = ok + refused + failed + unknown + open. */
@@ -157,6 +168,8 @@ export interface Report extends Counts {
   readonly properties: readonly MeasuredProperty[];
   /** Present if the plugin checks every response. */
   readonly wrongAnswers?: WrongAnswers;
+  /** Present if the plugin exports its history and the run had at most `LOAD_LIMITS.historyRequests` requests. */
+  readonly linearizability?: Linearizability;
   readonly marks: readonly Mark[];
   readonly events: number;
   /** Eight hex digits that depend on the time, outcome and latency of every request. */

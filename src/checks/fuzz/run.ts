@@ -15,7 +15,7 @@ import {
 import { initialWorld } from '#kernel/initial-world.ts';
 import { apply, initialMoment } from '#kernel/kernel.ts';
 import type { Scheduler } from '#kernel/schedule.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Property } from '#model/property.ts';
 import type { RandomTest } from '#model/random-test.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -67,12 +67,13 @@ export class Run {
    * Throws if the protocol rejects a setting.
    */
   constructor(
-    plugin: ProtocolPlugin,
+    general: ProtocolPlugin,
     { scenario, until }: Pick<RandomTest, 'scenario' | 'until'>,
     scheduler: Scheduler,
     fired = new Set<string>(),
     { properties, most = LIMITS.moments }: RunOptions = {},
   ) {
+    const plugin = pluginFor(general, scenario);
     this.plugin = plugin;
     this.scenario = scenario;
     this.until = until;

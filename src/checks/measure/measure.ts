@@ -9,6 +9,7 @@ import { TextError } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
 import { CheckedRun } from './checked-run.ts';
 import type { Checkpoints } from './checkpoints.ts';
+import { ShortHistory } from './history.ts';
 import { defaultWarmUp, measureProblem } from './limits.ts';
 import { Meter, noCounts } from './meter.ts';
 import { heldIn, isGrowing, queuedIn, Totals } from './totals.ts';
@@ -36,6 +37,7 @@ export function* measuring(
   const measurable = run.plugin.measurable!;
   const load = measurable.load(scenario);
   const meter = new Meter(measurable);
+  const history = new ShortHistory(run.plugin);
   const [warming, steady] = [new Totals(), new Totals()];
   const total = (count: keyof Totals['counts']) => warming.counts[count] + steady.counts[count];
   const queued: number[] = [];
@@ -49,7 +51,7 @@ export function* measuring(
       checkpoints?.add(run.checkpoint(at), held + load.users, total('sent'));
     }
     const mostBegun = second.begun + LOAD_LIMITS.requestsPerSecond - total('begun');
-    const isComplete = fill(run, meter, at + BUCKET_MS, second.seq + LOAD_LIMITS.eventsPerSecond, mostBegun);
+    const isComplete = fill(run, meter, history, at + BUCKET_MS, second.seq + LOAD_LIMITS.eventsPerSecond, mostBegun);
     const bucket = meter.close(at, run.world);
     (at < warmUp ? warming : steady).add(bucket);
     queued.push(queuedIn(bucket));
@@ -76,6 +78,7 @@ export function* measuring(
     overflowed: meter.overflowed,
     properties: run.properties(),
     ...(measurable.wrongAnswers && { wrongAnswers: measurable.wrongAnswers(run.checkState.observed) }),
+    ...history.check(),
     marks,
     events: run.world.seq,
     checksum: meter.checksum(run.world),
@@ -83,12 +86,20 @@ export function* measuring(
 }
 
 /** Runs the events before time `end`. Returns false if it reached one of the two limits first. */
-function fill(run: CheckedRun, meter: Meter, end: Millis, mostSeq: number, mostBegun: number): boolean {
+function fill(
+  run: CheckedRun,
+  meter: Meter,
+  history: ShortHistory,
+  end: Millis,
+  mostSeq: number,
+  mostBegun: number,
+): boolean {
   while (run.world.seq <= mostSeq && meter.counts.begun <= mostBegun) {
     const { world, checkState } = run;
     const moment = run.step(end);
     if (moment === null) return true;
     meter.add(moment, world);
+    history.add(moment);
     meter.addFailures(checkState, run.checkState, moment.world.now);
   }
   return false;

@@ -22,10 +22,10 @@ import type { Message } from './node/wire.ts';
 import { STANDARD_RUN, STORE_SCENARIOS } from './scenarios/scenarios.ts';
 import { store } from './store.ts';
 import { storeStrings } from './strings/strings.ts';
+import { storeChecks } from './verify/checks.ts';
 import { gaugesOf, STORE_COUNTERS } from './verify/gauges.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
-import { storeObserver, wrongAnswersIn, type Observed } from './verify/observer.ts';
-import { STORE_RULES, storeProperties } from './verify/properties.ts';
+import { wrongAnswersIn, type Observed } from './verify/observer.ts';
 import { storeView } from './view/view.ts';
 
 const LOG_STRINGS: { readonly [replication in Replication]: Localized<GroupStrings<unknown>> } = {
@@ -67,9 +67,7 @@ function pluginWith(replication: Replication): ProtocolPlugin {
     strings: stringsWith(replication),
     views: inEachLanguage(storeView),
     notes: { ...checker.notes, ...LOAD_NOTES, ...notesOfGroup(PROXY_NOTES), ...STORE_NOTES },
-    observer: storeObserver,
-    properties: storeProperties(checker),
-    rules: STORE_RULES,
+    ...storeChecks(checker),
     commands: loadCommands,
     scenarios: STORE_SCENARIOS,
     measurable,

@@ -1,28 +1,32 @@
 /** The protocol: load generators, a balancer, routers, the copies of each shard, and a monitor. */
-import type { Connections, Env, NodeId, Protocol } from '#model/protocol.ts';
+import type { Connections, NodeId, Protocol } from '#model/protocol.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import { protocolOf } from '#protocols/kit/protocol.ts';
 import { generatorCode } from '#protocols/load/node/generator.ts';
 import { parseLoadCommand, parseSlowdown } from '#protocols/load/text/commands.ts';
 import { balancerCode } from '#protocols/proxy/node/balancer.ts';
-import { readProxyConfig } from '#protocols/proxy/node/settings.ts';
 import { proxyConnections } from '#protocols/proxy/node/wire.ts';
 import { resolveOperatorCommand } from '#protocols/proxy/text/commands.ts';
 import { cacheCode } from './node/cache.ts';
 import { logOf, type LogDisk } from './node/logs.ts';
 import { monitorCode } from './node/monitor.ts';
 import { routerCode } from './node/router.ts';
-import { FIXED_BALANCER_CONFIG, MAX_COPIES, MAX_ROUTERS, MAX_SHARDS, STORE_SETTINGS } from './node/settings.ts';
+import { MAX_COPIES, MAX_ROUTERS, MAX_SHARDS, STORE_SETTINGS } from './node/settings.ts';
 import { replicaIn, type Durable, type ServerState, type State } from './node/state.ts';
 import { storageCode } from './node/storage.ts';
-import { checkSettings, roleOf, shardName, shardOfNode, topologyOf, type Role } from './node/topology.ts';
+import {
+  checkSettings,
+  proxyConfigOf,
+  roleOf,
+  shardName,
+  shardOfNode,
+  topologyOf,
+  type Role,
+} from './node/topology.ts';
 import type { Message, Operation } from './node/wire.ts';
 import { storeWorkload } from './node/workload.ts';
 import { storeError } from './strings/errors.ts';
 import { checkOperation, isOperation, parseMonitorCommand } from './text/commands.ts';
-
-const proxyConfigOf = ({ config }: Env) =>
-  readProxyConfig({ config: { ...FIXED_BALANCER_CONFIG, ...config } }, topologyOf(config).routers);
 
 /** Each role's code only ever gets its own state and disk. */
 const CODE = {

@@ -102,19 +102,24 @@ function onlyWith(feature: keyof Features, otherwise: string) {
   };
 }
 
+const basic = propertyMakers<unknown, unknown, unknown, Pick<Observed, 'ledgers'>>();
+
+/** The only property of a balancer that uses none of the optional mechanisms. */
+export const RESPONDS_ONCE = basic.where(
+  (moment) => hasNote(moment, 'forwards-response', 'gives-up', 'rejects-request', 'client-gone'),
+  basic.always(SOURCES.upstream, (moment, _was, { ledgers }) => {
+    const state = actingBalancer(moment);
+    const owed = state === null ? undefined : ledgers[state.env.self]?.owed;
+    if (state === null || owed === undefined || owed === state.requests.size) return null;
+    const missing = owed - valuesOf(state.requests).filter(({ isAnswered }) => !isAnswered).length;
+    return missing === 0 ? null : { node: state.env.self, missing };
+  }),
+);
+
 /** The entries for a protocol's table of properties. `configOf` must be cached. */
 export function proxyProperties(configOf: ConfigOf) {
   return {
-    BalancerRespondsOnce: where(
-      (moment) => hasNote(moment, 'forwards-response', 'gives-up', 'rejects-request', 'client-gone'),
-      always(SOURCES.upstream, (moment, _was, { ledgers }) => {
-        const state = actingBalancer(moment);
-        const owed = state === null ? undefined : ledgers[state.env.self]?.owed;
-        if (state === null || owed === undefined || owed === state.requests.size) return null;
-        const missing = owed - valuesOf(state.requests).filter(({ isAnswered }) => !isAnswered).length;
-        return missing === 0 ? null : { node: state.env.self, missing };
-      }),
-    ),
+    BalancerRespondsOnce: RESPONDS_ONCE,
     BalancerRetryBudgetKept: {
       ...onlyWith('budget', 'no-balancer-budget'),
       ...where(

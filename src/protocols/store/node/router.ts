@@ -116,7 +116,8 @@ function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): v
 
 function onResult(turn: RouterTurn, job: Job, item: Item | null): void {
   const { payload } = job.request;
-  if (payload.op === 'update' && job.call.command.op === 'get') return nextCall(turn, job, { ...payload, op: 'put' });
+  if (payload.op === 'update' && job.call.command.op === 'get')
+    return nextCall(turn, job, { ...payload, op: 'put', lock: { token: 0, read: item?.version ?? 0 } });
   if (job.to !== CACHE && storeConfig(turn.state.env).cache) turn.send(CACHE, { type: 'Fill', key: payload.key, item });
   respond(turn, job, 'ok', item);
 }

@@ -2,7 +2,8 @@
 import { cachedPerObject } from '#balancing/cached.ts';
 import type { Env, NodeId } from '#model/protocol.ts';
 import { generatorConfig } from '#protocols/load/node/settings.ts';
-import { hasPrimaries, MAX_NODES, settingError, storeConfig, withDefaults } from './settings.ts';
+import { readProxyConfig, type ProxyConfig } from '#protocols/proxy/node/settings.ts';
+import { FIXED_BALANCER_CONFIG, hasPrimaries, MAX_NODES, settingError, storeConfig, withDefaults } from './settings.ts';
 
 export const BALANCER: NodeId = 'lb1';
 export const CACHE: NodeId = 'cache';
@@ -44,6 +45,12 @@ export const topologyOf = cachedPerObject((given: Env['config']): Topology => {
     servers: [BALANCER, ...routers, ...(config.cache ? [CACHE] : []), ...shards.flat(), MONITOR],
   };
 });
+
+const proxyConfigFor = cachedPerObject((config: Env['config']) =>
+  readProxyConfig({ config: { ...FIXED_BALANCER_CONFIG, ...config } }, topologyOf(config).routers),
+);
+
+export const proxyConfigOf = ({ config }: Env): ProxyConfig => proxyConfigFor(config);
 
 /** Throws a `SettingError` if the store cannot be built with these settings. */
 export function checkSettings(env: Env): void {

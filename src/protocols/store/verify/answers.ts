@@ -1,131 +1,82 @@
-/** Feeds each event to the checks of responses and durability, and keeps the wrong answers that they find. */
-import { withField } from '#base/copies.ts';
-import { append, sequence, type Sequence } from '#base/sequence.ts';
-import type { WrongAnswer } from '#model/load.ts';
-import type { Draft, Effect, NodeId, OpId } from '#model/protocol.ts';
+/** Feeds each event to the checks of responses and durability. */
+import type { Draft, Effect, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import type { StoreClaims } from '#protocols/store/node/notes.ts';
-import { shardOfNode } from '#protocols/store/node/topology.ts';
+import type { StoreConfig } from '#protocols/store/node/settings.ts';
+import { CACHE, MONITOR, shardOfNode } from '#protocols/store/node/topology.ts';
 import type { Item, Operation } from '#protocols/store/node/wire.ts';
-import {
-  forgetEpoch,
-  NO_WRITES,
-  recordAcknowledged,
-  recordRestore,
-  recordTakeover,
-  type Durability,
-} from './durability.ts';
+import { contradictionCause, lostUpdateCause, staleReadCause } from './causes.ts';
+import { auditLeaders, checkAcknowledged, forgetEpoch, recordRestore, recordTakeover } from './durability.ts';
+import { draftOf, report, type Answers, type Cause, type Problem } from './findings.ts';
 import {
   abandonRequests,
   beginRequest,
-  checkResponse,
+  changeRequest,
+  checkValue,
+  compareItems,
   endRequest,
-  NO_RESPONSES,
-  requestOf,
-  type ResponseProblem,
-  type Responses,
+  findRequest,
+  openRequest,
+  type Contradiction,
 } from './responses.ts';
 
-/** Further wrong answers are only counted. */
-const MOST_LISTED = 100_000;
+type EffectOf<T> = Extract<Effect<unknown, unknown>, { readonly type: T }>;
 
-export type Problem = ResponseProblem | 'lost-write' | 'lost-update';
+const REFUSED_BUT_READ: Contradiction = { problem: 'refused-write-applied', other: null };
 
-/** The property that each problem violates. */
-export const PROPERTY_OF = {
-  'stale-read': 'NoStaleReads',
-  'lost-write': 'AcknowledgedWritesSurvive',
-  'lost-update': 'NoLostUpdates',
-  'write-out-of-order': 'ValidResponses',
-  'applied-twice': 'ValidResponses',
-  'unknown-value': 'ValidResponses',
-  'refused-write-applied': 'ValidResponses',
-} as const satisfies { readonly [problem in Problem]: string };
-
-/** `value` is what the request returned, and `newer` what it should at least have seen. */
-export type AnswerParams = {
-  readonly problem: Problem;
-  readonly id: OpId;
-  readonly value: OpId | null;
-  readonly newer: OpId | null;
-};
-
-export interface Answers extends Responses, Readonly<Durability> {
-  readonly counts: { readonly [property: string]: number };
-  readonly listed: Sequence<WrongAnswer>;
-  /** For each property, the first wrong answer of the latest event that had one. */
-  readonly latest: { readonly [property: string]: WrongAnswer };
-  /** Once the network has duplicated a message, one copy of a request can be refused and the other executed. */
-  readonly hasDuplicates: boolean;
-}
-
-export const NO_ANSWERS: Answers = {
-  ...NO_RESPONSES,
-  ...NO_WRITES,
-  counts: {},
-  listed: sequence(),
-  latest: {},
-  hasDuplicates: false,
-};
-
-/** Listing the fields is faster than a spread. */
-function draftOf(answers: Answers): Draft<Answers> {
-  const { newest, ledgers, restores, takeovers, writes, counts, listed, latest, hasDuplicates } = answers;
-  return { newest, ledgers, restores, takeovers, writes, counts, listed, latest, hasDuplicates };
-}
-
-export function observeAnswers(before: Answers, moment: Moment): Answers {
+export function observeAnswers(before: Answers, moment: Moment, config: StoreConfig): Answers {
   const { node, choice, effects, world } = moment;
   let next: Draft<Answers> | null = null;
   if (choice?.type === 'restart' && choice.disk !== undefined && shardOfNode(choice.node) !== null)
     forgetEpoch((next ??= draftOf(before)), shardOfNode(choice.node)!);
+  if (!before.hasDuplicates && (world.network.duplicate > 0 || choice?.type === 'duplicate'))
+    (next ??= draftOf(before)).hasDuplicates = true;
   for (const effect of effects) {
     if (effect.type === 'invoke')
-      beginRequest((next ??= draftOf(before)), node!, effect.op, effect.command as Operation, world.seq);
-    else if (effect.type === 'reply') onReply((next ??= draftOf(before)), moment, node!, effect);
-    else if (effect.type === 'fact' && effect.fact.type === 'claims') {
+      beginRequest((next ??= draftOf(before)), node!, effect.op, effect.command as Operation);
+    else if (effect.type === 'reply') onReply((next ??= draftOf(before)), moment, config, effect);
+    else if (effect.type === 'note') {
+      if (isWatched(effect, node)) onNote((next ??= draftOf(before)), moment, config, effect);
+    } else if (effect.type === 'fact' && effect.fact.type === 'claims') {
       const { claim, with: params } = effect.fact;
-      if (claim !== 'takes-over' && claim !== 'restores') continue;
-      next ??= draftOf(before);
-      const lost =
-        claim === 'restores'
-          ? recordRestore(next, params as StoreClaims['restores'])
-          : recordTakeover(next, params as StoreClaims['takes-over']);
-      for (const { value } of lost) report(next, moment, { problem: 'lost-write', id: value, value, newer: null });
+      if (claim === 'takes-over')
+        recordTakeover((next ??= draftOf(before)), { moment, config }, params as StoreClaims['takes-over']);
+      else if (claim === 'restores')
+        recordRestore((next ??= draftOf(before)), { moment, config }, params as StoreClaims['restores']);
     }
   }
   if (node !== null && node in before.ledgers && world.nodes[node]!.state === null)
-    abandonRequests((next ??= draftOf(before)), node, world.seq);
-  if (!before.hasDuplicates && (world.network.duplicate > 0 || choice?.type === 'duplicate'))
-    (next ??= draftOf(before)).hasDuplicates = true;
+    abandonRequests((next ??= draftOf(before)), node);
   return next ?? before;
 }
 
-type ReplyEffect = Extract<Effect<never, never>, { readonly type: 'reply' }>;
-
-/** A second response to a request is left to the load generator's own property. */
-function onReply(all: Draft<Answers>, moment: Moment, client: NodeId, reply: ReplyEffect): void {
-  const id = reply.op;
-  const request = requestOf(all, client, id);
-  if (request === undefined) return;
-  const outcome = reply.outcome === 'fail' && all.hasDuplicates ? 'unknown' : reply.outcome;
-  if (outcome === 'ok') {
-    const item = reply.result as Item | null;
-    const [problem, value] = [checkResponse(all, id, request, item), item?.value ?? null];
-    if (problem !== null) report(all, moment, { problem, id, value, newer: request.floor?.value ?? null });
-    if (request.isWrite && item?.update?.read !== item?.update?.replaced)
-      report(all, moment, { problem: 'lost-update', id, value, newer: null });
-    if (request.isWrite && value === id && recordAcknowledged(all, item!))
-      report(all, moment, { problem: 'lost-write', id, value, newer: null });
-  } else if (outcome === 'fail' && request.version !== null)
-    report(all, moment, { problem: 'refused-write-applied', id, value: id, newer: null });
-  endRequest(all, client, request.number, outcome, moment.world.seq);
+function isWatched({ note }: EffectOf<'note'>, node: Moment['node']): boolean {
+  return node === CACHE ? note === 'cache-hit' : node === MONITOR && (note === 'ends-move' || note === 'ends-restore');
 }
 
-function report(all: Draft<Answers>, { world: { now: at, seq } }: Moment, params: AnswerParams): void {
-  const property = PROPERTY_OF[params.problem];
-  const wrong: WrongAnswer = { at, seq, property, params };
-  all.counts = withField(all.counts, property, (all.counts[property] ?? 0) + 1);
-  if (all.latest[property]?.seq !== seq) all.latest = withField(all.latest, property, wrong);
-  if (all.listed.length < MOST_LISTED) all.listed = append(all.listed, wrong);
+function onNote(all: Draft<Answers>, moment: Moment, config: StoreConfig, effect: EffectOf<'note'>): void {
+  if (effect.note !== 'cache-hit') return auditLeaders(all, { moment, config });
+  const id = effect.with['id'] as OpId;
+  if (findRequest(all, id)?.status === 'open') changeRequest(all, id, { status: 'cached' });
+}
+
+/** A second response to a request is left to the load generator's own property. */
+function onReply(all: Draft<Answers>, moment: Moment, config: StoreConfig, reply: EffectOf<'reply'>): void {
+  const { op: id, outcome } = reply;
+  const request = openRequest(all, moment.node!, id);
+  if (request === undefined) return;
+  const { key, isWrite, floor } = request;
+  const item = outcome === 'ok' ? (reply.result as Item | null) : request.item;
+  const fail = (problem: Problem, cause: Cause | null, newer: Item | null = null) =>
+    report(all, moment, { problem, id, key, value: item?.value ?? null, newer: newer?.value ?? null, cause });
+  const isRefusedButRead = outcome === 'fail' && item !== null;
+  const wrong = outcome === 'ok' ? checkValue(all, id, request, item) : isRefusedButRead ? REFUSED_BUT_READ : null;
+  if (wrong !== null) fail(wrong.problem, contradictionCause(all, config, wrong, item), wrong.other);
+  const isKnown = wrong?.problem !== 'unknown-value';
+  endRequest(all, moment.node!, request, outcome, isKnown ? item : request.item);
+  if (outcome !== 'ok' || !isKnown) return;
+  if (isWrite) {
+    if (item!.update?.read !== item!.update?.replaced) fail('lost-update', lostUpdateCause(all, config, item!));
+    checkAcknowledged(all, { moment, config }, key, item!);
+  } else if (compareItems(item, floor) < 0) fail('stale-read', staleReadCause(all, config, request), floor);
 }

@@ -1,18 +1,22 @@
-/** What the store's properties remember about a run. Each part takes constant time per event. */
+/** What the store's properties remember about a run. */
 import { items } from '#base/sequence.ts';
 import type { WrongAnswers } from '#model/load.ts';
 import type { Observer } from '#model/property.ts';
 import type { Env } from '#model/protocol.ts';
 import { initialLoadObserved, observeLoad, type LoadObserved } from '#protocols/load/verify/observer.ts';
-import { withDefaults } from '#protocols/store/node/settings.ts';
+import { observeBalancers, type Ledgers } from '#protocols/proxy/verify/observer.ts';
+import { storeConfig, withDefaults } from '#protocols/store/node/settings.ts';
 import type { Durable, State } from '#protocols/store/node/state.ts';
+import { BALANCER, proxyConfigOf } from '#protocols/store/node/topology.ts';
 import type { Message } from '#protocols/store/node/wire.ts';
-import { NO_ANSWERS, observeAnswers, type Answers } from './answers.ts';
+import { observeAnswers } from './answers.ts';
+import { NO_ANSWERS, type Answers } from './findings.ts';
 import { initialLogs, observeLogs, type ObservedLogs } from './shard-logs.ts';
 
 export interface Observed {
   readonly config: Env['config'];
   readonly load: LoadObserved;
+  readonly ledgers: Ledgers;
   readonly answers: Answers;
   readonly logs: ObservedLogs;
 }
@@ -20,15 +24,18 @@ export interface Observed {
 export const storeObserver: Observer<State, Message, Durable, Observed> = {
   initial(scenario) {
     const config = withDefaults(scenario.config);
-    return { config, load: initialLoadObserved(scenario), answers: NO_ANSWERS, logs: initialLogs(config) };
+    return { config, load: initialLoadObserved(scenario), ledgers: {}, answers: NO_ANSWERS, logs: initialLogs(config) };
   },
   observe(observed, moment, was) {
     const { config } = observed;
     const load = observeLoad(observed.load, moment);
-    const answers = observeAnswers(observed.answers, moment);
+    const ledgers =
+      moment.node === BALANCER ? observeBalancers(observed.ledgers, moment, was, proxyConfigOf) : observed.ledgers;
+    const answers = observeAnswers(observed.answers, moment, storeConfig(observed));
     const logs = observeLogs(observed.logs, config, moment, was);
-    const isSame = load === observed.load && answers === observed.answers && logs === observed.logs;
-    return isSame ? observed : { config, load, answers, logs };
+    const isSame =
+      load === observed.load && ledgers === observed.ledgers && answers === observed.answers && logs === observed.logs;
+    return isSame ? observed : { config, load, ledgers, answers, logs };
   },
 };
 

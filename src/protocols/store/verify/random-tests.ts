@@ -1,0 +1,146 @@
+/** Random tests: random settings in every layer, under load, with faults and operators' commands. */
+import { Rng } from '#base/rng.ts';
+import type { Choice } from '#model/choice.ts';
+import type { Millis, Plain, RuleId } from '#model/protocol.ts';
+import type { RandomTest, RandomTests } from '#model/random-test.ts';
+import { parse } from '#model/text.ts';
+import type { Planned, Scenario } from '#model/trace.ts';
+import { testsInTurn, withFaults, type FaultName, type TestsByRule } from '#protocols/kit/verify/faults.ts';
+import { roughNetwork, someClients } from '#protocols/kit/verify/random-tests.ts';
+import { hasPrimaries, REPLICATIONS, storeConfig, withDefaults } from '#protocols/store/node/settings.ts';
+import { shardName, topologyOf } from '#protocols/store/node/topology.ts';
+
+type Config = Scenario['config'];
+
+/** The faults that may hit any node or link. */
+const FAULTS: readonly FaultName[] = ['crash', 'partition', 'oneWay', 'holdLink', 'loss', 'reset', 'slowLink', 'clock'];
+const [FAULTS_FROM_MS, FAULTS_UNTIL_MS, END_MS] = [400, 2_800, 4_000];
+
+/** Each of these settings keeps its default in half of the tests. */
+const OPTIONS: { readonly [key: string]: readonly Plain[] } = {
+  copies: [1, 2, 3, 4, 5],
+  spareShards: [1, 2],
+  sharding: ['consistent-hash', 'range', 'directory'],
+  workload: ['ycsb-b', 'ycsb-d', 'ycsb-f', 'ycsb-f', 'ycsb-f'],
+  readFrom: ['leader', 'any'],
+  cache: [false, true],
+  cacheTtl: [50, 500],
+  lease: [20, 100],
+  linger: [0, 2, 40],
+  diskLatency: [2, 15],
+  replicationLag: [5, 200],
+  snapshotEvery: [2, 8],
+  routerTimeout: [30, 100],
+  routerRetryBudget: [0],
+  dropDuplicates: [false],
+  algorithm: ['least-connections', 'random', 'hash'],
+  maxConnections: [3, 20],
+  responseTimeout: [60, 400],
+  loop: ['open', 'closed', 'paced'],
+  keyDistribution: ['uniform'],
+  serviceTime: [0, 4, 12],
+  workers: [3],
+  queueLimit: [1, 5],
+  queueOrder: ['lifo', 'codel', 'deadline'],
+  dropExpired: [true],
+  clientCancels: [true],
+  clientRetries: [1, 3],
+  clientBackoff: [50],
+  clientRetryBudget: [10],
+};
+
+/** `fixed` overrides the random settings. */
+function randomConfig(rng: Rng, fixed: Config): Config {
+  const drawn = Object.entries(OPTIONS).flatMap(([key, values]) => (rng.once(2) ? [[key, rng.pick(values)]] : []));
+  const size = { replication: rng.pick(REPLICATIONS), shards: 1 + rng.below(2), routers: 1 + rng.below(3) };
+  const load = { rate: 20 + rng.below(60), users: 4 + rng.below(8), think: 100, keys: rng.pick([2, 6, 30]) };
+  const failureTimeout = rng.pick([100, 200, 400]);
+  const timeouts = { clientTimeout: rng.pick([200, 1_000]), failureTimeout, pingInterval: failureTimeout / 2 };
+  const locks = rng.pick(['none', 'unfenced', 'fenced', 'fenced']);
+  const config = { ...size, ...load, ...timeouts, locks, ...Object.fromEntries(drawn), ...fixed };
+  const full = storeConfig({ config: withDefaults(config) });
+  if (full.workload !== 'ycsb-f') delete config.locks;
+  if (hasPrimaries(full) && full.copies === 1) delete config.copies;
+  if (full.replication === 'primary-async') delete config.spareShards;
+  return config;
+}
+
+/** The lines that start something, and those that end it a little later. */
+type Incident = readonly [begins: readonly string[], ends: readonly string[]];
+
+/** Faults that aim at the leaders, the routers and the monitor. */
+function randomIncident(rng: Rng, { config, servers }: Scenario): Incident {
+  const { shards, routers } = topologyOf(config);
+  const shard = rng.below(shards.length);
+  const [copies, leader, router] = [shards[shard]!, `leader:${shardName(shard)}`, rng.pick(routers)];
+  const each = (verb: string) => copies.map((copy) => `${verb} ${copy}`);
+  const [copy, other] = [rng.pick(copies), rng.pick([...servers.filter((node) => !shards.flat().includes(node))])];
+  const others = [...copies, 'monitor'].join();
+  return rng.pick<Incident>([
+    [[`crash ${leader} lose ${1 + rng.below(5)}`], each('restart')],
+    [[`crash ${leader}`], each('restart')],
+    [each('crash'), each('restart')],
+    [[`pause ${leader}`], each('resume')],
+    [[`partition ${leader} | ${others}`], ['heal']],
+    [[`partition ${leader} | ${others}`], ['heal']],
+    [[`lossy ${leader}>${router} 60%`], ['heal']],
+    [[`slow ${router}>${copy} ${50 + rng.below(500)}ms`], ['heal']],
+    [[`slow monitor>${leader} ${50 + rng.below(300)}ms`], ['heal']],
+    [[`pause ${other}`], [`resume ${other}`]],
+    [[`crash ${other}`], [`restart ${other}`]],
+    [[`crash ${router}`, `restart ${router}`], []],
+    [['crash c1'], ['restart c1']],
+    [[`request ${copy} slowdown 20`], [`request ${copy} slowdown off`]],
+  ]);
+}
+
+function monitorCommands(config: Config): readonly string[] {
+  const { spareShards, sharding, replication } = storeConfig({ config: withDefaults(config) });
+  const moves = [
+    ...Array.from({ length: spareShards }, () => 'add-shards 1'),
+    ...(sharding === 'directory' ? ['rebalance'] : []),
+  ];
+  return replication === 'primary-async' ? [] : moves;
+}
+
+function randomPlan(rng: Rng, scenario: Scenario): readonly Planned[] {
+  const time = (): Millis => FAULTS_FROM_MS + rng.below(FAULTS_UNTIL_MS - FAULTS_FROM_MS);
+  const lines = (at: Millis, texts: readonly string[]) => texts.map((text): Planned => [at, parse(text)]);
+  const plan: Planned[] = [];
+  for (let left = rng.below(8); left > 0; left -= 1) {
+    const [at, [begins, ends]] = [time(), randomIncident(rng, scenario)];
+    plan.push(...lines(at, begins), ...lines(at + 1 + rng.below(rng.pick([50, 900])), ends));
+  }
+  const backups = rng.once(3) ? ['backup', 'restore', 'backup', 'restore'] : [];
+  for (const command of [...monitorCommands(scenario.config), ...backups])
+    plan.push([time(), { type: 'request', node: 'monitor', command }]);
+  const jump: Choice = { type: 'clock', node: rng.pick(topologyOf(scenario.config).shards.flat()), jump: 300 };
+  return rng.once(6) ? [...plan, [time(), jump]] : plan;
+}
+
+function mixedTest(seed: number, off: readonly RuleId[], fixed: Config = {}): RandomTest {
+  const rng = new Rng(seed * 31 + 11);
+  const config = randomConfig(rng, fixed);
+  const calm = { latency: [1, 2], loss: 0, duplicate: 0, reorder: true } as const;
+  const network = rng.once(2) ? calm : roughNetwork(rng, 5, 0.01, 0.02);
+  const nodes = { servers: topologyOf(config).servers, clients: someClients(rng) };
+  const bare: Scenario = { protocol: 'store', ...nodes, config, off, seed, network, plan: [], disks: {} };
+  const mix = { faults: FAULTS, every: rng.pick([300, 2_000]), until: FAULTS_UNTIL_MS, commands: [] };
+  const scenario = withFaults({ ...bare, plan: randomPlan(rng, bare) }, seed, mix);
+  return { scenario, until: END_MS, tears: seed % 3 === 0 ? 800 : 0, tearsUntil: FAULTS_UNTIL_MS };
+}
+
+/** Settings with which every property is guaranteed. */
+const SAFE = { replication: 'raft', readFrom: 'leader', cache: false, locks: 'fenced' };
+
+const fixing = (config: Config) => (seed: number, off: readonly RuleId[]) =>
+  mixedTest(seed, off, { ...SAFE, ...config });
+
+const BY_RULE: TestsByRule<RuleId> = {
+  'apply-once': fixing({ routerTimeout: 30, workload: 'ycsb-a' }),
+  'wait-for-moved-keys': fixing({ shards: 2, spareShards: 1, keys: 30 }),
+  'client-retry-budget': fixing({ clientRetries: 3, clientRetryBudget: 10, clientTimeout: 100 }),
+  'report-failures': fixing({ responseTimeout: 60 }),
+};
+
+export const storeTests: RandomTests = (seed, off) => testsInTurn(BY_RULE, mixedTest, seed, off);

@@ -1,0 +1,37 @@
+/**
+ * Model checking: one router and one Raft shard, whose work takes no time. Time stands still, so nothing times out, and
+ * requests are repeated only by duplicating messages. Random tests cover the other layers.
+ */
+import type { SearchConfig } from '#model/search-config.ts';
+import { setupOf } from '#protocols/kit/verify/search.ts';
+import { MAX_COPIES, storeConfig, withDefaults } from '#protocols/store/node/settings.ts';
+import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
+import { topologyOf } from '#protocols/store/node/topology.ts';
+import type { Message } from '#protocols/store/node/wire.ts';
+import { LOG_CHECKERS } from './log-checkers.ts';
+import type { Observed } from './observer.ts';
+
+const CONFIG = { shards: 1, routers: 1, serviceTime: 0, linger: 0 };
+/** The balancer, the router and the monitor. */
+const OTHER_NODES = 3;
+
+export const storeSearch: SearchConfig<State, Message, Durable, Observed> = {
+  usual: () => ({ servers: OTHER_NODES + 1, clients: 1 }),
+  setup(count, clients, off) {
+    const config = withDefaults({ ...CONFIG, copies: Math.min(MAX_COPIES, Math.max(1, count - OTHER_NODES)) });
+    const { scenario, ...setup } = setupOf('store', count, clients, off, {
+      config,
+      commands: ['post /x', 'get /x'],
+      timers: ['election'],
+      bounds: { requests: 2, timeouts: 2, crashes: 1, duplicates: off.length > 0 ? 1 : 0 },
+    });
+    return { ...setup, asks: ['lb1'], scenario: { ...scenario, servers: topologyOf(config).servers } };
+  },
+  symmetric: () => [],
+  sets: [],
+  epochs: [],
+  epochOf(state) {
+    const replica = replicaIn(state);
+    return replica === null ? 0 : LOG_CHECKERS[storeConfig(replica.env).replication].epochOf(replica.log);
+  },
+};
