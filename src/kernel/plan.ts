@@ -20,8 +20,9 @@ function resolve<S, M, D>(protocol: Protocol<S, M, D>, world: World<S, M, D>, id
   if (alias === null) return id;
   if (alias.shard === null) return leaderOf(protocol, world) ?? id;
   const members = Object.entries(world.nodes).filter(([node]) => protocol.shardOf?.(node) === alias.shard);
-  if (alias.role === 'crashed') return members.find(([, { status }]) => status === 'down')?.[0] ?? id;
-  return leaderOf(protocol, { ...world, nodes: Object.fromEntries(members) }) ?? id;
+  if (alias.role === 'leader') return leaderOf(protocol, { ...world, nodes: Object.fromEntries(members) }) ?? id;
+  const wanted = alias.role === 'crashed' ? 'down' : 'paused';
+  return members.find(([, { status }]) => status === wanted)?.[0] ?? id;
 }
 
 /**

@@ -68,14 +68,19 @@ export type ChoiceOf<T extends Choice['type'], C = Choice> = C extends { readonl
 /** In a plan, this name refers to the running leader with the highest epoch when the line runs. */
 export const LEADER = 'leader';
 
+const SHARD_ROLES = [LEADER, 'crashed', 'paused'] as const;
+
 /**
- * A name that a plan resolves when its line runs: `leader`, or `leader:s2` and `crashed:s2` for the leader and the first
- * crashed node of one shard. Returns null for any other name.
+ * A name that a plan resolves when its line runs: `leader`, or `leader:s2`, `crashed:s2` and `paused:s2` for the leader
+ * and the first crashed or paused node of one shard. Returns null for any other name.
  */
-export function parseAlias(id: NodeId): { readonly role: 'leader' | 'crashed'; readonly shard: string | null } | null {
+export function parseAlias(
+  id: NodeId,
+): { readonly role: (typeof SHARD_ROLES)[number]; readonly shard: string | null } | null {
   if (id === LEADER) return { role: LEADER, shard: null };
-  const [role, shard] = id.split(':');
-  return shard !== undefined && (role === LEADER || role === 'crashed') ? { role, shard } : null;
+  const [name, shard, extra] = id.split(':');
+  const role = SHARD_ROLES.find((one) => one === name);
+  return role !== undefined && shard !== undefined && extra === undefined ? { role, shard } : null;
 }
 
 /**

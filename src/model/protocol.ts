@@ -114,7 +114,7 @@ export interface Protocol<S = unknown, M = unknown, D = unknown> {
   step(state: S, input: Input<M>): Step<S, M, D>;
   /** The epoch in which this node considers itself leader, or null. It determines what `leader` means in a plan. */
   leads(state: S): number | null;
-  /** The shard that a node belongs to, if any. Plans can then say `leader:s2` and `crashed:s2`. */
+  /** The shard that a node belongs to, if any. Plans can then say `leader:s2`, `crashed:s2` and `paused:s2`. */
   readonly shardOf?: (node: NodeId) => string | null;
   /**
    * Returns true for commands that an operator can send directly to a server. By default only clients take commands.
@@ -133,6 +133,8 @@ export interface Protocol<S = unknown, M = unknown, D = unknown> {
   readonly limits?: { readonly servers: number; readonly clients: number; readonly inbox?: number };
   /** Derives the node names from the complete settings. They replace the lists that a user or a file gives. */
   readonly nodes?: (config: Env['config']) => Partial<Pick<Env, 'servers' | 'clients'>>;
+  /** Adjusts the complete settings to the requests in a plan, for example to provide the nodes that it adds. */
+  readonly settingsForPlan?: (config: Env['config'], commands: readonly string[]) => Env['config'];
   /** Present only if the servers are external programs. */
   readonly attached?: AttachedPrograms;
   /** Present only for protocols that run over TCP-like connections. Otherwise all messages are independent. */

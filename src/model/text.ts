@@ -286,7 +286,7 @@ function name(word: string | undefined, what: keyof TextStrings['missing']): str
 
 function node(word: string | undefined): string {
   const id = name(word, 'node');
-  if (!/^(?:leader:|crashed:)?[A-Za-z][\w.]*$/.test(id)) throw wrong((text) => text.notANode(id));
+  if (!/^(?:leader:|crashed:|paused:)?[A-Za-z][\w.]*$/.test(id)) throw wrong((text) => text.notANode(id));
   return id;
 }
 

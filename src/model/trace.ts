@@ -44,3 +44,8 @@ export function choicesOf({ scenario, script }: Pick<Trace, 'scenario' | 'script
 }
 
 export const DEFAULT_NETWORK: Network = { latency: [8, 20], loss: 0, duplicate: 0, reorder: true };
+
+/** The commands of the plan's `request` lines. */
+export function commandsIn(plan: readonly Planned[]): readonly string[] {
+  return plan.flatMap(([, choice]) => (choice.type === 'request' ? [choice.command] : []));
+}

@@ -5,8 +5,11 @@ import type { Millis, Params } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import type { Moment } from '#model/world.ts';
 import storePlugin from '#protocols/store/index.ts';
-import type { Durable, State } from '#protocols/store/node/state.ts';
-import type { Message } from '#protocols/store/node/wire.ts';
+import { logOf } from '#protocols/store/node/logs.ts';
+import type { Machine } from '#protocols/store/node/machine-state.ts';
+import type { StoreClaims } from '#protocols/store/node/notes.ts';
+import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
+import type { Item, Message, Operation } from '#protocols/store/node/wire.ts';
 import { measuredRun, type MeasuredRun } from './measured-run.ts';
 
 export type StoreMoment = Moment<State, Message, Durable>;
@@ -27,6 +30,35 @@ export function notesNamed(moments: readonly StoreMoment[], name: string): reado
   return moments.flatMap(({ effects }) =>
     effects.flatMap((effect) => (effect.type === 'note' && effect.note === name ? [effect.with] : [])),
   );
+}
+
+export function claimsNamed<C extends keyof StoreClaims>(
+  moments: readonly StoreMoment[],
+  name: C,
+): readonly StoreClaims[C][] {
+  const facts = moments.flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.type === 'fact' ? [effect.fact] : [])),
+  );
+  return facts.flatMap((fact) => (fact.type === 'claims' && fact.claim === name ? [fact.with as StoreClaims[C]] : []));
+}
+
+/** The requests that have ended, in that order. */
+export function repliesIn(moments: readonly StoreMoment[]) {
+  const effects = moments.flatMap((moment) => moment.effects);
+  const begun = new Map(
+    effects.flatMap((one) => (one.type === 'invoke' ? [[one.op, one.command as Operation] as const] : [])),
+  );
+  return effects.flatMap((one) => {
+    if (one.type !== 'reply') return [];
+    const { op, key } = begun.get(one.op)!;
+    return [{ op, key, outcome: one.outcome, item: one.result as Item | null }];
+  });
+}
+
+/** A storage node's state machine at the end of the run. */
+export function machineOf(moments: readonly StoreMoment[], node: string): Machine {
+  const { env, log } = replicaIn(moments.at(-1)!.world.nodes[node]!.state)!;
+  return logOf(env).machine(log);
 }
 
 /** The state of each property that has failed. */

@@ -4,7 +4,7 @@
  */
 import { envOf } from '#kernel/initial-world.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import { parseAlias, type Choice } from '#model/choice.ts';
+import { LEADER, parseAlias, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -16,10 +16,15 @@ export function planLineProblem(plugin: ProtocolPlugin, scenario: Scenario, choi
   if (choice.type === 'plan') return detailed((strings) => strings.planInPlan);
   const known = [...servers, ...clients];
   const named = nodesOf(choice);
-  const shards = [null, ...servers.map((id) => plugin.protocol.shardOf?.(id) ?? null)];
-  const isAlias = (id: string) => shards.some((shard) => shard === parseAlias(id)?.shard);
+  const shards = [...new Set(servers.flatMap((id) => plugin.protocol.shardOf?.(id) ?? []))];
+  const isAlias = (id: string) => [null, ...shards].some((shard) => shard === parseAlias(id)?.shard);
+  if (shards.length > 1 && named.includes(LEADER)) return detailed((strings) => strings.leaderOfWhichShard(shards));
   const stranger = named.find((id) => !isAlias(id) && !known.includes(id));
-  if (stranger !== undefined) return detailed((strings) => strings.noNode(stranger, known));
+  if (stranger !== undefined) {
+    const shard = shards.length > 0 ? parseAlias(stranger)?.shard : null;
+    if (shard != null) return detailed((strings) => strings.noShard(shard, shards));
+    return detailed((strings) => strings.noNode(stranger, [...known, ...shards.map((one) => `${LEADER}:${one}`)]));
+  }
   if (choice.type === 'partition' && !named.some(isAlias) && new Set(named).size < named.length)
     return detailed((strings) => strings.twoGroups);
   if (choice.type !== 'request') return null;
@@ -31,6 +36,7 @@ export function planLineProblem(plugin: ProtocolPlugin, scenario: Scenario, choi
     if (operates || error !== null) plugin.protocol.checkOperation?.(command, env);
     return operates ? null : detailed((strings) => strings.notAClient(node, clients));
   }
+  if (error !== null && operates && shards.length > 0) plugin.protocol.checkOperation?.(command, env);
   if (error !== null && operates) return detailed((strings) => strings.forServers(node, command, servers[0]!));
   if (error !== null) throw error;
   plugin.protocol.checkCommand?.(command, env);

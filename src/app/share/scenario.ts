@@ -8,7 +8,7 @@ import type { NodeId, Plain, Setting } from '#model/protocol.ts';
 import { settingValue } from '#model/setting-value.ts';
 import { errorSentence, TextError, type Sentence } from '#model/sentence.ts';
 import { parse, parsePlanned, withoutComment } from '#model/text.ts';
-import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { commandsIn, DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { LIMITS, type Network } from '#model/world.ts';
 import { NEWEST_FORMAT, unknownSettings } from './format.ts';
 import { planLineProblem } from './plan-line-problem.ts';
@@ -54,10 +54,11 @@ export function assemble(plugin: ProtocolPlugin, parts: ScenarioParts, format = 
   const loadErrors: LoadError[] = [];
   const { limits = LIMITS } = plugin.protocol;
   const settingErrors: LoadError[] = [];
-  const config = completeSettings(plugin.protocol, {
+  const given = completeSettings(plugin.protocol, {
     ...unknownSettings(plugin.protocol, format),
     ...chosenSettings(settingErrors, plugin.protocol.settings, parts.settings ?? {}),
   });
+  const config = plugin.protocol.settingsForPlan?.(given, commandsIn(readableLines(parts.plan ?? []))) ?? given;
   const wanted = { ...parts, ...plugin.protocol.nodes?.(config) };
   const servers = nodes(loadErrors, 'servers', 'n', wanted.servers ?? 5, [1, limits.servers], []);
   const clients = nodes(loadErrors, 'clients', 'c', wanted.clients ?? 1, [0, limits.clients], servers);
@@ -75,6 +76,20 @@ export function assemble(plugin: ProtocolPlugin, parts: ScenarioParts, format = 
   };
   const disks = checkedDisks(loadErrors, plugin, bare, parts.disks ?? {});
   return { scenario: { ...bare, disks, plan: checkedPlan(loadErrors, plugin, bare, parts.plan ?? []) }, loadErrors };
+}
+
+/** Leaves the errors to `checkedPlan`. */
+function readableLines(lines: readonly string[]): readonly Planned[] {
+  return lines
+    .flatMap((text) => text.split('\n'))
+    .flatMap((line) => {
+      try {
+        const planned = parsePlanned(withoutComment(line));
+        return planned === null ? [] : [planned];
+      } catch {
+        return [];
+      }
+    });
 }
 
 function nodes(

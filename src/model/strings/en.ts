@@ -5,7 +5,10 @@ const STATUSES: Record<NodeRecord['status'], string> = { up: 'up', down: 'down',
 
 const refusals: { readonly [K in Refusal['kind']]: (refusal: Extract<Refusal, { readonly kind: K }>) => string } = {
   'no-packet': ({ packet }) => `no packet ${packet} is in flight`,
-  'no-node': ({ node }) => `there is no node ${node}`,
+  'no-node': ({ node }) => {
+    const [role, shard] = node.split(':');
+    return shard === undefined ? `there is no node ${node}` : `shard ${shard} has no ${role} node`;
+  },
   'no-leader': () => 'there is no leader',
   status: ({ node, status }) => `${node} is ${STATUSES[status]}`,
   'no-timer': ({ node, timer }) => `${node} has no timer ${timer} running`,

@@ -61,42 +61,16 @@ describe('locks', () => {
     expect(notesNamed(playStore(locked('fenced', PAUSE), 1_100), 'write-fenced')).toEqual([{ id: 'c1.3', key: 'x' }]);
   });
 
+  test('without check-fencing-token, fenced locks lose the update too', () => {
+    const run = measureStore({ ...locked('fenced', PAUSE), off: ['check-fencing-token'] }, 1_100);
+    expect(failuresOf(run)).toEqual({ NoLostUpdates: 'violated' });
+  });
+
   test('fenced updates of few keys survive a leader crash and a move', { tags: 'slow' }, () => {
     const plan = '1s crash leader:s1\n2s request monitor add-shards 1';
     const run = measureStore(locked('fenced', plan, { rate: 60, keys: 6, spareShards: 1 }), 4_000);
     expect(failuresOf(run)).toEqual({});
     expect(run.open).toBeLessThan(10);
     expect(run.ok + run.open).toBe(run.begun);
-  });
-});
-
-describe('backups', () => {
-  const PLAN = `500ms request c1 post /x
-    600ms request monitor backup
-    700ms request c1 post /x
-    700ms request c1 post /y
-    800ms request monitor restore
-    1400ms request c1 get /x
-    1450ms request c1 get /y`;
-
-  test.each([
-    ['', ''],
-    [' after the monitor has restarted', '801ms crash monitor\n850ms restart monitor'],
-  ])('a restore returns to the state at the backup%s', (_title, faults) => {
-    const run = measureStore(storeScenario({}, `${PLAN}\n${faults}`), 1_600);
-    const found = run.wrongAnswers!.listed.map(
-      ({ params }) => `${String(params['problem'])} ${String(params['value'])}`,
-    );
-    expect(found.toSorted()).toEqual(['lost-write c1.2', 'lost-write c1.3', 'stale-read c1.1', 'stale-read null']);
-    expect(failuresOf(run)).toEqual({
-      AcknowledgedWritesSurvive: 'failed-not-guaranteed',
-      NoStaleReads: 'failed-not-guaranteed',
-    });
-  });
-
-  test('a backup from before a move is not restored', () => {
-    const plan = ['backup', 'add-shards 1', 'restore'].map((line, i) => `${500 + 100 * i}ms request monitor ${line}`);
-    const moments = playStore(storeScenario({ shards: 1, spareShards: 1 }, plan.join('\n')), 800);
-    expect(notesNamed(moments, 'no-usable-backup')).toEqual([{ hasBackup: true }]);
   });
 });

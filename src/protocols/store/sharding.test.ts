@@ -49,6 +49,15 @@ test('a shard that does not wait for its new keys serves stale reads', () => {
   expect(failuresOf(careless)['NoStaleReads']).toBe('violated');
 });
 
+test('an asynchronous primary does not lose a handover in a failover', () => {
+  const config = { ...GROWING, replication: 'primary-async', replicationLag: 500 };
+  const plan = `${ADD}\n1300ms crash leader:s1 lose 9\n1300ms crash leader:s3 lose 9`;
+  const run = measureStore(storeScenario(config, plan), 3_000);
+  expect(run.ok + run.open).toBe(run.begun);
+  expect(run.open).toBeLessThan(15);
+  expect(Object.values(failuresOf(run))).not.toContain('violated');
+});
+
 sweep(['raft', 'multi-paxos', 'zab', 'primary-sync'])(
   'with %s, a move survives lost replies and crashes of a leader and the monitor',
   (replication) => {
@@ -78,19 +87,27 @@ test('a directory evens out the load of hot keys', { tags: 'slow' }, () => {
 
 describe('commands that cannot be carried out', () => {
   test.each<[Scenario['config'], string, string]>([
-    [{}, 'add-shards 1', 'needs spareShards=1'],
     [{}, 'rebalance', 'sharding=directory'],
-    [{ spareShards: 1 }, 'add-shards some', 'add-shards 3'],
-    [{ replication: 'primary-async', sharding: 'directory' }, 'rebalance', 'cannot be moved'],
+    [{}, 'add-shards some', 'add-shards 3'],
+    [{}, 'add-shards 13', 'at most 12 shards'],
+    [{ shards: 12, copies: 5 }, 'add-shards 2', 'the limit is 72'],
   ])('with %j, %s is refused', (settings, command, reason) => {
     const { loadErrors } = assembleNew(plugin, { settings, plan: [`1s request monitor ${command}`] });
     expect(JSON.stringify(loadErrors)).toContain(reason);
   });
 
-  test('the monitor makes one move at a time, and only with spares that are left', () => {
+  test('the monitor queues its commands, and adds only the spares that are left', () => {
     const plan = [500, 501, 900].map((at) => `${at}ms request monitor add-shards 1`).join('\n');
-    const moments = playStore(storeScenario({ shards: 1, spareShards: 1 }, plan), 1_000);
-    for (const note of ['ends-move', 'monitor-busy', 'too-few-spares'])
-      expect(notesNamed(moments, note), note).toHaveLength(1);
+    const { plan: lines } = storeScenario({}, plan);
+    const moments = playStore({ ...storeScenario({ shards: 1, spareShards: 2 }), plan: lines }, 1_000);
+    expect(notesNamed(moments, 'ends-move')).toEqual([{ after: 2 }, { after: 3 }]);
+    for (const note of ['queues-command', 'too-few-spares']) expect(notesNamed(moments, note), note).toHaveLength(1);
   });
+});
+
+test('the shards that a plan adds run as spares from the start', () => {
+  const plan = ['1s request monitor add-shards 2 # first\n2s request monitor add-shards 1', '3s crash leader:s6'];
+  const { scenario, loadErrors } = assembleNew(plugin, { plan });
+  expect(loadErrors).toEqual([]);
+  expect(scenario.config['spareShards']).toBe(3);
 });

@@ -3,13 +3,11 @@ import { assembleNew } from '#app/share/start-problem.ts';
 import { pluginFor } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { countBetween } from '#testing/measured-run.ts';
-import { failuresOf, measureStore, notesNamed, playStore, type StoreMoment } from '#testing/store-run.ts';
+import { failuresOf, machineOf, measureStore, notesNamed, playStore, type StoreMoment } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';
 import plugin from './index.ts';
-import { logOf } from './node/logs.ts';
 import { STORE_NOTES } from './node/notes.ts';
 import { REPLICATIONS } from './node/settings.ts';
-import { replicaIn } from './node/state.ts';
 import type { Item, Operation } from './node/wire.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
@@ -19,11 +17,6 @@ const resultsOf = (moments: readonly StoreMoment[]) =>
   effectsOf(moments).flatMap((effect) => (effect.type === 'reply' ? [effect.result as Item | null] : []));
 const operationsOf = (moments: readonly StoreMoment[]) =>
   effectsOf(moments).flatMap((effect) => (effect.type === 'invoke' ? [effect.command as Operation] : []));
-
-function machineOf(moments: readonly StoreMoment[], node: string) {
-  const { env, log } = replicaIn(moments.at(-1)!.world.nodes[node]!.state)!;
-  return logOf(env).machine(log);
-}
 
 describe('every kind of replication', () => {
   sweep(REPLICATIONS)('%s serves all requests through a leader crash, and the copies converge', (replication) => {
@@ -78,7 +71,7 @@ test('a write that is sent again is applied once', () => {
 
 test('a shard forgets the results of writes that can no longer be retried', () => {
   const moments = playStore(storeScenario({ shards: 1, rate: 200, startAfter: 400 }), 1_500);
-  expect(machineOf(moments, 's1a').sessions[0]!.receipts.size).toBeLessThan(15);
+  expect(machineOf(moments, 's1a').sessions['c1']!.receipts.size).toBeLessThan(15);
 });
 
 test('group commit puts several calls into one entry', () => {
@@ -86,6 +79,23 @@ test('group commit puts several calls into one entry', () => {
     notesNamed(playStore(storeScenario({ shards: 1, rate: 400, startAfter: 400, linger }), 700), 'proposes-batch');
   expect(new Set(sizes(0).map(({ count }) => count))).toEqual(new Set([1]));
   expect(sizes(10).length).toBeLessThan(sizes(0).length / 3);
+});
+
+test('paused:s1 names the node that leader:s1 named before it was paused', () => {
+  const moments = playStore(storeScenario({ shards: 1 }, '500ms pause leader:s1\n1s resume paused:s1'), 1_000);
+  const [paused, resumed] = moments.flatMap(({ choice }) =>
+    choice?.type === 'pause' || choice?.type === 'resume' ? [choice.node] : [],
+  );
+  expect(paused).toMatch(/^s1[abc]$/);
+  expect(resumed).toBe(paused);
+});
+
+sweep(REPLICATIONS)('with %s, a write waits for the disks unless replication is asynchronous', (replication) => {
+  const latency = (diskLatency: number) =>
+    measureStore(storeScenario({ replication, shards: 1, diskLatency }, '900ms request c1 post /x'), 1_100).latency!
+      .max;
+  const fsyncs = { raft: 1, 'multi-paxos': 1, zab: 1, 'primary-sync': 2, 'primary-async': 0 }[replication];
+  expect(Math.round((latency(30) - latency(0)) / 30 + 0.1)).toBe(fsyncs);
 });
 
 test('a monitor that is cut off suspects nodes that are up', () => {
@@ -134,7 +144,7 @@ describe('bad input', () => {
     JSON.stringify(assembleNew(plugin, { settings, plan }).loadErrors);
 
   test.each([
-    [{ shards: 12, copies: 5 }, 'the limit is 40'],
+    [{ shards: 12, copies: 5, spareShards: 2 }, 'the limit is 72'],
     [{ replication: 'primary-sync', copies: 1 }, 'needs a replica'],
     [{ pingInterval: 1_000 }, 'between two pings'],
     [{ writes: 20 }, 'workload=custom'],
@@ -145,7 +155,20 @@ describe('bad input', () => {
   test('a plan can name the leader of a shard that exists', () => {
     const lines = ['1s crash leader:s3', '1s cut leader:s1-r1', '1s request leader:s1 slowdown 2'];
     expect(errorsOf({}, ...lines)).toBe('[]');
-    expect(errorsOf({}, '1s crash leader:s4')).toContain('leader:s4');
-    expect(errorsOf({}, '1s request r1 slowdown 2')).toContain('not a command for r1');
+    expect(errorsOf({ shards: 1 }, '1s crash leader')).toBe('[]');
+  });
+
+  test.each([
+    ['crash leader', 'write one of: leader:s1, leader:s2, leader:s3'],
+    ['crash leader:s4', 'there is no shard s4; use one of: s1, s2, s3'],
+    ['restart crashed:s9', 'there is no shard s9'],
+    ['crash n1', 'there is no node n1; use one of: lb1, r1'],
+    ['request r1 slowdown 2', 'not a command for r1; write: request leader:s1 slowdown 2'],
+    ['request c1 backup', 'write: request monitor backup'],
+    ['request monitor restore at 3s', "'restore' or 'restore to 12.5s'"],
+    ['request monitor delete-keys', "'delete-keys k1*'"],
+    ['request monitor repair', "'add-shards 3', 'rebalance'"],
+  ])('%s is refused', (line, reason) => {
+    expect(errorsOf({}, `1s ${line}`)).toContain(reason);
   });
 });

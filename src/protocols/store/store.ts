@@ -26,7 +26,7 @@ import {
 import type { Message, Operation } from './node/wire.ts';
 import { storeWorkload } from './node/workload.ts';
 import { storeError } from './strings/errors.ts';
-import { checkOperation, isOperation, parseMonitorCommand } from './text/commands.ts';
+import { checkOperation, isOperation, parseMonitorCommand, withSparesFor } from './text/commands.ts';
 
 /** Each role's code only ever gets its own state and disk. */
 const CODE = {
@@ -85,4 +85,5 @@ export const store: Protocol<State, Message, Durable> = {
     inputError: storeError,
   }),
   shardOf,
+  settingsForPlan: withSparesFor,
 };

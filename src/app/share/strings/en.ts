@@ -66,6 +66,9 @@ export const en = {
     noSuchNode: 'there is no such node',
     planInPlan: "a plan cannot contain the action 'plan'",
     noNode: (node: string, known: readonly string[]) => `there is no node ${node}; use one of: ${known.join(', ')}`,
+    noShard: (shard: string, known: readonly string[]) => `there is no shard ${shard}; use one of: ${known.join(', ')}`,
+    leaderOfWhichShard: (shards: readonly string[]) =>
+      `each shard has its own leader; write one of: ${shards.map((shard) => `leader:${shard}`).join(', ')}`,
     notAClient: (node: string, clients: readonly string[]) =>
       `${node} is not a client; use one of: ${clients.join(', ')}`,
     forServers: (client: string, command: string, server: string) =>

@@ -1,11 +1,11 @@
 /** The node code that a protocol imports to replicate its own application with a primary and replicas. */
 import type { Application } from '#model/application.ts';
-import type { Millis } from '#model/protocol.ts';
+import type { Millis, Plain } from '#model/protocol.ts';
 import type { Group, Ready } from '#protocols/kit/node/group.ts';
 import type { OperatorCommand } from './commands.ts';
 import { hasLease, liveReplicas, startWrite } from './commit.ts';
 import { operate } from './operator.ts';
-import { policyOf } from './presets.ts';
+import { majorityOf, policyOf } from './presets.ts';
 import {
   bootServer,
   channelOf,
@@ -16,7 +16,7 @@ import {
   type ServerStep,
 } from './server.ts';
 import { CLUSTER_SETTINGS, OPTIONS, PRESET_SETTING } from './settings.ts';
-import type { Policy, ServerDurable, ServerMessage, ServerState } from './state.ts';
+import type { Policy, ServerDurable, ServerMessage, ServerState, WriteConcern } from './state.ts';
 import { ServerTurn, type Host } from './turn.ts';
 
 type PrimaryReady<E> = Ready<ServerState, ServerMessage, ServerDurable, E>;
@@ -29,13 +29,22 @@ export interface PrimaryGroup<S, E> extends Group<ServerState, ServerMessage, Se
 /** These options concern the standalone protocol's clients. */
 const CLIENT_OPTIONS: readonly string[] = ['wtimeout', 'readConcern', 'statement_timeout', 'replica-serve-stale-data'];
 
+/** Waits until a majority has synced the write, or all the connected replicas if there are too few of them. */
+function majorityConcern({ peers, policy: { members } }: ServerState): WriteConcern {
+  const connected = Object.values(peers).filter((peer) => peer.connected).length;
+  const replicas = Math.min(majorityOf(members) - 1, connected);
+  return { fsync: true, replicas, level: 'synced', among: members, pick: 'any', timeout: null };
+}
+
 /**
  * The first of `env.servers` starts as the primary. With `failover=monitor`, the last is the monitor and has no data.
- * `fixed` overrides what the preset's product would do.
+ * `fixed` overrides what the preset's product would do. With asynchronous replication, the commands that
+ * `isSynchronous` selects still wait for replicas, like a transaction that sets its own `synchronous_commit`.
  */
 export function primaryGroup<S extends object, E>(
   given: Application<S, E>,
   fixed: Partial<Pick<Policy, 'copiesAutomatically'>> = {},
+  isSynchronous: (command: Plain) => boolean = () => false,
 ): PrimaryGroup<S, E> {
   // The embedder acknowledges a command when it is applied, so the primary applies it only after the wait.
   const groupPolicy: Host['policy'] = (cluster) => ({ ...policyOf(cluster), ...fixed, hidesWaiting: true });
@@ -58,7 +67,8 @@ export function primaryGroup<S extends object, E>(
     step(group, input) {
       if (input.type !== 'propose') return run((host) => stepServer(group, input, host));
       return inTurn(group, input.clock, (turn) => {
-        const { concern, minReplicas } = group.policy;
+        const { concern: usual, minReplicas } = group.policy;
+        const concern = usual.replicas === 0 && isSynchronous(input.command) ? majorityConcern(group) : usual;
         if (group.role === 'primary' && hasLease(turn) && (minReplicas === 0 || liveReplicas(turn) >= minReplicas))
           startWrite(turn, input.command, null, 0, concern);
       });

@@ -1,43 +1,116 @@
 /**
- * The monitor keeps the latest complete backup on its disk. Each shard's part is one state of its log, but the parts are
- * not from the same instant. A restart abandons a backup and resumes a restore.
+ * The monitor's side of backups, restores and deletions. The shards are copied at different instants, so a backup then
+ * fetches the changes that they have made since, and rolls every copy forward to one version. Versions follow the
+ * leaders' clocks, so this is the whole store at one instant as long as those clocks agree.
  */
-import type { MonitorTurn } from './monitor-state.ts';
-import { startTransfer } from './transfers.ts';
-import type { Parcel } from './wire.ts';
+import { ruleOn, type Millis } from '#model/protocol.ts';
+import { isChunkKey, ownerOf } from './layout.ts';
+import { lastVersionAt, timeOfVersion } from './machine-state.ts';
+import type { Backup, MonitorState, MonitorTurn } from './monitor-state.ts';
+import type { StoreRule } from './notes.ts';
+import { storeConfig } from './settings.ts';
+import { CACHE } from './topology.ts';
+import { askAllShards } from './transfers.ts';
+import type { Change, Entry } from './wire.ts';
+
+const CONSISTENT_BACKUP: StoreRule = 'consistent-backup';
+const BACKUPS_KEPT = 10;
+
+const isContinuous = ({ env }: MonitorState): boolean => storeConfig(env).backup === 'continuous';
+const countKeys = (entries: readonly Entry[]): number => entries.filter(([key]) => !isChunkKey(key)).length;
+const latestVersion = ({ replies }: MonitorState): number => Math.max(...replies.map(({ version }) => version));
+
+function replay(base: readonly Entry[], changes: readonly Change[]): readonly Entry[] {
+  const table = new Map(base);
+  for (const { entries } of changes) {
+    for (const [key, value] of entries) {
+      if (value === null) table.delete(key);
+      else table.set(key, value);
+    }
+  }
+  return [...table];
+}
 
 export function beginBackup(turn: MonitorTurn): void {
+  turn.state.cut = lastVersionAt(turn.clock);
+  askAllShards(turn, (task) => ({ op: 'backup', task }));
+}
+
+export function onCopied(turn: MonitorTurn): void {
   const { state } = turn;
-  const { tasks, layout } = state.disk;
-  turn.save({ tasks: tasks + 1 });
-  state.collected = Array.from({ length: layout.shards }, () => null);
-  for (let shard = 0; shard < layout.shards; shard++) startTransfer(turn, shard, shard, { op: 'backup' });
+  state.base = state.replies.flatMap(({ entries }) => entries!);
+  beginArchive(turn, Math.max(state.cut, latestVersion(state)));
 }
 
-export function onBackedUp(turn: MonitorTurn, shard: number, parcel: Parcel): void {
+export function beginArchive(turn: MonitorTurn, version = lastVersionAt(turn.clock)): void {
   const { state } = turn;
-  state.collected = state.collected.with(shard, parcel);
-  if (state.transfers.length > 0) return;
-  const parcels = state.collected.filter((one) => one !== null);
-  turn.save({ backup: { layout: state.disk.layout.version, parcels } });
-  turn.note('ends-backup', { count: parcels.reduce((sum, { items }) => sum + items.length, 0) });
+  const after = state.disk.archive.through;
+  state.cut = Math.max(version, after);
+  askAllShards(turn, (task) => ({ op: 'archive', task, after, upTo: state.cut }));
 }
 
-export function beginRestore(turn: MonitorTurn): void {
-  const { backup, layout, tasks } = turn.state.disk;
-  if (backup?.layout !== layout.version) return turn.note('no-usable-backup', { hasBackup: backup !== null });
-  turn.save({ tasks: tasks + 1, isRestoring: true });
-  resumeRestore(turn);
+/** This also completes a backup, if one is in progress. */
+export function onArchived(turn: MonitorTurn): void {
+  const { state } = turn;
+  const { base, cut, disk, env } = state;
+  // A key keeps its order of versions when it moves to another shard.
+  const changes = state.replies.flatMap((reply) => reply.changes!).sort((a, b) => a.version - b.version);
+  const entries = base !== null && ruleOn(env, CONSISTENT_BACKUP) ? replay(base, changes) : base;
+  const backups = entries === null ? disk.backups : [...disk.backups, { version: cut, entries }].slice(-BACKUPS_KEPT);
+  const isNeeded = (segment: readonly Change[]) => (segment.at(-1)?.version ?? 0) > backups[0]!.version;
+  const segments = isContinuous(state) ? [...disk.archive.segments, changes].filter(isNeeded) : [];
+  turn.save({ backups, archive: { through: cut, segments } });
+  state.base = null;
+  if (entries === null) turn.note('archives-log', { count: changes.length, time: timeOfVersion(cut) });
+  else turn.note('ends-backup', { count: countKeys(entries), time: timeOfVersion(cut) });
 }
 
-export function resumeRestore(turn: MonitorTurn): void {
-  const { backup, tasks: task, isRestoring } = turn.state.disk;
-  if (!isRestoring) return;
-  backup!.parcels.forEach((parcel, shard) => startTransfer(turn, shard, shard, { op: 'restore', task, parcel }));
+/** True if the restore needs changes that the shards have not yet sent. */
+export function needsArchive({ state, clock }: MonitorTurn, to: Millis | null): boolean {
+  return to !== null && to <= clock && isContinuous(state) && lastVersionAt(to) > state.disk.archive.through;
+}
+
+/** Version 0 is the empty store from which the archive starts, and not a backup that anyone has made. */
+function recoveryPoint(state: MonitorState, to: Millis | null): Backup | undefined {
+  const { backups, archive } = state.disk;
+  if (to === null) return backups.findLast(({ version }) => version > 0);
+  const cut = lastVersionAt(to);
+  const base = backups.findLast(({ version }) => version <= cut);
+  if (base === undefined || !isContinuous(state)) return base;
+  const changes = archive.segments.flat().filter(({ version }) => version > base.version && version <= cut);
+  return { version: cut, entries: replay(base.entries, changes) };
+}
+
+/** Each key goes to the shard that owns it now, which may not be the one that it was copied from. */
+export function beginRestore(turn: MonitorTurn, to: Millis | null): void {
+  const { state, clock } = turn;
+  const { layout, backups } = state.disk;
+  if (to !== null && to > clock) return turn.note('no-usable-backup', { reason: 'future' });
+  const point = recoveryPoint(state, to);
+  if (point === undefined)
+    return turn.note('no-usable-backup', { reason: to === null || backups.length === 0 ? 'none' : 'too-early' });
+  const { version: after, entries: all } = point;
+  state.cut = after;
+  turn.note('begins-restore', { count: countKeys(all), time: timeOfVersion(after) });
+  askAllShards(turn, (task, shard) => {
+    return { op: 'restore', task, after, entries: all.filter(([key]) => ownerOf(layout, key) === shard) };
+  });
 }
 
 export function onRestored(turn: MonitorTurn): void {
-  if (turn.state.transfers.length > 0) return;
-  turn.save({ isRestoring: false });
-  turn.note('ends-restore', {});
+  turn.note('ends-restore', { time: timeOfVersion(turn.state.cut) });
+  invalidateCache(turn, turn.state.cut);
+}
+
+export function onDeleted(turn: MonitorTurn, pattern: string): void {
+  turn.note('deletes-keys', { pattern });
+  invalidateCache(turn, latestVersion(turn.state));
+}
+
+function invalidateCache(turn: MonitorTurn, after: number): void {
+  const { state } = turn;
+  if (!storeConfig(state.env).cache) return;
+  const flush = { type: 'Flush', task: state.disk.tasks, after, upTo: latestVersion(state) } as const;
+  turn.save({ flush });
+  turn.send(CACHE, flush);
 }

@@ -2,11 +2,12 @@
 import { withField } from '#base/copies.ts';
 import { valuesOf, withoutValue, withValue } from '#base/sorted-map.ts';
 import type { NodeId } from '#model/protocol.ts';
-import { ownerOf, slotOf } from './layout.ts';
+import { responseTo, type LoadResponse } from '#protocols/load/node/wire.ts';
+import { isChunkKey, ownerOf, slotOf } from './layout.ts';
 import type { Job, RouterTurn } from './router-state.ts';
 import { storeConfig } from './settings.ts';
 import { CACHE, shardName, topologyOf } from './topology.ts';
-import { SENDERS, type Call, type KeyCommand } from './wire.ts';
+import { SENDERS, type Call, type Item, type KeyCommand } from './wire.ts';
 
 /** How often a router looks for overdue calls, and how long it pauses while a shard has no leader. */
 export const RESEND_INTERVAL_MS = 25;
@@ -18,7 +19,7 @@ const AVOID_MS = 2_000;
 /** Keeps a step within `LIMITS.effects`. */
 const MOST_RESENDS = 300;
 
-function newCall({ state }: RouterTurn, request: Job['request'], command: KeyCommand): Call {
+export function newCall({ state }: RouterTurn, request: Job['request'], command: KeyCommand): Job['call'] {
   const { id, user, sequence, attempt, deadline } = request;
   return { type: 'Call', id, tag: (state.tag += SENDERS), user, sequence, attempt, deadline, command };
 }
@@ -64,7 +65,7 @@ function pickCopy({ state, clock }: RouterTurn, shard: number, offset: number): 
 function send(turn: RouterTurn, job: Pick<Job, 'from' | 'request' | 'call' | 'sends' | 'inDoubt'>): Job {
   const { state, clock } = turn;
   const { from, request, call, sends, inDoubt } = job;
-  const shard = ownerOf(state.layout, request.payload.key);
+  const shard = ownerOf(state.layout, call.command.key);
   const to = isLocalRead(turn, call)
     ? pickCopy(turn, shard, Math.floor(call.tag / SENDERS) + sends)
     : state.leaders[shard]!;
@@ -77,6 +78,18 @@ function send(turn: RouterTurn, job: Pick<Job, 'from' | 'request' | 'call' | 'se
 
 export function endCall({ state }: RouterTurn, { call }: Job): void {
   state.jobs = withoutValue(state.jobs, call.tag);
+}
+
+export function respond(turn: RouterTurn, job: Job, status: LoadResponse['status'], item: Item | null): void {
+  endCall(turn, job);
+  turn.send(job.from, responseTo(job.request, turn.state.env.self, status, item));
+}
+
+/** Ends a successful request, and gives its result to the cache. */
+export function respondWith(turn: RouterTurn, job: Job, item: Item | null): void {
+  const { key } = job.request.payload;
+  if (job.to !== CACHE && storeConfig(turn.state.env).cache) turn.send(CACHE, { type: 'Fill', key, item });
+  respond(turn, job, 'ok', item);
 }
 
 /** Sends a rejected call again: at once if there is a better place to try, but never in a tight loop. */
@@ -100,7 +113,7 @@ export function resendOverdue(turn: RouterTurn): void {
   for (const job of valuesOf(state.jobs)) {
     if (job.request.deadline <= clock) {
       endCall(turn, job);
-      expired += 1;
+      if (!isChunkKey(job.call.command.key)) expired += 1;
     } else if (job.due > clock || resent >= MOST_RESENDS) continue;
     else if (job.to === CACHE) {
       state.avoided = withField(state.avoided, CACHE, clock + AVOID_MS);

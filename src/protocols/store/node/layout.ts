@@ -35,6 +35,18 @@ const membersOf = (shards: number) => namesOf(shards).map((name) => member(name)
 
 const slots = built(directory, membersOf(1), { shards: DIRECTORY_SLOTS });
 
+/** A user's key cannot contain a space. */
+const CHUNK_PREFIX = 'chunk ';
+
+export const chunkKey = (hash: string): string => CHUNK_PREFIX + hash;
+export const isChunkKey = (key: string): boolean => key.startsWith(CHUNK_PREFIX);
+
+/** Hashes are uniform, so they are split into as many equal ranges as the users' keys have. */
+function rangeOfKey(bounds: readonly string[], key: string): number {
+  if (!isChunkKey(key)) return rangeOf(bounds, key);
+  return Math.floor((Number.parseInt(key.slice(CHUNK_PREFIX.length).slice(0, 4), 16) * bounds.length) / 0x1_0000);
+}
+
 export function slotOf(key: string): number {
   return slots.position(key);
 }
@@ -76,7 +88,7 @@ function nextTable({ sharding, bounds, table }: Layout, shards: number, loads: r
 
 const lookupOf = cachedPerObject(({ sharding, shards, bounds, table }: Layout) => {
   const known = new Map<string, number>();
-  if (sharding === 'range') return { known, find: (key: string) => table[rangeOf(bounds, key)]! };
+  if (sharding === 'range') return { known, find: (key: string) => table[rangeOfKey(bounds, key)]! };
   if (sharding === 'directory') return { known, find: (key: string) => table[slotOf(key)]! };
   const placement = built(sharding === 'hash' ? mod : ring, membersOf(shards));
   return { known, find: (key: string) => placement.assign([key])[0]! };

@@ -1,11 +1,11 @@
 /** The replicated log of a shard, for each value of `replication`. */
-import type { Env } from '#model/protocol.ts';
+import type { Env, Plain } from '#model/protocol.ts';
 import type { Group } from '#protocols/kit/node/group.ts';
 import { multiPaxosGroup } from '#protocols/multi-paxos/node/group.ts';
 import { primaryGroup } from '#protocols/primary-backup/node/group.ts';
 import { raftGroup } from '#protocols/raft/node/group.ts';
 import { zabGroup } from '#protocols/zab/node/group.ts';
-import type { Machine, Restored } from './machine-state.ts';
+import type { Batch, Machine, ShardEvent } from './machine-state.ts';
 import { shardApplication } from './machine.ts';
 import { hasPrimaries, storeConfig, type Replication, type StoreConfig } from './settings.ts';
 import { MONITOR, topologyOf } from './topology.ts';
@@ -15,12 +15,17 @@ export interface LogDisk {
   readonly kind: 'server';
 }
 
-export type ShardLog = Group<unknown, unknown, LogDisk, Machine, Restored>;
+export type ShardLog = Group<unknown, unknown, LogDisk, Machine, ShardEvent>;
 
 /** ZAB elects a new leader when an epoch's counter is full, so the store uses the longest epochs that a zxid allows. */
 const ZAB_COUNTER_LIMIT = 99_998;
 
-const primary = primaryGroup(shardApplication, { copiesAutomatically: true });
+const SYNCHRONOUS: readonly string[] = ['hand-over', 'install', 'restore', 'delete-keys'];
+
+/** Even an asynchronous primary waits for replicas after these commands, because undoing one would leave keys with two owners or none. */
+const isSynchronous = (batch: Plain): boolean => (batch as Batch).commands.some(({ op }) => SYNCHRONOUS.includes(op));
+
+const primary = primaryGroup(shardApplication, { copiesAutomatically: true }, isSynchronous);
 
 const LOGS: { readonly [replication in Replication]: unknown } = {
   raft: raftGroup(shardApplication, [], { piggybackCommits: true }),

@@ -1,9 +1,9 @@
 /** The state that the copies of a shard replicate, and the entries of their log. */
 import { EMPTY_MAP, type PersistentMap } from '#base/persistent-map.ts';
 import { EMPTY_SORTED, type SortedMap } from '#base/sorted-map.ts';
-import type { Draft, Millis, OpId } from '#model/protocol.ts';
-import type { History } from './notes.ts';
-import type { Command, Item, Move, Parcel, Receipt } from './wire.ts';
+import type { Draft, Millis, NodeId, OpId } from '#model/protocol.ts';
+import type { History, StoreClaims } from './notes.ts';
+import type { Change, Chunk, Command, Item, Move, Parcel, Receipt } from './wire.ts';
 
 /** Versions follow the leader's clock, so that a new leader does not reuse those of writes that it has missed. */
 const VERSIONS_PER_MS = 100;
@@ -22,13 +22,15 @@ export type Batch = {
 /** The results of the writes that one client may still retry, by request number. It has ended all before `oldest`. */
 export type Session = { readonly oldest: number; readonly receipts: SortedMap<Receipt> };
 
-/** The monitor's latest restore, and the versions that it has undone. It is also the state machine's only event. */
-export type Restored = { readonly task: number; readonly after: number; readonly upTo: number };
+/** Every copy reports these events as claims. */
+export type ShardEvent = { [C in 'restores' | 'deletes']: { readonly claim: C; readonly with: StoreClaims[C] } }[
+  | 'restores'
+  | 'deletes'];
 
 export interface Machine {
   readonly items: PersistentMap<Item>;
-  /** By the client's index. */
-  readonly sessions: { readonly [client: string]: Session };
+  readonly chunks: PersistentMap<Chunk>;
+  readonly sessions: { readonly [client: NodeId]: Session };
   readonly leases: PersistentMap<{ readonly holder: OpId; readonly token: number; readonly until: Millis }>;
   /** The latest version or fencing token. */
   readonly version: number;
@@ -39,13 +41,21 @@ export interface Machine {
   readonly awaited: readonly number[];
   /** What this shard has handed to each shard in that move. It is kept in case the monitor asks again. */
   readonly parcels: readonly Parcel[];
-  readonly restored: Restored | null;
+  /** The changes that the monitor may still ask for, by version. Without continuous backup, it only grows during a backup. */
+  readonly journal: SortedMap<Change>;
+  readonly isBackingUp: boolean;
+  /** The latest `RecoveryCommand.task`, and that of the latest restore. */
+  readonly task: number;
+  readonly generation: number;
+  /** The versions that this shard's latest restore has undone. Only the checks read it. */
+  readonly restored: { readonly after: number; readonly upTo: number } | null;
 }
 
 export const NEW_SESSION: Session = { oldest: 0, receipts: EMPTY_SORTED };
 
 export const EMPTY_MACHINE: Machine = {
   items: EMPTY_MAP,
+  chunks: EMPTY_MAP,
   sessions: {},
   leases: EMPTY_MAP,
   version: 0,
@@ -53,8 +63,15 @@ export const EMPTY_MACHINE: Machine = {
   move: null,
   awaited: [],
   parcels: [],
+  journal: EMPTY_SORTED,
+  isBackingUp: false,
+  task: 0,
+  generation: 0,
   restored: null,
 };
+
+export const timeOfVersion = (version: number): Millis => Math.floor(version / VERSIONS_PER_MS);
+export const lastVersionAt = (time: Millis): number => (time + 1) * VERSIONS_PER_MS - 1;
 
 export function nextVersion(machine: Draft<Machine>, { now }: Batch): number {
   return (machine.version = Math.max(machine.version + 1, Math.floor(now) * VERSIONS_PER_MS));

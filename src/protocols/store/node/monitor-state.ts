@@ -4,7 +4,7 @@ import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { Layout } from './layout.ts';
 import type { LogDisk } from './logs.ts';
 import type { StoreNotes } from './notes.ts';
-import type { Call, Message, Move, Parcel } from './wire.ts';
+import type { Call, Change, Done, Entry, Flush, Message, Move } from './wire.ts';
 
 /** What the monitor has concluded from its pings. It can be wrong. */
 export interface Belief {
@@ -20,11 +20,21 @@ export interface MonitorDisk {
   readonly layout: Layout;
   /** The change of layout that is in progress. */
   readonly move: Move | null;
-  /** Counts the moves, backups and restores. Only one is in progress at a time. */
+  /** The commands to run. The first one is in progress. */
+  readonly queue: readonly MonitorCommand[];
+  /** Counts the rounds of calls to the shards. */
   readonly tasks: number;
-  /** One parcel per shard, and the version of the layout that they belong to. */
-  readonly backup: { readonly layout: number; readonly parcels: readonly Parcel[] } | null;
-  readonly isRestoring: boolean;
+  /** Oldest first. With continuous backup, the empty store at version 0 is the first one. */
+  readonly backups: readonly Backup[];
+  /** With continuous backup, all changes from the oldest backup up to the version `through`, in order. */
+  readonly archive: { readonly through: number; readonly segments: readonly (readonly Change[])[] };
+  readonly flush: Flush | null;
+}
+
+/** The whole store after all changes up to this version. */
+export interface Backup {
+  readonly version: number;
+  readonly entries: readonly Entry[];
 }
 
 export interface Transfer {
@@ -32,10 +42,13 @@ export interface Transfer {
   readonly call: Call;
 }
 
-/** `add-shards 3`. `rebalance` adds none. */
+/** `rebalance` adds no shards. A restore without a time uses the latest backup. */
 export type MonitorCommand =
   | { readonly op: 'add-shards'; readonly count: number }
-  | { readonly op: 'backup' | 'restore' };
+  | { readonly op: 'backup' }
+  | { readonly op: 'archive' }
+  | { readonly op: 'restore'; readonly to: Millis | null }
+  | { readonly op: 'delete-keys'; readonly pattern: string };
 
 export interface MonitorState {
   readonly kind: 'server';
@@ -45,10 +58,13 @@ export interface MonitorState {
   /** Its member of each shard's primary-backup group. It has none if the shards elect their own leaders. */
   readonly logs: readonly unknown[];
   readonly disk: MonitorDisk;
-  /** The task's calls that have no reply yet. */
+  /** The current round's calls that have no reply yet, and the replies so far. */
   readonly transfers: readonly Transfer[];
-  /** The parts of the latest backup that have arrived. */
-  readonly collected: readonly (Parcel | null)[];
+  readonly replies: readonly Done[];
+  /** The version that the current backup, archiving or restore is for. */
+  readonly cut: number;
+  /** The shards' copies for the current backup, before they are rolled forward to `cut`. */
+  readonly base: readonly Entry[] | null;
   /** With a directory, the recent calls per slot. */
   readonly loads: readonly number[];
 }

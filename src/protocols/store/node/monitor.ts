@@ -8,15 +8,14 @@ import { errorSentence } from '#model/sentence.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import type { GroupInput, Ready } from '#protocols/kit/node/group.ts';
 import { timerName } from '#protocols/kit/node/timer-name.ts';
-import { beginBackup, beginRestore, onBackedUp, onRestored, resumeRestore } from './backups.ts';
 import { initialLayout } from './layout.ts';
 import { logEnv, logOf, type LogDisk } from './logs.ts';
 import { MonitorTurn, type MonitorCommand, type MonitorDisk, type MonitorState } from './monitor-state.ts';
-import { addShards, beginMove, onMoved } from './rebalancing.ts';
 import { hasPrimaries, storeConfig } from './settings.ts';
-import { BALANCER, shardName, shardOfNode, topologyOf } from './topology.ts';
+import { beginTask, enqueueTask, onTransferReply } from './tasks.ts';
+import { BALANCER, CACHE, shardName, shardOfNode, topologyOf } from './topology.ts';
 import { sendTransfer } from './transfers.ts';
-import type { Message, Reply } from './wire.ts';
+import type { Message } from './wire.ts';
 
 /** The share of a slot's load that is remembered from one ping to the next. */
 const LOAD_MEMORY = 0.9;
@@ -38,18 +37,33 @@ export function monitorCode(parse: Parser): NodeCode<MonitorState, Message, Moni
 }
 
 function bootMonitor(env: Env, found: MonitorDisk | null, clock: Millis) {
-  const groups = hasPrimaries(storeConfig(env)) ? topologyOf(env.config).shards : [];
-  const noTasks = { layout: initialLayout(env.config), move: null, tasks: 0, backup: null, isRestoring: false };
-  const disk = found ?? { kind: 'server', logs: groups.map(() => null), ...noTasks };
+  const { backup, backupInterval, archiveInterval, pingInterval } = storeConfig(env);
+  const disk = found ?? emptyDisk(env);
   const others = env.servers.filter((node) => node !== env.self);
   const beliefs = Object.fromEntries(others.map((node) => [node, { isUp: true, heard: clock, epoch: null }]));
-  const memory = { beliefs, logs: disk.logs, transfers: [], collected: [], loads: [] };
+  const memory = { beliefs, logs: disk.logs, transfers: [], replies: [], cut: 0, base: null, loads: [] };
   const turn = new MonitorTurn({ kind: 'server', role: 'monitor', env, disk, ...memory }, clock);
   disk.logs.forEach((log, shard) => adopt(turn, shard, logOf(env).boot(logEnv(env, shard), log, clock)));
-  beginMove(turn);
-  resumeRestore(turn);
-  turn.setTimer('ping', storeConfig(env).pingInterval);
+  beginTask(turn);
+  turn.setTimer('ping', pingInterval);
+  if (backup !== 'none') turn.setTimer('backup', backupInterval);
+  if (backup === 'continuous') turn.setTimer('archive', archiveInterval);
   return turn.end();
+}
+
+function emptyDisk(env: Env): MonitorDisk {
+  const config = storeConfig(env);
+  return {
+    kind: 'server',
+    logs: hasPrimaries(config) ? topologyOf(env.config).shards.map(() => null) : [],
+    layout: initialLayout(env.config),
+    move: null,
+    queue: [],
+    tasks: 0,
+    backups: config.backup === 'continuous' ? [{ version: 0, entries: [] }] : [],
+    archive: { through: 0, segments: [] },
+    flush: null,
+  };
 }
 
 function onCommand(turn: MonitorTurn, text: string, parse: Parser): void {
@@ -59,21 +73,15 @@ function onCommand(turn: MonitorTurn, text: string, parse: Parser): void {
   } catch (error) {
     return turn.note('monitor-rejects-command', { text, why: errorSentence(error) });
   }
-  if (turn.state.transfers.length > 0) turn.note('monitor-busy', {});
-  else if (command.op === 'add-shards') addShards(turn, command.count);
-  else if (command.op === 'backup') beginBackup(turn);
-  else beginRestore(turn);
+  if (!enqueueTask(turn, command)) turn.note('monitor-busy', { count: turn.state.disk.queue.length });
+  else if (turn.state.disk.queue.length > 1) turn.note('queues-command', { text });
 }
 
-function onTransferReply(turn: MonitorTurn, { tag, outcome }: Reply): void {
-  const { state } = turn;
-  const transfer = state.transfers.find(({ call }) => call.tag === tag);
-  if (transfer === undefined || outcome.status !== 'done') return;
-  state.transfers = state.transfers.filter((other) => other !== transfer);
-  const { op } = transfer.call.command;
-  if (op === 'backup') onBackedUp(turn, transfer.shard, outcome.parcels[0]!);
-  else if (op === 'restore') onRestored(turn);
-  else onMoved(turn, transfer.shard, outcome.parcels);
+/** A turn is skipped while the previous one is still waiting. */
+function onSchedule(turn: MonitorTurn, op: 'backup' | 'archive'): void {
+  const { env, disk } = turn.state;
+  if (!disk.queue.some((task) => task.op === op)) enqueueTask(turn, { op });
+  turn.setTimer(op, storeConfig(env)[`${op}Interval`]);
 }
 
 function onMessage(turn: MonitorTurn, from: NodeId, message: Message): void {
@@ -90,8 +98,9 @@ function onMessage(turn: MonitorTurn, from: NodeId, message: Message): void {
 /** A group's timer has its shard in the name, as in `election:s2`. */
 function onTimer(turn: MonitorTurn, name: string): void {
   const [timer = '', shard] = name.split(':');
-  if (shard === undefined) ping(turn);
-  else stepLog(turn, Number(shard.slice(1)) - 1, { type: 'timer', timer, clock: turn.clock });
+  if (shard !== undefined) stepLog(turn, Number(shard.slice(1)) - 1, { type: 'timer', timer, clock: turn.clock });
+  else if (timer === 'backup' || timer === 'archive') onSchedule(turn, timer);
+  else ping(turn);
 }
 
 function hear(turn: MonitorTurn, node: NodeId, epoch: number | null): void {
@@ -115,6 +124,7 @@ function ping(turn: MonitorTurn): void {
     );
   }
   state.loads = state.loads.map((load) => load * LOAD_MEMORY);
+  if (state.disk.flush !== null) turn.send(CACHE, state.disk.flush);
   for (const transfer of state.transfers) sendTransfer(turn, transfer);
   turn.setTimer('ping', pingInterval);
 }

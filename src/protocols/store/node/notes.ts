@@ -2,8 +2,14 @@
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
+import type { Item } from './wire.ts';
 
-export type StoreRule = 'apply-once' | 'wait-for-moved-keys';
+export type StoreRule =
+  | 'apply-once'
+  | 'wait-for-moved-keys'
+  | 'check-fencing-token'
+  | 'count-references'
+  | 'consistent-backup';
 
 export const SOURCES = {
   routing: 'Raft §6.2',
@@ -12,12 +18,24 @@ export const SOURCES = {
   batching: 'Raft §10.2.2',
   moves: 'MongoDB: balancer',
   locks: 'Chubby §2.4',
-  snapshots: 'Raft §5.1',
+  chunks: 'Ceph deduplication',
+  backups: 'PostgreSQL continuous archiving',
   overload: 'Site Reliability Engineering, ch. 21',
 } as const;
 
 const note = noteTable<
-  { id: OpId; key: string; shard: string; target: string; text: string; why: Sentence; to: NodeId; node: NodeId },
+  {
+    id: OpId;
+    key: string;
+    chunk: string;
+    pattern: string;
+    shard: string;
+    target: string;
+    text: string;
+    why: Sentence;
+    to: NodeId;
+    node: NodeId;
+  },
   StoreRule
 >();
 
@@ -33,16 +51,23 @@ export const STORE_NOTES = {
   'answers-batch': note<'count'>(SOURCES.batching),
   'cache-hit': note<'id' | 'key'>(SOURCES.reads),
   'cache-miss': note<'id' | 'key'>(SOURCES.reads),
-  'write-fenced': notable(note<'id' | 'key'>(SOURCES.locks)),
+  'cache-flushed': note<'count'>(SOURCES.backups),
+  'write-fenced': notable(note<'id' | 'key'>(SOURCES.locks, 'check-fencing-token')),
+  'stores-chunk': note<'id' | 'key', { wasStored: boolean }>(SOURCES.chunks),
+  'chunk-missing': notable(note<'id' | 'key' | 'chunk'>(SOURCES.chunks, 'count-references')),
   'suspects-node': notable(note<'node' | 'silence'>(SOURCES.routing)),
   'hears-node-again': notable(note<'node'>(SOURCES.routing)),
   'begins-move': notable(note<'before' | 'after'>(SOURCES.moves)),
   'moves-keys': note<'count' | 'shard' | 'target'>(SOURCES.moves, 'wait-for-moved-keys'),
   'ends-move': notable(note<'after'>(SOURCES.moves)),
-  'monitor-busy': notable(note(SOURCES.moves)),
-  'ends-backup': notable(note<'count'>(SOURCES.snapshots)),
-  'ends-restore': notable(note(SOURCES.snapshots)),
-  'no-usable-backup': notable(note<never, { hasBackup: boolean }>(SOURCES.snapshots)),
+  'queues-command': note<'text'>(SOURCES.moves),
+  'monitor-busy': notable(note<'count'>(SOURCES.moves)),
+  'ends-backup': notable(note<'count' | 'time'>(SOURCES.backups, 'consistent-backup')),
+  'archives-log': note<'count' | 'time'>(SOURCES.backups),
+  'begins-restore': notable(note<'count' | 'time'>(SOURCES.backups)),
+  'ends-restore': notable(note<'time'>(SOURCES.backups)),
+  'no-usable-backup': notable(note<never, { reason: 'none' | 'too-early' | 'future' }>(SOURCES.backups)),
+  'deletes-keys': notable(note<'pattern'>(SOURCES.backups)),
   'too-few-spares': notable(note<'count'>(SOURCES.moves)),
   'monitor-rejects-command': notable(note<'text' | 'why'>(SOURCES.moves)),
 };
@@ -55,6 +80,10 @@ export type History = { readonly [tenure: string]: number };
 export interface StoreClaims {
   /** A leader starts to serve its shard, with the writes in `history`. */
   'takes-over': { shard: number; epoch: number; tenure: string; history: History };
-  /** A restore has undone the shard's writes with these versions. Every copy reports it. */
-  restores: { shard: number; after: number; upTo: number };
+  /** The shard has returned to version `after`, and undone its changes up to `upTo`. It now has `items`. Every copy reports it. */
+  restores: { shard: number; task: number; after: number; upTo: number; items: readonly (readonly [string, Item])[] };
+  /** An operator has deleted these keys, in the change with this version. Every copy reports it. */
+  deletes: { shard: number; task: number; version: number; keys: readonly string[] };
+  /** A router could not read the file under `key`, because one of its chunks is gone. */
+  'chunk-missing': { id: OpId; key: string; chunk: string };
 }

@@ -5,7 +5,7 @@
 import { nextLayout } from './layout.ts';
 import type { MonitorTurn } from './monitor-state.ts';
 import { shardName, topologyOf } from './topology.ts';
-import { startTransfer } from './transfers.ts';
+import { askAllShards, startTransfer } from './transfers.ts';
 import type { Parcel } from './wire.ts';
 
 /** `added` may be 0, which only moves the slots of a directory. */
@@ -13,29 +13,23 @@ export function addShards(turn: MonitorTurn, added: number): void {
   const { env, disk, loads } = turn.state;
   const spares = topologyOf(env.config).shards.length - disk.layout.shards;
   if (added > spares) return turn.note('too-few-spares', { count: spares });
-  const to = nextLayout(disk.layout, disk.layout.shards + added, loads);
-  turn.save({ tasks: disk.tasks + 1, move: { from: disk.layout, to } });
-  turn.note('begins-move', { before: disk.layout.shards, after: to.shards });
-  beginMove(turn);
+  const move = disk.move ?? { from: disk.layout, to: nextLayout(disk.layout, disk.layout.shards + added, loads) };
+  turn.save({ move });
+  turn.note('begins-move', { before: move.from.shards, after: move.to.shards });
+  askAllShards(turn, () => ({ op: 'hand-over', move }));
 }
 
-export function beginMove(turn: MonitorTurn): void {
-  const { move } = turn.state.disk;
-  if (move === null) return;
-  for (let shard = 0; shard < move.from.shards; shard++) startTransfer(turn, shard, shard, { op: 'hand-over', move });
-}
-
-/** Shard `from` has handed over these parcels, or has installed one and returns none. */
-export function onMoved(turn: MonitorTurn, from: number, parcels: readonly Parcel[]): void {
-  const { state } = turn;
-  const move = state.disk.move!;
+export function onHandedOver(turn: MonitorTurn, from: number, parcels: readonly Parcel[]): void {
+  const move = turn.state.disk.move!;
   parcels.forEach((parcel, to) => {
     if (to === from) return;
-    const count = parcel.items.length;
+    const count = parcel.entries.length;
     if (count > 0) turn.note('moves-keys', { count, shard: shardName(from), target: shardName(to) });
     startTransfer(turn, from, to, { op: 'install', move, from, parcel });
   });
-  if (state.transfers.length > 0) return;
-  turn.save({ layout: move.to, move: null });
-  turn.note('ends-move', { after: move.to.shards });
+}
+
+/** The new layout is saved together with the end of the task, so that a crash cannot add the shards twice. */
+export function endMove(turn: MonitorTurn): void {
+  turn.note('ends-move', { after: turn.state.disk.move!.to.shards });
 }

@@ -8,7 +8,7 @@ import type { NodeCode } from '#protocols/kit/node/code.ts';
 import type { Ready } from '#protocols/kit/node/group.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import { logEnv, logOf, type LogDisk } from './logs.ts';
-import type { Batch, Restored } from './machine-state.ts';
+import type { Batch, ShardEvent } from './machine-state.ts';
 import { read } from './machine.ts';
 import type { StoreClaims, StoreNotes } from './notes.ts';
 import { storeConfig } from './settings.ts';
@@ -118,13 +118,13 @@ function propose(turn: ReplicaTurn): void {
 }
 
 /** The tenure is updated first, because a primary that steps down applies entries that no other copy has. */
-function adopt(turn: ReplicaTurn, { group, effects, applied }: Ready<unknown, unknown, LogDisk, Restored>): void {
+function adopt(turn: ReplicaTurn, { group, effects, applied }: Ready<unknown, unknown, LogDisk, ShardEvent>): void {
   const { state } = turn;
   state.log = group;
   for (const effect of effects) turn.perform(effect);
   updateTenure(turn);
   for (const { command, result, events } of applied) {
-    for (const { after, upTo } of events) turn.claim('restores', { shard: state.shard, after, upTo });
+    for (const event of events) turn.claim(event.claim, event.with);
     const place = state.proposed.findIndex(({ name }) => name === (command as Batch).name);
     if (place < 0) continue;
     const { calls } = state.proposed[place]!;

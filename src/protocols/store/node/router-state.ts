@@ -4,14 +4,14 @@ import type { Draft, Env, Millis, NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { LoadRequest } from '#protocols/load/node/wire.ts';
 import type { Layout } from './layout.ts';
-import type { StoreNotes } from './notes.ts';
-import type { Call, Message, Operation } from './wire.ts';
+import type { StoreClaims, StoreNotes } from './notes.ts';
+import type { Call, Item, KeyCommand, Message, Operation } from './wire.ts';
 
 /** A user's request, and the call that the router is making for it. */
 export interface Job {
   readonly from: NodeId;
   readonly request: LoadRequest<Operation>;
-  readonly call: Call;
+  readonly call: Call<KeyCommand>;
   /** Where the call was last sent. */
   readonly shard: number;
   readonly to: NodeId;
@@ -21,6 +21,8 @@ export interface Job {
   /** It waits either for a reply or for the end of a pause, until `due`. */
   readonly isPaused: boolean;
   readonly due: Millis;
+  /** Present while it waits for the calls for a file's chunks. `item` is the file that was read, or null for a write. */
+  readonly file?: { readonly item: Item | null; readonly pending: number; readonly generation: number | null };
 }
 
 export interface RouterState {
@@ -42,15 +44,46 @@ export interface RouterState {
   /** The retry budget, in hundredths of a retry. */
   readonly tokens: number;
   readonly isTimerSet: boolean;
+  /** The chunks that it has put, and those of them that their shard already had. */
+  readonly chunksPut: number;
+  readonly duplicateChunks: number;
 }
 
 /** Listing the fields is faster than a spread. */
 function draftOf(state: RouterState): Draft<RouterState> {
-  const { kind, role, env, tag, jobs, layout, loads, leaders, avoided, tokens, isTimerSet } = state;
-  return { kind, role, env, tag, jobs, layout, loads, leaders, avoided, tokens, isTimerSet };
+  const {
+    kind,
+    role,
+    env,
+    tag,
+    jobs,
+    layout,
+    loads,
+    leaders,
+    avoided,
+    tokens,
+    isTimerSet,
+    chunksPut,
+    duplicateChunks,
+  } = state;
+  return {
+    kind,
+    role,
+    env,
+    tag,
+    jobs,
+    layout,
+    loads,
+    leaders,
+    avoided,
+    tokens,
+    isTimerSet,
+    chunksPut,
+    duplicateChunks,
+  };
 }
 
-export class RouterTurn extends NamedTurn<RouterState, Message, never, StoreNotes, 'resend'> {
+export class RouterTurn extends NamedTurn<RouterState, Message, never, StoreNotes, 'resend', StoreClaims> {
   constructor(state: RouterState, clock: Millis) {
     super(state, clock, draftOf(state));
   }

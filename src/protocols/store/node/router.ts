@@ -2,30 +2,43 @@
 import { EMPTY_SORTED, valueAt } from '#base/sorted-map.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
-import { responseTo, type LoadResponse } from '#protocols/load/node/wire.ts';
 import { answerProbe, isProbe } from '#protocols/proxy/node/wire.ts';
 import {
   askCache,
   endCall,
-  nextCall,
   MAX_TOKENS,
   replaceLeader,
   RESEND_INTERVAL_MS,
   resendOverdue,
+  respond,
+  respondWith,
   retryCall,
   startCall,
 } from './calls.ts';
+import { getChunks, onChunkReply, putChunks, releaseChunks } from './files.ts';
 import { initialLayout, ownerOf, type Layout } from './layout.ts';
 import { RouterTurn, type Job, type RouterState } from './router-state.ts';
 import { storeConfig } from './settings.ts';
 import { CACHE, topologyOf } from './topology.ts';
-import type { Item, KeyCommand, Message, Operation, Put, Reply } from './wire.ts';
+import { SENDERS } from './wire.ts';
+import type { CheckFile, Item, KeyCommand, Message, Operation, Outcome, Put, Reply, Result } from './wire.ts';
+
+/** A router that restarts skips this many tags per millisecond, so that no new call is taken for a duplicate. */
+const TAGS_PER_MS = 64;
 
 export const routerCode: NodeCode<RouterState, Message, never> = {
-  boot(env) {
+  boot(env, _disk, clock) {
     const { routers, shards } = topologyOf(env.config);
-    const [tag, leaders] = [routers.indexOf(env.self), shards.map((copies) => copies[0]!)];
-    const idle = { jobs: EMPTY_SORTED, avoided: {}, tokens: MAX_TOKENS, isTimerSet: false };
+    const tag = routers.indexOf(env.self) + Math.max(0, clock) * TAGS_PER_MS * SENDERS;
+    const leaders = shards.map((copies) => copies[0]!);
+    const idle = {
+      jobs: EMPTY_SORTED,
+      avoided: {},
+      tokens: MAX_TOKENS,
+      isTimerSet: false,
+      chunksPut: 0,
+      duplicateChunks: 0,
+    };
     const layout = initialLayout(env.config);
     const loads = layout.sharding === 'directory' ? layout.table.map(() => 0) : [];
     return [{ kind: 'server', role: 'router', env, tag, layout, loads, leaders, ...idle }, []];
@@ -70,7 +83,7 @@ function onRequest(turn: RouterTurn, from: NodeId, request: Job['request']): voi
   if (deadline <= clock) return turn.note('drops-expired-requests', { count: 1 });
   state.tokens = Math.min(MAX_TOKENS, state.tokens + storeConfig(state.env).routerRetryBudget);
   if (payload.op !== 'get' || !askCache(turn, from, request, payload))
-    startCall(turn, from, request, firstCommand(turn, payload));
+    issue(turn, from, request, firstCommand(turn, payload));
 }
 
 function firstCommand({ state }: RouterTurn, operation: Operation): KeyCommand {
@@ -79,50 +92,72 @@ function firstCommand({ state }: RouterTurn, operation: Operation): KeyCommand {
   return storeConfig(state.env).locks === 'none' ? { op: 'get', key } : { op: 'lock', key, holder };
 }
 
-/** Tags start again after a restart, so the id must match too. */
+function issue(turn: RouterTurn, from: NodeId, request: Job['request'], command: KeyCommand): void {
+  if (command.op === 'put' && command.chunks !== undefined) putChunks(turn, from, request, command);
+  else startCall(turn, from, request, command);
+}
+
+/** Ends the job's call and makes the request's next one, which by default starts the request again. */
+function proceed(turn: RouterTurn, job: Job, command = firstCommand(turn, job.request.payload)): void {
+  endCall(turn, job);
+  issue(turn, job.from, job.request, command);
+}
+
+function writeAfterRead(turn: RouterTurn, job: Job, token: number, item: Item | null): void {
+  proceed(turn, job, { ...(job.request.payload as Put), op: 'put', lock: { token, read: item?.version ?? 0 } });
+}
+
+/** A clock that was set back can make a restarted router reuse a tag, so the id must match too. */
 function onReply(turn: RouterTurn, from: NodeId, { id, tag, outcome }: Reply): void {
   const job = valueAt(turn.state.jobs, tag);
   if (job === undefined || job.call.id !== id) return;
+  const { command } = job.call;
+  if (outcome.status === 'not-leader') {
+    replaceLeader(turn, job.shard, from, outcome.leader);
+    retryCall(turn, outcome.mayHaveRun ? job : { ...job, inDoubt: job.inDoubt - 1 }, outcome.leader !== null);
+  } else if (outcome.status === 'wrong-shard') {
+    learnLayout(turn, outcome.layout);
+    retryCall(turn, { ...job, inDoubt: job.inDoubt - 1 }, ownerOf(turn.state.layout, command.key) !== job.shard);
+  } else if (command.op === 'put-chunk' || command.op === 'get-chunk' || command.op === 'release-chunk')
+    onChunkReply(turn, job, command, outcome);
+  else onOutcome(turn, job, outcome);
+}
+
+function onOutcome(turn: RouterTurn, job: Job, outcome: Outcome): void {
+  const { id, command } = job.call;
+  const mayHaveWritten = command.op === 'put' && job.inDoubt > 1;
   switch (outcome.status) {
     case 'ok':
-      return onResult(turn, job, outcome.item);
-    case 'granted': {
-      const lock = { token: outcome.token, read: outcome.item?.version ?? 0 };
-      return nextCall(turn, job, { ...(job.request.payload as Put), op: 'put', lock });
-    }
+      return onResult(turn, job, outcome);
+    case 'granted':
+      return writeAfterRead(turn, job, outcome.token, outcome.item);
     case 'locked':
       return retryCall(turn, job, false);
     case 'fenced':
-      turn.note('write-fenced', { id, key: job.request.payload.key });
-      return nextCall(turn, job, firstCommand(turn, job.request.payload));
+      turn.note('write-fenced', { id, key: command.key });
+      return proceed(turn, job);
     case 'miss':
-      return nextCall(turn, job, firstCommand(turn, job.request.payload));
-    case 'not-leader':
-      replaceLeader(turn, job.shard, from, outcome.leader);
-      return retryCall(turn, outcome.mayHaveRun ? job : { ...job, inDoubt: job.inDoubt - 1 }, outcome.leader !== null);
-    case 'wrong-shard':
-      learnLayout(turn, outcome.layout);
-      return retryCall(
-        turn,
-        { ...job, inDoubt: job.inDoubt - 1 },
-        ownerOf(turn.state.layout, job.request.payload.key) !== job.shard,
-      );
+      return proceed(turn, job);
+    case 'restored':
+      return mayHaveWritten ? respond(turn, job, 'failed', null) : proceed(turn, job);
+    case 'damaged': {
+      const missing = { id, key: command.key, chunk: (command as CheckFile).chunk };
+      turn.note('chunk-missing', missing);
+      turn.claim('chunk-missing', missing);
+      return respond(turn, job, 'failed', null);
+    }
     case 'overloaded':
-      return respond(turn, job, job.call.command.op === 'put' && job.inDoubt > 1 ? 'failed' : 'refused', null);
+      return respond(turn, job, mayHaveWritten ? 'failed' : 'refused', null);
     default:
       return respond(turn, job, 'failed', null);
   }
 }
 
-function onResult(turn: RouterTurn, job: Job, item: Item | null): void {
-  const { payload } = job.request;
-  if (payload.op === 'update' && job.call.command.op === 'get')
-    return nextCall(turn, job, { ...payload, op: 'put', lock: { token: 0, read: item?.version ?? 0 } });
-  if (job.to !== CACHE && storeConfig(turn.state.env).cache) turn.send(CACHE, { type: 'Fill', key: payload.key, item });
-  respond(turn, job, 'ok', item);
-}
-
-function respond(turn: RouterTurn, job: Job, status: LoadResponse['status'], item: Item | null): void {
-  endCall(turn, job);
-  turn.send(job.from, responseTo(job.request, turn.state.env.self, status, item));
+/** The cache holds whole files, so a hit needs no chunks. */
+function onResult(turn: RouterTurn, job: Job, { item, replaced }: Result): void {
+  const { op } = job.request.payload;
+  if (op === 'update' && job.call.command.op === 'get') return writeAfterRead(turn, job, 0, item);
+  if (op === 'get' && item?.chunks !== undefined && job.to !== CACHE) return getChunks(turn, job, item);
+  respondWith(turn, job, item);
+  if (replaced !== undefined) releaseChunks(turn, job, replaced);
 }

@@ -8,8 +8,8 @@ import { PROXY_SETTINGS } from '#protocols/proxy/node/settings.ts';
 export const REPLICATIONS = ['raft', 'multi-paxos', 'zab', 'primary-sync', 'primary-async'] as const;
 export type Replication = (typeof REPLICATIONS)[number];
 
-/** The cost of an event grows with the number of nodes. */
-export const MAX_NODES = 40;
+/** The cost of an event grows with the number of nodes. This is enough for any number of shards, copies and routers without spares. */
+export const MAX_NODES = 72;
 export const MAX_SHARDS = 12;
 export const MAX_COPIES = 5;
 export const MAX_ROUTERS = 6;
@@ -33,6 +33,12 @@ export const OWN_SETTINGS = [
   time('cacheTtl', 10_000, 1),
   choice('locks', ['none', 'unfenced', 'fenced']),
   time('lease', 500, 1),
+  { key: 'deduplication', kind: 'switch', value: false },
+  count('chunksPerFile', 3, 1, 8),
+  count('distinctChunks', 1_000, 1, 1_000_000),
+  choice('backup', ['none', 'snapshots', 'continuous']),
+  count('backupInterval', 10_000, 100, 3_600_000, 'ms'),
+  time('archiveInterval', 1_000, 100),
   time('linger', 10),
   time('diskLatency', 0),
   time('replicationLag', 30, 1),
@@ -57,7 +63,15 @@ export function storeConfig({ config }: Pick<Env, 'config'>): StoreConfig {
   return config as StoreConfig;
 }
 
-const BALANCER_KEYS: readonly string[] = ['algorithm', 'maxConnections', 'responseTimeout', 'check', 'checkInterval'];
+const BALANCER_KEYS: readonly string[] = [
+  'algorithm',
+  'weights',
+  'hashKey',
+  'maxConnections',
+  'responseTimeout',
+  'check',
+  'checkInterval',
+];
 const SHARED_DEFAULTS: Env['config'] = { serviceTime: 1, serviceDistribution: 'exponential', keyDistribution: 'zipf' };
 
 export const STORE_SETTINGS: readonly Setting[] = [
@@ -90,7 +104,6 @@ export interface SettingProblems {
   primaryNeedsReplica(replication: Replication): string;
   timeoutBelowPing(failureTimeout: number, pingInterval: number): string;
   writesNeedCustom(workload: string): string;
-  movesNeedDurability(): string;
   locksNeedUpdates(): string;
   wrongNodes(expected: readonly string[]): string;
 }

@@ -13,7 +13,7 @@ export type ServerState = BalancerState | RouterState | CacheState | StorageStat
 export type State = GeneratorState<Operation> | ServerState;
 export type Durable = GeneratorDurable | LogDisk | MonitorDisk;
 
-export const STORE_TIMERS = ['linger', 'resend', 'ping'] as const;
+export const STORE_TIMERS = ['linger', 'resend', 'ping', 'backup', 'archive', 'disk-sync'] as const;
 
 /** Returns null unless this is the state of a running storage node. */
 export function replicaIn(state: State | null): Replica | null {

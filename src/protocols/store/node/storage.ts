@@ -3,12 +3,14 @@
  * messages take none. A resent call is dropped if the first one is still waiting, before it can occupy the queue.
  */
 import { EMPTY_SORTED, valueAt, withoutValue, withValue, type SortedMap } from '#base/sorted-map.ts';
-import type { Env, Input, Step } from '#model/protocol.ts';
+import type { Env, Input, Millis, Step } from '#model/protocol.ts';
 import type { NodeCode } from '#protocols/kit/node/code.ts';
 import { serviceTime } from '#protocols/load/node/service-time.ts';
 import { workConfig } from '#protocols/load/node/settings.ts';
 import type { Task, Working, WorkRules } from '#protocols/load/node/work-state.ts';
 import { withWork } from '#protocols/load/node/work.ts';
+import { DISK_TIMER, endSync, holdBehindSyncs, type Syncs } from './disk.ts';
+import { isChunkKey } from './layout.ts';
 import type { LogDisk } from './logs.ts';
 import type { StoreNotes } from './notes.ts';
 import { replicaCode, serves, type Replica } from './replica.ts';
@@ -22,20 +24,35 @@ export interface StorageState {
   /** The tags of the calls that have arrived and have no reply yet. */
   readonly unanswered: SortedMap<true>;
   readonly work: Working<Replica, Message>;
+  readonly syncs: Syncs;
 }
 
 type Result = Step<StorageState, Message, LogDisk>;
 
-/** Installing this many moved or restored keys takes as long as one call. */
+/** This many calls for chunks, or moved or restored keys, take as long as one other call. */
 const KEYS_PER_SERVICE_TIME = 10;
 
 /** The monitor's calls go first, because the keys that they move cannot be served in the meantime. */
 function taskOf(call: Call, env: Env): Task {
   const { id, tag, deadline, command } = call;
-  if ('key' in command) return { id, tag, cost: serviceTime(env, call), deadline };
-  const keys = 'parcel' in command ? command.parcel.items.length : 0;
+  if ('key' in command) {
+    const cost = serviceTime(env, call);
+    return { id, tag, cost: isChunkKey(command.key) ? cost / KEYS_PER_SERVICE_TIME : cost, deadline };
+  }
+  const keys =
+    command.op === 'install' ? command.parcel.entries.length : command.op === 'restore' ? command.entries.length : 0;
   const cost = 1_000 * workConfig(env).serviceTime * (1 + keys / KEYS_PER_SERVICE_TIME);
   return { id, tag, cost, deadline, isUrgent: true };
+}
+
+/**
+ * How long the step's synced writes take. ZAB, primary-backup and a Raft leader time the fsync of new entries themselves,
+ * so that leaves Multi-Paxos and Raft's other writes. Raft's `sync` timer means that the leader's fsync has just ended.
+ */
+function syncTime(env: Env, input: Input<Message>): Millis {
+  const { diskLatency, replication } = storeConfig(env);
+  if (diskLatency === 0 || (input.type === 'timer' && input.timer === 'sync')) return 0;
+  return replication === 'raft' || replication === 'multi-paxos' ? diskLatency : 0;
 }
 
 export function storageCode(parse: WorkRules<Replica, Message>['parse']): NodeCode<StorageState, Message, LogDisk> {
@@ -47,11 +64,15 @@ export function storageCode(parse: WorkRules<Replica, Message>['parse']): NodeCo
   return {
     boot(env, disk, clock) {
       const [work, effects] = working.boot(env, disk, clock);
-      return [{ kind: 'server', role: 'storage', env, unanswered: EMPTY_SORTED, work }, effects];
+      return [{ kind: 'server', role: 'storage', env, unanswered: EMPTY_SORTED, work, syncs: [] }, effects];
     },
     step(state: StorageState, input: Input<Message>): Result {
       const { env } = state;
       let { unanswered } = state;
+      if (input.type === 'timer' && input.timer === DISK_TIMER) {
+        const [syncs, released] = endSync(state.syncs, storeConfig(env).diskLatency);
+        return [{ kind: 'server', role: 'storage', env, unanswered, work: state.work, syncs }, released];
+      }
       if (input.type === 'message' && input.message.type === 'Call' && storeConfig(env).dropDuplicates) {
         const { id, tag } = input.message;
         const params: StoreNotes['drops-duplicate-call'] = { id };
@@ -63,7 +84,11 @@ export function storageCode(parse: WorkRules<Replica, Message>['parse']): NodeCo
         if (effect.type !== 'send' || effect.message.type !== 'Replies') continue;
         for (const { tag } of effect.message.replies) unanswered = withoutValue(unanswered, tag);
       }
-      return [{ kind: 'server', role: 'storage', env, unanswered, work }, effects];
+      const latency = syncTime(env, input);
+      if (latency === 0)
+        return [{ kind: 'server', role: 'storage', env, unanswered, work, syncs: state.syncs }, effects];
+      const [syncs, passed] = holdBehindSyncs(state.syncs, effects, latency);
+      return [{ kind: 'server', role: 'storage', env, unanswered, work, syncs }, passed];
     },
   };
 }

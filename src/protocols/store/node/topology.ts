@@ -59,7 +59,6 @@ export function checkSettings(env: Env): void {
   if (servers.length > MAX_NODES) throw settingError('tooManyNodes', servers.length, MAX_NODES);
   if (servers.join() !== env.servers.join()) throw settingError('wrongNodes', servers);
   if (hasPrimaries(config) && config.copies < 2) throw settingError('primaryNeedsReplica', config.replication);
-  if (config.spareShards > 0 && config.replication === 'primary-async') throw settingError('movesNeedDurability');
   if (config.locks !== 'none' && config.workload !== 'ycsb-f') throw settingError('locksNeedUpdates');
   if (config.failureTimeout <= config.pingInterval)
     throw settingError('timeoutBelowPing', config.failureTimeout, config.pingInterval);

@@ -6,7 +6,7 @@ import { SENDERS, type Command } from './wire.ts';
 /** More than there can be shards. */
 const SHARD_TAGS = 32;
 
-/** The data of shard `from` is taken from or brought to `shard`. A task's tags are the same after a restart. */
+/** The data of shard `from` is taken from or brought to `shard`. */
 export function startTransfer(turn: MonitorTurn, from: number, shard: number, command: Command): void {
   const { state } = turn;
   const sequence = (state.disk.tasks * SHARD_TAGS + from) * SHARD_TAGS + shard;
@@ -14,6 +14,16 @@ export function startTransfer(turn: MonitorTurn, from: number, shard: number, co
   const call = { type: 'Call', id, tag, user: 0, sequence, attempt: 1, deadline: null, command } as const;
   state.transfers = [...state.transfers, { shard, call }];
   sendTransfer(turn, { shard, call });
+}
+
+/** Begins a round with one call to each shard that owns keys. */
+export function askAllShards(turn: MonitorTurn, commandFor: (task: number, shard: number) => Command): void {
+  const { state } = turn;
+  const task = state.disk.tasks + 1;
+  turn.save({ tasks: task });
+  state.replies = [];
+  for (let shard = 0; shard < state.disk.layout.shards; shard++)
+    startTransfer(turn, shard, shard, commandFor(task, shard));
 }
 
 export function sendTransfer(turn: MonitorTurn, { shard, call }: Transfer): void {

@@ -3,6 +3,14 @@ import { groupedQuantity } from '#base/english.ts';
 import { noteTexts } from '#protocols/kit/strings/texts.ts';
 import type { StoreNotes } from '#protocols/store/node/notes.ts';
 
+const seconds = (time: number): string => `${time / 1_000} s`;
+
+const NO_BACKUP = {
+  none: 'It has not made a backup yet.',
+  'too-early': 'Its oldest backup is from a later time.',
+  future: 'That time is in the future.',
+} as const;
+
 export const notesEnglish = noteTexts<StoreNotes>({
   'routes-call': ({ id, key, shard, to }, node) => `${node} sends ${id} to ${to}
     The key ${key} belongs to shard ${shard}.`,
@@ -26,6 +34,12 @@ export const notesEnglish = noteTexts<StoreNotes>({
     It has an entry for ${key} that has not expired.`,
   'cache-miss': ({ id, key }, node) => `${node} cannot answer ${id}
     It has no current entry for ${key}, so the router has to ask the shard.`,
+  'cache-flushed': ({ count }, node) => `${node} drops its ${groupedQuantity(count, 'entry', 'entries')}
+    The monitor has restored or deleted keys, so they may be out of date.`,
+  'stores-chunk': ({ id, key, wasStored }, node) => `${node} has ${wasStored ? 'reused' : 'stored'} a chunk of ${id}
+    ${wasStored ? `The shard already had ${key}, so it only added a reference.` : `The shard did not have ${key} yet.`}`,
+  'chunk-missing': ({ id, key, chunk }, node) => `${node} cannot answer ${id}
+    The file ${key} contains ${chunk}, but no shard has that chunk.`,
   'write-fenced': ({ id, key }, node) => `${node} starts ${id} again
     The shard rejected its write, because it no longer held the lock on ${key}.`,
   'suspects-node': ({ node: other, silence }, node) => `${node} considers ${other} down
@@ -38,14 +52,22 @@ export const notesEnglish = noteTexts<StoreNotes>({
     Shard ${shard} has stopped serving them.`,
   'ends-move': ({ after }, node) => `${node} has finished moving keys
     The new layout has ${groupedQuantity(after, 'shard')}.`,
-  'monitor-busy': (_params, node) => `${node} ignores the command
-    A move, backup or restore is in progress. Repeat the command when it has finished.`,
-  'ends-backup': ({ count }, node) => `${node} has completed a backup
-    It has stored ${groupedQuantity(count, 'key')} on its disk.`,
-  'ends-restore': (_params, node) => `${node} has restored the backup
-    The writes since the backup are gone.`,
-  'no-usable-backup': ({ hasBackup }, node) => `${node} cannot restore a backup
-    ${hasBackup ? 'Keys have moved between shards since its backup was made.' : 'It has not made one yet.'}`,
+  'queues-command': ({ text }, node) => `${node} will run “${text.trim().replace(/\s+/g, ' ')}” later
+    It runs one command at a time, and an earlier one has not finished.`,
+  'monitor-busy': ({ count }, node) => `${node} ignores the command
+    It already has ${count} commands to run. A command cannot finish while a shard has no leader.`,
+  'ends-backup': ({ count, time }, node) => `${node} has completed a backup
+    It has stored the ${groupedQuantity(count, 'key')} that the store had at ${seconds(time)}.`,
+  'archives-log': ({ count, time }, node) => `${node} archives ${groupedQuantity(count, 'change')}
+    It can now restore the store to any time up to ${seconds(time)}.`,
+  'begins-restore': ({ count, time }, node) => `${node} starts to restore the store
+    It sends the ${groupedQuantity(count, 'key')} that the store had at ${seconds(time)} to the shards that own them now.`,
+  'ends-restore': ({ time }, node) => `${node} has restored the store
+    All changes after ${seconds(time)} have been undone.`,
+  'no-usable-backup': ({ reason }, node) => `${node} cannot restore the store
+    ${NO_BACKUP[reason]}`,
+  'deletes-keys': ({ pattern }, node) => `${node} has deleted ${pattern === '*' ? 'all keys' : pattern}
+    Replication has carried the deletion to every copy, so only a backup can undo it.`,
   'too-few-spares': ({ count }, node) => `${node} cannot add these shards
     It has ${groupedQuantity(count, 'spare shard')} left.`,
   'monitor-rejects-command': ({ text, why }, node) => `${node} cannot run this command

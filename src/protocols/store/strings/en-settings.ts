@@ -8,7 +8,7 @@ export const settingsEnglish = titledTexts<keyof StoreConfig>({
   shards: `Shards
     The number of shards that own keys at the start. They are named s1, s2 and so on.`,
   spareShards: `Spare shards
-    Further shards that run without keys until the monitor gets the command add-shards.`,
+    Further shards that run without keys until the monitor gets the command add-shards. The number is raised automatically if the plan adds more.`,
   sharding: `Sharding
     How keys are assigned to shards, which also decides how many move when shards are added.`,
   copies: `Copies
@@ -27,13 +27,25 @@ export const settingsEnglish = titledTexts<keyof StoreConfig>({
     Whether a read-modify-write request locks its key. With fencing, a shard rejects the write of an earlier holder.`,
   lease: `Lock lease
     How long a lock is held if its holder does not write.`,
+  deduplication: `Deduplication
+    Every value is a file of chunks. A chunk is stored once under its hash, and deleted when no file refers to it.`,
+  chunksPerFile: `Chunks per file
+    With deduplication, the number of chunks in each value. A call for a chunk takes a tenth of the service time.`,
+  distinctChunks: `Distinct chunks
+    Files are made from this many different chunks, so a smaller number gives more duplicates.`,
+  backup: `Backup
+    Snapshots let you restore the moments at which they were made. With an archived log, you can restore any moment.`,
+  backupInterval: `Backup interval
+    How often the monitor makes a snapshot or a base backup. It keeps the latest 10.`,
+  archiveInterval: `Archive interval
+    With continuous backup, how often the monitor fetches the shards’ latest changes.`,
   linger: `Group commit delay
     How long a leader collects calls before it proposes them as one log entry. With 0, each call is its own entry.`,
   diskLatency: `Disk latency
-    How long an fsync of the log takes. The lab’s Raft followers and Multi-Paxos sync instantly, so keep it at 0 to compare logs.`,
+    How long an fsync of a storage node’s log takes. Only an asynchronous primary acknowledges writes without waiting for one.`,
   replicationLag: `Asynchronous replication lag
     How long an asynchronous primary waits before it syncs new entries and sends them to its replicas.`,
-  snapshotEvery: `Snapshot interval
+  snapshotEvery: `Log compaction interval
     Raft, Multi-Paxos and ZAB compact their logs after this many entries. A primary drops what its replicas have.`,
   routerTimeout: `Router timeout
     How long a router waits for a shard before it sends the call again.`,
@@ -63,6 +75,8 @@ export const valuesEnglish: { readonly [value in Extract<StoreConfig[keyof Store
   'ycsb-d': 'YCSB D: 5 % inserts, reads of the latest keys',
   'ycsb-f': 'YCSB F: 50 % read-modify-write',
   none: 'none',
+  snapshots: 'periodic snapshots',
+  continuous: 'base backups and an archived log',
   unfenced: 'without fencing',
   fenced: 'with fencing',
   custom: 'custom',

@@ -13,6 +13,12 @@ const rules = titledTexts<StoreRule>({
     A shard remembers the results of writes that may still be retried. Without this rule, a retry can overwrite a later write.`,
   'wait-for-moved-keys': `Wait for moved keys
     A shard serves a key that it gains only after the key has arrived. Without this rule, reads miss earlier writes.`,
+  'check-fencing-token': `Check the fencing token
+    With fenced locks, a shard rejects a write whose token is out of date. Without this rule, an earlier holder can overwrite an update.`,
+  'count-references': `Count references to chunks
+    A chunk is deleted only when no file refers to it. Without this rule, replacing one file damages those that share its chunks.`,
+  'consistent-backup': `Back up one instant
+    A backup rolls the copies of all shards forward to the same time. Without this rule, a restore can mix states from different times.`,
 });
 
 export const storeEnglish = {
@@ -44,6 +50,9 @@ export const storeEnglish = {
     linger: 'group commit',
     resend: 'check for overdue calls',
     ping: 'next ping',
+    backup: 'next backup',
+    archive: 'archive the log',
+    'disk-sync': 'fsync',
   },
   view: {
     roles: {

@@ -1,30 +1,37 @@
 /** Errors in settings and commands. They have their own table so that node workers do not load the other texts. */
+import { joinList } from '#base/english.ts';
 import { defineStrings } from '#model/language.ts';
 import { errorMaker } from '#protocols/kit/strings/errors.ts';
 import type { SettingProblems } from '#protocols/store/node/settings.ts';
 
 const problems: SettingProblems = {
   tooManyNodes: (nodes, limit) =>
-    `these settings need ${nodes} nodes, and the limit is ${limit}; use fewer shards, copies or routers`,
+    `these settings need ${nodes} nodes, and the limit is ${limit}; use fewer shards (including the spare or added ones), copies or routers`,
   primaryNeedsReplica: (replication) =>
     `replication=${replication} needs a replica besides the primary; set copies to 2 or more`,
   timeoutBelowPing: (failureTimeout, pingInterval) =>
     `with failureTimeout=${failureTimeout} and pingInterval=${pingInterval}, the monitor would suspect every node between two pings; make failureTimeout the longer one`,
   writesNeedCustom: (workload) => `workload=${workload} has its own share of writes; set workload=custom to choose one`,
-  movesNeedDurability: () =>
-    'keys cannot be moved with replication=primary-async, because a failover could undo a handover and leave them with two owners or none',
-  locksNeedUpdates: () => 'locks protect read-modify-write requests, which only workload=ycsb-f has',
+  locksNeedUpdates: () =>
+    'locks protect read-modify-write requests, which only YCSB F has; set workload=ycsb-f or locks=none',
   wrongNodes: (expected) => `the store’s nodes follow from its settings, and must be ${expected.join(', ')}`,
 };
 
 export const storeErrorStrings = defineStrings('storeError', {
   ...problems,
-  notForNode: (text: string, node: string) =>
-    `'${text}' is not a command for ${node}; storage nodes take slowdown, lb1 takes drain, disable, enable and weight, and the monitor takes add-shards, rebalance, backup and restore`,
-  monitorUsage: "expected a command like 'add-shards 3', 'rebalance', 'backup' or 'restore'",
+  notForNode: (text: string, node: string, other: string) =>
+    `'${text}' is not a command for ${node}; write: request ${other} ${text}`,
+  notAnOperation: (text: string) =>
+    `'${text}' is not an operator’s command; storage nodes take slowdown, lb1 takes drain, disable, enable and weight, and the monitor takes add-shards, rebalance, backup, restore and delete-keys`,
+  usage: (forms: readonly string[]) =>
+    `expected ${joinList(
+      forms.map((form) => `'${form}'`),
+      'or',
+    )}`,
   rebalanceNeedsDirectory: 'only a directory can follow the load; set sharding=directory',
+  tooManyShards: (limit: number) => `at most ${limit} shards can be added`,
   tooFewSpares: (count: number, spares: number) =>
-    `add-shards ${count} needs spareShards=${count} or more, but it is ${spares}`,
+    `add-shards ${count} needs spareShards=${count} or more, but it is ${spares}; change the setting, or put the command in the plan`,
   noDisks: 'the store always starts empty, so its nodes cannot be given a disk',
 });
 

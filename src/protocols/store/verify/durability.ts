@@ -15,7 +15,7 @@ import type { StoreConfig } from '#protocols/store/node/settings.ts';
 import { replicaIn, type State } from '#protocols/store/node/state.ts';
 import type { Item } from '#protocols/store/node/wire.ts';
 import { failoverCause, isUndone } from './causes.ts';
-import { report, type Answers, type Cause } from './findings.ts';
+import { report, type Answers, type Cause, type Restore } from './findings.ts';
 import { changeRequest, survivingWrites } from './responses.ts';
 
 /** An event, and the run's settings. */
@@ -66,7 +66,7 @@ export function recordTakeover(all: Draft<Answers>, context: Context, takeover: 
 }
 
 /** Every copy reports a restore, and only the first report counts. */
-export function recordRestore(all: Draft<Answers>, context: Context, restore: StoreClaims['restores']): void {
+export function recordRestore(all: Draft<Answers>, context: Context, restore: Omit<Restore, 'history'>): void {
   const { shard, after, upTo } = restore;
   if (all.restores.some((known) => known.shard === shard && known.after === after && known.upTo === upTo)) return;
   const replica = actingReplica(context.moment);

@@ -47,7 +47,7 @@ export type AnswerParams = {
 export type Takeover = StoreClaims['takes-over'] & { readonly isFailover: boolean };
 
 /** `history` is that of the copy that applied the restore, if it is known. */
-export type Restore = StoreClaims['restores'] & { readonly history: History | null };
+export type Restore = Omit<StoreClaims['restores'], 'task' | 'items'> & { readonly history: History | null };
 
 export interface Answers extends Responses {
   /** The latest takeover of each shard. */

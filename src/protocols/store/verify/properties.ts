@@ -103,6 +103,9 @@ export const STORE_RULES = [
   ...rulesIn<StoreRule>({
     'apply-once': guarded(SOURCES.sessions, 'ValidResponses'),
     'wait-for-moved-keys': guarded(SOURCES.moves, 'NoStaleReads', 'AcknowledgedWritesSurvive'),
+    'check-fencing-token': guarded(SOURCES.locks, 'NoLostUpdates'),
+    'count-references': guarded(SOURCES.chunks, 'ValidResponses'),
+    'consistent-backup': guarded(SOURCES.backups, 'ValidResponses'),
   }),
   ...rulesIn({ 'report-failures': PROXY_RULES['report-failures'], ...LOAD_RULES }),
 ];

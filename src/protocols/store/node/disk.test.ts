@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { endSync, holdBehindSyncs } from './disk.ts';
+
+const PERSIST = { type: 'persist', durable: { kind: 'server' } } as const;
+const TIMER = { type: 'setTimer', timer: 'disk-sync', after: [5, 5] } as const;
+const send = (to: string) => ({ type: 'send', to, message: { type: 'Pong', epoch: null } }) as const;
+
+test('a message waits for the fsync of every earlier write, and writes during an fsync share the next one', () => {
+  const [first, passed] = holdBehindSyncs([], [send('a'), PERSIST, send('b'), PERSIST, send('c')], 5);
+  expect(passed).toEqual([send('a'), PERSIST, TIMER, PERSIST]);
+  const [second] = holdBehindSyncs(first, [send('d'), PERSIST, send('e')], 5);
+  const [third] = holdBehindSyncs(second, [PERSIST, send('f')], 5);
+  const [rest, released] = endSync(third, 5);
+  expect(released).toEqual([send('b'), send('c'), send('d'), TIMER]);
+  expect(endSync(rest, 5)).toEqual([[], [send('e'), send('f')]]);
+});

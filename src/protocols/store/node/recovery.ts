@@ -1,0 +1,68 @@
+/** A shard's side of backups, restores and deletions. The monitor may repeat a command, and a copy of it may arrive late. */
+import { EMPTY_MAP, entriesOf } from '#base/persistent-map.ts';
+import { EMPTY_SORTED, valuesOf, withoutValue } from '#base/sorted-map.ts';
+import type { Draft, Env } from '#model/protocol.ts';
+import { nextVersion, type Batch, type Machine, type ShardEvent } from './machine-state.ts';
+import { storeConfig } from './settings.ts';
+import { allEntries, applyChange } from './tables.ts';
+import type { Outcome, RecoveryCommand } from './wire.ts';
+
+type Of<O> = Extract<RecoveryCommand, { readonly op: O }>;
+
+export function recover(
+  machine: Draft<Machine>,
+  command: RecoveryCommand,
+  batch: Batch,
+  env: Env,
+  events: ShardEvent[],
+): Outcome {
+  if (command.task < machine.task) return { status: 'expired' };
+  const isNew = command.task > machine.task;
+  machine.task = command.task;
+  switch (command.op) {
+    case 'backup':
+      if (isNew && storeConfig(env).backup !== 'continuous') machine.journal = EMPTY_SORTED;
+      machine.isBackingUp = true;
+      return { status: 'done', version: machine.version, entries: allEntries(machine) };
+    case 'archive':
+      return archive(machine, command);
+    case 'restore':
+      if (isNew) events.push(restore(machine, command, batch, env));
+      return { status: 'done', version: machine.version };
+    case 'delete-keys':
+      if (isNew) events.push(deleteKeys(machine, command, batch, env));
+      return { status: 'done', version: machine.version };
+  }
+}
+
+/** Raising the version guarantees that no later change belongs to the part that is archived. */
+function archive(machine: Draft<Machine>, { after, upTo }: Of<'archive'>): Outcome {
+  const changes = valuesOf(machine.journal);
+  for (const { version } of changes) if (version <= after) machine.journal = withoutValue(machine.journal, version);
+  machine.version = Math.max(machine.version, upTo);
+  machine.isBackingUp = false;
+  const wanted = changes.filter(({ version }) => version > after && version <= upTo);
+  return { status: 'done', version: machine.version, changes: wanted };
+}
+
+/** The sessions stay, so that a retry does not bring back a write that the restore has undone. */
+function restore(machine: Draft<Machine>, { task, after, entries }: Of<'restore'>, batch: Batch, env: Env): ShardEvent {
+  const removed = allEntries(machine).map(([key]) => [key, null] as const);
+  machine.version = Math.max(machine.version, after);
+  const upTo = nextVersion(machine, batch);
+  applyChange(machine, { version: upTo, entries: [...removed, ...entries] }, env);
+  machine.leases = EMPTY_MAP;
+  machine.generation = task;
+  machine.restored = { after, upTo };
+  return { claim: 'restores', with: { shard: batch.shard, task, after, upTo, items: entriesOf(machine.items) } };
+}
+
+/** It bypasses the routers, so the chunks of deleted files keep their references. */
+function deleteKeys(machine: Draft<Machine>, { task, pattern }: Of<'delete-keys'>, batch: Batch, env: Env): ShardEvent {
+  const matches = (key: string) => (pattern.endsWith('*') ? key.startsWith(pattern.slice(0, -1)) : key === pattern);
+  const keys = entriesOf(machine.items).flatMap(([key]) => (matches(key) ? [key] : []));
+  const version = nextVersion(machine, batch);
+  applyChange(machine, { version, entries: keys.map((key) => [key, null]) }, env);
+  machine.leases = EMPTY_MAP;
+  return { claim: 'deletes', with: { shard: batch.shard, task, version, keys } };
+}
