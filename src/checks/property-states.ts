@@ -98,6 +98,11 @@ function failuresIn(plugin: ProtocolPlugin, scenario: Scenario, findings: Findin
     ...checkState.excused.map(({ property, failure, exemption }) => failedResult(property, failure, exemption)),
     ...late.map((one) => failedResult(one.property, one, brokenAssumption(checkState, one.property, one.seq))),
   ];
+  for (const { name, outstanding } of plugin.properties) {
+    const found = outstanding?.(checkState.observed) ?? null;
+    if (found !== null)
+      failures.push(failedResult(name, { property: name, seq: null, params: found.params }, found.exemption));
+  }
   const [op] = lostWrites;
   // Where a property is violated, the lost write is a consequence of that and not an exception to a guarantee.
   if (op !== undefined && failures.every(({ state }) => state !== 'violated')) {

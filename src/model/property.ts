@@ -85,6 +85,8 @@ export interface Property<S = unknown, M = unknown, D = unknown, G = unknown> {
   failureOf?(params: Params, observed: G): { readonly property: string; readonly exemption: Exemption } | null;
   /** Marks the protocol's durability property, which fails for this reason when the lab finds an acknowledged write lost. */
   lostWriteExemption?(observed: G): Exemption;
+  /** A failure without a guarantee that later events can still repair. It is reported only for as long as it lasts. */
+  outstanding?(observed: G): { readonly params: Params; readonly exemption: Exemption } | null;
   /** Each failure without a guarantee sums up the earlier ones, so the latest is reported instead of the first. */
   readonly accumulates?: true;
   /** If several properties fail without being guaranteed, the outcome names the one with the highest severity. Default: 0. */

@@ -205,6 +205,17 @@ describe('properties', () => {
     expect(runPlan([START, ...plan]).outcome).toMatchObject({ property, state: EXCUSED });
   });
 
+  test('a delete-all counts as a failure until a recovery undoes it', () => {
+    const mistake = [START, '700ms request c1 delete-all'];
+    expect(runPlan(mistake).outcome).toMatchObject({ property: 'MistakeUndone', state: EXCUSED });
+    const recovered = runPlan([
+      ...mistake,
+      '800ms request n1 switch-wal',
+      '900ms request n1 restore time=650ms action=promote',
+    ]);
+    expect(recovered.properties['MistakeUndone']).toBe('holds');
+  });
+
   test('under random faults, no property is violated and nothing throws', { tags: 'slow' }, async () => {
     const randomTests = await recovery.randomTests();
     for (let seed = 1; seed <= 40; seed += 1) {

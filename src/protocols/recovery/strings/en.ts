@@ -100,7 +100,7 @@ const properties = propertyTexts<PropertyParams>(
     AcknowledgedWritesSurvive: `Acknowledged writes survive
       The newest primary has every write that was acknowledged to a client, except for a mistaken delete-all.`,
     MistakeUndone: `The mistake is undone
-      A server that is restored or promoted after a delete-all does not have that delete in its history.`,
+      After a delete-all, a server is restored or promoted that does not have the delete in its history.`,
     RecoverySucceeds: `Recovery succeeds
       A restore finds a backup or a snapshot to start from, and reaches its target.`,
     RestoredStateExisted: `The restored state existed
@@ -117,7 +117,7 @@ const properties = propertyTexts<PropertyParams>(
   {
     AcknowledgedWritesSurvive: ({ node, count, ops, cause }) =>
       `${node} lacks ${writes(count)} (${ops.join(', ')}${count > ops.length ? ', …' : ''}), ${CAUSES[cause]}.`,
-    MistakeUndone: ({ node, xid }) => `${node} has replayed transaction ${xid}, which deleted all rows.`,
+    MistakeUndone: ({ node, xid }) => `${node} has applied transaction ${xid}, which deleted all rows.`,
     RecoverySucceeds: ({ node, problem, target }) => englishView.attempts.failed(node, problem, target),
     RestoredStateExisted: ({ node, xid, key, found, expected }) =>
       `${node} has ${valueText(key, found)}, but after transaction ${xid} the primary had ${valueText(key, expected)}.`,
@@ -170,7 +170,7 @@ export const english: RecoveryStrings = {
   failures: {
     AcknowledgedWritesSurvive: { what: 'Acknowledged writes were lost.', guarantee: 'durability' },
     MistakeUndone: {
-      what: 'A recovery replayed the mistaken delete.',
+      what: 'The mistaken delete is still in effect.',
       guarantee: 'that a mistake is undone',
       short: 'that it is undone',
     },
@@ -187,6 +187,7 @@ export const english: RecoveryStrings = {
     'loss-other-timeline': () => 'when recovery follows another timeline',
     'loss-two-primaries': () => 'while the old primary keeps accepting writes',
     'replica-promoted': () => 'when a replica is promoted',
+    'not-recovered': () => 'until a recovery stops before the delete',
     'late-target': () => 'unless the backup and the recovery target come before the delete',
     'unreachable-target': () => 'without a usable backup and a complete log up to the target',
     'removed-file': () => 'after a file is removed from the archive',

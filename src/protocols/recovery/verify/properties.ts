@@ -11,6 +11,7 @@ import { printTarget } from '#protocols/recovery/node/commands.ts';
 import { SOURCES, type RecoveryRule } from '#protocols/recovery/node/notes.ts';
 import { booleanSetting } from '#protocols/recovery/node/settings.ts';
 import type { Durable, Message, State } from '#protocols/recovery/node/state.ts';
+import { isMistake, pathTo } from './history.ts';
 import type { News, Observed } from './observed.ts';
 
 const { always, sometimes, where } = propertyMakers<State, Message, Durable, Observed>();
@@ -52,6 +53,11 @@ const PROPERTIES = {
       mistake?.xid == null ? null : { node: mistake.node, xid: mistake.xid, isReplica: mistake.isReplica },
     ),
     exemption: ({ isReplica }: Params) => exemptionOf(isReplica === true ? 'replica-promoted' : 'late-target'),
+    outstanding({ entries, tip, primary, mistakeAt }: Observed) {
+      if (mistakeAt === null) return null;
+      const { xid } = pathTo(entries, tip).find(isMistake)!.record;
+      return { params: { node: primary, xid }, exemption: exemptionOf('not-recovered') };
+    },
     severity: 3,
   },
   RecoverySucceeds: {
