@@ -3,12 +3,11 @@ import { ticks } from 'd3';
 import { useRef } from 'react';
 import type { RecoveryPanel } from '#model/panels.ts';
 import type { RecoveryItem } from '#model/recovery-chart.ts';
-import { SeverityIcon } from '#ui/run/panels/kinds/parts/Lines.tsx';
+import { Summary } from '#ui/run/panels/kinds/parts/Lines.tsx';
 import { kindStrings } from '#ui/run/panels/kinds/strings/strings.ts';
 import { measureStrings } from '#ui/shared/format/strings/strings.ts';
 import { GlossaryLabel } from '#ui/shared/glossary/GlossaryLabel.tsx';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
-import controls from '#ui/shared/theme/controls.module.css';
 import { LaterTip } from '#ui/shared/tips/LaterTip.tsx';
 import { useTip } from '#ui/shared/tips/use-tip.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
@@ -24,18 +23,11 @@ interface Axis {
 }
 
 export function Recovery({ panel, explained }: { readonly panel: RecoveryPanel; readonly explained: boolean }) {
-  const { moods, legend } = useStrings(kindStrings);
-  const { mood, text } = panel.summary;
+  const { legend } = useStrings(kindStrings);
   const tip = useTip();
   return (
     <div className={styles.panel} {...tip.handlers} data-facts>
-      <p className={styles.summary} data-mood={mood} data-conclusion>
-        <SeverityIcon mood={mood} size={16} />
-        <span>
-          {moods[mood] !== '' && <span className={controls.hidden}>{moods[mood]} </span>}
-          {text}
-        </span>
-      </p>
+      <Summary statement={panel.summary} />
       <Chart panel={panel} />
       <dl className={styles.figures} data-conclusion>
         {panel.figures.map(({ name, value, isBad }) => (
