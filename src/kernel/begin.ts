@@ -356,8 +356,15 @@ function altered<S, M, D>(world: World<S, M, D>, id: string, change: Partial<Pac
   return changedWorld(world, { packets: world.packets.with(world.packets.indexOf(packet), { ...packet, ...change }) });
 }
 
-function find<S, M, D>(world: World<S, M, D>, id: string): Packet<M> {
-  for (const packet of world.packets) if (packet.id === id) return packet;
+/** A longer list is searched from both ends, because the packets that wait for a paused node collect at its start. */
+const FEW_PACKETS = 64;
+
+function find<S, M, D>({ packets }: World<S, M, D>, id: string): Packet<M> {
+  const isLong = packets.length > FEW_PACKETS;
+  for (let first = 0, last = packets.length - 1; last >= 0; first++, last--) {
+    if (packets[first]!.id === id) return packets[first]!;
+    if (isLong && packets[last]!.id === id) return packets[last]!;
+  }
   return fail(`no packet ${id} is in flight`);
 }
 

@@ -33,15 +33,23 @@ export function clockSchedulerUntil(scenario: Scenario, until: Millis): Schedule
   };
 }
 
+const NO_NODES: readonly NodeId[] = [];
+
+/** Unlike `includes`, this is inlined. */
+function isAmong(nodes: readonly NodeId[], node: NodeId): boolean {
+  for (let i = 0; i < nodes.length; i++) if (nodes[i] === node) return true;
+  return false;
+}
+
 /** The packet that arrives first and before `limit`. Ties go to the packet that was sent first. */
 function firstToArrive(world: World, limit: Millis): Packet | null {
   let first: Packet | null = null;
   let soonest = limit;
-  // A paused node can collect many overdue packets, so its status is looked up only once for a series of them.
-  let paused: NodeId | null = null;
+  // A paused node can collect many overdue packets, so its status is looked up only once.
+  let paused = NO_NODES;
   for (const packet of world.packets) {
-    if (packet.due >= soonest || packet.to === paused) continue;
-    if (world.nodes[packet.to]?.status === 'paused') paused = packet.to;
+    if (packet.due >= soonest || isAmong(paused, packet.to)) continue;
+    if (world.nodes[packet.to]?.status === 'paused') paused = [...paused, packet.to];
     else if (willArrive(world, packet)) {
       first = packet;
       soonest = packet.due;
