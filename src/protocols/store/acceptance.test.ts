@@ -69,7 +69,7 @@ test.each(['raft', 'multi-paxos', 'zab', 'primary-sync'])('%s gives no wrong ans
 
 test('routers that are paused for 5 s cause no election', () => {
   const plan = ['r1', 'r2', 'r3'].map((router) => `1s pause ${router}\n6s resume ${router}`).join('\n');
-  const run = measureStore(storeScenario({ rate: 700 }, plan), 7_000);
+  const run = measureStore(storeScenario({ rate: 700, check: false }, plan), 7_000);
   expect(run.overflowed).toBeGreaterThan(0);
   expect(run.marks.filter(({ kind, at }) => kind === 'leader' && at >= 1_000)).toEqual([]);
 });

@@ -16,6 +16,7 @@ const RETRY_COST = 100;
 /** The budget starts full and holds at most 100 resends. */
 export const MAX_TOKENS = 100 * RETRY_COST;
 const AVOID_MS = 2_000;
+const LONGEST_LOCK_PAUSE_MS = 500;
 /** Keeps a step within `LIMITS.effects`. */
 const MOST_RESENDS = 300;
 
@@ -97,6 +98,12 @@ export function retryCall(turn: RouterTurn, job: Job, hasNews: boolean): void {
   const { state, clock } = turn;
   if (hasNews && job.sends === 1) send(turn, job);
   else state.jobs = withValue(state.jobs, job.call.tag, { ...job, isPaused: true, due: clock });
+}
+
+/** The pause grows with each try, so that the requests that wait for a hot key do not overload its shard. */
+export function waitForLock({ state, clock }: RouterTurn, job: Job): void {
+  const due = clock + Math.min(LONGEST_LOCK_PAUSE_MS, RESEND_INTERVAL_MS * (job.sends - 1) * (job.sends - 1));
+  state.jobs = withValue(state.jobs, job.call.tag, { ...job, isPaused: true, due });
 }
 
 /** Stops taking `node` for the shard's leader. Without a hint, the next copy is tried. */

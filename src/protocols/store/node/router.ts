@@ -14,6 +14,7 @@ import {
   respondWith,
   retryCall,
   startCall,
+  waitForLock,
 } from './calls.ts';
 import { getChunks, onChunkReply, putChunks, releaseChunks } from './files.ts';
 import { initialLayout, ownerOf, type Layout } from './layout.ts';
@@ -132,7 +133,7 @@ function onOutcome(turn: RouterTurn, job: Job, outcome: Outcome): void {
     case 'granted':
       return writeAfterRead(turn, job, outcome.token, outcome.item);
     case 'locked':
-      return retryCall(turn, job, false);
+      return waitForLock(turn, job);
     case 'fenced':
       turn.note('write-fenced', { id, key: command.key });
       return proceed(turn, job);

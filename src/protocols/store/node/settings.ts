@@ -72,7 +72,13 @@ const BALANCER_KEYS: readonly string[] = [
   'check',
   'checkInterval',
 ];
-const SHARED_DEFAULTS: Env['config'] = { serviceTime: 1, serviceDistribution: 'exponential', keyDistribution: 'zipf' };
+const SHARED_DEFAULTS: Env['config'] = {
+  serviceTime: 1,
+  serviceDistribution: 'exponential',
+  keyDistribution: 'zipf',
+  check: true,
+  checkInterval: 500,
+};
 
 export const STORE_SETTINGS: readonly Setting[] = [
   ...OWN_SETTINGS,
@@ -93,6 +99,8 @@ export function withDefaults(config: Env['config']): Env['config'] {
 /** The balancer's other settings. It may send a write to a second router, because a shard applies each write once. */
 export const FIXED_BALANCER_CONFIG: Env['config'] = {
   ...defaultsOf(PROXY_SETTINGS),
+  checkTimeout: 200,
+  fall: 2,
   tries: 2,
   retryOn: 'connect-error, connect-timeout, reset, timeout',
   retryNonIdempotent: 'on',
