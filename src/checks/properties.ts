@@ -85,7 +85,8 @@ export function checkMoment(plugin: ProtocolPlugin, before: CheckState, moment: 
   const observed = plugin.observer.observe(before.observed, moment, was);
   let { violated, sighted, excused, broken, asked } = before;
   if (plugin.assumptions !== undefined) broken = withBroken(broken, plugin.assumptions, moment, was);
-  if (moment.choice?.type === 'restart') broken = withBroken(broken, DISK_ASSUMPTIONS, moment, was);
+  if (moment.choice?.type === 'restart' && plugin.toleratesDiskLoss?.(moment.choice.node) !== true)
+    broken = withBroken(broken, DISK_ASSUMPTIONS, moment, was);
   if (observed !== before.observed) asked = stillAsked(asked, observed);
   for (const property of asked.of[changeKind(moment, was)]) {
     const params = property.check(moment, was, observed);

@@ -1,3 +1,5 @@
+export { bytesToHex as toHex, hexToBytes as fromHex } from '@noble/hashes/utils.js';
+
 export function totalLength(arrays: readonly Uint8Array[]): number {
   return arrays.reduce((sum, { length }) => sum + length, 0);
 }

@@ -51,6 +51,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly listsOperations?: true;
   /** Faults after which none of the properties is guaranteed. */
   readonly assumptions?: readonly Assumption<S, M, D>[];
+  /** True for a server whose disk may be erased or replaced by a backup without ending any guarantee. By default none may. */
+  readonly toleratesDiskLoss?: (server: NodeId) => boolean;
   readonly rules: readonly Rule[];
   readonly spec: Spec | null;
   readonly commands: CommandLanguage;

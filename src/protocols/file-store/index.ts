@@ -1,0 +1,34 @@
+/** The plugin for the file store. */
+import { inEachLanguage } from '#model/language.ts';
+import { pluginWithDefaults } from '#protocols/kit/plugin.ts';
+import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
+import { fileStore } from './file-store.ts';
+import type { Durable, Message, State } from './node/state.ts';
+import { fileStoreStrings } from './strings/strings.ts';
+import { fileCommands } from './text/commands.ts';
+import { FILE_STORE_CHECKS } from './verify/checks.ts';
+import type { Observed } from './verify/observer.ts';
+
+const strings = inEachLanguage((language) => {
+  const { ignored: _ignored, measurements: _measurements, ...own } = fileStoreStrings[language];
+  const { epoch, epochText, notes, timers, properties, settings, values } = raftGroupStrings[language];
+  return {
+    ...own,
+    epoch,
+    epochText,
+    notes: { ...notes, ...own.notes },
+    timers: { ...timers, ...own.timers },
+    properties: { ...properties, ...own.properties },
+    settings: { ...settings, ...own.settings },
+    values: { ...values, ...own.values },
+    scenarios: {},
+  };
+});
+
+export default pluginWithDefaults<State, Message, Durable, Observed>({
+  ...FILE_STORE_CHECKS,
+  protocol: fileStore,
+  strings,
+  commands: fileCommands,
+  scenarios: [],
+});

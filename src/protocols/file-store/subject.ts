@@ -1,0 +1,4 @@
+import type { SubjectDescription } from '#model/subject.ts';
+import { fileStoreSubjectStrings } from './strings/subject.ts';
+
+export const subject: SubjectDescription = { strings: fileStoreSubjectStrings };

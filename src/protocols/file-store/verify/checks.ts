@@ -1,0 +1,38 @@
+/** The parts of the plugin that check and test a run. */
+import type { ProtocolPlugin } from '#model/plugin.ts';
+import { sentence } from '#model/sentence.ts';
+import { CLIENT_TIMERS } from '#protocols/client/node/client.ts';
+import { clientNotes } from '#protocols/client/verify/notes.ts';
+import { FILE_STORE_NOTES, type FileStoreNotes } from '#protocols/file-store/node/notes.ts';
+import { isChunkServer } from '#protocols/file-store/node/settings.ts';
+import { FILE_STORE_TIMERS, type Durable, type Message, type State } from '#protocols/file-store/node/state.ts';
+import { fileStoreStrings } from '#protocols/file-store/strings/strings.ts';
+import { firstViolation } from '#protocols/kit/verify/properties.ts';
+import { raftGroupChecker } from '#protocols/raft/verify/group.ts';
+import { measure } from './measurements.ts';
+import { fileStoreObserver, type Observed } from './observer.ts';
+import { FILE_STORE_ASSUMPTIONS, FILE_STORE_PROPERTIES, FILE_STORE_RULES } from './properties.ts';
+import { fileStoreSearch } from './search.ts';
+import { exportedOperation, fileSpec } from './spec.ts';
+
+export const FILE_STORE_CHECKS = {
+  notes: { ...raftGroupChecker.notes, ...clientNotes({ source: 'Raft §6.2', rule: null }), ...FILE_STORE_NOTES },
+  timers: [...FILE_STORE_TIMERS, ...raftGroupChecker.timers, ...CLIENT_TIMERS],
+  observer: fileStoreObserver,
+  properties: FILE_STORE_PROPERTIES,
+  assumptions: FILE_STORE_ASSUMPTIONS,
+  toleratesDiskLoss: isChunkServer,
+  rules: FILE_STORE_RULES,
+  spec: fileSpec,
+  exported: exportedOperation,
+  listsOperations: true,
+  search: fileStoreSearch,
+  measurements: measure,
+  randomTests: async () => (await import('./random-tests.ts')).fileStoreTests,
+  whyIgnored: ({ effects }) =>
+    firstViolation(effects, (effect) => {
+      if (effect.type !== 'note' || effect.note !== 'command-ignored') return null;
+      const { because } = effect.with as FileStoreNotes['command-ignored'];
+      return sentence((language) => fileStoreStrings[language].ignored[because]);
+    }),
+} satisfies Partial<ProtocolPlugin<State, Message, Durable, Observed>>;
