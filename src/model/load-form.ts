@@ -1,13 +1,18 @@
 /** How the load test page presents a measurable plugin's settings, and which faults it offers. */
+import type { Choice } from './choice.ts';
 import type { NodeId } from './protocol.ts';
 import type { Scenario } from './trace.ts';
 
 export interface LoadForm {
   /** Settings that are in no group are listed last. Those that `ProtocolPlugin.presets` leaves out are hidden. */
   readonly groups: readonly SettingGroup[];
+  /** False for a setting that has no effect with these other settings. The form then hides it. */
+  applies?(key: string, settings: Scenario['config']): boolean;
   readonly faults: readonly FaultTemplate[];
   /** The nodes that the faults can be applied to, each with its name in the user's file if it has one. */
   targets(scenario: Scenario): readonly { readonly node: NodeId; readonly name: string | null }[];
+  /** A label for a plan line that no fault describes, such as 'Add 3 shards'. Returns null to keep the line's text. */
+  describe?(choice: Choice): string | null;
   /** An nginx or HAProxy file can supply the settings. */
   readonly acceptsConfigFile?: true;
 }
@@ -17,6 +22,8 @@ export interface SettingGroup {
   /** The keys of the settings that are always shown, and of those that are folded away. */
   readonly common: readonly string[];
   readonly rare: readonly string[];
+  /** These settings describe the users, so designs that are compared share them. */
+  readonly isLoad?: true;
 }
 
 export interface FaultTemplate {

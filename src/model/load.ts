@@ -76,6 +76,14 @@ export interface Bucket extends Counts {
   /** Levels at the end, and the increase of each counter. A node that is down has no entry. */
   readonly gauges: { readonly [node: NodeId]: Gauges };
   readonly marks: readonly Mark[];
+  /** Present if the run was measured for a plugin's live picture. */
+  readonly frame?: Frame;
+}
+
+/** The state at the end of a bucket that gauges do not show. A plugin adds its own fields; see `live-picture.ts`. */
+export interface Frame {
+  /** The wrong answers since the start of the run, by property. */
+  readonly wrongAnswers: WrongAnswers['byProperty'];
 }
 
 /** Something to mark on the time axis. */
@@ -182,6 +190,8 @@ export interface Checkpoint {
   readonly world: World;
   /** The state of the property checks. `checks/measure/checkpoints.ts` restores it. */
   readonly checks: unknown;
+  /** The state of the measurement, if it can be resumed from here. */
+  readonly meter?: unknown;
 }
 
 /** One point of the latency-throughput curve. */

@@ -6,6 +6,7 @@ import type { Guides } from './guide.ts';
 import type { GuidedView } from './guided-view.ts';
 import type { Language, Localized } from './language.ts';
 import type { Presets } from './presets.ts';
+import type { LivePicture } from './live-picture.ts';
 import type { LoadForm } from './load-form.ts';
 import type { Measurable } from './load.ts';
 import type { Assumption, Observer, Property, Rule } from './property.ts';
@@ -79,6 +80,8 @@ export interface ProtocolPlugin<S = unknown, M = unknown, D = unknown, G = unkno
   readonly measurable?: Measurable<S>;
   /** The form of the load test page. Without it, the page lists all settings and offers faults only as a plan. */
   readonly loadForm?: Localized<LoadForm>;
+  /** Draws a measured run as a picture of the whole system, in which the user can inject faults. */
+  readonly livePicture?: LivePicture;
   /** Formats an epoch for machine-readable output if it is not a plain number, such as the ballot '3.2'. */
   readonly epochKey?: (epoch: number) => string;
   /** A node's state for the command line and exports, with the field names of the paper. */

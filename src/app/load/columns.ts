@@ -46,8 +46,8 @@ function mergeBuckets(buckets: readonly Bucket[]): Column {
   };
 }
 
-/** Columns by their last bucket. The buckets of a run are only ever merged at one width. */
-const merged = new WeakMap<Bucket, Column>();
+/** Columns by their last bucket. Runs of different lengths can share buckets, so the number of buckets is kept too. */
+const merged = new WeakMap<Bucket, { readonly size: number; readonly column: Column }>();
 
 /** An incomplete last column is included only if the run `hasEnded`, so that lines do not jitter while they grow. */
 export function columnsOf(buckets: readonly Bucket[], width: Millis, hasEnded: boolean): readonly Column[] {
@@ -55,8 +55,10 @@ export function columnsOf(buckets: readonly Bucket[], width: Millis, hasEnded: b
   const length = hasEnded ? Math.ceil(buckets.length / size) : Math.floor(buckets.length / size);
   return Array.from({ length }, (_, index) => {
     const parts = buckets.slice(index * size, (index + 1) * size);
-    const column = merged.get(parts.at(-1)!) ?? mergeBuckets(parts);
-    merged.set(parts.at(-1)!, column);
+    const known = merged.get(parts.at(-1)!);
+    if (known?.size === parts.length) return known.column;
+    const column = mergeBuckets(parts);
+    merged.set(parts.at(-1)!, { size: parts.length, column });
     return column;
   });
 }

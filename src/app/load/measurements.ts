@@ -5,10 +5,11 @@
 import { createStore } from 'zustand/vanilla';
 import { canonical } from '#base/fingerprint.ts';
 import { Measurer } from '#hosts/measure/measurer.ts';
-import type { Outputs, Second } from '#hosts/measure/wire.ts';
+import type { Outputs, Progress, Second } from '#hosts/measure/wire.ts';
+import { BUCKET_MS, type Bucket } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
-import type { Scenario } from '#model/trace.ts';
+import type { Planned, Scenario } from '#model/trace.ts';
 import { keyOf, type RunSpec } from './load-test.ts';
 
 type Kind = 'measure' | 'sweep';
@@ -39,26 +40,51 @@ function update<K extends Kind>(kind: K, key: string, measurement: Measurement<K
   measurements.setState({ [kind]: all });
 }
 
-/** Makes these the only measurements of their kind. Complete and running ones are kept, and the others start again. */
+/** The time before which two runs have the same events. It is 0 unless they differ only in their plans and lengths. */
+function sameUntil({ scenario: a }: RunSpec, { scenario: b, duration }: RunSpec): Millis {
+  if (canonical({ ...a, plan: [] }) !== canonical({ ...b, plan: [] })) return 0;
+  const isSame = (line: Planned, index: number) => canonical([line]) === canonical(b.plan.slice(index, index + 1));
+  const shared = a.plan.every(isSame) ? a.plan.length : a.plan.findIndex((line, index) => !isSame(line, index));
+  return Math.min(duration - BUCKET_MS, a.plan[shared]?.[0] ?? Infinity, b.plan[shared]?.[0] ?? Infinity);
+}
+
+/** The measurement that has the most buckets in common with this run, and those buckets. */
+function mostSimilar(spec: RunSpec): { readonly job: number; readonly items: readonly Bucket[] } | undefined {
+  return [...measurements.getState().measure.values()]
+    .map(({ job, items, spec: other }) => ({ job, items: items.slice(0, sameUntil(other, spec) / BUCKET_MS) }))
+    .toSorted((a, b) => b.items.length - a.items.length)[0];
+}
+
+function start<K extends Kind>(kind: K, plugin: ProtocolPlugin, key: string, spec: RunSpec): void {
+  const similar = kind === 'measure' ? mostSimilar(spec) : undefined;
+  const known = (similar?.items ?? []) as Measurement<K>['items'];
+  const like = similar && { like: { job: similar.job, at: known.length * BUCKET_MS } };
+  const task = { type: kind, scenario: spec.scenario, until: spec.duration, warmUp: spec.warmUp, ...like };
+  const listen = ({ items, end }: Progress<K>): void => {
+    const before = (measurements.getState()[kind] as Measurements[K]).get(key)!;
+    const grown = { ...before, items: [...before.items, ...items] };
+    if (end === null) return update(kind, key, grown);
+    if ('error' in end) return update(kind, key, { ...grown, status: 'failed', error: end.error });
+    // A run that is stopped at once can end before the last of the buckets that it began with.
+    const reached = grown.items.slice(0, (end.result?.duration ?? Infinity) / BUCKET_MS);
+    update(kind, key, { ...grown, ...end, items: reached, status: before.status === 'stopping' ? 'stopped' : 'done' });
+  };
+  const job = (measurer ??= new Measurer()).start<K>(plugin, task, listen, known.length);
+  update(kind, key, { job, spec, status: 'running', items: known, result: null, error: null });
+}
+
+/**
+ * Makes these the only measurements of their kind. Complete and running ones are kept. The others resume from the last
+ * checkpoint that they have in common with an earlier measurement.
+ */
 export function measureOnly<K extends Kind>(kind: K, plugin: ProtocolPlugin, specs: readonly RunSpec[]): void {
   const wanted = new Map(specs.map((spec) => [keyOf(spec), spec]));
-  const current = (): Measurements[K] => measurements.getState()[kind];
-  for (const [key, { job, status }] of current()) {
-    if (wanted.has(key) && (status === 'running' || status === 'done')) continue;
-    measurer!.forget(job);
-    update(kind, key, null);
-  }
-  for (const [key, spec] of wanted) {
-    if (current().has(key)) continue;
-    const task = { type: kind, scenario: spec.scenario, until: spec.duration, warmUp: spec.warmUp };
-    const job = (measurer ??= new Measurer()).start<K>(plugin, task, ({ items, end }) => {
-      const before = current().get(key)!;
-      const grown = { ...before, items: [...before.items, ...items] };
-      if (end === null) update(kind, key, grown);
-      else if ('error' in end) update(kind, key, { ...grown, status: 'failed', error: end.error });
-      else update(kind, key, { ...grown, ...end, status: before.status === 'stopping' ? 'stopped' : 'done' });
-    });
-    update(kind, key, { job, spec, status: 'running', items: [], result: null, error: null });
+  const before: Measurements[K] = measurements.getState()[kind];
+  const isKept = (key: string) => wanted.has(key) && ['running', 'done'].includes(before.get(key)?.status ?? '');
+  for (const [key, spec] of wanted) if (!isKept(key)) start(kind, plugin, key, spec);
+  for (const [key, { job }] of before) {
+    if (!isKept(key)) measurer!.forget(job);
+    if (!wanted.has(key)) update(kind, key, null);
   }
 }
 

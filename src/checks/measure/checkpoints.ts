@@ -31,7 +31,7 @@ export class Checkpoints {
 
   /** `held` counts the requests and users in the world, and `sent` the attempts since the run began. */
   add(checkpoint: Checkpoint, held: number, sent: number): void {
-    if (checkpoint.at % this.spacing !== 0) return;
+    if (checkpoint.at % this.spacing !== 0 || checkpoint.at <= (this.kept.at(-1)?.checkpoint.at ?? -1)) return;
     this.kept.push({ checkpoint, held, sent });
     while (this.weight() > BUDGET_REQUESTS && this.kept.length > 1) {
       this.spacing *= 2;
@@ -42,6 +42,14 @@ export class Checkpoints {
   /** The last checkpoint at or before this time. */
   before(at: Millis): Checkpoint | undefined {
     return this.kept.findLast(({ checkpoint }) => checkpoint.at <= at)?.checkpoint;
+  }
+
+  /** A copy with the checkpoints up to this time, for a run that is the same until then. */
+  upTo(at: Millis): Checkpoints {
+    const copy = new Checkpoints();
+    copy.kept = this.kept.filter(({ checkpoint }) => checkpoint.at <= at);
+    copy.spacing = this.spacing;
+    return copy;
   }
 
   /** A world shares with the previous one whatever has not changed since then. */

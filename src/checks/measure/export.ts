@@ -87,7 +87,7 @@ export function wrongAnswerFields({ wrongAnswers }: Report) {
   return { wrongAnswers: wrongAnswers!.total, wrongAnswersByProperty: wrongAnswers!.byProperty };
 }
 
-export function bucketFields({ latency, intendedLatency, marks: _, ...bucket }: Bucket) {
+export function bucketFields({ latency, intendedLatency, marks: _marks, frame: _frame, ...bucket }: Bucket) {
   return { ...bucket, latency: summarise(latency), intendedLatency: summarise(intendedLatency) };
 }
 

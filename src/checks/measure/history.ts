@@ -19,7 +19,7 @@ export class ShortHistory {
   private readonly times: Millis[] = [];
   private operations = 0;
 
-  constructor({ exported }: ProtocolPlugin) {
+  constructor({ exported }: Pick<ProtocolPlugin, 'exported'>) {
     this.exported = exported;
   }
 

@@ -2,6 +2,7 @@
  * A measured run: the real nodes on the real kernel, with the events summarised instead of kept. It is pure and works in
  * slices, so the caller decides when to continue and when to stop.
  */
+import type { LivePicture } from '#model/live-picture.ts';
 import { BUCKET_MS, CHECKPOINT_MS, LOAD_LIMITS, type Bucket, type Mark, type Report } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
@@ -20,6 +21,13 @@ export interface MeasuringOptions {
   readonly warmUp?: Millis | undefined;
   /** Receives the checkpoints. Without it, none are kept. */
   readonly checkpoints?: Checkpoints | undefined;
+  /**
+   * The first buckets of a run whose plan differs only later. They are yielded again instead of being computed, and must
+   * end at the last of `checkpoints`.
+   */
+  readonly earlier?: readonly Bucket[] | undefined;
+  /** Adds the frame of the plugin's live picture to each bucket. */
+  readonly withFrames?: boolean | undefined;
 }
 
 /**
@@ -29,15 +37,18 @@ export interface MeasuringOptions {
 export function* measuring(
   plugin: ProtocolPlugin,
   scenario: Scenario,
-  { until, warmUp = defaultWarmUp(until), checkpoints }: MeasuringOptions,
+  { until, warmUp = defaultWarmUp(until), checkpoints, earlier = [], withFrames = false }: MeasuringOptions,
 ): Generator<Bucket, Report, boolean | undefined> {
   const problem = measureProblem(plugin, scenario, until, warmUp);
   if (problem !== null) throw new TextError(problem);
-  const run = new CheckedRun(plugin, scenario);
+  const resumeAt = resumeTime(plugin, earlier);
+  const from = resumeAt === 0 ? undefined : checkpoints!.before(resumeAt);
+  const run = new CheckedRun(plugin, scenario, from);
+  const picture = withFrames ? run.plugin.livePicture : undefined;
   const measurable = run.plugin.measurable!;
   const load = measurable.load(scenario);
-  const meter = new Meter(measurable);
-  const history = new ShortHistory(run.plugin);
+  const meter = new Meter(measurable, from);
+  const history = new ShortHistory(from === undefined ? run.plugin : {});
   const [warming, steady] = [new Totals(), new Totals()];
   const total = (count: keyof Totals['counts']) => warming.counts[count] + steady.counts[count];
   const queued: number[] = [];
@@ -46,13 +57,14 @@ export function* measuring(
   let second = { seq: 0, begun: 0 };
   let stopped: Report['stopped'] = null;
   for (; at < until && stopped === null; at += BUCKET_MS) {
-    if (at % CHECKPOINT_MS === 0) {
+    if (at % CHECKPOINT_MS === 0 && at >= resumeAt) {
       second = { seq: run.world.seq, begun: total('begun') };
-      checkpoints?.add(run.checkpoint(at), held + load.users, total('sent'));
+      checkpoints?.add({ ...run.checkpoint(at), meter: meter.save() }, held + load.users, total('sent'));
     }
     const mostBegun = second.begun + LOAD_LIMITS.requestsPerSecond - total('begun');
-    const isComplete = fill(run, meter, history, at + BUCKET_MS, second.seq + LOAD_LIMITS.eventsPerSecond, mostBegun);
-    const bucket = meter.close(at, run.world);
+    const mostSeq = second.seq + LOAD_LIMITS.eventsPerSecond;
+    const isComplete = at < resumeAt || fill(run, meter, history, at + BUCKET_MS, mostSeq, mostBegun);
+    const bucket = at < resumeAt ? earlier[at / BUCKET_MS]! : close(run, meter, at, picture);
     (at < warmUp ? warming : steady).add(bucket);
     queued.push(queuedIn(bucket));
     for (const mark of bucket.marks) marks.push(mark);
@@ -60,7 +72,7 @@ export function* measuring(
     if (!isComplete) stopped = 'eventsPerSecond';
     else if (held > LOAD_LIMITS.backlog) stopped = 'backlog';
     else if (total('begun') > LOAD_LIMITS.requests && at + BUCKET_MS < until) stopped = 'requests';
-    if ((yield bucket) === true && at + BUCKET_MS < until) stopped ??= 'cancelled';
+    if ((yield bucket) === true && at >= resumeAt && at + BUCKET_MS < until) stopped ??= 'cancelled';
   }
   const counts = noCounts();
   for (const count of Object.keys(counts) as (keyof typeof counts)[]) counts[count] = total(count);
@@ -83,6 +95,17 @@ export function* measuring(
     events: run.world.seq,
     checksum: meter.checksum(run.world),
   };
+}
+
+/** A checkpoint has no history of the requests, so a run that is still short enough to keep one starts again. */
+function resumeTime({ exported }: ProtocolPlugin, earlier: readonly Bucket[]): Millis {
+  const begun = earlier.reduce((sum, bucket) => sum + bucket.begun, 0);
+  return exported !== undefined && begun <= LOAD_LIMITS.historyRequests ? 0 : earlier.length * BUCKET_MS;
+}
+
+function close({ world, checkState }: CheckedRun, meter: Meter, at: Millis, picture: LivePicture | undefined): Bucket {
+  const bucket = meter.close(at, world);
+  return picture === undefined ? bucket : { ...bucket, frame: picture.frame(world, checkState.observed) };
 }
 
 /** Runs the events before time `end`. Returns false if it reached one of the two limits first. */

@@ -6,6 +6,7 @@ import { histogramOf } from '#model/histogram.ts';
 import {
   BUCKET_MS,
   type Bucket,
+  type Checkpoint,
   type Counts,
   type Gauges,
   type LoadClaims,
@@ -22,6 +23,13 @@ export function noCounts(): Draft<Counts> {
   return { begun: 0, sent: 0, ok: 0, refused: 0, failed: 0, unknown: 0 };
 }
 
+/** The contents of `Checkpoint.meter`. */
+interface SavedMeter {
+  readonly hash: number;
+  readonly overflowed: number;
+  readonly previous: readonly (readonly [NodeId, Gauges])[];
+}
+
 export class Meter {
   /** The counts of the current bucket. */
   counts = noCounts();
@@ -35,8 +43,18 @@ export class Meter {
   private readonly previous = new Map<NodeId, Gauges>();
   private readonly measurable: Measurable;
 
-  constructor(measurable: Measurable) {
+  constructor(measurable: Measurable, from?: Checkpoint) {
     this.measurable = measurable;
+    const saved = from?.meter as SavedMeter | undefined;
+    if (saved === undefined) return;
+    this.hash = saved.hash;
+    this.overflowed = saved.overflowed;
+    for (const [node, gauges] of saved.previous) this.previous.set(node, gauges);
+  }
+
+  /** Call this only between two buckets. */
+  save(): SavedMeter {
+    return { hash: this.hash, overflowed: this.overflowed, previous: [...this.previous] };
   }
 
   add(moment: Moment, was: World): void {

@@ -3,7 +3,7 @@ import { Checkpoints, seeking } from '#checks/measure/checkpoints.ts';
 import { measuring } from '#checks/measure/measure.ts';
 import { sweeping, sweepRates } from '#checks/measure/sweep.ts';
 import { yieldToEventLoop } from '#hosts/event-loop.ts';
-import { CHECKPOINT_MS } from '#model/load.ts';
+import { BUCKET_MS, CHECKPOINT_MS, type Bucket } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { FromMeasurer, Outputs, Progress, Task, ToMeasurer } from './wire.ts';
 
@@ -11,7 +11,7 @@ const SLICE_MS = 15;
 /** The page redraws its charts for each message. */
 const REPORT_EVERY_MS = 100;
 /** The user waits for a second to open, whereas a sweep only adds to the results. */
-const PRIORITY: readonly Task['type'][] = ['seek', 'measure', 'sweep'];
+const PRIORITY: readonly Task['type'][] = ['seek', 'measure', 'trial', 'sweep'];
 
 type Output = Outputs[Task['type']];
 /** It yields null when it has nothing to report, and is passed true when it should stop. */
@@ -26,10 +26,16 @@ interface Job {
   isStopping: boolean;
 }
 
+/** What is kept of a measured run, so that its seconds can be opened and similar runs can resume from it. */
+interface KeptRun {
+  readonly checkpoints: Checkpoints;
+  readonly buckets: Bucket[];
+}
+
 export class MeasureLoop {
   private readonly loadPlugin: (name: string) => Promise<ProtocolPlugin>;
   private readonly say: (message: FromMeasurer) => void;
-  private readonly checkpoints = new Map<number, Checkpoints>();
+  private readonly runs = new Map<number, KeptRun>();
   /** Lets the user step from second to second of a link, whose run was not measured here. */
   private lastSeek: { readonly key: string; readonly found: Checkpoints } | null = null;
   private jobs: Job[] = [];
@@ -46,12 +52,19 @@ export class MeasureLoop {
     const id = message.job;
     if (message.type === 'start') {
       this.jobs.push({ id, task: message.task, steps: null, items: [], end: null, isStopping: false });
-      if (message.task.type === 'measure') this.checkpoints.set(id, new Checkpoints());
+      if (message.task.type === 'measure') this.runs.set(id, this.inherit(message.task.like));
     } else if (message.type === 'forget') {
       this.jobs = this.jobs.filter((job) => job.id !== id);
-      this.checkpoints.delete(id);
+      this.runs.delete(id);
     } else for (const job of this.jobs) job.isStopping ||= job.id === id;
     if (!this.isWorking) void this.work();
+  }
+
+  private inherit(like: { readonly job: number; readonly at: number } | undefined): KeptRun {
+    const other = this.runs.get(like?.job ?? -1);
+    const at = other?.checkpoints.before(like!.at)?.at;
+    if (other === undefined || at === undefined) return { checkpoints: new Checkpoints(), buckets: [] };
+    return { checkpoints: other.checkpoints.upTo(at), buckets: other.buckets.slice(0, at / BUCKET_MS) };
   }
 
   private async work(): Promise<void> {
@@ -93,8 +106,12 @@ export class MeasureLoop {
     const { scenario } = task;
     if (task.type === 'seek') return yield* this.seek(plugin, task);
     const { until, warmUp } = task;
-    if (task.type === 'measure')
-      return yield* measuring(plugin, scenario, { until, warmUp, checkpoints: this.checkpoints.get(id) });
+    if (task.type === 'trial') return yield* mapItems(measuring(plugin, scenario, { until, warmUp }), ({ at }) => at);
+    if (task.type === 'measure') {
+      const { checkpoints, buckets = [] } = this.runs.get(id) ?? {};
+      const options = { until, warmUp, checkpoints, earlier: [...buckets], withFrames: true };
+      return yield* mapItems(measuring(plugin, scenario, options), (one) => (buckets[one.at / BUCKET_MS] = one));
+    }
     for (const point of sweeping(plugin, scenario, sweepRates(plugin, scenario), { until, warmUp }))
       if (yield point) break;
     return null;
@@ -102,7 +119,8 @@ export class MeasureLoop {
 
   private *seek(plugin: ProtocolPlugin, { scenario, at, run }: Task & { readonly type: 'seek' }): Steps {
     const key = JSON.stringify(scenario);
-    const known = this.checkpoints.get(run ?? -1) ?? (this.lastSeek?.key === key ? this.lastSeek.found : undefined);
+    const known =
+      this.runs.get(run ?? -1)?.checkpoints ?? (this.lastSeek?.key === key ? this.lastSeek.found : undefined);
     const checkpoint = yield* silently(seeking(plugin, scenario, at - (at % CHECKPOINT_MS), known));
     const found = new Checkpoints();
     found.add(checkpoint, 0, 0);
@@ -120,9 +138,10 @@ export class MeasureLoop {
   }
 }
 
-function* silently<R>(steps: Generator<unknown, R>): Generator<null, R, unknown> {
-  for (let next = steps.next(); ; next = steps.next()) {
-    if (next.done === true) return next.value;
-    yield null;
-  }
+function* mapItems<A, B, R, N>(steps: Generator<A, R, N>, change: (item: A) => B): Generator<B, R, N> {
+  let next = steps.next();
+  while (next.done !== true) next = steps.next(yield change(next.value));
+  return next.value;
 }
+
+const silently = <R>(steps: Generator<unknown, R>): Generator<null, R, unknown> => mapItems(steps, () => null);

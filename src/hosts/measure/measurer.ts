@@ -1,6 +1,6 @@
 /** Measures runs in a worker. If the worker cannot start or fails, the main thread takes over its jobs. */
 import type { WorkerLike } from '#hosts/nodes/worker-link.ts';
-import { startWorker } from '#hosts/pool.ts';
+import { startWorker, type BackgroundWorker } from '#hosts/pool.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { FromMeasurer, Progress, Task, ToMeasurer } from './wire.ts';
 
@@ -20,15 +20,16 @@ function spawnMeasureWorker(): Worker {
 export class Measurer {
   private readonly open = new Map<number, OpenJob>();
   private readonly plugins = new Map<string, ProtocolPlugin>();
+  private readonly worker: BackgroundWorker<ToMeasurer>;
   private post: (message: ToMeasurer) => void;
   private lastJob = 0;
 
   constructor(spawn: () => WorkerLike = spawnMeasureWorker) {
-    const worker = startWorker<ToMeasurer, FromMeasurer>(spawn, {
+    this.worker = startWorker<ToMeasurer, FromMeasurer>(spawn, {
       receive: (message) => this.receive(message),
       failed: () => this.continueInPlace(),
     });
-    this.post = (message) => worker.post(message);
+    this.post = (message) => this.worker.post(message);
   }
 
   /** Lets the worker load a plugin while the page is still loading it too. */
@@ -36,15 +37,25 @@ export class Measurer {
     this.post({ type: 'prepare', protocol });
   }
 
-  /** Returns the number of the job. `plugin` is used only if the main thread has to do the work. */
+  /**
+   * Returns the number of the job. `plugin` is used only if the main thread has to do the work. The listener does not
+   * receive the first `known` items.
+   */
   start<T extends Task['type']>(
     plugin: ProtocolPlugin,
     task: Task & { readonly type: T },
     listen: (progress: Progress<T>) => void,
+    known = 0,
   ): number {
     const job = ++this.lastJob;
     this.plugins.set(task.scenario.protocol, plugin);
-    this.open.set(job, { task, listen: listen as OpenJob['listen'], received: 0, repeats: 0, isStopping: false });
+    this.open.set(job, {
+      task,
+      listen: listen as OpenJob['listen'],
+      received: known,
+      repeats: known,
+      isStopping: false,
+    });
     this.post({ type: 'start', job, task });
     return job;
   }
@@ -61,6 +72,12 @@ export class Measurer {
   forget(job: number): void {
     this.open.delete(job);
     this.post({ type: 'forget', job });
+  }
+
+  /** Frees the worker. No listener is called afterwards, and no job can be started. */
+  close(): void {
+    for (const job of this.open.keys()) this.forget(job);
+    this.worker.stop();
   }
 
   private receive(message: FromMeasurer): void {

@@ -3,11 +3,19 @@ import type { Bucket, Checkpoint, Report, SweepPoint } from '#model/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 
-export type Task = { readonly scenario: Scenario } & (
-  | { readonly type: 'measure' | 'sweep'; readonly until: Millis; readonly warmUp: Millis }
-  /** Finds the second that contains `at`. `run` is the job that measured the scenario. Without its checkpoints, the search starts at time zero. */
-  | { readonly type: 'seek'; readonly at: Millis; readonly run: number | null }
-);
+export type Task = { readonly scenario: Scenario } &
+  /** A `trial` is a run of which only the report is wanted, so it keeps no checkpoints. */
+  (
+    | {
+        readonly type: 'measure' | 'sweep' | 'trial';
+        readonly until: Millis;
+        readonly warmUp: Millis;
+        /** A job whose run is the same before time `at`. Its buckets and checkpoints are reused if they are still known. */
+        readonly like?: { readonly job: number; readonly at: Millis };
+      }
+    /** Finds the second that contains `at`. `run` is the job that measured the scenario. Without its checkpoints, the search starts at time zero. */
+    | { readonly type: 'seek'; readonly at: Millis; readonly run: number | null }
+  );
 
 /** One second of a run: the state at its start, and how many events it has. */
 export interface Second {
@@ -21,6 +29,8 @@ export interface Second {
 export interface Outputs {
   measure: { item: Bucket; result: Report };
   sweep: { item: SweepPoint; result: null };
+  /** An item is the virtual time that has been measured. */
+  trial: { item: Millis; result: Report };
   seek: { item: never; result: Second };
 }
 
