@@ -1,5 +1,6 @@
 // The home page, the pages of the subjects, and the pages under Learn and Tools.
 import type { Locator } from '@playwright/test';
+import { addressOfSubject } from '#app/address/load-address.ts';
 import { COMMON_QUESTIONS } from '#app/subjects/questions.ts';
 import { describeSubjects } from '#app/subjects/subjects.ts';
 import { plugins } from '#protocols/index.ts';
@@ -43,7 +44,7 @@ test.describe('with reduced motion', () => {
       await expect(link).toBeInViewport({ ratio: 1 });
       await link.click();
       const main = lab.titled(strings.en.title);
-      await expect(page).toHaveURL(new RegExp(`#/${name}$`));
+      await expect(page).toHaveURL(new RegExp(`${addressOfSubject(name)}$`));
       await expect(main.getByRole('link', { name: 'Start', exact: true })).toBeVisible();
       for (const section of ['Guarantees', 'Limits', 'Sources'])
         await expect(main.getByRole('region', { name: section }).getByRole('link').first()).toBeVisible();

@@ -2,7 +2,7 @@
 import { nodesOf } from '#model/choice-nodes.ts';
 import { CATEGORY, parseAlias, type Choice } from '#model/choice.ts';
 import type { TimeMark } from '#model/charts.ts';
-import type { FaultStep, FaultTemplate } from '#model/load-form.ts';
+import type { FaultStep, FaultTemplate, LoadForm } from '#model/load-form.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
 import { parse, parsePlanned, print, withoutComment } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
@@ -26,18 +26,29 @@ interface NewFault {
 
 /** Adds a fault where it belongs in time. */
 export function withFault(plan: string, scenario: Scenario, { fault, node, at, length }: NewFault): string {
+  const started = withLines(plan, at, fault.start.lines(node, scenario));
+  return length === null ? started : withLines(started, at + length, fault.end.lines(node, scenario));
+}
+
+/** Adds lines after all those that are not later. */
+export function withLines(plan: string, at: Millis, added: readonly string[]): string {
   const lines = plan.trim() === '' ? [] : plan.trimEnd().split('\n');
-  const insert = (time: Millis, step: FaultStep): void => {
-    const later = lines.findIndex((line) => (readLine(line)?.[0] ?? -1) > time);
-    lines.splice(
-      later < 0 ? lines.length : later,
-      0,
-      ...step.lines(node, scenario).map((text) => `${time / 1000}s ${text}`),
-    );
+  const later = lines.findIndex((line) => (readLine(line)?.[0] ?? -1) > at);
+  return lines
+    .toSpliced(later < 0 ? lines.length : later, 0, ...added.map((text) => `${at / 1000}s ${text}`))
+    .join('\n');
+}
+
+/** A partition of one node from all others lists them, so it has to be rewritten when the settings change the nodes. */
+export function withOtherNodes(plan: string, before: readonly NodeId[], after: readonly NodeId[]): string {
+  const rewrite = (line: string): string => {
+    const [at, choice] = readLine(line) ?? [];
+    if (choice?.type !== 'partition' || choice.groups.length !== 2 || choice.groups[0]!.length !== 1) return line;
+    const [node] = choice.groups[0]!;
+    if (!before.every((id) => id === node || choice.groups[1]!.includes(id))) return line;
+    return `${at! / 1000}s ${print({ ...choice, groups: [[node!], after.filter((id) => id !== node)] })}`;
   };
-  insert(at, fault.start);
-  if (length !== null) insert(at + length, fault.end);
-  return lines.join('\n');
+  return before.join() === after.join() ? plan : plan.split('\n').map(rewrite).join('\n');
 }
 
 /** Turns the lines that name other nodes into comments. */
@@ -51,22 +62,18 @@ export function withoutMissingNodes(plan: string, nodes: readonly NodeId[]): str
 }
 
 /** Describes a plan line in the words of the fault that it starts or ends, or else in the plan's own. */
-export function describeChoice(
-  choice: Choice,
-  faults: readonly FaultTemplate[],
-  scenario: Scenario,
-): Omit<TimeMark, 'at'> {
+export function describeChoice(choice: Choice, form: LoadForm | undefined, scenario: Scenario): Omit<TimeMark, 'at'> {
   const text = print(choice);
   const matches = (step: FaultStep, node: NodeId) =>
     step.lines(node, scenario).some((line) => print(parse(line)) === text);
   for (const node of scenario.servers.filter((id) => text.split(/\W/).includes(id)))
-    for (const { start, end } of faults) {
+    for (const { start, end } of form?.faults ?? []) {
       if (matches(start, node)) return { kind: 'fault', label: start.label(node) };
       if (matches(end, node)) return { kind: 'repair', label: end.label(node) };
     }
   const category = CATEGORY[choice.type];
   return {
     kind: category === 'fault' || category === 'repair' ? category : 'change',
-    label: text.replace(/^request /, ''),
+    label: form?.describe?.(choice) ?? text.replace(/^request /, ''),
   };
 }

@@ -50,9 +50,14 @@ const Variants = v.pipe(
 
 const explained = (error: LoadError): Sentence => sentence((language) => explain(error, language));
 
-/** Returns the test that a query describes, or why it cannot be read. An empty query gives the first experiment. */
-export async function decodeLoadTest(sources: readonly PluginSource[], query: string): Promise<LoadTest | Sentence> {
+/** Returns the test that a query describes, or why it cannot be read. An empty query gives the first experiment of `subject`. */
+export async function decodeLoadTest(
+  sources: readonly PluginSource[],
+  query: string,
+  subject: string | null = null,
+): Promise<LoadTest | Sentence> {
   const parameters = new URLSearchParams(query);
+  if (subject !== null && !parameters.has('subject')) parameters.set('subject', subject);
   if (!parameters.has('s')) return findExperiment(sources, parameters);
   const { plugin, shared, loadError } = await decodeLink(sources, `#${query}`);
   if (plugin === null || loadError !== null) return explained(loadError!);

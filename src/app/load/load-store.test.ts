@@ -106,7 +106,7 @@ test.each(form.faults.map((fault) => [fault.start.label('s1'), fault] as const))
   (label, fault) => {
     const plan = withFault('# mine\n3s heal', spec.scenario, { fault, node: 's1', at: 1_000, length: 500 });
     expect(plan).toMatch(/^# mine\n1s .*\n1\.5s .*\n3s heal$/);
-    const marks = parsePlan(plan).map(([, choice]) => describeChoice(choice, form.faults, spec.scenario));
+    const marks = parsePlan(plan).map(([, choice]) => describeChoice(choice, form, spec.scenario));
     expect(marks.slice(0, 2)).toEqual([
       { kind: 'fault', label },
       { kind: 'repair', label: fault.end.label('s1') },

@@ -1,9 +1,18 @@
-/** The state of the load test page. There is one per page, because the test is stored in the address. */
+/** The state of the load test page and of the store's page. There is one per browser tab, because the test is stored in the address. */
 import { createStore } from 'zustand/vanilla';
+import { loadPageOf, STORE, type LoadPageName } from '#app/address/load-address.ts';
 import type { PluginSource } from '#model/plugin.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { decodeLoadTest, encodeLoadTest } from './load-link.ts';
-import { keyOf, specsOf, withChanges, type LoadTest, type RunSpec, type Setup, type TestProblem } from './load-test.ts';
+import {
+  changedSetup,
+  keyOf,
+  specsOf,
+  type LoadTest,
+  type RunSpec,
+  type Setup,
+  type TestProblem,
+} from './load-test.ts';
 import { measureOnly, prepareMeasuring } from './measurements.ts';
 
 export interface ShownRun {
@@ -77,15 +86,29 @@ export function fullQuery(): Promise<string> {
   return encodeLoadTest(test.plugin, runs[0]!.spec, test);
 }
 
-/** Opens the test of an address. An empty query keeps the current test, and so does one that cannot be read. */
-export async function openQuery(sources: readonly PluginSource[], query: string): Promise<void> {
-  const { test: current, query: known } = loadPage.getState();
+export const pageOfTest = ({ plugin }: LoadTest): LoadPageName => loadPageOf(plugin.protocol.name);
+
+/** The test that each page showed before the user went to the other one. */
+const left = new Map<LoadPageName, LoadTest>();
+
+/** Opens the test of an address. An empty query keeps the page's test, and so does one that cannot be read. */
+export async function openQuery(
+  sources: readonly PluginSource[],
+  query: string,
+  page: LoadPageName = 'load',
+): Promise<void> {
+  const { test: shown, query: known } = loadPage.getState();
+  const current = shown !== null && pageOfTest(shown) === page ? shown : null;
   if (current !== null && (query === known || query === '')) return;
+  if (shown !== null) left.set(pageOfTest(shown), shown);
+  if (current === null) loadPage.setState({ test: null, measured: null, problem: null, linkProblem: null, query: '' });
+  if (query === '' && left.has(page)) return openTest(left.get(page)!);
   const mine = ++revision;
-  const likely = sources.find(({ measurable }) => measurable);
-  if (current === null && likely !== undefined) prepareMeasuring(likely.name);
-  const test = await decodeLoadTest(sources, query);
-  const fallback = 'plugin' in test || current !== null ? null : await decodeLoadTest(sources, '');
+  const subject = page === STORE ? STORE : null;
+  const likely = subject ?? sources.find(({ measurable }) => measurable)?.name;
+  if (current === null && likely !== undefined) prepareMeasuring(likely);
+  const test = await decodeLoadTest(sources, query, subject);
+  const fallback = 'plugin' in test || current !== null ? null : await decodeLoadTest(sources, '', subject);
   if (mine !== revision) return;
   if ('plugin' in test) return openTest(test, query);
   if (fallback !== null && 'plugin' in fallback) runTest(fallback, '');
@@ -100,5 +123,5 @@ export function selectedRun({ measured, selected }: LoadState): ShownRun {
 /** Changes the main run, and with it every variant that does not set the same thing itself. */
 export function changeSetup(changes: Partial<Setup>): void {
   const test = loadPage.getState().test!;
-  runTest({ ...test, setup: withChanges(test.setup, changes) });
+  runTest({ ...test, setup: changedSetup(test, changes) });
 }

@@ -1,6 +1,6 @@
 /** A load test as the user typed it, and its conversion to the scenarios that are measured. */
 import { canonical } from '#base/fingerprint.ts';
-import { chosenSettings } from '#app/share/scenario.ts';
+import { assemble, chosenSettings } from '#app/share/scenario.ts';
 import { assembleNew } from '#app/share/start-problem.ts';
 import type { LoadError } from '#app/share/strings/load-error.ts';
 import { explain } from '#app/share/strings/strings.ts';
@@ -14,6 +14,7 @@ import type { Millis, Plain } from '#model/protocol.ts';
 import { sentence, sentenceIn, type Sentence } from '#model/sentence.ts';
 import { print } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
+import { withOtherNodes } from './fault-plan.ts';
 import { loadTestStrings } from './strings/strings.ts';
 
 /** The most runs that are shown side by side. */
@@ -29,7 +30,7 @@ export interface Setup {
 
 /** A run that is compared with the main one. It follows the main run in everything that it does not change. */
 export interface Variant {
-  /** The id of one of the experiment's variants, or the letter of a pinned run. */
+  /** The id of one of the experiment's variants, `design-ID` for a ready-made design, or the letter of a pinned run. */
   readonly name: string;
   readonly changes: Partial<Setup>;
 }
@@ -121,7 +122,22 @@ export function withChanges(setup: Setup, changes: Partial<Setup>): Setup {
   return { ...setup, ...changes, settings: { ...setup.settings, ...changes.settings } };
 }
 
+/** Like `withChanges`, but also adapts the plan's partitions if the store's nodes change. */
+export function changedSetup({ plugin, base, setup }: LoadTest, changes: Partial<Setup>): Setup {
+  const changed = withChanges(setup, changes);
+  if (plugin.livePicture === undefined || !changed.plan.includes('partition')) return changed;
+  const nodesWith = ({ settings, plan }: Setup) => {
+    const { servers, clients } = assemble(plugin, { ...base, settings, plan: plan.split('\n') }).scenario;
+    return [...servers, ...clients];
+  };
+  return { ...changed, plan: withOtherNodes(changed.plan, nodesWith(setup), nodesWith(changed)) };
+}
+
 export const isPinned = ({ name }: Pick<Variant, 'name'>): boolean => /^[A-Z]$/.test(name);
+
+/** A pinned run or a compared design sets everything, whereas an experiment's variant sets only what it is about. */
+export const isCopy = (variant: Pick<Variant, 'name'>): boolean =>
+  isPinned(variant) || variant.name.startsWith('design-');
 
 /** The values that the form shows, for the settings that have an effect. A value that is not valid is shown as typed. */
 export function formValues({ plugin, setup: { settings: typed } }: LoadTest): ReadonlyMap<string, Plain> {
@@ -133,10 +149,19 @@ export function formValues({ plugin, setup: { settings: typed } }: LoadTest): Re
   ]);
 }
 
-/** Adds a copy of the main run that later changes do not affect. */
+/** Leaves out the settings that describe the users. Returns null if the plugin's form does not tell them apart. */
+export function designSettings({ loadForm }: ProtocolPlugin, settings: Setup['settings']): Setup['settings'] | null {
+  const load = loadForm?.en.groups.find(({ isLoad }) => isLoad);
+  const isOwn = ([key]: readonly [string, Plain]) => !load!.common.includes(key) && !load!.rare.includes(key);
+  return load === undefined ? null : Object.fromEntries(Object.entries(settings).filter(isOwn));
+}
+
+/** Adds a copy of the main run that later changes do not affect. A pinned design still follows the users and faults. */
 export function withPinnedRun(test: LoadTest): LoadTest {
   const name = 'ABCDEFGH'.split('').find((letter) => test.variants.every((variant) => variant.name !== letter))!;
-  return { ...test, variants: [...test.variants, { name, changes: test.setup }] };
+  const settings = designSettings(test.plugin, test.setup.settings);
+  const changes = settings === null ? test.setup : { settings, off: test.setup.off };
+  return { ...test, variants: [...test.variants, { name, changes }] };
 }
 
 export function keyOf(spec: RunSpec): string {
@@ -161,7 +186,7 @@ export function specsOf(test: LoadTest): readonly RunSpec[] | TestProblem {
   if (!(warmUp < duration)) return problemOf('warmUp', (strings) => strings.notAWarmUp(test.warmUp));
   const specs: RunSpec[] = [];
   for (const variant of [null, ...test.variants]) {
-    const scenario = scenarioOf(test, withChanges(test.setup, variant?.changes ?? {}), duration);
+    const scenario = scenarioOf(test, changedSetup(test, variant?.changes ?? {}), duration);
     if (!('field' in scenario)) specs.push({ scenario, duration, warmUp });
     else if (variant === null) return scenario;
     else
@@ -173,7 +198,8 @@ export function specsOf(test: LoadTest): readonly RunSpec[] | TestProblem {
 }
 
 export function titleOf({ measurable }: ProtocolPlugin, id: string, language: Language): string {
-  return measurable?.titles[language][id]?.title ?? id;
+  const titles = measurable?.titles[language];
+  return (titles?.[id] ?? titles?.[id.replace(/^design-/, 'design/')])?.title ?? id;
 }
 
 function scenarioOf({ plugin, base }: LoadTest, setup: Setup, duration: Millis): Scenario | TestProblem {

@@ -8,6 +8,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { keyOf, type RunSpec } from './load-test.ts';
 import type { Measurement } from './measurements.ts';
+import { wrongAnswersBefore } from './second-summary.ts';
 
 export function describeLoad({ load }: Report, language: Language): string {
   return measureStrings[language].load(load);
@@ -31,7 +32,11 @@ export function exportsOf(
 ) {
   const name = `${scenario.protocol}-load${variant === null ? '' : `-${variant}`}`;
   return [
-    { id: 'csv', file: `${name}.csv`, write: items.length === 0 ? null : () => bucketsCsv(items) },
+    {
+      id: 'csv',
+      file: `${name}.csv`,
+      write: items.length === 0 ? null : () => bucketsCsv(items, items[0]!.frame !== undefined),
+    },
     { id: 'json', file: `${name}.json`, write: result === null ? null : () => reportJson(scenario, result, items) },
     { id: 'sweep', file: `${name}-curve.csv`, write: points.length === 0 ? null : () => sweepCsv(points) },
   ] as const;
@@ -53,4 +58,11 @@ export function curveOf({ measurable }: ProtocolPlugin, scenario: Scenario, lang
   const fit = strings.theory[model.caveats.length === 0 ? 'exact' : 'inexact'](curve.name);
   const theory = { ...curve, fit, caveats: model.caveats.map((caveat) => strings.caveats[caveat]).join(' ') };
   return { ...sweep, isAutomatic: curve.capacity <= MAX_AUTOMATIC_CAPACITY, theory };
+}
+
+/** The wrong answers so far, for each kind that the plugin always shows or that has occurred. */
+export function wrongCountsOf({ livePicture }: ProtocolPlugin, { items }: Measurement, language: Language) {
+  return Object.entries(livePicture?.views[language].wrongAnswers ?? {})
+    .map(([property, title]) => ({ property, title, count: wrongAnswersBefore(items, items.length, property) }))
+    .filter(({ count }, index) => index < 2 || count > 0);
 }

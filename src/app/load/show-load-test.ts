@@ -1,4 +1,5 @@
 /** Goes from the run on screen to the load test page. */
+import { loadPageOf } from '#app/address/load-address.ts';
 import type { Lab } from '#app/lab.ts';
 import { canonical } from '#base/fingerprint.ts';
 import { defaultWarmUp } from '#checks/measure/limits.ts';
@@ -39,16 +40,17 @@ export async function showLoadTest(lab: Lab, { withActions }: { readonly withAct
     ...(origin === undefined ? withLoad(plugin, scenario) : scenario),
     plan: [...scenario.plan, ...actions].sort(([a], [b]) => a - b),
   };
+  const type = loadPageOf(plugin.protocol.name);
   const { measured, query: current } = loadPage.getState();
   const indexOf = (other: Scenario) =>
     origin === undefined
       ? -1
       : (measured?.runs.findIndex(({ spec }) => canonical(spec.scenario) === canonical(other)) ?? -1);
-  if (indexOf(wanted) >= 0) return lab.openDialog({ type: 'load', query: current });
+  if (indexOf(wanted) >= 0) return lab.openDialog({ type, query: current });
   // New faults in the main run apply to its variants too.
   const rest = indexOf(branches[0]!.scenario) === 0 ? measured!.test : {};
   const duration = origin?.duration ?? Math.max(DEFAULT_DURATION_MS, (wanted.plan.at(-1)?.[0] ?? 0) + AFTER_PLAN_MS);
   const known = origin && measured?.runs.find((run) => run.spec.duration === duration);
   const spec = { scenario: wanted, duration, warmUp: known?.spec.warmUp ?? defaultWarmUp(duration) };
-  lab.openDialog({ type: 'load', query: await encodeLoadTest(plugin, spec, rest) });
+  lab.openDialog({ type, query: await encodeLoadTest(plugin, spec, rest) });
 }

@@ -15,6 +15,8 @@ import { PROXY_NOTES } from '#protocols/proxy/node/notes.ts';
 import { PROXY_TIMERS } from '#protocols/proxy/node/state.ts';
 import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { zabGroupStrings } from '#protocols/zab/strings/group.ts';
+import { storeForm } from './live/form.ts';
+import { storePicture } from './live/picture.ts';
 import { STORE_NOTES } from './node/notes.ts';
 import { REPLICATIONS, type Replication } from './node/settings.ts';
 import { STORE_TIMERS, type Durable, type State } from './node/state.ts';
@@ -71,6 +73,8 @@ function pluginWith(replication: Replication): ProtocolPlugin {
     commands: loadCommands,
     scenarios: STORE_SCENARIOS,
     measurable,
+    loadForm: storeForm,
+    livePicture: storePicture,
     timers: [...STORE_TIMERS, ...PROXY_TIMERS, ...WORK_TIMERS, ...GENERATOR_TIMERS, ...checker.timers],
     variant: ({ config }) => VARIANTS.get(config['replication']) ?? VARIANTS.get('raft')!,
   });

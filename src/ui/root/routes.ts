@@ -19,6 +19,7 @@ import { pipelineRouteStrings } from '#ui/pages/pipeline/strings/route.ts';
 import { placementRouteStrings } from '#ui/pages/placement/strings/route.ts';
 import { replicationRouteStrings } from '#ui/pages/replication/strings/route.ts';
 import { rulesRouteStrings } from '#ui/pages/rule-lab/strings/route.ts';
+import { storeRouteStrings } from '#ui/pages/store/strings/route.ts';
 import { subjectRouteStrings, subjectsRouteStrings } from '#ui/pages/subjects/strings/route.ts';
 import { commandLineRouteStrings, toolsRouteStrings } from '#ui/pages/tools/strings/route.ts';
 import { traceRouteStrings } from '#ui/pages/traces/strings/route.ts';
@@ -28,7 +29,7 @@ import type { PageProps } from '#ui/shared/page/ViewFrame.tsx';
 /** A page. The inherited options apply to the command that opens it, whose id is the page's name. */
 export interface Route<Name extends string = PageName> extends PagePath<Name>, CommandOptions {
   /** The link of the navigation bar that is highlighted on this page. */
-  readonly section?: 'subjects' | 'learn' | 'tools' | 'docs';
+  readonly section?: 'subjects' | 'store' | 'learn' | 'tools' | 'docs';
   /** `title` is the page's heading. `label` is the label of its command, and defaults to the title. */
   readonly strings: Localized<{ readonly title: string; readonly label?: string }>;
   readonly load: () => Promise<ComponentType<PageProps>>;
@@ -78,6 +79,14 @@ const table = [
     strings: placementRouteStrings,
     load: async () => (await import('#ui/pages/placement/Placement.tsx')).Placement,
     keys: ['p'],
+    unavailableIn: ['embedded', 'live'],
+  }),
+  route({
+    name: 'store',
+    path: 'store',
+    section: 'store',
+    strings: storeRouteStrings,
+    load: async () => (await import('#ui/pages/store/StorePage.tsx')).StorePage,
     unavailableIn: ['embedded', 'live'],
   }),
   route({

@@ -1,5 +1,6 @@
 /** The home page: what the lab is, six common questions, and every subject by family. */
 import { ArrowRight, Play } from 'lucide-react';
+import { addressOfSubject } from '#app/address/load-address.ts';
 import { COMMON_QUESTIONS } from '#app/subjects/questions.ts';
 import { subjectStrings } from '#app/subjects/strings/strings.ts';
 import { groupByFamily } from '#app/subjects/subjects.ts';
@@ -96,7 +97,7 @@ function Families({ subjects }: { readonly subjects: readonly Subject[] }) {
             picture={family}
             {...families[family]}
             links={[
-              ...members.map((member) => ({ address: `#/${member.name}`, ...member.strings[language] })),
+              ...members.map((member) => ({ address: addressOfSubject(member.name), ...member.strings[language] })),
               ...[FAMILY_COMPARISONS[family] ?? []]
                 .flat()
                 .map((page) => ({ address: page.address, ...page.strings[language] })),

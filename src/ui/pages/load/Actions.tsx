@@ -3,6 +3,7 @@ import { Menu } from '@base-ui/react/menu';
 import { Check, Download, Link2, Pin, Play, Square, type LucideIcon } from 'lucide-react';
 import { useState, type ComponentProps } from 'react';
 import { useStore } from 'zustand';
+import { addressOfLoadTest } from '#app/address/load-address.ts';
 import { fullQuery, loadPage, runTest, selectedRun } from '#app/load/load-store.ts';
 import { MAX_RUNS, withPinnedRun } from '#app/load/load-test.ts';
 import { isRunning, measurements, measureOnly, stopMeasuring } from '#app/load/measurements.ts';
@@ -38,7 +39,7 @@ export function Actions() {
   const isBusy = [...measure.values(), ...sweep.values()].some(isRunning);
   const isIncomplete = [...measure.values()].some(({ status }) => status === 'stopped' || status === 'failed');
   const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(`${address}#/load?${await fullQuery()}`);
+    await navigator.clipboard.writeText(address + addressOfLoadTest(test!.plugin.protocol.name, await fullQuery()));
     setCopied(true);
     setTimeout(() => setCopied(false), 2_000);
   };

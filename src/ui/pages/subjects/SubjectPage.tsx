@@ -1,4 +1,4 @@
-/** The page of the subject that the address names, such as `#/raft`. */
+/** The page of the subject that the address names, such as `#/raft` or `#/subjects/raft`. */
 import { useMemo } from 'react';
 import { KEY_PLACEMENT } from '#app/subjects/subjects.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -20,7 +20,7 @@ const PlacementSubject = lazyPart(async () => (await import('./PlacementSubject.
 
 export function SubjectPage({ path }: PageProps) {
   const strings = useStrings(subjectPageStrings);
-  const subject = useSubjects().find(({ name }) => name === path.toLowerCase());
+  const subject = useSubjects().find(({ name }) => name === path.toLowerCase().replace(/^subjects\//, ''));
   if (subject === KEY_PLACEMENT) return <PlacementSubject />;
   if (subject !== undefined) return <LoadingProtocol subject={subject} />;
   return <NotFound path={path} href="#/subjects" label={strings.browse} />;

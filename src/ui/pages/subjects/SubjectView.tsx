@@ -1,11 +1,13 @@
 /** The layout that the pages of all subjects share. Sections without content are left out. */
 import { ArrowRight, Check, ChevronRight, Gauge, Play, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { STORE } from '#app/address/load-address.ts';
 import type { Reference } from '#app/references/references.ts';
 import { subjectStrings } from '#app/subjects/strings/strings.ts';
 import type { Subject } from '#model/subject.ts';
 import { claimCardStrings } from '#ui/pages/course/claims/strings/strings.ts';
 import { loadRouteStrings } from '#ui/pages/load/strings/route.ts';
+import { storeRouteStrings } from '#ui/pages/store/strings/route.ts';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import content from '#ui/shared/page/content.module.css';
 import { Section } from '#ui/shared/page/Section.tsx';
@@ -28,8 +30,9 @@ interface Props {
 export function SubjectView({ subject, outline, picture }: Props) {
   const strings = useStrings(subjectPageStrings);
   const { title, question } = useStrings(subject.strings);
-  const loadTest = useStrings(loadRouteStrings).action;
   const language = useLabState((state) => state.language);
+  const isStore = subject.name === STORE;
+  const loadTest = isStore ? storeRouteStrings[language].title : loadRouteStrings[language].action;
   const comparison = FAMILY_COMPARISONS[subject.family];
   return (
     <ViewFrame
@@ -44,7 +47,10 @@ export function SubjectView({ subject, outline, picture }: Props) {
             {strings.start}
           </a>
           {plugins().some(({ name, measurable }) => measurable && name === subject.name) && (
-            <a className={`${controls.button} ${content.action}`} href={`#/load?subject=${subject.name}`}>
+            <a
+              className={`${controls.button} ${content.action}`}
+              href={isStore ? `#/${STORE}` : `#/load?subject=${subject.name}`}
+            >
               <Gauge size={14} aria-hidden />
               {loadTest}
             </a>

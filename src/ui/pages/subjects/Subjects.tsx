@@ -1,5 +1,6 @@
 /** All subjects by family, each with the question that it answers. */
 import { useId } from 'react';
+import { addressOfSubject } from '#app/address/load-address.ts';
 import { subjectStrings } from '#app/subjects/strings/strings.ts';
 import { groupByFamily, type FamilyMembers } from '#app/subjects/subjects.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
@@ -53,7 +54,12 @@ function FamilySection({ family, members, isWanted }: FamilyMembers & { readonly
       </div>
       <ul className={content.cards}>
         {members.map(({ name, strings }) => (
-          <Card key={name} title={strings[language].title} text={strings[language].question} opens={`#/${name}`} />
+          <Card
+            key={name}
+            title={strings[language].title}
+            text={strings[language].question}
+            opens={addressOfSubject(name)}
+          />
         ))}
       </ul>
     </section>

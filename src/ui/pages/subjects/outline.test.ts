@@ -1,5 +1,6 @@
 /** The descriptions of the subjects agree with their plugins, and a new subject gets a complete page. */
 import { expect, test } from 'vitest';
+import { addressOfSubject } from '#app/address/load-address.ts';
 import { parsePageAddress, parseScenarioAddress } from '#app/address/site-address.ts';
 import { COMMON_QUESTIONS } from '#app/subjects/questions.ts';
 import { describeSubjects, groupByFamily, KEY_PLACEMENT } from '#app/subjects/subjects.ts';
@@ -33,7 +34,10 @@ test.each(protocols)('the description of $name matches its plugin', ({ plugin, s
 
 test('the address of every subject leads to the subject page', () => {
   for (const { name } of subjects)
-    expect(parsePageAddress(`#/${name}`, routes, sources)).toEqual({ type: 'subject', path: name });
+    expect(parsePageAddress(addressOfSubject(name), routes, sources)).toEqual({
+      type: 'subject',
+      path: name === 'store' ? 'subjects/store' : name,
+    });
 });
 
 test('a new subject is listed in its family, and its scenarios get default groups', () => {

@@ -1,9 +1,11 @@
 /** The entries of one protocol: its scenarios, safeguards, properties and settings. */
+import { addressOfLoadTest, loadPageOf } from '#app/address/load-address.ts';
 import { beginScenario } from '#app/scenarios/open-scenario.ts';
 import type { Language } from '#model/language.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { SubjectDescription } from '#model/subject.ts';
 import { loadRouteStrings } from '#ui/pages/load/strings/route.ts';
+import { storeRouteStrings } from '#ui/pages/store/strings/route.ts';
 import { createEntry, type Entry } from './entry.ts';
 import { showItem } from './show-item.ts';
 
@@ -44,15 +46,16 @@ export function protocolEntries(
 }
 
 function experimentEntries({ protocol, measurable }: ProtocolPlugin, language: Language): readonly Entry[] {
+  const page = loadPageOf(protocol.name);
   return (measurable?.experiments ?? []).map(({ id }) => {
     const { title, watch } = measurable!.titles[language][id]!;
-    return createEntry(language, 'tool', `load/${id}`, {
+    return createEntry(language, 'tool', `${page}/${id}`, {
       title,
       description: watch,
-      place: loadRouteStrings[language].title,
+      place: (page === 'load' ? loadRouteStrings : storeRouteStrings)[language].title,
       subject: protocol.name,
       weight: EXPERIMENT,
-      opens: `#/load?experiment=${id}`,
+      opens: addressOfLoadTest(protocol.name, `experiment=${id}`),
     });
   });
 }

@@ -1,4 +1,5 @@
 /** The entries that open an address of the site. */
+import { addressOfSubject } from '#app/address/load-address.ts';
 import { CLAIM_IDS } from '#app/claims/claims.ts';
 import { claimStrings } from '#app/claims/strings/strings.ts';
 import { COURSE } from '#app/course/course.ts';
@@ -44,7 +45,7 @@ function subjectEntry({ name, family, strings }: Subject, language: Language): E
     context: subjectStrings[language].families[family].title,
     subject: name,
     names,
-    opens: `#/${name}`,
+    opens: addressOfSubject(name),
   });
 }
 

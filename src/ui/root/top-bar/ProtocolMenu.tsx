@@ -1,6 +1,7 @@
 /** The start of the breadcrumb: the family, and a menu of the other subjects and of cluster sizes. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronRight } from 'lucide-react';
+import { addressOfSubject } from '#app/address/load-address.ts';
 import { openScenario } from '#app/scenarios/open-scenario.ts';
 import { derivedNodes, resized } from '#app/scenarios/resize.ts';
 import { subjectStrings } from '#app/subjects/strings/strings.ts';
@@ -39,7 +40,11 @@ export function ProtocolMenu() {
         <Menu.Portal>
           <Menu.Positioner sideOffset={4} align="start" style={{ zIndex: 30 }}>
             <Menu.Popup className={`${controls.popup} ${styles.popup}`}>
-              <Menu.LinkItem className={`${controls.item} ${styles.about}`} href={`#/${current}`} closeOnClick>
+              <Menu.LinkItem
+                className={`${controls.item} ${styles.about}`}
+                href={addressOfSubject(current)}
+                closeOnClick
+              >
                 {strings.aboutSubject(title)}
               </Menu.LinkItem>
               <CommandItem command={commandOf('scenario')} />

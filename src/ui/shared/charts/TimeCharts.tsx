@@ -22,9 +22,11 @@ interface Props {
   readonly data: Data;
   readonly plotHeight: number;
   readonly action: Action;
+  /** A time to mark with a line, such as the one that a picture beside the charts shows. */
+  readonly playhead?: Millis | undefined;
 }
 
-export function TimeCharts({ data: given, plotHeight, action }: Props) {
+export function TimeCharts({ data: given, plotHeight, action, playhead }: Props) {
   const ref = useRef<HTMLDivElement>(null);
   const width = useSize(ref)?.width ?? 0;
   const [wanted, setColumn] = useState<number | null>(null);
@@ -45,6 +47,7 @@ export function TimeCharts({ data: given, plotHeight, action }: Props) {
           {data.charts.map((chart) => (
             <Figure key={chart.title} chart={chart} data={data} width={width} plotHeight={plotHeight} column={column} />
           ))}
+          {playhead !== undefined && <i className={styles.playhead} style={{ left: x(playhead) }} />}
           <Cursor data={data} x={x} column={column} setColumn={setColumn} action={action} />
           <TimeAxis data={data} x={x} width={width} column={column} action={action} />
         </>

@@ -23,9 +23,7 @@ export function Faults({ test, isWrong }: { readonly test: LoadTest; readonly is
   const lines = plan.split('\n');
   const entries = lines.flatMap((line, index) => {
     const [at, choice] = readLine(line) ?? [];
-    return choice === undefined
-      ? []
-      : [{ index, at: at!, ...describeChoice(choice, form?.faults ?? [], scenario ?? test.base) }];
+    return choice === undefined ? [] : [{ index, at: at!, ...describeChoice(choice, form, scenario ?? test.base) }];
   });
   return (
     <section className={styles.group} aria-label={strings.title}>

@@ -1,13 +1,12 @@
 /** The settings of a load test. Every change is measured as soon as it is entered. */
 import { FileCode } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { configDraftOf } from '#app/files/config-draft.ts';
-import { changeSetup, openTest, runTest } from '#app/load/load-store.ts';
+import { changeSetup, runTest } from '#app/load/load-store.ts';
 import {
   formValues,
-  isPinned,
+  isCopy,
   isUnchangedExperiment,
-  testOfExperiment,
   titleOf,
   type LoadTest,
   type TestProblem,
@@ -17,6 +16,7 @@ import type { SettingGroup } from '#model/load-form.ts';
 import type { Plain } from '#model/protocol.ts';
 import { sentenceIn } from '#model/sentence.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/strings.ts';
+import { openExperiment } from '#ui/pages/load/use-load-test.ts';
 import page from '#ui/shared/page/page.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -29,7 +29,14 @@ interface Props {
   readonly problem: TestProblem | null;
 }
 
-export function Form({ test, problem }: Props) {
+interface FormProps extends Props {
+  /** Replaces the list of experiments. The faults then come after the settings. */
+  readonly head?: ReactNode;
+  /** Returns what to show below a setting. */
+  readonly below?: (key: string) => ReactNode;
+}
+
+export function Form({ test, problem, head, below }: FormProps) {
   const strings = useStrings(loadPageStrings);
   const language = useLabState((state) => state.language);
   const draft = configDraftOf(useLab());
@@ -40,6 +47,8 @@ export function Form({ test, problem }: Props) {
   const [first, ...rest] = [...(form?.groups ?? []), { title: strings.form.other, common: [], rare: others }];
   const values = formValues(test);
   const wrong = problem?.field ?? null;
+  const shared = { test, values, wrong, below };
+  const faults = <Faults test={test} isWrong={wrong === 'plan'} />;
   const timeField = (field: 'duration' | 'warmUp') => (
     <TextField
       {...strings.form[field]}
@@ -53,7 +62,7 @@ export function Form({ test, problem }: Props) {
     <section className={styles.form} aria-label={strings.tabs.settings}>
       {problem !== null && <Problem test={test} problem={problem} />}
       <div className={styles.group}>
-        <ExperimentPicker test={test} />
+        {head ?? <ExperimentPicker test={test} />}
         {form?.acceptsConfigFile && (
           <button type="button" className={controls.button} onClick={() => draft.setState({ isOpen: true })}>
             <FileCode size={14} aria-hidden />
@@ -61,7 +70,7 @@ export function Form({ test, problem }: Props) {
           </button>
         )}
       </div>
-      <Group group={first!} test={test} values={values} wrong={wrong} always={timeField('duration')}>
+      <Group group={first!} {...shared} always={timeField('duration')}>
         {timeField('warmUp')}
         <TextField
           {...strings.form.seed}
@@ -71,10 +80,11 @@ export function Form({ test, problem }: Props) {
           commit={(seed) => changeSetup({ seed: seed.trim() })}
         />
       </Group>
-      <Faults test={test} isWrong={wrong === 'plan'} />
+      {head === undefined && faults}
       {rest.map((group) => (
-        <Group key={group.title} group={group} test={test} values={values} wrong={wrong} />
+        <Group key={group.title} group={group} {...shared} />
       ))}
+      {head !== undefined && faults}
       <Safeguards test={test} />
     </section>
   );
@@ -99,22 +109,12 @@ export function ExperimentPicker({ test }: Pick<Props, 'test'>) {
   const { plugin, experiment } = test;
   const { experiments } = plugin.measurable!;
   const isUnchanged = isUnchangedExperiment(test);
-  const open = (wanted: string): void => {
-    const fresh = testOfExperiment(
-      plugin,
-      experiments.find(({ id }) => id === wanted)!,
-    );
-    // This adds an entry to the browser's history, so that Back returns to the user's own test.
-    const query = `experiment=${wanted}`;
-    lab.openDialog({ type: 'load', query });
-    openTest(fresh, query);
-  };
   return (
     <select
       className={`${controls.field} ${styles.experiment}`}
       aria-label={strings.experiment}
       value={isUnchanged ? experiment! : ''}
-      onChange={({ target }) => open(target.value)}
+      onChange={({ target }) => openExperiment(lab, plugin, target.value)}
     >
       {!isUnchanged && (
         <option value="">
@@ -135,34 +135,38 @@ interface GroupProps {
   readonly test: LoadTest;
   readonly values: ReadonlyMap<string, Plain>;
   readonly wrong: string | null;
+  readonly below: FormProps['below'];
   /** Further fields. The children are folded away with the rare settings. */
   readonly always?: ReactNode;
   readonly children?: ReactNode;
 }
 
-function Group({ group, test, values, wrong, always, children }: GroupProps) {
+function Group({ group, test, values, wrong, below, always, children }: GroupProps) {
   const strings = useStrings(loadPageStrings).form;
   const { plugin, base, variants } = test;
+  const applies = (key: string) => plugin.loadForm?.en.applies?.(key, test.setup.settings) ?? true;
   const settings = [...group.common, ...group.rare]
-    .filter((key) => values.has(key))
+    .filter((key) => values.has(key) && (key === wrong || applies(key)))
     .flatMap((key) => plugin.protocol.settings.find((setting) => setting.key === key) ?? []);
   // A rare setting is shown if the test depends on it.
   const shown = settings.filter(
     ({ key, value }) =>
       group.common.includes(key) ||
       (base.config[key] ?? value) !== value ||
-      variants.some((variant) => !isPinned(variant) && variant.changes.settings?.[key] !== undefined),
+      variants.some((variant) => !isCopy(variant) && variant.changes.settings?.[key] !== undefined),
   );
   const folded = settings.filter((setting) => !shown.includes(setting));
   const fields = (list: typeof settings) =>
     list.map((setting) => (
-      <SettingField
-        key={setting.key}
-        plugin={plugin}
-        setting={setting}
-        value={values.get(setting.key)!}
-        isWrong={setting.key === wrong}
-      />
+      <Fragment key={setting.key}>
+        <SettingField
+          plugin={plugin}
+          setting={setting}
+          value={values.get(setting.key)!}
+          isWrong={setting.key === wrong}
+        />
+        {below?.(setting.key)}
+      </Fragment>
     ));
   if (settings.length === 0 && always === undefined) return null;
   return (

@@ -1,7 +1,7 @@
 /** The headline figures of one run, with its errors beside its latency, and its verdict. */
 import type { ReactNode } from 'react';
 import { isRunning, type Measurement } from '#app/load/measurements.ts';
-import { warningsOf } from '#app/load/results.ts';
+import { warningsOf, wrongCountsOf } from '#app/load/results.ts';
 import { describeOutcome } from '#app/verdicts/outcome.ts';
 import { BUCKET_MS } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
@@ -22,7 +22,7 @@ export function Summary({ plugin, measurement, children }: Props & { readonly ch
   const strings = useStrings(loadPageStrings).summary;
   return (
     <section className={styles.card} aria-label={strings.label}>
-      {children || <Tiles measurement={measurement} />}
+      {children || <Tiles plugin={plugin} measurement={measurement} />}
       <div className={styles.verdict}>
         <Verdict plugin={plugin} measurement={measurement} />
         <small>{strings.basis}</small>
@@ -31,9 +31,15 @@ export function Summary({ plugin, measurement, children }: Props & { readonly ch
   );
 }
 
-function Tiles({ measurement }: Pick<Props, 'measurement'>) {
+function Tiles({ plugin, measurement }: Props) {
+  const wrong = wrongCountsOf(
+    plugin,
+    measurement,
+    useLabState((state) => state.language),
+  );
   const strings = useStrings(loadPageStrings).summary;
   const { offered, throughput, errors, errorPercent, latency } = figuresOf(measurement);
+  const percentiles = wrong.length > 0 ? (['p99'] as const) : (['p50', 'p95', 'p99'] as const);
   const tiles = [
     {
       name: strings.throughput,
@@ -47,7 +53,8 @@ function Tiles({ measurement }: Pick<Props, 'measurement'>) {
       isBad: errors > 0,
     },
     { name: strings.mean, value: formatValue(latency?.mean, 'ms') },
-    ...(['p50', 'p95', 'p99'] as const).map((name) => ({ name, value: formatValue(latency?.[name], 'ms') })),
+    ...percentiles.map((name) => ({ name, value: formatValue(latency?.[name], 'ms') })),
+    ...wrong.map(({ title, count }) => ({ name: title, value: formatValue(count, ''), isBad: count > 0 })),
   ];
   return (
     <dl className={styles.tiles}>

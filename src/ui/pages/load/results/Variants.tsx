@@ -13,6 +13,7 @@ import {
   type LoadTest,
 } from '#app/load/load-test.ts';
 import { measurements } from '#app/load/measurements.ts';
+import { wrongAnswersBefore } from '#app/load/second-summary.ts';
 import { describeOutcome } from '#app/verdicts/outcome.ts';
 import { outcomeStrings } from '#app/verdicts/strings/strings.ts';
 import { percentile } from '#model/histogram.ts';
@@ -75,7 +76,14 @@ export function Variants({ test, runs, selected }: Props) {
     <table className={`${styles.table} ${styles.variants}`} aria-label={strings.label}>
       <thead>
         <tr>
-          {[strings.run, summary.throughput, summary.errors, 'p50', 'p99'].map((title) => (
+          {[
+            strings.run,
+            summary.throughput,
+            summary.errors,
+            'p50',
+            'p99',
+            ...(test.plugin.livePicture ? [strings.wrong] : []),
+          ].map((title) => (
             <th key={title} scope="col">
               {title}
             </th>
@@ -114,6 +122,7 @@ function Row({ test, run: { variant, key, spec }, index, isSelected, highest }: 
   const measurement = useStore(measurements, ({ measure }) => measure.get(key)!);
   const { throughput, errorPercent, latency } = figuresOf(measurement);
   const columns = columnsIn(measurement);
+  const wrong = wrongAnswersBefore(measurement.items, Infinity);
   const { state } = describeOutcome(test.plugin, language, measurement.result?.properties ?? []);
   const title = runTitle(test, variant, language);
   const changes = variant === null ? '' : describeVariant(test, variant, language);
@@ -146,6 +155,7 @@ function Row({ test, run: { variant, key, spec }, index, isSelected, highest }: 
         />
         <span>{formatValue(latency?.p99, 'ms')}</span>
       </td>
+      {test.plugin.livePicture && <td data-bad={wrong > 0}>{formatValue(wrong, '')}</td>}
       <td>
         <span role="img" aria-label={states[state]} title={`${strings.verdict}: ${states[state]}`}>
           <PropertyIcon state={state} />

@@ -3,11 +3,14 @@ import { propertyTitle } from '#app/explore/property-strings.ts';
 import { columnsOf, columnWidth, type Column } from '#app/load/columns.ts';
 import { describeChoice } from '#app/load/fault-plan.ts';
 import { isRunning, type Measurement } from '#app/load/measurements.ts';
+import { wrongCountsOf } from '#app/load/results.ts';
+import { wrongAnswersBefore } from '#app/load/second-summary.ts';
 import type { Chart, Series, TimeCharts, TimeMark } from '#model/charts.ts';
 import { percentile } from '#model/histogram.ts';
 import type { Language } from '#model/language.ts';
-import type { Mark } from '#model/load.ts';
+import { BUCKET_MS, CHECKPOINT_MS, type Mark } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { Scenario } from '#model/trace.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/strings.ts';
 import { serverTone } from '#ui/shared/theme/epochs.ts';
 
@@ -28,12 +31,12 @@ function heatCounts({ latency: { values, counts } }: Column): readonly number[] 
   return Array.from(bins, (count) => count ?? 0);
 }
 
-function markOf(mark: Mark, plugin: ProtocolPlugin, { spec }: Measurement, language: Language): TimeMark {
+export function markOf(mark: Mark, plugin: ProtocolPlugin, { spec }: Measurement, language: Language): TimeMark {
   const { charts, faults } = loadPageStrings[language];
   const { at } = mark;
   switch (mark.kind) {
     case 'plan': {
-      const described = describeChoice(mark.choice, plugin.loadForm?.[language].faults ?? [], spec.scenario);
+      const described = describeChoice(mark.choice, plugin.loadForm?.[language], spec.scenario);
       return mark.skipped ? { at, kind: 'change', label: faults.skipped(described.label) } : { at, ...described };
     }
     case 'leader':
@@ -45,6 +48,31 @@ function markOf(mark: Mark, plugin: ProtocolPlugin, { spec }: Measurement, langu
   }
 }
 
+/** Every run begins with elections, which would only crowd the axis. */
+function isFirstElection({ kind, at }: Mark, { plan }: Scenario): boolean {
+  return kind === 'leader' && at < Math.min(CHECKPOINT_MS, plan[0]?.[0] ?? Infinity);
+}
+
+/** The number of wrong answers in each column. There is no chart if there are none. */
+function wrongAnswerCharts(plugin: ProtocolPlugin, measurement: Measurement, language: Language): readonly Chart[] {
+  const size = columnWidth(measurement.spec.duration) / BUCKET_MS;
+  const series = wrongCountsOf(plugin, measurement, language)
+    .map(({ property, title, count }, index) => {
+      const before = (column: number) => wrongAnswersBefore(measurement.items, column * size, property);
+      const values = count === 0 ? [] : columnsIn(measurement).map((_, column) => before(column + 1) - before(column));
+      return {
+        label: title,
+        tone: index === 0 ? 'warn' : index === 1 ? 'bad' : index,
+        stroke: 'area',
+        values,
+      } as const;
+    })
+    .filter(({ values }) => values.length > 0);
+  return series.length === 0
+    ? []
+    : [{ type: 'lines', title: loadPageStrings[language].charts.wrong, unit: '', series }];
+}
+
 /** The plan's lines are marked before the run reaches them, so that the charts do not move when it does. */
 function axisOf(plugin: ProtocolPlugin, measurement: Measurement, language: Language): Omit<TimeCharts, 'charts'> {
   const { spec, items } = measurement;
@@ -52,7 +80,9 @@ function axisOf(plugin: ProtocolPlugin, measurement: Measurement, language: Lang
   const ahead = spec.scenario.plan
     .slice(reached.filter(({ kind }) => kind === 'plan').length)
     .map(([at, choice]): Mark => ({ at, kind: 'plan', choice, skipped: false }));
-  const marks = [...reached, ...ahead].map((mark) => markOf(mark, plugin, measurement, language));
+  const marks = [...reached, ...ahead]
+    .filter((mark) => !isFirstElection(mark, spec.scenario))
+    .map((mark) => markOf(mark, plugin, measurement, language));
   return { from: 0, to: spec.duration, step: columnWidth(spec.duration), marks };
 }
 
@@ -76,7 +106,7 @@ export function chartsOfRun(plugin: ProtocolPlugin, measurement: Measurement, la
       line(id, serverTone(index), ({ nodes }) => (nodes.has(id) ? read(nodes.get(id)!) : null)),
     );
   const startsLate = columns.some(({ latency, intendedLatency }) => latency.sum !== intendedLatency.sum);
-  const charts: readonly Chart[] = [
+  const [requests, latency, heat, busy, queues]: readonly Chart[] = [
     {
       type: 'lines',
       title: strings.requests,
@@ -104,6 +134,11 @@ export function chartsOfRun(plugin: ProtocolPlugin, measurement: Measurement, la
     { type: 'rows', title: strings.busy, unit: '%', max: 100, rows: perServer(({ busy }) => Math.round(busy * 100)) },
     { type: 'lines', title: strings.queues, unit: '', series: perServer(({ queue }) => queue) },
   ];
+  // Below a live picture there is little room, so the charts that show trouble come first.
+  const charts =
+    plugin.livePicture === undefined
+      ? [requests!, latency!, heat!, busy!, queues!]
+      : [...wrongAnswerCharts(plugin, measurement, language), latency!, requests!, busy!, heat!, queues!];
   return { ...axisOf(plugin, measurement, language), charts };
 }
 

@@ -40,6 +40,7 @@ export const en = {
     home: 'Common questions, and every subject at a glance.',
     subjects: 'All protocols, stores and lock services.',
     placement: 'Add and remove nodes, and see which keys move.',
+    store: 'Design a sharded, replicated store, load it with 1,000 users, and crash its nodes.',
     learn: 'A course of short lessons, each with one question.',
     tools: 'Check your own system, or test the protocols.',
     docs: 'The manual, the glossary and the references.',

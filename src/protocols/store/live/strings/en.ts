@@ -1,0 +1,78 @@
+/** English strings for the store's form and live picture. */
+import { formatNumber, groupedQuantity } from '#base/english.ts';
+import type { NodeId } from '#model/protocol.ts';
+
+const MOST_NAMED = 3;
+
+function list(nodes: readonly NodeId[]): string {
+  if (nodes.length > MOST_NAMED) return `${nodes.length} nodes`;
+  return nodes.length === 1 ? nodes[0]! : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
+}
+
+const are = (nodes: readonly NodeId[]) => `${list(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
+
+export const en = {
+  groups: {
+    users: 'Users and workload',
+    storage: 'Shards and replication',
+    services: 'Services',
+    front: 'Balancer and routers',
+    work: 'Storage nodes',
+    clients: 'Timeouts and retries',
+    monitor: 'Monitor',
+  },
+  layers: { users: 'Users', balancer: 'Balancer', routers: 'Routers' },
+  users: (count: number) => groupedQuantity(count, 'user'),
+  rate: (perSecond: number) => `${formatNumber(perSecond)}/s`,
+  open: (count: number) => `${formatNumber(count)} open`,
+  hits: (percent: number) => `${percent} % hits`,
+  queued: (count: number) => `${formatNumber(count)} queued`,
+  shard: { spare: 'spare', noLeader: 'no leader', noMajority: 'no majority' },
+  states: { up: 'up', leader: 'the leader', down: 'down', paused: 'paused', 'cut-off': 'cut off' },
+  monitor: {
+    allUp: 'Thinks all nodes are up, and they are.',
+    knows: (nodes: readonly NodeId[]) => `Knows that ${are(nodes)} down.`,
+    mistakes: (node: NodeId, believed: string, actual: string, others: readonly NodeId[]) =>
+      `Thinks ${node} is ${believed}, but it is ${actual}.${others.length > 0 ? ` Also wrong about ${list(others)}.` : ''}`,
+  },
+  actions: {
+    partition: (node: string) => `Partition ${node}`,
+    heal: 'Heal the network',
+    addShards: (count: number) => (count === 1 ? 'Add a shard' : `Add ${count} shards`),
+    rebalance: 'Rebalance',
+    restartCache: 'Restart the cache',
+    backup: 'Back up',
+    restore: 'Restore',
+    restoreTo: (time: string) => `Restore to ${time.replace(/(\d)(?=[a-z])/, '$1 ')}`,
+    deleteAll: 'Delete all keys',
+  },
+  aliases: {
+    leader: (shard: string) => `the leader of ${shard}`,
+    paused: (shard: string) => `the paused node of ${shard}`,
+    crashed: (shard: string) => `the crashed node of ${shard}`,
+  },
+  facts: {
+    moving: 'Keys are moving',
+    backedUp: (seconds: number) => `Last backup at ${seconds} s`,
+    duplicates: (percent: number) => `${percent} % of chunks are duplicates`,
+  },
+  obstacles: {
+    noCache: 'This design has no cache. Turn it on under Services.',
+    noMonitor: 'The monitor does this, and it is not running.',
+    noBackup: 'There is no backup at this time. Back up first.',
+    tooManyNodes: 'There is no room for more nodes. Use fewer shards or copies.',
+  },
+  changes: {
+    suspects: (nodes: readonly NodeId[]) => `The monitor concludes that ${are(nodes)} down`,
+    hears: (nodes: readonly NodeId[]) => `The monitor hears from ${list(nodes)} again`,
+    moved: (shards: number) => `The keys have moved, and ${groupedQuantity(shards, 'shard')} now own them`,
+    backedUp: 'The backup is complete',
+    restored: 'The backup has been restored',
+  },
+  wrongAnswers: {
+    NoStaleReads: 'Stale reads',
+    AcknowledgedWritesSurvive: 'Lost writes',
+    NoLostUpdates: 'Lost updates',
+    ValidResponses: 'Invalid responses',
+  },
+};

@@ -1,0 +1,4 @@
+import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
+
+export const storeLiveStrings = defineStrings('storeLive', en);

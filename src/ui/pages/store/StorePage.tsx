@@ -1,0 +1,74 @@
+/** The store's page: the design on the left, the live picture and its charts in the middle, and the checks on the right. */
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { STORE } from '#app/address/load-address.ts';
+import { openTest } from '#app/load/load-store.ts';
+import { Actions } from '#ui/pages/load/Actions.tsx';
+import { LinkProblem } from '#ui/pages/load/LinkProblem.tsx';
+import { Segments } from '#ui/pages/load/Segments.tsx';
+import { loadPageStrings } from '#ui/pages/load/strings/strings.ts';
+import { useLoadTest } from '#ui/pages/load/use-load-test.ts';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
+import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
+import controls from '#ui/shared/theme/controls.module.css';
+import { useStrings } from '#ui/shared/use-lab.ts';
+import { ChecksPane } from './checks/ChecksPane.tsx';
+import { DesignForm } from './DesignForm.tsx';
+import { activeDetour, detours } from './detour.ts';
+import { RunPane } from './run/RunPane.tsx';
+import styles from './store.module.css';
+import { storePageStrings } from './strings/strings.ts';
+
+const TABS = ['live', 'charts', 'design', 'checks'] as const;
+
+export function StorePage({ title, query }: PageProps) {
+  const strings = useStrings(storePageStrings);
+  const { tabs } = useStrings(loadPageStrings);
+  const { test, problem, measured } = useLoadTest(STORE, query);
+  const detour = activeDetour(useStore(detours), test);
+  const isPhone = useMedia('(width < 800px)');
+  const [chosen, setTab] = useState<(typeof TABS)[number]>('live');
+  const [visited, setVisited] = useState(detour);
+  if (visited !== detour) {
+    setVisited(detour);
+    if (isPhone && detour !== null) setTab('charts');
+  }
+  // On a wider screen the run is always visible, so the tabs only choose what is beside it.
+  const offered = isPhone ? TABS : TABS.slice(2);
+  const tab = measured !== null && offered.includes(chosen) ? chosen : 'design';
+  return (
+    <ViewFrame title={title} text={strings.text} fill actions={measured === null ? undefined : <Actions />}>
+      <LinkProblem />
+      {detour !== null && (
+        <p className={styles.detour}>
+          <span role="status">{strings.detour.text(detour.title)}</span>
+          <button type="button" className={controls.button} onClick={() => openTest(detour.from)}>
+            {strings.detour.back}
+          </button>
+        </p>
+      )}
+      {test !== null && (
+        <div className={styles.body} data-tab={tab}>
+          <div className={styles.tabs}>
+            <Segments
+              label={tabs.label}
+              options={offered.map((value) => [value, strings.tabs[value]])}
+              value={tab}
+              onChange={setTab}
+            />
+          </div>
+          <div className={styles.design}>
+            <DesignForm test={test} problem={problem} />
+          </div>
+          {measured !== null && <RunPane {...measured} isOutdated={problem !== null} />}
+          {measured !== null && (
+            <ChecksPane
+              test={measured.test}
+              checked={detour?.keepsChecks && detour.to === test ? detour.from : measured.test}
+            />
+          )}
+        </div>
+      )}
+    </ViewFrame>
+  );
+}

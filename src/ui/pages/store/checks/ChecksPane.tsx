@@ -1,0 +1,58 @@
+/** The bottleneck and the properties of the selected run, and the checklist and the sweep of the design. */
+import { useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { loadPage, selectedRun } from '#app/load/load-store.ts';
+import { specsOf, type LoadTest } from '#app/load/load-test.ts';
+import { measurements } from '#app/load/measurements.ts';
+import { openSecond } from '#app/load/open-second.ts';
+import { keepTrialsOf } from '#app/load/trials.ts';
+import { sentenceIn } from '#model/sentence.ts';
+import { Checks } from '#ui/pages/load/results/details.tsx';
+import results from '#ui/pages/load/results/results.module.css';
+import { runTitle } from '#ui/pages/load/results/Variants.tsx';
+import styles from '#ui/pages/store/store.module.css';
+import { storePageStrings } from '#ui/pages/store/strings/strings.ts';
+import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { Checklist } from './Checklist.tsx';
+import { Sweep } from './Sweep.tsx';
+
+interface Props {
+  readonly test: LoadTest;
+  /** The test whose design is checked. It differs from `test` while one of its checks is open. */
+  readonly checked: LoadTest;
+}
+
+export function ChecksPane({ test: { plugin }, checked }: Props) {
+  const lab = useLab();
+  const strings = useStrings(storePageStrings);
+  const language = useLabState((state) => state.language);
+  const { key, spec } = useStore(loadPage, selectedRun);
+  const report = useStore(measurements, ({ measure }) => measure.get(key)?.result ?? null);
+  const bottleneck = report && plugin.measurable!.bottleneck?.(spec.scenario, report);
+  const designs = useMemo(() => {
+    const specs = specsOf(checked);
+    const titleAt = (index: number) => runTitle(checked, checked.variants[index - 1]?.name ?? null, language);
+    return 'field' in specs ? [] : specs.map(({ scenario }, index) => ({ scenario, title: titleAt(index) }));
+  }, [checked, language]);
+  const main = designs[0]?.scenario;
+  useEffect(() => main && keepTrialsOf(main), [main]);
+  return (
+    <section className={`${results.figures} ${styles.checks}`} aria-label={strings.tabs.checks}>
+      <section className={results.card} aria-label={strings.bottleneck.title}>
+        <h2>{strings.bottleneck.title}</h2>
+        <p className={styles.bottleneck} data-known={Boolean(bottleneck)}>
+          {bottleneck ? sentenceIn(bottleneck.text, language) : strings.bottleneck.pending}
+        </p>
+      </section>
+      {main !== undefined && <Checklist test={checked} scenario={main} />}
+      {main !== undefined && <Sweep test={checked} designs={designs} />}
+      {report !== null && (
+        <Checks
+          plugin={plugin}
+          report={report}
+          open={(time, event) => void openSecond(lab, plugin, spec, time, event)}
+        />
+      )}
+    </section>
+  );
+}

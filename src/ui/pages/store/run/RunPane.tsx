@@ -1,0 +1,66 @@
+/** The selected run: its live picture, what happened at the time that it shows, and its figures and charts. */
+import { useStore } from 'zustand';
+import { loadPage, selectedRun, type ShownRun } from '#app/load/load-store.ts';
+import { isUnchangedExperiment, type LoadTest } from '#app/load/load-test.ts';
+import { isRunning, measurements } from '#app/load/measurements.ts';
+import { playhead, shownTime, showTime } from '#app/load/playhead.ts';
+import { BUCKET_MS } from '#model/load.ts';
+import results from '#ui/pages/load/results/results.module.css';
+import { RunCharts } from '#ui/pages/load/results/RunCharts.tsx';
+import { Summary } from '#ui/pages/load/results/Summary.tsx';
+import { Variants } from '#ui/pages/load/results/Variants.tsx';
+import { loadPageStrings } from '#ui/pages/load/strings/strings.ts';
+import styles from '#ui/pages/store/store.module.css';
+import { storePageStrings } from '#ui/pages/store/strings/strings.ts';
+import page from '#ui/shared/page/page.module.css';
+import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { Live } from './Live.tsx';
+import { Moment } from './Moment.tsx';
+import { WrongAnswerList } from './WrongAnswerList.tsx';
+
+interface Props {
+  readonly test: LoadTest;
+  readonly runs: readonly ShownRun[];
+  readonly isOutdated: boolean;
+}
+
+export function RunPane({ test, runs, isOutdated }: Props) {
+  const strings = useStrings(loadPageStrings);
+  const { moment } = useStrings(storePageStrings);
+  const language = useLabState((state) => state.language);
+  const run = useStore(loadPage, selectedRun);
+  const all = useStore(measurements, ({ measure }) => measure);
+  const measurement = all.get(run.key)!;
+  const position = useStore(playhead);
+  const { plugin } = test;
+  const time = shownTime(position, measurement);
+  const selected = position.at === null ? undefined : time;
+  const titles = isUnchangedExperiment(test) ? plugin.measurable!.titles[language] : {};
+  const watch = (titles[run.variant ?? ''] ?? titles[test.experiment ?? ''])?.watch;
+  return (
+    <section className={styles.run} aria-label={strings.tabs.results} aria-busy={[...all.values()].some(isRunning)}>
+      {isOutdated && <p className={styles.outdated}>{strings.outdated}</p>}
+      {measurement.error !== null && (
+        <p className={page.problem} role="alert">
+          {strings.failed(measurement.error)}
+        </p>
+      )}
+      <Live plugin={plugin} measurement={measurement} time={time} />
+      <Moment plugin={plugin} measurement={measurement} time={selected} watch={watch} />
+      <div className={`${results.figures} ${styles.figures}`}>
+        <Summary plugin={plugin} measurement={measurement}>
+          {runs.length > 1 && <Variants test={test} runs={runs} selected={run} />}
+        </Summary>
+        <WrongAnswerList key={run.key} plugin={plugin} measurement={measurement} />
+        <RunCharts
+          test={test}
+          runs={runs}
+          label={moment.select}
+          open={(at) => showTime(at + BUCKET_MS)}
+          playhead={selected}
+          isCompact
+        />
+      </div>
+    </section>
+  );
+}
