@@ -119,6 +119,15 @@ export function parsePlanned(raw: string): Planned | null {
   return [parseMillis(line.slice(0, space)), parse(FREE_TEXT.test(choice) ? choice : withoutComment(choice))];
 }
 
+/** Returns null for a comment or a line that cannot be read. */
+export function readPlanned(line: string): Planned | null {
+  try {
+    return parsePlanned(withoutComment(line));
+  } catch {
+    return null;
+  }
+}
+
 const FREE_TEXT = /^\s*(?:request|say)\s/;
 
 /** A comment begins at a # after a space. The # in a message's name, such as `n1>n2#3`, begins none. */

@@ -4,17 +4,8 @@ import { CATEGORY, parseAlias, type Choice } from '#model/choice.ts';
 import type { TimeMark } from '#model/charts.ts';
 import type { FaultStep, FaultTemplate, LoadForm } from '#model/load-form.ts';
 import type { Millis, NodeId } from '#model/protocol.ts';
-import { parse, parsePlanned, print, withoutComment } from '#model/text.ts';
-import type { Planned, Scenario } from '#model/trace.ts';
-
-/** Returns null for a comment or a line that cannot be read. */
-export function readLine(line: string): Planned | null {
-  try {
-    return parsePlanned(withoutComment(line));
-  } catch {
-    return null;
-  }
-}
+import { parse, print, readPlanned } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
 
 interface NewFault {
   readonly fault: FaultTemplate;
@@ -33,7 +24,7 @@ export function withFault(plan: string, scenario: Scenario, { fault, node, at, l
 /** Adds lines after all those that are not later. */
 export function withLines(plan: string, at: Millis, added: readonly string[]): string {
   const lines = plan.trim() === '' ? [] : plan.trimEnd().split('\n');
-  const later = lines.findIndex((line) => (readLine(line)?.[0] ?? -1) > at);
+  const later = lines.findIndex((line) => (readPlanned(line)?.[0] ?? -1) > at);
   return lines
     .toSpliced(later < 0 ? lines.length : later, 0, ...added.map((text) => `${at / 1000}s ${text}`))
     .join('\n');
@@ -42,7 +33,7 @@ export function withLines(plan: string, at: Millis, added: readonly string[]): s
 /** A partition of one node from all others lists them, so it has to be rewritten when the settings change the nodes. */
 export function withOtherNodes(plan: string, before: readonly NodeId[], after: readonly NodeId[]): string {
   const rewrite = (line: string): string => {
-    const [at, choice] = readLine(line) ?? [];
+    const [at, choice] = readPlanned(line) ?? [];
     if (choice?.type !== 'partition' || choice.groups.length !== 2 || choice.groups[0]!.length !== 1) return line;
     const [node] = choice.groups[0]!;
     if (!before.every((id) => id === node || choice.groups[1]!.includes(id))) return line;
@@ -57,7 +48,7 @@ export function withoutMissingNodes(plan: string, nodes: readonly NodeId[]): str
     choice === undefined || nodesOf(choice).every((id) => parseAlias(id) !== null || nodes.includes(id));
   return plan
     .split('\n')
-    .map((line) => (isPossible(readLine(line)?.[1]) ? line : `# ${line}`))
+    .map((line) => (isPossible(readPlanned(line)?.[1]) ? line : `# ${line}`))
     .join('\n');
 }
 

@@ -6,6 +6,7 @@ import { envOf } from '#kernel/initial-world.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
 import { LEADER, parseAlias, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
+import type { NodeId } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import type { Scenario } from '#model/trace.ts';
 import { detailed } from './strings/strings.ts';
@@ -36,11 +37,22 @@ export function planLineProblem(plugin: ProtocolPlugin, scenario: Scenario, choi
     if (operates || error !== null) plugin.protocol.checkOperation?.(command, env);
     return operates ? null : detailed((strings) => strings.notAClient(node, clients));
   }
-  if (error !== null && operates && shards.length > 0) plugin.protocol.checkOperation?.(command, env);
-  if (error !== null && operates) return detailed((strings) => strings.forServers(node, command, servers[0]!));
+  if (error !== null && operates) {
+    const server = servers.find((id) => accepts(plugin, scenario, id, command)) ?? servers[0]!;
+    return detailed((strings) => strings.forServers(node, command, server));
+  }
   if (error !== null) throw error;
   plugin.protocol.checkCommand?.(command, env);
   return null;
+}
+
+function accepts({ protocol }: ProtocolPlugin, scenario: Scenario, server: NodeId, command: string): boolean {
+  try {
+    protocol.checkOperation?.(command, envOf(protocol, scenario, server));
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns null if the text is a client's command. */

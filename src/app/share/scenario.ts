@@ -7,7 +7,7 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { NodeId, Plain, Setting } from '#model/protocol.ts';
 import { settingValue } from '#model/setting-value.ts';
 import { errorSentence, TextError, type Sentence } from '#model/sentence.ts';
-import { parse, parsePlanned, withoutComment } from '#model/text.ts';
+import { parse, parsePlanned, readPlanned, withoutComment } from '#model/text.ts';
 import { commandsIn, DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
 import { LIMITS, type Network } from '#model/world.ts';
 import { NEWEST_FORMAT, unknownSettings } from './format.ts';
@@ -80,16 +80,8 @@ export function assemble(plugin: ProtocolPlugin, parts: ScenarioParts, format = 
 
 /** Leaves the errors to `checkedPlan`. */
 function readableLines(lines: readonly string[]): readonly Planned[] {
-  return lines
-    .flatMap((text) => text.split('\n'))
-    .flatMap((line) => {
-      try {
-        const planned = parsePlanned(withoutComment(line));
-        return planned === null ? [] : [planned];
-      } catch {
-        return [];
-      }
-    });
+  const read = lines.flatMap((text) => text.split('\n')).map(readPlanned);
+  return read.filter((line) => line !== null);
 }
 
 function nodes(

@@ -4,7 +4,7 @@
  */
 import { Rng } from '#base/rng.ts';
 import { nodesOf } from '#model/choice-nodes.ts';
-import { CATEGORY, LEADER, type Choice } from '#model/choice.ts';
+import { CATEGORY, parseAlias, type Choice } from '#model/choice.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import type { Millis, Plain } from '#model/protocol.ts';
@@ -64,7 +64,7 @@ function fitting(
   seed: number,
   off: Scenario['off'],
 ): RandomTest {
-  const named = [...new Set(plan.flatMap(([, choice]) => nodesOf(choice)))].filter((id) => id !== LEADER);
+  const named = [...new Set(plan.flatMap(([, choice]) => nodesOf(choice)))].filter((id) => parseAlias(id) === null);
   const testOf = (from: number): RandomTest => {
     const { scenario, ...test } = randomTests(from, off);
     return { ...test, scenario: { ...scenario, seed, config: { ...scenario.config, ...settings } } };

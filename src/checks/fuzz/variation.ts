@@ -103,6 +103,12 @@ export interface VariationDraft {
 export type Fault = readonly [begins: Choice, ends: Choice | null];
 
 const one = (begins: Choice, ends: Choice | null): readonly Fault[] => [[begins, ends]];
+/** Where each shard has its own leader, a plan must say which one it means. */
+function leaderBeside({ protocol: { shardOf } }: ProtocolPlugin, node: NodeId): NodeId {
+  if (shardOf === undefined) return LEADER;
+  return shardOf(node) === null ? node : `${LEADER}:${shardOf(node)}`;
+}
+
 const none = (): readonly Fault[] => [];
 
 /**
@@ -110,7 +116,7 @@ const none = (): readonly Fault[] => [];
  * the random draws changes what every seed produces.
  */
 export const FAULTS: { readonly [T in Choice['type']]: (draw: VariationDraft) => readonly Fault[] } = {
-  crash: ({ rng, node }) => [
+  crash: ({ rng, node, plugin }) => [
     [
       { type: 'crash', node },
       { type: 'restart', node },
@@ -120,7 +126,7 @@ export const FAULTS: { readonly [T in Choice['type']]: (draw: VariationDraft) =>
       { type: 'restart', node },
     ],
     [
-      { type: 'crash', node: LEADER },
+      { type: 'crash', node: leaderBeside(plugin, node) },
       { type: 'restart', node },
     ],
   ],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { planLineProblem } from '#app/share/plan-line-problem.ts';
 import { assembleNew } from '#app/share/start-problem.ts';
 import { pluginFor } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
@@ -164,13 +165,21 @@ describe('bad input', () => {
     expect(errorsOf({ shards: 1 }, '1s crash leader')).toBe('[]');
   });
 
+  test('the plans of random tests are valid, so that a failing one can be saved and opened', async () => {
+    const randomTest = await plugin.randomTests();
+    for (let seed = 1; seed <= 30; seed++) {
+      const { scenario } = randomTest(seed, []);
+      expect(scenario.plan.flatMap(([, choice]) => planLineProblem(plugin, scenario, choice) ?? [])).toEqual([]);
+    }
+  });
+
   test.each([
     ['crash leader', 'write one of: leader:s1, leader:s2, leader:s3'],
     ['crash leader:s4', 'there is no shard s4; use one of: s1, s2, s3'],
     ['restart crashed:s9', 'there is no shard s9'],
     ['crash n1', 'there is no node n1; use one of: lb1, r1'],
     ['request r1 slowdown 2', 'not a command for r1; write: request leader:s1 slowdown 2'],
-    ['request c1 backup', 'write: request monitor backup'],
+    ['request c1 backup', 'directly to a server: request monitor backup'],
     ['request monitor restore at 3s', "'restore' or 'restore to 12.5s'"],
     ['request monitor delete-keys', "'delete-keys k1*'"],
     ['request monitor repair', "'add-shards 3', 'rebalance'"],

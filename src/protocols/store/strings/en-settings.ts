@@ -12,13 +12,13 @@ export const settingsEnglish = titledTexts<keyof StoreConfig>({
   sharding: `Sharding
     How keys are assigned to shards, which also decides how many move when shards are added.`,
   copies: `Copies
-    The number of nodes per shard. Those of s1 are named s1a, s1b and so on.`,
+    The number of nodes per shard, including its leader. Those of s1 are named s1a, s1b and so on.`,
   routers: `Routers
     The number of routers, which pass each request to the shard that owns its key.`,
   workload: `Workload
     The mix of reads and writes. With a custom workload you choose the share of writes.`,
   readFrom: `Read from
-    The leader passes reads through its log. Any other copy answers from its own state, which may be stale.`,
+    The leader passes reads through its log. If any copy may answer, it uses its own state, which may be stale.`,
   cache: `Cache
     Routers ask a cache before they read from a shard. It loses its contents when it restarts.`,
   cacheTtl: `Cache TTL

@@ -80,7 +80,7 @@ const EXAMPLE_NODES: { readonly [role in Role]?: string } = {
 export function checkOperation(text: string, env: Env): unknown {
   const [role, { self }] = [roleFor(text), env];
   if (role === null && self !== MONITOR) throw storeError((strings) => strings.notAnOperation(text));
-  if (role !== null && (role !== roleOf(self) || env.clients.includes(self)))
+  if (role !== null && role !== roleOf(self))
     throw storeError((strings) => strings.notForNode(text, self, EXAMPLE_NODES[role]!));
   return self === MONITOR ? parseMonitorCommand(text, env) : (parseSlowdown(text) ?? parseOperatorCommand(text));
 }

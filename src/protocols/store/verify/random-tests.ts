@@ -1,6 +1,7 @@
 /** Random tests: random settings in every layer, under load, with faults and operators' commands. */
 import { Rng } from '#base/rng.ts';
-import type { Choice } from '#model/choice.ts';
+import { renameNodes } from '#model/choice-nodes.ts';
+import { LEADER, type Choice } from '#model/choice.ts';
 import type { Millis, Plain, RuleId } from '#model/protocol.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import { parse } from '#model/text.ts';
@@ -118,6 +119,16 @@ function randomPlan(rng: Rng, scenario: Scenario): readonly Planned[] {
   return rng.once(6) ? [...plan, [time(), jump]] : plan;
 }
 
+/** The usual faults name `leader`, which the store's plans do not accept. */
+function withShardLeaders(scenario: Scenario): Scenario {
+  const { shards } = topologyOf(scenario.config);
+  const plan = scenario.plan.map(([at, choice]): Planned => {
+    const leader = `${LEADER}:${shardName(at % shards.length)}`;
+    return [at, renameNodes(choice, (id) => (id === LEADER ? leader : id))];
+  });
+  return { ...scenario, plan };
+}
+
 function mixedTest(seed: number, off: readonly RuleId[], fixed: Config = {}): RandomTest {
   const rng = new Rng(seed * 31 + 11);
   const config = randomConfig(rng, fixed);
@@ -126,7 +137,7 @@ function mixedTest(seed: number, off: readonly RuleId[], fixed: Config = {}): Ra
   const nodes = { servers: topologyOf(config).servers, clients: someClients(rng) };
   const bare: Scenario = { protocol: 'store', ...nodes, config, off, seed, network, plan: [], disks: {} };
   const mix = { faults: FAULTS, every: rng.pick([300, 2_000]), until: FAULTS_UNTIL_MS, commands: [] };
-  const scenario = withFaults({ ...bare, plan: randomPlan(rng, bare) }, seed, mix);
+  const scenario = withShardLeaders(withFaults({ ...bare, plan: randomPlan(rng, bare) }, seed, mix));
   return { scenario, until: END_MS, tears: seed % 3 === 0 ? 800 : 0, tearsUntil: FAULTS_UNTIL_MS };
 }
 

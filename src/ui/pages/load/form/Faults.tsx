@@ -2,7 +2,8 @@
 import { Plus, X } from 'lucide-react';
 import { useState, type SubmitEvent } from 'react';
 import { useStore } from 'zustand';
-import { describeChoice, readLine, withFault } from '#app/load/fault-plan.ts';
+import { describeChoice, withFault } from '#app/load/fault-plan.ts';
+import { readPlanned } from '#model/text.ts';
 import { changeSetup, loadPage } from '#app/load/load-store.ts';
 import { parseSeconds, type LoadTest } from '#app/load/load-test.ts';
 import type { LoadForm } from '#model/load-form.ts';
@@ -22,7 +23,7 @@ export function Faults({ test, isWrong }: { readonly test: LoadTest; readonly is
   const { plan } = test.setup;
   const lines = plan.split('\n');
   const entries = lines.flatMap((line, index) => {
-    const [at, choice] = readLine(line) ?? [];
+    const [at, choice] = readPlanned(line) ?? [];
     return choice === undefined ? [] : [{ index, at: at!, ...describeChoice(choice, form, scenario ?? test.base) }];
   });
   return (
