@@ -1,6 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { EMPTY_MAP, entriesOf, lookUp, withEntry, withoutEntry, type PersistentMap } from './persistent-map.ts';
+import {
+  changedKeys,
+  EMPTY_MAP,
+  entriesOf,
+  lookUp,
+  withEntry,
+  withoutEntry,
+  type PersistentMap,
+} from './persistent-map.ts';
 
 test('every version matches a Map with the same updates, for any keys', () => {
   const key = fc.oneof(fc.string({ maxLength: 2 }), fc.constantFrom('__proto__', 'constructor'));
@@ -28,4 +36,12 @@ test('removing keys gives the map that never had them, and leaves the original u
   expect(keys.reduce(withoutEntry, full)).toEqual(EMPTY_MAP);
   expect(withoutEntry(full, 'constructor')).toBe(full);
   expect(entriesOf(full)).toHaveLength(keys.length);
+});
+
+test('changedKeys finds the added, replaced and removed keys', () => {
+  const keys = Array.from({ length: 500 }, (_, index) => `k${index}`);
+  const before = keys.reduce<PersistentMap<number>>((map, name) => withEntry(map, name, 1), EMPTY_MAP);
+  const after = withoutEntry(withEntry(withEntry(withEntry(before, 'new', 1), 'k1', 2), 'k2', 1), 'k3');
+  expect(changedKeys(before, after).toSorted()).toEqual(['k1', 'k3', 'new']);
+  expect(changedKeys(EMPTY_MAP, before)).toHaveLength(keys.length);
 });

@@ -70,3 +70,17 @@ export function entriesOf<T>({ root }: PersistentMap<T>): [key: string, value: T
   };
   return below(root);
 }
+
+/** The keys whose values are not identical in the two maps. It skips the parts that they share. */
+export function changedKeys<T>(a: PersistentMap<T>, b: PersistentMap<T>): readonly string[] {
+  const below = (one: Trie<T>, other: Trie<T>, level: number): readonly string[] => {
+    if (one === other) return [];
+    if (level < LEVELS) {
+      const [left, right] = [one ?? NO_CHILDREN, other ?? NO_CHILDREN] as (readonly Trie<T>[])[];
+      return left!.flatMap((child, at) => below(child, right![at]!, level + 1));
+    }
+    const [left, right] = [one ?? {}, other ?? {}] as { readonly [key: string]: T }[];
+    return Object.keys({ ...left, ...right }).filter((key) => getOwn(left!, key) !== getOwn(right!, key));
+  };
+  return below(a.root, b.root, 0);
+}

@@ -61,9 +61,11 @@ export function machineOf(moments: readonly StoreMoment[], node: string): Machin
   return logOf(env).machine(log);
 }
 
-/** The state of each property that has failed. */
+/** The state of each property that has failed, except `RequestsSucceed`, for which the counts say more. */
 export function failuresOf({ properties }: MeasuredRun): { readonly [property: string]: string } {
   return Object.fromEntries(
-    properties.flatMap(({ name, state, failure }) => (failure === null ? [] : [[name, state]])),
+    properties.flatMap(({ name, state, failure }) =>
+      failure === null || name === 'RequestsSucceed' ? [] : [[name, state]],
+    ),
   );
 }

@@ -1,11 +1,11 @@
 /** English strings for the load balancing subject. */
 import { formatNumber } from '#base/english.ts';
-import type { RequestOutcome } from '#model/load.ts';
 import type { CLUSTER_SETTINGS } from '#protocols/balancer/node/settings.ts';
 import type { FailureMode, ServerNoteParams } from '#protocols/balancer/node/state.ts';
 import type { SystemPropertyParams } from '#protocols/balancer/verify/properties.ts';
 import { MAX_LOAD, RECOVERY_MS, SAMPLE_MS } from '#protocols/balancer/verify/recovery.ts';
 import { noteTexts, propertyTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { successEnglish } from '#protocols/load/strings/en-success.ts';
 import { loadEnglish } from '#protocols/load/strings/en.ts';
 import { proxySettingsEnglish, proxyValuesEnglish } from '#protocols/proxy/strings/en-settings.ts';
 import { proxyEnglish } from '#protocols/proxy/strings/en.ts';
@@ -15,13 +15,6 @@ function describeFailure(mode: FailureMode): string {
   if (mode === 'hang') return 'never responds';
   return mode === 'reset' ? 'closes the connection without a response' : `responds at once with status ${mode}`;
 }
-
-const ENDINGS: { readonly [outcome in RequestOutcome]: string } = {
-  ok: 'succeeded',
-  refused: 'was refused',
-  failed: 'ended with an error',
-  unknown: 'timed out',
-};
 
 const notes = noteTexts<ServerNoteParams>({
   'sets-fault': ({ percent, mode }, node) =>
@@ -34,15 +27,12 @@ const notes = noteTexts<ServerNoteParams>({
     It does no work, and ${describeFailure(mode)}.`,
 });
 
-const properties = propertyTexts<SystemPropertyParams>(
+const properties = propertyTexts<Omit<SystemPropertyParams, 'RequestsSucceed'>>(
   {
-    RequestsSucceed: `Requests succeed
-      Every request of a user ends with a successful response, if necessary after retries.`,
     RecoversAfterOverload: `Recovery after overload
       Once there has been no fault for ${RECOVERY_MS / 1_000} s and the load is below ${MAX_LOAD * 100} % of the capacity, most requests succeed again.`,
   },
   {
-    RequestsSucceed: ({ id, outcome }) => `Request ${id} ${ENDINGS[outcome]}.`,
     RecoversAfterOverload: ({ ok, ended }) =>
       `Only ${formatNumber(ok)} of ${formatNumber(ended)} requests succeeded in the last ${SAMPLE_MS / 1_000} s, although the servers are healthy and could handle the users’ load.`,
   },
@@ -74,9 +64,9 @@ export const balancerEnglish = {
     'retries can keep healthy servers overloaded long after the cause is gone',
   ],
   rules: { ...loadEnglish.rules, ...proxyEnglish.rules },
-  properties: { ...properties, ...loadEnglish.properties, ...proxyEnglish.properties },
+  properties: { ...successEnglish.properties, ...properties, ...loadEnglish.properties, ...proxyEnglish.properties },
   failures: {
-    RequestsSucceed: { what: 'A request failed.', guarantee: 'that every request succeeds' },
+    ...successEnglish.failures,
     RecoversAfterOverload: { what: 'The system has not recovered.', guarantee: 'recovery' },
   },
   conditions: {

@@ -12,7 +12,7 @@ import {
   type PropertyParamsOf,
 } from '#protocols/kit/verify/properties.ts';
 import { guarded, rulesIn } from '#protocols/kit/verify/rules.ts';
-import { LOAD_RULES, loadProperties } from '#protocols/load/verify/properties.ts';
+import { LOAD_RULES, loadProperties, REQUESTS_SUCCEED } from '#protocols/load/verify/properties.ts';
 import { SOURCES } from '#protocols/proxy/node/notes.ts';
 import { PROXY_RULES, proxyProperties } from '#protocols/proxy/verify/properties.ts';
 import type { Observed } from './observer.ts';
@@ -20,7 +20,7 @@ import { RECOVERY_MS, recoveryExemption, sampleAfterCalm } from './recovery.ts';
 
 type Event = Moment<State, Message, Durable>;
 
-const { always, timed, where } = propertyMakers<State, Message, Durable, Observed>();
+const { timed, where } = propertyMakers<State, Message, Durable, Observed>();
 
 const endings = (moment: Event) => claims<LoadClaims['request-ended']>(moment, 'request-ended');
 const envIn = ({ node, world }: Event): Env | undefined => (node === null ? undefined : world.nodes[node]!.state?.env);
@@ -36,13 +36,7 @@ function sampleIn(moment: Event, observed: Observed) {
 
 const SYSTEM_PROPERTIES = {
   RequestsSucceed: {
-    ...where(
-      (moment) => endings(moment).length > 0,
-      always(SOURCES.deadlines, 'facts', (moment) => {
-        const failed = endings(moment).find(({ outcome }) => outcome !== 'ok');
-        return failed === undefined ? null : { id: failed.id, outcome: failed.outcome };
-      }),
-    ),
+    ...REQUESTS_SUCCEED,
     exemption: (_params: unknown, { fault }: Observed) => fault ?? exemptionOf('overload'),
   },
   RecoversAfterOverload: {

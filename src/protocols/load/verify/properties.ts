@@ -102,6 +102,20 @@ export function loadProperties<S, M, D, G>(
   };
 }
 
+export type FailedRequest = Pick<LoadClaims['request-ended'], 'id' | 'outcome'>;
+
+/** No system guarantees this, so a protocol adds its own `exemption`. */
+export const REQUESTS_SUCCEED = {
+  kind: 'always',
+  source: 'Site Reliability Engineering, ch. 22',
+  of: 'facts',
+  appliesTo: hasEnded,
+  check(moment: Moment): FailedRequest | null {
+    const failed = claims<FailedRequest>(moment, 'request-ended').find(({ outcome }) => outcome !== 'ok');
+    return failed === undefined ? null : { id: failed.id, outcome: failed.outcome };
+  },
+} as const;
+
 export const LOAD_RULES: RuleTable<GeneratorRule, keyof LoadPropertyParams> = {
   'request-timeout': guarded(TIMEOUTS, 'RequestsAccountedFor'),
   'discard-late-responses': guarded(TIMEOUTS, 'AtMostOneResponse', 'LittlesLaw'),

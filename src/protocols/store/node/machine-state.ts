@@ -47,8 +47,6 @@ export interface Machine {
   /** The latest `RecoveryCommand.task`, and that of the latest restore. */
   readonly task: number;
   readonly generation: number;
-  /** The versions that this shard's latest restore has undone. Only the checks read it. */
-  readonly restored: { readonly after: number; readonly upTo: number } | null;
 }
 
 export const NEW_SESSION: Session = { oldest: 0, receipts: EMPTY_SORTED };
@@ -67,7 +65,6 @@ export const EMPTY_MACHINE: Machine = {
   isBackingUp: false,
   task: 0,
   generation: 0,
-  restored: null,
 };
 
 export const timeOfVersion = (version: number): Millis => Math.floor(version / VERSIONS_PER_MS);

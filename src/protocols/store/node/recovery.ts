@@ -53,7 +53,6 @@ function restore(machine: Draft<Machine>, { task, after, entries }: Of<'restore'
   applyChange(machine, { version: upTo, entries: [...removed, ...entries] }, env);
   machine.leases = EMPTY_MAP;
   machine.generation = task;
-  machine.restored = { after, upTo };
   return { claim: 'restores', with: { shard: batch.shard, task, after, upTo, items: entriesOf(machine.items) } };
 }
 

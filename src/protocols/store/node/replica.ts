@@ -121,10 +121,11 @@ function propose(turn: ReplicaTurn): void {
 function adopt(turn: ReplicaTurn, { group, effects, applied }: Ready<unknown, unknown, LogDisk, ShardEvent>): void {
   const { state } = turn;
   state.log = group;
+  // The claims come first, so that a crash cannot leave a snapshot with an event that was never reported.
+  for (const { events } of applied) for (const event of events) turn.claim(event.claim, event.with);
   for (const effect of effects) turn.perform(effect);
   updateTenure(turn);
-  for (const { command, result, events } of applied) {
-    for (const event of events) turn.claim(event.claim, event.with);
+  for (const { command, result } of applied) {
     const place = state.proposed.findIndex(({ name }) => name === (command as Batch).name);
     if (place < 0) continue;
     const { calls } = state.proposed[place]!;

@@ -1,5 +1,6 @@
 /** English strings for the store. The plugin adds those of the chosen log. */
 import { scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { successEnglish } from '#protocols/load/strings/en-success.ts';
 import { loadEnglish } from '#protocols/load/strings/en.ts';
 import { proxySettingsEnglish, proxyValuesEnglish } from '#protocols/proxy/strings/en-settings.ts';
 import { proxyEnglish } from '#protocols/proxy/strings/en.ts';
@@ -28,10 +29,11 @@ export const storeEnglish = {
   rules: { ...rules, 'report-failures': proxyEnglish.rules['report-failures'], ...loadEnglish.rules },
   properties: {
     ...propertiesEnglish,
+    ...successEnglish.properties,
     BalancerRespondsOnce: proxyEnglish.properties.BalancerRespondsOnce,
     ...loadEnglish.properties,
   },
-  failures: failuresEnglish,
+  failures: { ...failuresEnglish, ...successEnglish.failures },
   conditions: { ...conditionsEnglish, ...loadEnglish.conditions },
   notes: { ...loadEnglish.notes, ...proxyEnglish.notes, ...notesEnglish },
   scenarios: scenarioTexts({

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { items } from '#base/sequence.ts';
 import type { Effect, Outcome, Params } from '#model/protocol.ts';
-import type { Moment } from '#model/world.ts';
+import type { Moment, World } from '#model/world.ts';
 import { storeConfig, withDefaults, type StoreConfig } from '#protocols/store/node/settings.ts';
 import type { Item } from '#protocols/store/node/wire.ts';
 import { observeAnswers } from './answers.ts';
@@ -39,13 +39,13 @@ const get = (n: number, result: Item | null) => [begin('get', n), end(n, result)
 
 /** A list of effects is one event. */
 function answersTo(events: readonly (Event | Event[])[], settings: Partial<StoreConfig> = {}, duplicate = 0): Answers {
-  const config = storeConfig({ config: withDefaults(settings) });
+  const config = storeConfig({ config: withDefaults({ shards: 1, ...settings }) });
   const node = { state: {}, durable: null };
   const world = { nodes: { c1: node, cache: node, monitor: node }, network: { duplicate } };
   return events.reduce<Answers>((answers, event, seq) => {
     const effects = [event].flat();
     const moment = { node: effects[0]!.type === 'note' ? 'cache' : 'c1', effects, world: { ...world, seq, now: seq } };
-    return observeAnswers(answers, moment as unknown as Moment, config);
+    return observeAnswers(answers, moment as unknown as Moment, world as unknown as World, config);
   }, NO_ANSWERS);
 }
 
@@ -144,6 +144,6 @@ describe('a setting excuses only the failures that it can cause', () => {
     const events = [...TWO_WRITES, begin('get', 3), begin('get', 4), hit(3), [end(3, null), end(4, null)]];
     const { latest, counts } = answersTo(events, { cache: true });
     expect(counts).toEqual({ NoStaleReads: 2 });
-    expect(latest['NoStaleReads']!.params).toMatchObject({ id: 'c1.4', cause: null });
+    expect(latest!['NoStaleReads']).toMatchObject({ id: 'c1.4', cause: null });
   });
 });

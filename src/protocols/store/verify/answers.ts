@@ -1,13 +1,24 @@
-/** Feeds each event to the checks of responses and durability. */
-import type { Draft, Effect, OpId } from '#model/protocol.ts';
-import type { Moment } from '#model/world.ts';
+/** Feeds each event to the checks of responses, durability, restores and files. */
+import type { Draft, Effect, OpId, Params } from '#model/protocol.ts';
+import type { Moment, World } from '#model/world.ts';
 import type { StoreClaims } from '#protocols/store/node/notes.ts';
+import type { Replica } from '#protocols/store/node/replica.ts';
 import type { StoreConfig } from '#protocols/store/node/settings.ts';
-import { CACHE, MONITOR, shardOfNode } from '#protocols/store/node/topology.ts';
+import { CACHE, mayBeStorage, MONITOR, shardOfNode } from '#protocols/store/node/topology.ts';
 import type { Item, Operation } from '#protocols/store/node/wire.ts';
-import { contradictionCause, lostUpdateCause, staleReadCause } from './causes.ts';
-import { auditLeaders, checkAcknowledged, forgetEpoch, recordRestore, recordTakeover } from './durability.ts';
-import { draftOf, report, type Answers, type Cause, type Problem } from './findings.ts';
+import { contradictionCause, damageCause, lostUpdateCause, staleReadCause } from './causes.ts';
+import { auditWrites, checkAcknowledged, forgetEpoch, recordTakeover } from './durability.ts';
+import { auditFiles, checkChunks, checkReferences, releasedFiles } from './files.ts';
+import {
+  draftOf,
+  report,
+  type Answers,
+  type Cause,
+  type Circumstance,
+  type Context,
+  type Problem,
+} from './findings.ts';
+import { leadersOf } from './leaders.ts';
 import {
   abandonRequests,
   beginRequest,
@@ -19,50 +30,94 @@ import {
   openRequest,
   type Contradiction,
 } from './responses.ts';
+import { recordDeletion, recordRestore } from './restores.ts';
 
 type EffectOf<T> = Extract<Effect<unknown, unknown>, { readonly type: T }>;
 
 const REFUSED_BUT_READ: Contradiction = { problem: 'refused-write-applied', other: null };
 
-export function observeAnswers(before: Answers, moment: Moment, config: StoreConfig): Answers {
-  const { node, choice, effects, world } = moment;
-  let next: Draft<Answers> | null = null;
-  if (choice?.type === 'restart' && choice.disk !== undefined && shardOfNode(choice.node) !== null)
-    forgetEpoch((next ??= draftOf(before)), shardOfNode(choice.node)!);
-  if (!before.hasDuplicates && (world.network.duplicate > 0 || choice?.type === 'duplicate'))
-    (next ??= draftOf(before)).hasDuplicates = true;
+/** Most events return the same object without allocating anything. */
+export function observeAnswers(before: Answers, moment: Moment, was: World, config: StoreConfig): Answers {
+  const { node, effects, world } = moment;
+  let next = observeFaults(before, moment);
+  if (before.latest !== null) (next ??= draftOf(before)).latest = null;
   for (const effect of effects) {
     if (effect.type === 'invoke')
       beginRequest((next ??= draftOf(before)), node!, effect.op, effect.command as Operation);
-    else if (effect.type === 'reply') onReply((next ??= draftOf(before)), moment, config, effect);
+    else if (effect.type === 'reply') onReply((next ??= draftOf(before)), { moment, config }, effect);
     else if (effect.type === 'note') {
-      if (isWatched(effect, node)) onNote((next ??= draftOf(before)), moment, config, effect);
-    } else if (effect.type === 'fact' && effect.fact.type === 'claims') {
-      const { claim, with: params } = effect.fact;
-      if (claim === 'takes-over')
-        recordTakeover((next ??= draftOf(before)), { moment, config }, params as StoreClaims['takes-over']);
-      else if (claim === 'restores')
-        recordRestore((next ??= draftOf(before)), { moment, config }, params as StoreClaims['restores']);
-    }
+      if (isWatchedNote(effect.note, node)) onNote((next ??= draftOf(before)), { moment, config }, effect);
+    } else if (effect.type === 'fact' && effect.fact.type === 'claims' && isWatchedClaim(effect.fact.claim))
+      onClaim((next ??= draftOf(before)), { moment, config }, effect.fact.claim, effect.fact.with);
   }
-  if (node !== null && node in before.ledgers && world.nodes[node]!.state === null)
-    abandonRequests((next ??= draftOf(before)), node);
+  if (node === null) return next ?? before;
+  if (world.nodes[node]!.state === null) {
+    if (node in before.ledgers) abandonRequests((next ??= draftOf(before)), node);
+  } else if (config.deduplication && mayBeStorage(node)) {
+    const keys = releasedFiles(before, { moment, config }, was);
+    if (keys.length > 0) checkReferences((next ??= draftOf(before)), { moment, config }, new Set(keys));
+  }
   return next ?? before;
 }
 
-function isWatched({ note }: EffectOf<'note'>, node: Moment['node']): boolean {
-  return node === CACHE ? note === 'cache-hit' : node === MONITOR && (note === 'ends-move' || note === 'ends-restore');
+function remember(all: Draft<Answers>, circumstance: Circumstance): Draft<Answers> {
+  if (!all.circumstances.includes(circumstance)) all.circumstances = [...all.circumstances, circumstance];
+  return all;
 }
 
-function onNote(all: Draft<Answers>, moment: Moment, config: StoreConfig, effect: EffectOf<'note'>): void {
-  if (effect.note !== 'cache-hit') return auditLeaders(all, { moment, config });
-  const id = effect.with['id'] as OpId;
-  if (findRequest(all, id)?.status === 'open') changeRequest(all, id, { status: 'cached' });
+/** Returns null if nothing has changed. */
+function observeFaults(before: Answers, { choice, refused, world }: Moment): Draft<Answers> | null {
+  let next: Draft<Answers> | null = null;
+  if ((world.network.duplicate > 0 || choice?.type === 'duplicate') && !before.circumstances.includes('duplicates'))
+    next = remember(draftOf(before), 'duplicates');
+  if (refused !== null) return next;
+  if (choice?.type === 'clock' && (choice.node === MONITOR || mayBeStorage(choice.node)))
+    return remember(next ?? draftOf(before), 'skew');
+  if (choice?.type === 'restart' && choice.disk !== undefined && mayBeStorage(choice.node))
+    forgetEpoch((next ??= draftOf(before)), shardOfNode(choice.node)!);
+  return next;
+}
+
+function isWatchedNote(note: string, node: Moment['node']): boolean {
+  if (node === MONITOR) return note === 'begins-move' || note === 'ends-move' || note === 'ends-restore';
+  return node === CACHE && note === 'cache-hit';
+}
+
+function onNote(all: Draft<Answers>, context: Context, { note, with: params }: EffectOf<'note'>): void {
+  if (note === 'begins-move') remember(all, 'move');
+  else if (note !== 'cache-hit') audit(all, context, leadersOf(all, context.moment.world));
+  else if (findRequest(all, params['id'] as OpId)?.status === 'open')
+    changeRequest(all, params['id'] as OpId, { status: 'cached' });
+}
+
+/** A file's chunks can be in any shard, so all files are checked. */
+function audit(all: Draft<Answers>, context: Context, leaders: readonly Replica[]): void {
+  for (const leader of leaders) auditWrites(all, context, leader);
+  if (context.config.deduplication) auditFiles(all, context);
+}
+
+function isWatchedClaim(claim: string): claim is keyof StoreClaims {
+  return claim === 'takes-over' || claim === 'restores' || claim === 'deletes' || claim === 'chunk-missing';
+}
+
+function onClaim(all: Draft<Answers>, context: Context, claim: keyof StoreClaims, params: Params): void {
+  if (claim === 'restores') recordRestore(all, context, params as StoreClaims['restores']);
+  else if (claim === 'deletes') recordDeletion(all, context, params as StoreClaims['deletes']);
+  else if (claim === 'chunk-missing') {
+    const [missing, cause] = [params as StoreClaims['chunk-missing'], damageCause(all, context.config)];
+    // A request that reaches two routers is counted once.
+    if (findRequest(all, missing.id)?.status === 'damaged') return;
+    if (findRequest(all, missing.id) !== undefined) changeRequest(all, missing.id, { status: 'damaged' });
+    report(all, context.moment, { problem: claim, ...missing, value: null, newer: null, cause });
+  } else if (recordTakeover(all, context, params as StoreClaims['takes-over'])) {
+    const leaders = leadersOf(all, context.moment.world).filter(({ shard }) => shard === params['shard']);
+    audit(all, context, leaders);
+  }
 }
 
 /** A second response to a request is left to the load generator's own property. */
-function onReply(all: Draft<Answers>, moment: Moment, config: StoreConfig, reply: EffectOf<'reply'>): void {
-  const { op: id, outcome } = reply;
+function onReply(all: Draft<Answers>, context: Context, reply: EffectOf<'reply'>): void {
+  const [{ moment, config }, { op: id, outcome }] = [context, reply];
   const request = openRequest(all, moment.node!, id);
   if (request === undefined) return;
   const { key, isWrite, floor } = request;
@@ -75,8 +130,10 @@ function onReply(all: Draft<Answers>, moment: Moment, config: StoreConfig, reply
   const isKnown = wrong?.problem !== 'unknown-value';
   endRequest(all, moment.node!, request, outcome, isKnown ? item : request.item);
   if (outcome !== 'ok' || !isKnown) return;
+  if (config.deduplication && item !== null) checkChunks(all, context, id, key, item);
   if (isWrite) {
     if (item!.update?.read !== item!.update?.replaced) fail('lost-update', lostUpdateCause(all, config, item!));
-    checkAcknowledged(all, { moment, config }, key, item!);
-  } else if (compareItems(item, floor) < 0) fail('stale-read', staleReadCause(all, config, request), floor);
+    checkAcknowledged(all, context, key, item!);
+    if (config.deduplication) checkReferences(all, context, [key]);
+  } else if (compareItems(item, floor) < 0) fail('stale-read', staleReadCause(all, config, request, item), floor);
 }

@@ -2,25 +2,41 @@
  * Decides whether the settings permit one particular failure. A risky setting excuses only the failures that it can
  * have caused, so that it does not hide a bug elsewhere.
  */
+import { lookUp } from '#base/persistent-map.ts';
 import { hasPrimaries, type StoreConfig } from '#protocols/store/node/settings.ts';
 import type { Item } from '#protocols/store/node/wire.ts';
-import type { Answers, Cause, Restore } from './findings.ts';
-import type { Contradiction, Request } from './responses.ts';
+import type { Answers, Cause, Reset } from './findings.ts';
+import { compareItems, type Contradiction, type Request } from './responses.ts';
 
-/** A deposed primary can apply a restore too, but that does not touch the writes of its successor. */
-export function isUndone({ restores }: Answers, { shard, version, tenure }: Item): boolean {
-  const undoes = ({ after, upTo, history }: Restore) =>
-    version > after && version <= Math.min(upTo, history === null ? upTo : (history[tenure] ?? 0));
-  return restores.length > 0 && restores.some((restore) => restore.shard === shard && undoes(restore));
+export const resetCause = ({ after }: Reset): Cause => (after === null ? 'deleted-keys' : 'restored-backup');
+
+export const hasRestored = ({ resets }: Answers): boolean =>
+  resets.length > 0 && resets.some(({ after }) => after !== null);
+
+/** True if the reset came after the write, and left its key with an older value or none. */
+export function undoes({ version, items }: Reset, key: string, write: Item): boolean {
+  const left = version > write.version ? lookUp(items, key) : undefined;
+  return left !== undefined && compareItems(left, write) < 0;
 }
 
-/** Asynchronous replication behaves like any other until a primary restarts or is replaced. */
-export function failoverCause({ takeovers }: Answers, config: StoreConfig, shard: number): Cause | null {
-  return config.replication === 'primary-async' && takeovers[shard]?.isFailover ? 'asynchronous-replication' : null;
+/**
+ * Asynchronous replication behaves like any other until a primary restarts or is replaced. That affects only its own
+ * shard, unless keys have moved. A null `shard` stands for any.
+ */
+export function failoverCause(all: Answers, config: StoreConfig, shard: number | null): Cause | null {
+  if (config.replication !== 'primary-async') return null;
+  const isAny = shard === null || all.circumstances.includes('move');
+  const hasFailedOver = Object.values(all.takeovers).some((one) => one.isFailover && (isAny || one.shard === shard));
+  return hasFailedOver ? 'asynchronous-replication' : null;
 }
 
-export function staleReadCause(all: Answers, config: StoreConfig, { status, floor }: Request): Cause | null {
-  if (isUndone(all, floor!)) return 'restored-backup';
+/** A reset does not explain a result that is even older than what it has left. */
+export function staleReadCause(all: Answers, config: StoreConfig, read: Request, item: Item | null): Cause | null {
+  const { key, status, floor } = read;
+  const reset = all.resets.findLast(
+    (one) => undoes(one, key, floor!) && compareItems(item, lookUp(one.items, key)!) >= 0,
+  );
+  if (reset !== undefined) return resetCause(reset);
   if (status === 'cached') return 'cached-reads';
   return config.readFrom === 'any' ? 'reads-from-any-copy' : failoverCause(all, config, floor!.shard);
 }
@@ -40,7 +56,18 @@ export function contradictionCause(
   { problem, other }: Contradiction,
   item: Item | null,
 ): Cause | null {
-  if (problem === 'refused-write-applied') return all.hasDuplicates ? 'duplicated-messages' : null;
+  if (problem === 'refused-write-applied')
+    return all.circumstances.includes('duplicates') ? 'duplicated-messages' : null;
   if (other === null || other.tenure === item!.tenure || !hasPrimaries(config)) return null;
   return failoverCause(all, config, other.shard) ?? (config.readFrom === 'any' ? 'reads-from-any-copy' : null);
+}
+
+/** A backup cuts through all shards at one version, which is one instant only if the servers' clocks agree. */
+export function skewCause(all: Answers): Cause | null {
+  return all.circumstances.includes('skew') && hasRestored(all) ? 'skewed-clocks' : null;
+}
+
+/** A file and its chunks are in different shards, so it is damaged if one of them goes back further than another. */
+export function damageCause(all: Answers, config: StoreConfig): Cause | null {
+  return failoverCause(all, config, null) ?? skewCause(all);
 }

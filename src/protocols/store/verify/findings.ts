@@ -1,17 +1,20 @@
 /** What the checks of responses and of the shards' data remember, and the failures that they have found. */
 import { withField } from '#base/copies.ts';
+import type { PersistentMap } from '#base/persistent-map.ts';
 import { append, sequence, type Sequence } from '#base/sequence.ts';
 import type { WrongAnswer } from '#model/load.ts';
-import type { Draft, OpId } from '#model/protocol.ts';
+import type { Draft, NodeId, OpId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
-import type { History, StoreClaims } from '#protocols/store/node/notes.ts';
+import type { StoreClaims } from '#protocols/store/node/notes.ts';
+import type { StoreConfig } from '#protocols/store/node/settings.ts';
+import type { Item } from '#protocols/store/node/wire.ts';
 import { NO_RESPONSES, type Responses } from './responses.ts';
 
 /** Further wrong answers of one property are only counted. */
 const MOST_LISTED = 100_000;
 
 /** The property that each problem violates. */
-export const PROPERTY_OF = {
+const PROPERTY_OF = {
   'stale-read': 'NoStaleReads',
   'lost-write': 'AcknowledgedWritesSurvive',
   'lost-update': 'NoLostUpdates',
@@ -19,9 +22,18 @@ export const PROPERTY_OF = {
   'applied-twice': 'ValidResponses',
   'unknown-value': 'ValidResponses',
   'refused-write-applied': 'ValidResponses',
+  'chunk-missing': 'FilesReadBackIntact',
+  'wrong-chunks': 'FilesReadBackIntact',
+  'dangling-reference': 'NoDanglingReferences',
+  'wrong-restore': 'RestoredStateExisted',
+  'skewed-restore': 'RestoredStateExisted',
 } as const;
 
 export type Problem = keyof typeof PROPERTY_OF;
+export type AnswerProperty = (typeof PROPERTY_OF)[Problem];
+
+/** These concern the shards' state. What users then get to see is counted under the other properties. */
+const UNCOUNTED: readonly AnswerProperty[] = ['NoDanglingReferences', 'RestoredStateExisted'];
 
 /** A setting or an event that explains a failure, and with which the store does not guarantee the property. */
 export type Cause =
@@ -31,57 +43,75 @@ export type Cause =
   | 'no-fencing'
   | 'no-locks'
   | 'restored-backup'
+  | 'deleted-keys'
+  | 'skewed-clocks'
   | 'duplicated-messages';
 
 export type AnswerParams = {
   readonly problem: Problem;
   readonly id: OpId;
   readonly key: string;
-  /** The write whose value the request returned, and the later one that it should at least have seen. */
+  /** The write whose value was found, and the one that should have been found instead. */
   readonly value: OpId | null;
   readonly newer: OpId | null;
+  readonly chunk?: string;
   /** Null for a violation. */
   readonly cause: Cause | null;
 };
 
-export type Takeover = StoreClaims['takes-over'] & { readonly isFailover: boolean };
+export type Takeover = StoreClaims['takes-over'] & { readonly node: NodeId; readonly isFailover: boolean };
 
-/** `history` is that of the copy that applied the restore, if it is known. */
-export type Restore = Omit<StoreClaims['restores'], 'task' | 'items'> & { readonly history: History | null };
+/** A restore or a deletion in one shard. */
+export interface Reset {
+  readonly shard: number;
+  readonly task: number;
+  readonly version: number;
+  /** The version that a restore has returned to. Null for a deletion. */
+  readonly after: number | null;
+  /** What the affected keys hold afterwards. */
+  readonly items: PersistentMap<Item | null>;
+}
+
+/** What has happened in the run so far that can explain a failure. */
+export type Circumstance = 'duplicates' | 'skew' | 'move';
 
 export interface Answers extends Responses {
   /** The latest takeover of each shard. */
   readonly takeovers: { readonly [shard: string]: Takeover };
-  readonly restores: readonly Restore[];
-  readonly hasDuplicates: boolean;
+  readonly resets: readonly Reset[];
+  readonly circumstances: readonly Circumstance[];
   readonly counts: { readonly [property: string]: number };
   readonly listed: Sequence<WrongAnswer>;
-  /** For each property, a failure in the latest event that had one: its first violation, or else its first. */
-  readonly latest: { readonly [property: string]: WrongAnswer };
+  /** For each property, its first violation in the current event, or else its first failure. Null if there is none. */
+  readonly latest: { readonly [property: string]: AnswerParams } | null;
 }
+
+/** An event, and the run's settings. */
+export type Context = { readonly moment: Moment; readonly config: StoreConfig };
 
 export const NO_ANSWERS: Answers = {
   ...NO_RESPONSES,
   takeovers: {},
-  restores: [],
-  hasDuplicates: false,
+  resets: [],
+  circumstances: [],
   counts: {},
   listed: sequence(),
-  latest: {},
+  latest: null,
 };
 
 /** Listing the fields is faster than a spread. */
 export function draftOf(answers: Answers): Draft<Answers> {
-  const { newest, ledgers, takeovers, restores, hasDuplicates, counts, listed, latest } = answers;
-  return { newest, ledgers, takeovers, restores, hasDuplicates, counts, listed, latest };
+  const { newest, highest, ledgers, takeovers, resets, circumstances, counts, listed, latest } = answers;
+  return { newest, highest, ledgers, takeovers, resets, circumstances, counts, listed, latest };
 }
 
 export function report(all: Draft<Answers>, { world: { now: at, seq } }: Moment, params: AnswerParams): void {
   const property = PROPERTY_OF[params.problem];
-  const wrong: WrongAnswer = { at, seq, property, params };
-  const [count, latest] = [(all.counts[property] ?? 0) + 1, all.latest[property]];
+  const first = all.latest?.[property];
+  if (first === undefined || (first.cause !== null && params.cause === null))
+    all.latest = withField(all.latest ?? {}, property, params);
+  if (UNCOUNTED.includes(property)) return;
+  const count = (all.counts[property] ?? 0) + 1;
   all.counts = withField(all.counts, property, count);
-  if (count <= MOST_LISTED) all.listed = append(all.listed, wrong);
-  if (latest?.seq !== seq || (latest.params['cause'] !== null && params.cause === null))
-    all.latest = withField(all.latest, property, wrong);
+  if (count <= MOST_LISTED) all.listed = append(all.listed, { at, seq, property, params });
 }

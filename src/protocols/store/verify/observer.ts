@@ -31,7 +31,7 @@ export const storeObserver: Observer<State, Message, Durable, Observed> = {
     const load = observeLoad(observed.load, moment);
     const ledgers =
       moment.node === BALANCER ? observeBalancers(observed.ledgers, moment, was, proxyConfigOf) : observed.ledgers;
-    const answers = observeAnswers(observed.answers, moment, storeConfig(observed));
+    const answers = observeAnswers(observed.answers, moment, was, storeConfig(observed));
     const logs = observeLogs(observed.logs, config, moment, was);
     const isSame =
       load === observed.load && ledgers === observed.ledgers && answers === observed.answers && logs === observed.logs;

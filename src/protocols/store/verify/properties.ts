@@ -1,21 +1,22 @@
 /** The store's properties and its rules. */
+import { items } from '#base/sequence.ts';
 import { exemptionOf, type Property } from '#model/property.ts';
 import type { Moment } from '#model/world.ts';
 import { propertiesFromTable, type PropertyEntry } from '#protocols/kit/verify/properties.ts';
 import { guarded, rulesIn } from '#protocols/kit/verify/rules.ts';
-import { LOAD_RULES, loadProperties } from '#protocols/load/verify/properties.ts';
+import { LOAD_RULES, loadProperties, REQUESTS_SUCCEED } from '#protocols/load/verify/properties.ts';
 import { PROXY_RULES, RESPONDS_ONCE } from '#protocols/proxy/verify/properties.ts';
 import { SOURCES, type StoreRule } from '#protocols/store/node/notes.ts';
 import { storeConfig, type StoreConfig } from '#protocols/store/node/settings.ts';
 import type { Durable, State } from '#protocols/store/node/state.ts';
 import type { Item, Message } from '#protocols/store/node/wire.ts';
-import type { AnswerParams, Cause, PROPERTY_OF, Problem } from './findings.ts';
+import { hasRestored } from './causes.ts';
+import type { AnswerParams, AnswerProperty, Cause } from './findings.ts';
 import type { LogChecker } from './log-checkers.ts';
 import type { Observed } from './observer.ts';
 import { logProperties } from './shard-logs.ts';
 
-export type AnswerProperty = (typeof PROPERTY_OF)[Problem];
-export type StoreCondition = Cause | 'no-updates';
+export type StoreCondition = Cause | 'no-updates' | 'no-deduplication' | 'faults-or-overload';
 
 type Entry = PropertyEntry<State, Message, Durable, Observed, AnswerParams>;
 type Matcher = (isWrite: boolean, item: Item | null) => boolean;
@@ -30,10 +31,7 @@ const hasResponse =
       return matches(item?.value === effect.op, item);
     });
 
-function failureIn({ world }: Moment, { answers }: Observed, name: AnswerProperty): AnswerParams | null {
-  const wrong = answers.latest[name];
-  return wrong?.seq === world.seq ? (wrong.params as AnswerParams) : null;
-}
+const failureIn = ({ answers }: Observed, name: AnswerProperty): AnswerParams | null => answers.latest?.[name] ?? null;
 
 function answerProperty(name: AnswerProperty, source: string, appliesTo: NonNullable<Entry['appliesTo']>): Entry {
   return {
@@ -42,7 +40,7 @@ function answerProperty(name: AnswerProperty, source: string, appliesTo: NonNull
     of: 'facts',
     appliesTo,
     exemption: ({ cause }) => (cause === null ? null : exemptionOf(cause as Cause)),
-    check: (moment, _was, observed) => failureIn(moment, observed, name),
+    check: (_moment, _was, observed) => failureIn(observed, name),
   };
 }
 
@@ -56,14 +54,17 @@ function onlyWith(isUsed: (config: StoreConfig) => boolean, otherwise: StoreCond
 
 const hasUpdates = ({ workload }: StoreConfig): boolean => workload === 'ycsb-f';
 const hasWrite = hasResponse((isWrite) => isWrite);
+const WITH_FILES = onlyWith(({ deduplication }) => deduplication, 'no-deduplication');
 
 const ANSWER_PROPERTIES: { readonly [name in AnswerProperty]: Entry } = {
   AcknowledgedWritesSurvive: {
     ...answerProperty('AcknowledgedWritesSurvive', SOURCES.sessions, hasWrite),
+    // The monitor reports no fact when it ends a move or a restore.
+    of: 'states',
     lostWriteExemption: ({ answers }) =>
-      exemptionOf(answers.latest['AcknowledgedWritesSurvive']!.params['cause'] as Cause),
-    // The monitor reports no fact when it ends a move.
-    of: 'disks',
+      exemptionOf(
+        items(answers.listed).find(({ params }) => params['problem'] === 'lost-write')!.params['cause'] as Cause,
+      ),
     severity: 1,
   },
   NoStaleReads: answerProperty(
@@ -74,17 +75,33 @@ const ANSWER_PROPERTIES: { readonly [name in AnswerProperty]: Entry } = {
   NoLostUpdates: {
     ...answerProperty('NoLostUpdates', SOURCES.locks, hasWrite),
     ...onlyWith(hasUpdates, 'no-updates'),
-    of: 'disks',
+    of: 'states',
     // An update whose write is lost is a lost update too, but it is counted only once.
-    check: (moment, _was, observed) =>
-      hasUpdates(storeConfig(observed))
-        ? (failureIn(moment, observed, 'NoLostUpdates') ?? failureIn(moment, observed, 'AcknowledgedWritesSurvive'))
-        : null,
+    check(_moment, _was, observed) {
+      const failure = failureIn(observed, 'NoLostUpdates') ?? failureIn(observed, 'AcknowledgedWritesSurvive');
+      return failure !== null && hasUpdates(storeConfig(observed)) ? failure : null;
+    },
   },
   ValidResponses: answerProperty(
     'ValidResponses',
     SOURCES.sessions,
     hasResponse(() => true),
+  ),
+  FilesReadBackIntact: {
+    ...answerProperty(
+      'FilesReadBackIntact',
+      SOURCES.chunks,
+      hasResponse((isWrite, item) => !isWrite && item !== null),
+    ),
+    ...WITH_FILES,
+  },
+  NoDanglingReferences: {
+    ...answerProperty('NoDanglingReferences', SOURCES.chunks, hasWrite),
+    ...WITH_FILES,
+    of: 'states',
+  },
+  RestoredStateExisted: answerProperty('RestoredStateExisted', SOURCES.backups, (_moment, _was, { answers }) =>
+    hasRestored(answers),
   ),
 };
 
@@ -93,6 +110,11 @@ export function storeProperties(checker: LogChecker): readonly Property<State, M
     ...propertiesFromTable(ANSWER_PROPERTIES),
     ...logProperties<Observed>(checker),
     ...propertiesFromTable<State, Message, Durable, Observed, string>({
+      RequestsSucceed: {
+        ...REQUESTS_SUCCEED,
+        exemption: () => exemptionOf('faults-or-overload' satisfies StoreCondition),
+        severity: -1,
+      },
       BalancerRespondsOnce: RESPONDS_ONCE,
       ...loadProperties<State, Message, Durable, Observed>(({ load }) => load),
     }),
@@ -104,8 +126,13 @@ export const STORE_RULES = [
     'apply-once': guarded(SOURCES.sessions, 'ValidResponses'),
     'wait-for-moved-keys': guarded(SOURCES.moves, 'NoStaleReads', 'AcknowledgedWritesSurvive'),
     'check-fencing-token': guarded(SOURCES.locks, 'NoLostUpdates'),
-    'count-references': guarded(SOURCES.chunks, 'ValidResponses'),
-    'consistent-backup': guarded(SOURCES.backups, 'ValidResponses'),
+    'count-references': guarded(SOURCES.chunks, 'NoDanglingReferences', 'FilesReadBackIntact'),
+    'consistent-backup': guarded(
+      SOURCES.backups,
+      'RestoredStateExisted',
+      'AcknowledgedWritesSurvive',
+      'NoDanglingReferences',
+    ),
   }),
   ...rulesIn({ 'report-failures': PROXY_RULES['report-failures'], ...LOAD_RULES }),
 ];

@@ -27,6 +27,9 @@ const OPTIONS: { readonly [key: string]: readonly Plain[] } = {
   cache: [false, true],
   cacheTtl: [50, 500],
   lease: [20, 100],
+  deduplication: [true, true, false],
+  chunksPerFile: [1, 2],
+  backup: ['snapshots', 'continuous', 'continuous'],
   linger: [0, 2, 40],
   diskLatency: [2, 15],
   replicationLag: [5, 200],
@@ -58,11 +61,16 @@ function randomConfig(rng: Rng, fixed: Config): Config {
   const failureTimeout = rng.pick([100, 200, 400]);
   const timeouts = { clientTimeout: rng.pick([200, 1_000]), failureTimeout, pingInterval: failureTimeout / 2 };
   const locks = rng.pick(['none', 'unfenced', 'fenced', 'fenced']);
-  const config = { ...size, ...load, ...timeouts, locks, ...Object.fromEntries(drawn), ...fixed };
+  const layers = {
+    locks,
+    distinctChunks: rng.pick([4, 40]),
+    backupInterval: rng.pick([300, 1_100]),
+    archiveInterval: 200,
+  };
+  const config = { ...size, ...load, ...timeouts, ...layers, ...Object.fromEntries(drawn), ...fixed };
   const full = storeConfig({ config: withDefaults(config) });
   if (full.workload !== 'ycsb-f') delete config.locks;
   if (hasPrimaries(full) && full.copies === 1) delete config.copies;
-  if (full.replication === 'primary-async') delete config.spareShards;
   return config;
 }
 
@@ -95,13 +103,15 @@ function randomIncident(rng: Rng, { config, servers }: Scenario): Incident {
   ]);
 }
 
-function monitorCommands(config: Config): readonly string[] {
-  const { spareShards, sharding, replication } = storeConfig({ config: withDefaults(config) });
-  const moves = [
+function monitorCommands(rng: Rng, config: Config, hasRestores: boolean): readonly string[] {
+  const { spareShards, sharding } = storeConfig({ config: withDefaults(config) });
+  const restore = () => (rng.once(2) ? 'restore' : `restore to ${FAULTS_FROM_MS + rng.below(1_500)}ms`);
+  const deletion = `delete-keys ${rng.pick(['k1', 'k2*', '*'])}`;
+  return [
     ...Array.from({ length: spareShards }, () => 'add-shards 1'),
     ...(sharding === 'directory' ? ['rebalance'] : []),
+    ...(hasRestores ? ['backup', restore(), 'backup', restore(), rng.pick([deletion, restore()])] : []),
   ];
-  return replication === 'primary-async' ? [] : moves;
 }
 
 function randomPlan(rng: Rng, scenario: Scenario): readonly Planned[] {
@@ -112,8 +122,8 @@ function randomPlan(rng: Rng, scenario: Scenario): readonly Planned[] {
     const [at, [begins, ends]] = [time(), randomIncident(rng, scenario)];
     plan.push(...lines(at, begins), ...lines(at + 1 + rng.below(rng.pick([50, 900])), ends));
   }
-  const backups = rng.once(3) ? ['backup', 'restore', 'backup', 'restore'] : [];
-  for (const command of [...monitorCommands(scenario.config), ...backups])
+  const hasRestores = rng.once(2) || scenario.off.includes('consistent-backup');
+  for (const command of monitorCommands(rng, scenario.config, hasRestores))
     plan.push([time(), { type: 'request', node: 'monitor', command }]);
   const jump: Choice = { type: 'clock', node: rng.pick(topologyOf(scenario.config).shards.flat()), jump: 300 };
   return rng.once(6) ? [...plan, [time(), jump]] : plan;
@@ -150,6 +160,9 @@ const fixing = (config: Config) => (seed: number, off: readonly RuleId[]) =>
 const BY_RULE: TestsByRule<RuleId> = {
   'apply-once': fixing({ routerTimeout: 30, workload: 'ycsb-a' }),
   'wait-for-moved-keys': fixing({ shards: 2, spareShards: 1, keys: 30 }),
+  'check-fencing-token': fixing({ workload: 'ycsb-f', lease: 20, keys: 2 }),
+  'count-references': fixing({ deduplication: true, distinctChunks: 4 }),
+  'consistent-backup': fixing({ shards: 2, backup: 'none' }),
   'client-retry-budget': fixing({ clientRetries: 3, clientRetryBudget: 10, clientTimeout: 100 }),
   'report-failures': fixing({ responseTimeout: 60 }),
 };

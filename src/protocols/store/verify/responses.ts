@@ -19,8 +19,14 @@ export interface Request {
   readonly number: number;
   readonly key: string;
   readonly isWrite: boolean;
-  /** `cached` is an open read that the cache has answered, and `lost` is an acknowledged write that has been lost. */
-  readonly status: 'open' | 'cached' | Outcome | 'lost';
+  /**
+   * `cached` and `damaged` are open reads that the cache has answered, or whose file lacks a chunk. `lost` is an
+   * acknowledged write that has been lost.
+   */
+  readonly status: 'open' | 'cached' | 'damaged' | Outcome | 'lost';
+  readonly chunks: readonly string[] | null;
+  /** The highest version of any key that a response had shown when it began. */
+  readonly highest: number;
   /** The newest item of its key that any response had shown when it began. */
   readonly floor: Item | null;
   /** What a write has stored, once a response has shown it. */
@@ -35,10 +41,11 @@ interface Ledger {
 
 export interface Responses {
   readonly newest: PersistentMap<Item>;
+  readonly highest: number;
   readonly ledgers: { readonly [client: NodeId]: Ledger };
 }
 
-export const NO_RESPONSES: Responses = { newest: EMPTY_MAP, ledgers: {} };
+export const NO_RESPONSES: Responses = { newest: EMPTY_MAP, highest: 0, ledgers: {} };
 const NEW_LEDGER: Ledger = { open: EMPTY_SORTED, writes: EMPTY_SORTED };
 const UNKNOWN_VALUE: Contradiction = { problem: 'unknown-value', other: null };
 
@@ -79,16 +86,27 @@ export function changeRequest(all: Draft<Responses>, id: OpId, change: Partial<R
   setLedger(all, client, changed);
 }
 
-/** The acknowledged writes that are not known to be lost. */
-export function survivingWrites({ ledgers }: Responses): readonly (Request & { readonly item: Item })[] {
-  const ended = Object.values(ledgers).flatMap(({ writes }) => valuesOf(writes));
-  return ended.filter((write): write is Request & { item: Item } => write.status === 'ok' && write.item !== null);
+/** The open and the ended writes. */
+export function allWrites({ ledgers }: Responses): readonly Request[] {
+  return Object.values(ledgers).flatMap(({ open, writes }) =>
+    valuesOf(writes).concat(valuesOf(open).filter(({ isWrite }) => isWrite)),
+  );
 }
 
-export function beginRequest(all: Draft<Responses>, client: NodeId, id: OpId, { key, op }: Operation): void {
+/** The acknowledged writes that are not known to be lost. */
+export function survivingWrites(all: Responses): readonly (Request & { readonly item: Item })[] {
+  return allWrites(all).filter(
+    (write): write is Request & { item: Item } => write.status === 'ok' && write.item !== null,
+  );
+}
+
+export function beginRequest(all: Draft<Responses>, client: NodeId, id: OpId, operation: Operation): void {
   const { open, writes } = all.ledgers[client] ?? NEW_LEDGER;
+  const { key } = operation;
+  const isWrite = operation.op !== 'get';
+  const chunks = isWrite ? (operation.chunks ?? null) : null;
   const [number, floor] = [numberOf(id), lookUp(all.newest, key) ?? null];
-  const request: Request = { number, key, isWrite: op !== 'get', status: 'open', floor, item: null };
+  const request: Request = { number, key, isWrite, status: 'open', chunks, highest: all.highest, floor, item: null };
   setLedger(all, client, { open: withValue(open, number, request), writes });
 }
 
@@ -100,6 +118,7 @@ export function checkValue(all: Draft<Responses>, id: OpId, request: Request, it
   const write = isWrite ? request : findRequest(all, item.value);
   if (write === undefined || !write.isWrite || write.key !== key) return UNKNOWN_VALUE;
   if (compareItems(item, lookUp(all.newest, key) ?? null) > 0) all.newest = withEntry(all.newest, key, item);
+  all.highest = Math.max(all.highest, item.version);
   if (write.item !== null)
     return write.item.version === item.version ? null : { problem: 'applied-twice', other: write.item };
   if (!isWrite) changeRequest(all, item.value, { item });
@@ -111,14 +130,16 @@ export function checkValue(all: Draft<Responses>, id: OpId, request: Request, it
 export function endRequest(
   all: Draft<Responses>,
   client: NodeId,
-  { number, key, isWrite, floor }: Request,
+  { number, key, isWrite, chunks, highest, floor }: Request,
   status: Request['status'],
   item: Item | null,
 ): void {
   const { open, writes } = all.ledgers[client]!;
   setLedger(all, client, {
     open: withoutValue(open, number),
-    writes: isWrite ? withValue(writes, number, { number, key, isWrite, status, floor, item }) : writes,
+    writes: isWrite
+      ? withValue(writes, number, { number, key, isWrite, status, chunks, highest, floor, item })
+      : writes,
   });
 }
 

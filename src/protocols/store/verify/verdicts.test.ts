@@ -3,27 +3,35 @@ import { describe, expect, test } from 'vitest';
 import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Effect } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
+import type { LoadResponse } from '#protocols/load/node/wire.ts';
 import plugin from '#protocols/store/index.ts';
+import type { Call, Item } from '#protocols/store/node/wire.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
-import { measuredRun } from '#testing/measured-run.ts';
+import { measuredRun, type MeasuredRun } from '#testing/measured-run.ts';
 import { failuresOf, measureStore } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';
 
 type AnyEffect = Effect<unknown, unknown>;
 
-const BUSY = { shards: 1, rate: 300, keys: 5 };
+const BUSY = { shards: 1, rate: 150, keys: 5 };
 const CRASH = '1s crash leader:s1';
 const LOST_REPLIES = '700ms lossy leader:s1>r1 50%';
+
+const stateOf = ({ properties }: MeasuredRun, property: string) =>
+  properties.find(({ name }) => name === property)!.state;
 
 describe('runs', () => {
   test('every property of a consensus store holds or does not apply', () => {
     const run = measureStore(storeScenario(BUSY, CRASH), 2_000);
     expect(run.wrongAnswers).toEqual({ total: 0, byProperty: {}, listed: [] });
     const others = run.properties.filter(({ state }) => state !== 'holds');
-    expect(others).toMatchObject([
-      { name: 'NoLostUpdates', state: 'not-applicable' },
-      { name: 'ClientRetryBudgetKept', state: 'not-applicable' },
-    ]);
+    expect(Object.fromEntries(others.map(({ name, state }) => [name, state]))).toEqual({
+      NoLostUpdates: 'not-applicable',
+      FilesReadBackIntact: 'not-applicable',
+      NoDanglingReferences: 'not-applicable',
+      RestoredStateExisted: 'not-checked',
+      ClientRetryBudgetKept: 'not-applicable',
+    });
     expect(run.properties.map(({ name }) => name)).toContain('LeaderCompleteness');
   });
 
@@ -47,11 +55,67 @@ describe('runs', () => {
     expect(run.wrongAnswers!.byProperty['NoStaleReads']).toBeGreaterThan(5);
   });
 
-  test('without sessions, a resent write is applied twice', () => {
-    const scenario = storeScenario(BUSY, LOST_REPLIES);
-    expect(failuresOf(measureStore(scenario, 1_500))).toEqual({});
-    expect(failuresOf(measureStore({ ...scenario, off: ['apply-once'] }, 1_500))).toEqual({
-      ValidResponses: 'violated',
+  test('a synchronous primary keeps every write through a promotion, also when the old one comes back', () => {
+    const plan = '500ms partition leader:s1 | s1b,s1c,monitor\n1600ms heal';
+    const run = measureStore(storeScenario({ ...BUSY, replication: 'primary-sync' }, plan), 2_200);
+    expect(run.marks.findLast(({ kind }) => kind === 'leader')).not.toMatchObject({ node: 's1a' });
+    expect(failuresOf(run)).toEqual({});
+    expect(stateOf(run, 'AcknowledgedWritesSurvive')).toBe('holds');
+  });
+
+  test('without locks, concurrent updates are lost', () => {
+    const plan = '500ms request c1 post /x\n500ms request c1 post /x';
+    const run = measureStore(storeScenario({ shards: 1, workload: 'ycsb-f' }, plan), 700);
+    expect(failuresOf(run)).toEqual({ NoLostUpdates: 'failed-not-guaranteed' });
+    expect(run.wrongAnswers!.byProperty).toEqual({ NoLostUpdates: 1 });
+  });
+
+  test('a store that answers nothing has no green verdict on its data, and its requests have failed', () => {
+    const run = measureStore(storeScenario({ shards: 1, rate: 20, clientTimeout: 100 }, '0ms crash lb1'), 500);
+    expect(stateOf(run, 'RequestsSucceed')).toBe('failed-not-guaranteed');
+    for (const name of ['AcknowledgedWritesSurvive', 'NoStaleReads', 'ValidResponses'])
+      expect(stateOf(run, name)).toBe('not-checked');
+  });
+});
+
+describe('restores and deletions', () => {
+  /** One line every 100 ms, from 500 ms on. */
+  const script = (...lines: string[]) =>
+    lines.map((line, i) => `${500 + 100 * i}ms request ${line.includes(' /') ? 'c1' : 'monitor'} ${line}`).join('\n');
+  const wrongIn = ({ wrongAnswers }: MeasuredRun) =>
+    wrongAnswers!.listed.map(({ at, params }) => [params['problem'], params['id'], params['cause'], at - (at % 100)]);
+
+  test('each undone write is lost once, at the moment of the restore or deletion', () => {
+    const lines = ['post /x', 'backup', 'post /x', 'restore', 'get /x', 'delete-keys x', 'get /x', 'restore'];
+    const run = measureStore(storeScenario({ shards: 2 }, script(...lines)), 1_400);
+    expect(wrongIn(run)).toEqual([
+      ['lost-write', 'c1.2', 'restored-backup', 800],
+      ['stale-read', 'c1.3', 'restored-backup', 900],
+      ['lost-write', 'c1.1', 'deleted-keys', 1_000],
+      ['stale-read', 'c1.4', 'deleted-keys', 1_100],
+    ]);
+    expect(stateOf(run, 'RestoredStateExisted')).toBe('holds');
+  });
+
+  test('a restore that undoes nothing loses nothing, and excuses no later stale read', () => {
+    const scenario = storeScenario({ shards: 1, routers: 2 }, script('post /x', 'backup', 'restore', 'get /x'));
+    expect(failuresOf(measureStore(scenario, 1_000))).toEqual({});
+    expect(
+      failuresWith(
+        scenario,
+        'r2',
+        changeResult(() => null),
+      ),
+    ).toEqual({ NoStaleReads: 'violated' });
+  });
+
+  test('with skewed clocks, a restore can keep a write and undo an earlier one in another shard', () => {
+    const skew = ['s1a', 's1b', 's1c'].map((node) => `0ms clock ${node} jump 5s`).join('\n');
+    const plan = script('post /k1', 'post /k2', 'post /k3', 'post /k4', 'post /k1', 'post /k2', 'restore to 1090ms');
+    const run = measureStore(storeScenario({ shards: 2, backup: 'continuous' }, `${skew}\n${plan}`), 1_400);
+    expect(run.properties.find(({ name }) => name === 'RestoredStateExisted')).toMatchObject({
+      state: 'failed-not-guaranteed',
+      exemption: { kind: 'skewed-clocks' },
     });
   });
 });
@@ -73,16 +137,51 @@ const changeClaim =
       ? { ...effect, fact: { ...effect.fact, with: { ...effect.fact.with, ...change } } }
       : effect;
 
+function changeResult(change: (item: Item) => Item | null) {
+  return (effect: AnyEffect): AnyEffect => {
+    if (effect.type !== 'send') return effect;
+    const message = effect.message as LoadResponse;
+    return message.type === 'Response'
+      ? { ...effect, message: { ...message, result: change(message.result as Item) } }
+      : effect;
+  };
+}
+
+function failuresWith(scenario: Scenario, node: string, change: (effect: AnyEffect) => AnyEffect) {
+  return failuresOf(measuredRun(tampered(scenario, node, change), scenario, { until: 1_800 }));
+}
+
 describe('planted faults', () => {
-  const failuresWith = (scenario: Scenario, node: string, change: (effect: AnyEffect) => AnyEffect) =>
-    failuresOf(measuredRun(tampered(scenario, node, change), scenario, { until: 1_800 }));
+  const WRITE_AND_READ = '500ms request c1 post /x\n600ms request c1 get /x';
 
   test('a router that answers a read with nothing violates NoStaleReads', () => {
-    const scenario = storeScenario({}, '500ms request c1 post /x\n600ms request c1 get /x');
-    const failures = failuresWith(scenario, 'r2', (effect) =>
-      effect.type === 'send' ? { ...effect, message: { ...(effect.message as object), result: null } } : effect,
+    const failures = failuresWith(
+      storeScenario({ shards: 1 }, WRITE_AND_READ),
+      'r2',
+      changeResult(() => null),
     );
     expect(failures).toEqual({ NoStaleReads: 'violated' });
+  });
+
+  test('a router that leaves out a chunk violates FilesReadBackIntact', () => {
+    const scenario = storeScenario({ shards: 1, deduplication: true }, WRITE_AND_READ);
+    const failures = failuresWith(
+      scenario,
+      'r2',
+      changeResult((item) => ({ ...item, chunks: item.chunks!.slice(1) })),
+    );
+    expect(failures).toEqual({ FilesReadBackIntact: 'violated' });
+  });
+
+  test('a monitor that drops the keys that it moves violates AcknowledgedWritesSurvive, although nobody reads them', () => {
+    const config = { shards: 1, rate: 50, workload: 'custom', writes: 100 };
+    const failures = failuresWith(storeScenario(config, '1s request monitor add-shards 1'), 'monitor', (effect) => {
+      const call = effect.type === 'send' ? (effect.message as Call) : null;
+      if (call?.type !== 'Call' || call.command.op !== 'install') return effect;
+      const command = { ...call.command, parcel: { ...call.command.parcel, entries: [] } };
+      return { ...effect, message: { ...call, command } } as AnyEffect;
+    });
+    expect(failures).toEqual({ AcknowledgedWritesSurvive: 'violated' });
   });
 
   test('a Raft leader without earlier writes violates AcknowledgedWritesSurvive', () => {
@@ -106,6 +205,7 @@ sweep<[string, Scenario, boolean]>([
   ['Raft with a crash', storeScenario(BUSY, CRASH), true],
   ['ZAB with a crash', storeScenario({ ...BUSY, replication: 'zab' }, CRASH), true],
   ['a synchronous primary with a crash', storeScenario({ ...BUSY, replication: 'primary-sync' }, CRASH), true],
+  ['Multi-Paxos with a crash', storeScenario({ ...BUSY, replication: 'multi-paxos' }, CRASH), true],
   ['lost replies', storeScenario(BUSY, LOST_REPLIES), true],
   [
     'lost replies without sessions',

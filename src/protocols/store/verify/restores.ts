@@ -1,0 +1,83 @@
+/**
+ * Records restores and deletions, and checks that a restore returns to a state that really existed. That state is
+ * rebuilt from the responses and the earlier resets, without looking at the backups.
+ */
+import { EMPTY_MAP, lookUp, withEntry, type PersistentMap } from '#base/persistent-map.ts';
+import type { Draft } from '#model/protocol.ts';
+import { timeOfVersion } from '#protocols/store/node/machine-state.ts';
+import type { StoreClaims } from '#protocols/store/node/notes.ts';
+import type { Item } from '#protocols/store/node/wire.ts';
+import { failoverCause, skewCause } from './causes.ts';
+import { loseUndoneWrites } from './durability.ts';
+import { report, type Answers, type Context, type Reset } from './findings.ts';
+import { replicaAt, settledOwner } from './leaders.ts';
+import { allWrites, compareItems, findRequest } from './responses.ts';
+
+/** What a key held from this version on. */
+type Change = { readonly version: number; readonly item: Item | null };
+
+const NO_CHANGE: Change = { version: 0, item: null };
+
+const mapOf = (entries: Iterable<readonly [string, Item | null]>): PersistentMap<Item | null> =>
+  [...entries].reduce<PersistentMap<Item | null>>((map, [key, item]) => withEntry(map, key, item), EMPTY_MAP);
+
+/** Every copy reports a reset. A new leader repeats it with another version if the first one was never committed. */
+function isNew(all: Answers, { moment }: Context, shard: number, task: number, version: number): boolean {
+  const known = all.resets.find((reset) => reset.shard === shard && reset.task === task);
+  if (known === undefined || known.version === version) return known === undefined;
+  return (replicaAt(moment.world, moment.node!)?.tenure?.epoch ?? -1) >= (all.takeovers[shard]?.epoch ?? 0);
+}
+
+function record(all: Draft<Answers>, context: Context, reset: Reset): void {
+  all.resets = [...all.resets.filter(({ shard, task }) => shard !== reset.shard || task !== reset.task), reset];
+  loseUndoneWrites(all, context, reset);
+}
+
+export function recordDeletion(all: Draft<Answers>, context: Context, claim: StoreClaims['deletes']): void {
+  const { shard, task, version, keys } = claim;
+  if (isNew(all, context, shard, task, version))
+    record(all, context, { shard, task, version, after: null, items: mapOf(keys.map((key) => [key, null])) });
+}
+
+export function recordRestore(all: Draft<Answers>, context: Context, claim: StoreClaims['restores']): void {
+  const { shard, task, after, upTo: version } = claim;
+  if (!isNew(all, context, shard, task, version)) return;
+  const owned = allWrites(all).filter(({ key }) => settledOwner(context, key) === shard);
+  const items = new Map<string, Item | null>([...owned.map(({ key }) => [key, null] as const), ...claim.items]);
+  const known = new Map<string, Change>();
+  for (const { key, status, item } of owned) {
+    const isKnown = item !== null && (status === 'ok' || status === 'lost');
+    if (isKnown && item.version <= after && item.version > (known.get(key)?.version ?? 0))
+      known.set(key, { version: item.version, item });
+  }
+  const earlier = all.resets.filter((reset) => reset.version <= after);
+  record(all, context, { shard, task, version, after, items: mapOf(items) });
+  for (const [key, item] of items)
+    checkRestored(all, context, claim, key, item, withResets(known.get(key) ?? NO_CHANGE, earlier, key));
+}
+
+function withResets(change: Change, resets: readonly Reset[], key: string): Change {
+  return resets.reduce((last, { version, items }) => {
+    const item = version > last.version ? lookUp(items, key) : undefined;
+    return item === undefined ? last : { version, item };
+  }, change);
+}
+
+/** `last` is the key's last known change up to the restored version. A write without a response may have followed it. */
+function checkRestored(
+  all: Draft<Answers>,
+  { moment, config }: Context,
+  { shard, after }: StoreClaims['restores'],
+  key: string,
+  item: Item | null,
+  last: Change,
+): void {
+  const write = item === null ? undefined : findRequest(all, item.value);
+  const isLater = write?.isWrite && write.key === key && item!.version > last.version && item!.version <= after;
+  const [value, newer] = [item?.value ?? null, last.item?.value ?? null];
+  const params = { id: (value ?? newer)!, key, value, newer };
+  if (!isLater && compareItems(item, last.item) !== 0)
+    report(all, moment, { ...params, problem: 'wrong-restore', cause: failoverCause(all, config, shard) });
+  else if (write !== undefined && timeOfVersion(write.highest) > timeOfVersion(after))
+    report(all, moment, { ...params, problem: 'skewed-restore', newer: null, cause: skewCause(all) });
+}
