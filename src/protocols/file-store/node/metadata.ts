@@ -55,7 +55,11 @@ function applyRequest(state: Metadata, request: RequestEntry, index: number, env
     return refuse(ended('too-many-files'), request, 'too-many-files');
   const chunks = state.chunks.map((one) => (upload.written.includes(one.id) ? { ...one, storedAt: index } : one));
   const events = [{ note: 'file-committed', with: { file, chunks: upload.file.chunks.length, existed } }] as const;
-  return { state: replaceFile({ ...ended(null), chunks }, file, upload.file, env), result, events };
+  return {
+    state: replaceFile({ ...ended(null), chunks }, file, { ...upload.file, committedAt: index }, env),
+    result,
+    events,
+  };
 }
 
 /**
@@ -83,7 +87,8 @@ function beginUpload(state: Metadata, request: RequestEntry & { type: 'BeginUplo
     if (countParts(copies) < layoutOf(env.config).parts) return refuse(state, request, 'too-few-servers');
     missing.set(id, { hash, size, copies });
   }
-  const file = { name, content, size: request.chunks.reduce((sum, { size }) => sum + size, 0), chunks: ids };
+  const size = request.chunks.reduce((sum, chunk) => sum + chunk.size, 0);
+  const file = { name, content, size, chunks: ids, committedAt: 0 };
   const upload = { file, written: [...new Set([...(earlier?.written ?? []), ...missing.keys()])], idle: 0 };
   return {
     state: withSession({ ...state, chunks, nextChunk, nextCopy: placer.nextCopy }, client, {

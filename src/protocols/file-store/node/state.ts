@@ -37,6 +37,8 @@ export type FileEntry = {
   readonly size: number;
   /** The ids of its chunks, in order. */
   readonly chunks: readonly number[];
+  /** The log index of its commit, or 0 while it is being uploaded. */
+  readonly committedAt: number;
 };
 
 /** An upload in progress. It protects its file's chunks from garbage collection. */

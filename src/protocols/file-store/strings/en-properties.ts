@@ -11,6 +11,7 @@ import { refusalsEnglish } from './en-notes.ts';
 
 function shortageText({ hash, parts, needed, cause }: Shortage, where: string): string {
   if (cause === 'no-metadata-majority') return 'most of the metadata servers are not running';
+  if (hash === null) return 'no metadata server has a record of it any more';
   if (cause === 'md5-collision') return `other bytes with the same MD5 are stored as its chunk ${shortHash(hash)}`;
   return `its chunk ${shortHash(hash)} has ${quantity(parts, 'good part')} ${where}, and needs ${needed}`;
 }
@@ -47,7 +48,7 @@ export const propertiesEnglish = propertyTexts<PropertyParams>(
       `After ${formatNumber(late.limit)} ms, the file ${late.file} is still not fully protected: ${
         late.parts < late.needed
           ? shortageText(late, 'on separate running servers')
-          : `its chunk ${shortHash(late.hash)} would not survive the failure of one rack`
+          : `its chunk ${shortHash(late.hash!)} would not survive the failure of one rack`
       }.`,
     CorruptionDoesNotSpread: ({ server, file, hash }) =>
       `${server} rebuilt a part of chunk ${shortHash(hash)} of ${file} with wrong bytes.`,

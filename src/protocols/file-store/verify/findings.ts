@@ -4,7 +4,17 @@ import { countParts } from '#protocols/file-store/node/placement.ts';
 import type { Layout } from '#protocols/file-store/node/settings.ts';
 import type { Metadata } from '#protocols/file-store/node/state.ts';
 import { isMajority } from '#protocols/kit/verify/connectivity.ts';
-import { copiesOn, inspectFiles, isUsable, type ChunkHealth, type CopyHealth, type FileWorld } from './health.ts';
+import { writtenOf } from '#protocols/kit/verify/records.ts';
+import { lastIndex } from '#protocols/raft/node/group.ts';
+import {
+  copiesOn,
+  inspectFiles,
+  isUsable,
+  type ChunkHealth,
+  type CopyHealth,
+  type FileHealth,
+  type FileWorld,
+} from './health.ts';
 
 /** The faults and settings under which a property is not guaranteed. */
 export type Cause =
@@ -20,7 +30,8 @@ export type Cause =
 export type Shortage = {
   readonly file: string;
   readonly chunk: number;
-  readonly hash: string;
+  /** Null if it is the file's metadata that is missing. */
+  readonly hash: string | null;
   readonly parts: number;
   readonly needed: number;
   readonly cause: Cause | null;
@@ -80,56 +91,82 @@ export function worstOf<T extends { readonly cause: Cause | null }>(found: reado
   return found.find(({ cause }) => cause === null) ?? found[0] ?? null;
 }
 
-export function findProblems(evidence: Evidence, world: FileWorld): Findings {
-  const { layout, metadata, collisions } = evidence;
-  const { code, rackOf } = layout;
-  const isUp = (id: NodeId): boolean => world.nodes[id]?.status === 'up';
-  const running = layout.chunkServers.filter(isUp);
-  const mustSurviveRack = canSurviveRack(layout, running);
-  const [lost, unavailable, degraded]: [Shortage[], Shortage[], Shortage[]] = [[], [], []];
-  const files = inspectFiles(world, metadata, layout);
-  const isGood = ({ state }: CopyHealth): boolean => state === 'good';
-  for (const { name: file, chunks } of files) {
-    if (!isMajority(layout.metadataNodes, isUp))
-      unavailable.push({ file, chunk: 0, hash: '', parts: 0, needed: 0, cause: 'no-metadata-majority' });
-    for (const chunk of chunks) {
-      const shortage = (parts: number, needed: number, cause: Cause | null): Shortage => ({
-        file,
-        chunk: chunk.id,
-        hash: chunk.hash,
-        parts,
-        needed,
-        cause,
-      });
-      const usable = chunk.copies.filter(isUsable);
-      const readable = countParts(usable);
-      if (readable < code.data) {
-        const [stored, cause] = [countParts(chunk.copies.filter(isGood)), causeOfLoss(evidence, chunk, isUsable)];
-        if (stored < code.data) lost.push(shortage(stored, code.data, causeOfLoss(evidence, chunk, isGood)));
-        unavailable.push(shortage(readable, code.data, cause));
-        degraded.push(shortage(readable, layout.parts, cause));
-        continue;
-      }
-      const parts = Math.min(readable, countServers(usable));
-      const needsRack = (rack: number): boolean =>
-        countParts(usable.filter(({ server }) => rackOf[server] !== rack)) < code.data;
-      const isExposed = mustSurviveRack && layout.rackServers.some((_, rack) => needsRack(rack));
-      if (parts === layout.parts && !isExposed) continue;
-      const cause = collisions.includes(chunk.hash)
-        ? 'md5-collision'
-        : parts < running.length
-          ? null
-          : 'too-few-servers';
-      degraded.push(shortage(parts, layout.parts, cause));
-    }
+const isGood = ({ state }: CopyHealth): boolean => state === 'good';
+
+type Shortages = { readonly [kind in 'lost' | 'unavailable' | 'degraded']?: Shortage };
+
+function inspectChunk(evidence: Evidence, file: string, chunk: ChunkHealth, running: readonly NodeId[]): Shortages {
+  const { layout, collisions } = evidence;
+  const { code, rackOf, rackServers } = layout;
+  const { id, hash, copies } = chunk;
+  const shortage = (parts: number, needed: number, cause: Cause | null): Shortage => ({
+    file,
+    chunk: id,
+    hash,
+    parts,
+    needed,
+    cause,
+  });
+  const usable = copies.filter(isUsable);
+  const readable = countParts(usable);
+  if (readable < code.data) {
+    const [stored, cause] = [countParts(copies.filter(isGood)), causeOfLoss(evidence, chunk, isUsable)];
+    return {
+      ...(stored < code.data && { lost: shortage(stored, code.data, causeOfLoss(evidence, chunk, isGood)) }),
+      unavailable: shortage(readable, code.data, cause),
+      degraded: shortage(readable, layout.parts, cause),
+    };
   }
-  const garbage = findGarbage(
-    metadata,
-    files.flatMap(({ chunks }) => chunks),
-    running,
-    world,
-  );
-  return { lost: worstOf(lost), unavailable: worstOf(unavailable), degraded, garbage };
+  const parts = Math.min(readable, countServers(usable));
+  const needsRack = (rack: number): boolean =>
+    countParts(usable.filter(({ server }) => rackOf[server] !== rack)) < code.data;
+  if (parts === layout.parts) {
+    const isExposed = rackServers.some((_, rack) => needsRack(rack)) && canSurviveRack(layout, running);
+    return isExposed ? { degraded: shortage(parts, parts, null) } : {};
+  }
+  const cause = collisions.includes(hash) ? 'md5-collision' : parts < running.length ? null : 'too-few-servers';
+  return { degraded: shortage(parts, layout.parts, cause) };
+}
+
+/** The chunks are useless without the metadata that lists them. */
+function inspectMetadata(
+  { metadataNodes }: Layout,
+  { name, committedAt }: FileHealth,
+  { nodes }: FileWorld,
+): Shortages {
+  const shortage = (cause: Cause | null): Shortage => ({
+    file: name,
+    chunk: 0,
+    hash: null,
+    parts: 0,
+    needed: 1,
+    cause,
+  });
+  const hasCommit = (id: NodeId): boolean => {
+    const disk = writtenOf(nodes[id]);
+    return disk?.role === 'metadata' && lastIndex(disk.log.log) >= committedAt;
+  };
+  if (!metadataNodes.some(hasCommit)) return { lost: shortage(null), unavailable: shortage(null) };
+  const isServed = isMajority(metadataNodes, (id) => nodes[id]?.status === 'up');
+  return isServed ? {} : { unavailable: shortage('no-metadata-majority') };
+}
+
+export function findProblems(evidence: Evidence, world: FileWorld): Findings {
+  const { layout, metadata } = evidence;
+  const running = layout.chunkServers.filter((id) => world.nodes[id]?.status === 'up');
+  const files = inspectFiles(world, metadata, layout);
+  const found = files.flatMap((file) => [
+    inspectMetadata(layout, file, world),
+    ...file.chunks.map((chunk) => inspectChunk(evidence, file.name, chunk, running)),
+  ]);
+  const all = (kind: keyof Shortages): readonly Shortage[] => found.flatMap((shortages) => shortages[kind] ?? []);
+  const chunks = files.flatMap((file) => file.chunks);
+  return {
+    lost: worstOf(all('lost')),
+    unavailable: worstOf(all('unavailable')),
+    degraded: all('degraded'),
+    garbage: findGarbage(metadata, chunks, running, world),
+  };
 }
 
 function findGarbage(

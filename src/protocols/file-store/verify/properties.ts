@@ -67,7 +67,9 @@ const findDuplicate = cachedPerObject(({ chunks }: Metadata) => {
   const hashes = new Set<string>();
   return firstViolation(chunks, ({ hash, storedAt }) => {
     if (storedAt === null) return null;
-    return hashes.has(hash) ? { hash } : (hashes.add(hash), null);
+    if (hashes.has(hash)) return { hash };
+    hashes.add(hash);
+    return null;
   });
 });
 
@@ -117,8 +119,8 @@ function excuseFailedRequest(params: Params, observed: Observed, { world }: File
   const { op, file, invokedAt } = params as NonNullable<ReturnType<typeof findFailedRequest>>;
   const { findings, calmSince, layout } = observed;
   if (findings.unavailable?.cause === 'no-metadata-majority') return exemptionFor('no-metadata-majority');
-  const hashes = observed.metadata.files.find(({ name }) => name === file)?.chunks ?? [];
-  const unreadable = findings.degraded.find(({ chunk, parts }) => hashes.includes(chunk) && parts < layout.code.data);
+  const chunks = observed.metadata.files.find(({ name }) => name === file)?.chunks ?? [];
+  const unreadable = findings.degraded.find(({ chunk, parts }) => chunks.includes(chunk) && parts < layout.code.data);
   if (op === 'read' && unreadable !== undefined) return exemptionFor(unreadable.cause);
   const running = layout.chunkServers.filter((id) => world.nodes[id]?.status === 'up');
   if (op === 'upload' && running.length < layout.parts) return exemptionFor('too-few-servers');
