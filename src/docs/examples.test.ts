@@ -21,6 +21,7 @@ const files = new Map([
   ['history.edn', '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n'],
   ['faults.txt', '2s crash leader\n'],
   ['crash.txt', '300ms crash s1a\n'],
+  ['destroy.txt', '400ms request c1 upload v1 sample 1\n1s request s1 destroy\n'],
   ['links.txt', 'student 1,#challenge=two-leaders\n'],
   ['keys.txt', 'apple\nbanana\n'],
   ['servers.log', 'n1-1  | starts\nn2-1  | starts\n'],

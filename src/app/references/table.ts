@@ -99,6 +99,11 @@ Nygard | Michael Nygard | Release It! | Pragmatic Bookshelf, second edition, 201
 Fail at Scale | Ben Maurer | Fail at Scale | ACM Queue, 2015 | https://queue.acm.org/detail.cfm?id=2839461
 A Proof for the Queuing Formula | John Little | A Proof for the Queuing Formula: L = λW | Operations Research 9(3), 1961 | https://doi.org/10.1287/opre.9.3.383
 Envoy | Envoy Project | Supported load balancers | | https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/load_balancing/load_balancers
+HDFS architecture | Apache Software Foundation | HDFS Architecture | Hadoop documentation | https://github.com/apache/hadoop/blob/trunk/hadoop-hdfs-project/hadoop-hdfs/src/site/markdown/HdfsDesign.md
+HDFS erasure coding | Apache Software Foundation | HDFS Erasure Coding | Hadoop documentation | https://github.com/apache/hadoop/blob/trunk/hadoop-hdfs-project/hadoop-hdfs/src/site/markdown/HDFSErasureCoding.md
+Ceph deduplication | Ceph authors and contributors | Deduplication | Ceph developer documentation | https://docs.ceph.com/en/octopus/dev/deduplication/
+Ceph refcount | Ceph authors and contributors | Refcount | Ceph developer documentation | https://docs.ceph.com/en/squid/dev/osd_internals/refcount/
+Lock-Free Deduplication | The Duplicacy project | Lock-Free Deduplication | GitHub | https://github.com/gilbertchen/duplicacy/wiki/Lock-Free-Deduplication
 Redis Cluster specification | Redis | Redis cluster specification | | https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
 Apache Kafka | Apache Software Foundation | Kafka documentation | | https://kafka.apache.org/documentation/
 MongoDB | MongoDB | Sharded cluster balancer | | https://www.mongodb.com/docs/manual/core/sharding-balancer-administration/

@@ -116,7 +116,7 @@ function replaceFile(state: Metadata, name: string, file: FileEntry | null, env:
   return { ...state, chunks, files: at < 0 ? [...state.files, ...added] : state.files.toSpliced(at, 1, ...added) };
 }
 
-/** Ends abandoned uploads, and removes the chunks that no file and no upload uses. Their servers are told later. */
+/** Ends abandoned uploads, and removes the chunks that no file and no upload uses. Their copies are deleted later. */
 export function collect(state: Metadata, elapsed: Millis, env: Env): Result {
   const events: MetadataEvent[] = [];
   const claimed = new Set<number>();

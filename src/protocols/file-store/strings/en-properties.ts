@@ -96,7 +96,7 @@ export const rulesEnglish = titledTexts<FileStoreRule>({
   'count-references': `Count references
     The index counts every use of a chunk. Without this rule, deleting one file frees chunks that another file still needs.`,
   'protect-uploads': `Protect uploads from garbage collection
-    An upload reserves its chunks until it ends. Without this rule, a chunk can be collected after the client was told not to send it.`,
+    An upload reserves its chunks until it ends. Without this rule, a chunk can be collected although an upload relies on it and will not send it.`,
   'index-atomically': `Look up and add a chunk in one step
     A new chunk enters the index as soon as an upload announces it. Without this rule, two concurrent uploads each store it.`,
   'rack-awareness': `Spread parts over racks

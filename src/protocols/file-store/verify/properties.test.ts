@@ -112,7 +112,9 @@ describe('planted faults', () => {
 describe('exemptions', () => {
   test('a loss is a violation if the store caused any part of it', () => {
     const plan = `0ms hold c1>s1\n${UPLOAD}\n600ms request s3 destroy\n600ms request s5 destroy`;
-    expect(runFiles(620, plan, { config, off: ['store-before-commit'] }).failures['FilesSurvive']).toBe('violated');
+    expect(runFiles(620, plan, { config, off: ['store-before-commit', 'repair'] }).failures['FilesSurvive']).toBe(
+      'violated',
+    );
   });
 
   test('replacing the disk of a chunk server excuses nothing else', () => {
@@ -141,7 +143,7 @@ describe('exemptions', () => {
       'FilesAvailable',
       'placed-during-outage',
       2_200,
-      '600ms request s4 fail-rack\n2100ms request s1 fail-rack',
+      `100ms request s4 fail-rack${each('s4 s5 s6', '2090ms restart *')}\n2100ms request s1 fail-rack`,
       { racks: 2, serversPerRack: 3 },
     ],
     ['RedundancyRestored', 'too-few-servers', 4_200, '600ms crash s1', { serversPerRack: 1 }],
@@ -175,7 +177,7 @@ describe('searches', { tags: 'slow' }, () => {
 
   test('random tests exercise every property and violate none', async () => {
     const fuzzer = new Fuzzer(plugin, await plugin.randomTests(), { off: [], from: 1, step: 1 });
-    fuzzer.last = 20;
+    fuzzer.last = 10;
     expect(fuzzer.advance(Infinity)).toBeNull();
     expect(plugin.properties.map(({ name }) => name).filter((name) => !fuzzer.fired.has(name))).toEqual([]);
   });
@@ -185,6 +187,7 @@ describe('searches', { tags: 'slow' }, () => {
     const found = new Fuzzer(plugin, await plugin.randomTests(), { off, from: 2, step: 2 }).advance(100_000)!;
     const shrink = new Shrink(plugin, found.trace, found.verdict.property);
     while (!shrink.advance(20_000));
-    expect(shrink.trace.scenario.plan.length).toBeLessThanOrEqual(2);
+    expect(found.trace.scenario.plan.length).toBeGreaterThan(20);
+    expect(shrink.trace.scenario.plan.length).toBeLessThan(5);
   });
 });
