@@ -36,7 +36,7 @@ function loadCommandIn([, choice]: Planned): LoadCommand | null {
   }
 }
 
-function summariseLoad(scenario: Scenario): LoadSummary {
+export function summariseLoad(scenario: Scenario): LoadSummary {
   const config = completeConfig(scenario);
   const envOf = (self: string): Env => ({ ...scenario, config, self });
   const schedules = new Map(scenario.clients.map((client) => [client, initialSchedule(envOf(client))]));

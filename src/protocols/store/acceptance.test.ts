@@ -8,6 +8,7 @@ import type { Scenario } from '#model/trace.ts';
 import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
 import { countBetween, measuredRun, type MeasuredRun } from '#testing/measured-run.ts';
 import { failuresOf, measureStore } from '#testing/store-run.ts';
+import { initialLayout, ownerOf } from './node/layout.ts';
 import { STANDARD_LOAD, storeScenario } from './scenarios/scenarios.ts';
 
 function p99Between({ buckets }: MeasuredRun, from: number, to: number): number {
@@ -43,6 +44,26 @@ describe('queueing theory', () => {
 
 /** Shards are four times slower here, so that a quarter of the requests saturate them. */
 const SLOW = { serviceTime: 4 };
+
+// A store is full when its busiest shard is. Among six shards, the hot key k1 (13 %) happens to have only cold
+// neighbours with hash sharding, which therefore gains more than the other schemes.
+test.each([
+  ['hash', 1.84],
+  ['consistent-hash', 1.48],
+])(
+  'with %s sharding, six shards carry %d times the load of three, as their busiest shares predict',
+  (sharding, gain) => {
+    const [three, six] = [3, 6].map((shards) => {
+      const scenario = storeScenario({ ...SLOW, sharding, shards, loop: 'closed', users: 200, think: 0 });
+      const layout = initialLayout(scenario.config);
+      const weights = Array.from({ length: shards }, () => 0);
+      for (let rank = 1; rank <= 1_000; rank++) weights[ownerOf(layout, `k${rank}`)]! += rank ** -0.99;
+      return { busiest: Math.max(...weights), throughput: measureStore(scenario, 10_000, 3_000).throughput };
+    });
+    expect(three!.busiest / six!.busiest).toBeCloseTo(gain, 2);
+    expect(Math.abs(six!.throughput / three!.throughput / gain - 1)).toBeLessThan(0.08);
+  },
+);
 
 describe('with a p99 of at most 130 ms, six shards carry 1.7 to 2 times the load of three', () => {
   const p99 = (shards: number, rate: number) =>

@@ -17,11 +17,12 @@ import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { zabGroupStrings } from '#protocols/zab/strings/group.ts';
 import { storeForm } from './live/form.ts';
 import { storePicture } from './live/picture.ts';
+import { storeReview } from './measured/review.ts';
 import { STORE_NOTES } from './node/notes.ts';
 import { REPLICATIONS, type Replication } from './node/settings.ts';
 import { STORE_TIMERS, type Durable, type State } from './node/state.ts';
 import type { Message } from './node/wire.ts';
-import { STANDARD_RUN, STORE_SCENARIOS } from './scenarios/scenarios.ts';
+import { STORE_SCENARIOS } from './scenarios/scenarios.ts';
 import { store } from './store.ts';
 import { storeStrings } from './strings/strings.ts';
 import { storeChecks } from './verify/checks.ts';
@@ -40,7 +41,7 @@ const LOG_STRINGS: { readonly [replication in Replication]: Localized<GroupStrin
 
 function stringsWith(replication: Replication) {
   return inEachLanguage((language) => {
-    const { view: _view, experiments: _experiments, ...own } = storeStrings[language];
+    const { view: _view, ...own } = storeStrings[language];
     const { epoch, epochText, notes, timers, properties } = LOG_STRINGS[replication][language];
     return {
       ...own,
@@ -58,8 +59,7 @@ const measurable = measurableWith<State>({
   counters: STORE_COUNTERS,
   wrongAnswers: wrongAnswersIn,
   queueModel: () => null,
-  experiments: [STANDARD_RUN],
-  titles: inEachLanguage((language) => storeStrings[language].experiments),
+  ...storeReview,
 });
 
 function pluginWith(replication: Replication): ProtocolPlugin {

@@ -62,9 +62,18 @@ const POPULAR_URIS = Array.from({ length: 1_000 }, (_, index) => `/k${index + 1}
 /** The running sums of the keys' weights. A larger table serves every smaller number of keys too. */
 const zipfSums: number[] = [];
 
-function zipfIndex(keys: number, random: number): number {
+function zipfTotal(keys: number): number {
   while (zipfSums.length < keys) zipfSums.push((zipfSums.at(-1) ?? 0) + exp(-ZIPF_EXPONENT * log(zipfSums.length + 1)));
-  const wanted = random * zipfSums[keys - 1]!;
+  return zipfSums[keys - 1]!;
+}
+
+/** The share of the requests that a Zipf distribution gives to its most popular key. */
+export function topKeyShare(keys: number): number {
+  return 1 / zipfTotal(keys);
+}
+
+function zipfIndex(keys: number, random: number): number {
+  const wanted = random * zipfTotal(keys);
   let [low, high] = [0, keys - 1];
   while (low < high) {
     const middle = (low + high) >> 1;

@@ -40,10 +40,6 @@ export const storeEnglish = {
     'one-request': `One request through all the layers
       A write passes the balancer and a router, and is replicated within its shard. A read then returns it.`,
   }),
-  experiments: scenarioTexts({
-    standard: `1,000 users, and a leader crashes
-      The leader of s1 is down from 20 s to 40 s. Its requests wait for the election, and none fails.`,
-  }),
   settings: { ...proxySettingsEnglish, ...loadEnglish.settings, ...settingsEnglish },
   values: { ...proxyValuesEnglish, ...loadEnglish.values, ...valuesEnglish },
   timers: {

@@ -1,0 +1,127 @@
+/** Names what limited a run, from the gauges of its report. Routers and the cache take no time, so they never do. */
+import type { Bottleneck } from '#model/design-review.ts';
+import type { Report } from '#model/load.ts';
+import type { NodeId } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import { BALANCER, shardName, topologyOf } from '#protocols/store/node/topology.ts';
+import { reviewSentence, type ReviewStrings } from '#protocols/store/strings/review.ts';
+import { errorShare, gaugeOf, hotKeyShare, perShard, settingsOf, sumOf } from './figures.ts';
+
+/** A node that works for this share of the time is saturated. */
+const SATURATED = 0.9;
+/** A steady queue is only this long near saturation, so a less busy node with it was saturated for part of the run. */
+const LONG_QUEUE = 10;
+/** A shard is hot if it serves this many times an even share of the calls. */
+const HOT_SHARD = 1.15;
+/** A node is slow if its calls take this many times the service time. */
+const SLOW_NODE = 1.5;
+/** Smaller shares of failed requests, wasted work or time without a leader are not the main thing about a run. */
+const NOTABLE = { errors: 0.01, wasted: 0.25, leaderless: 0.1 };
+
+type Say = (strings: ReviewStrings['bottleneck']) => string;
+type Busiest = { readonly node: NodeId; readonly shard: number; readonly busy: number; readonly queue: number };
+
+function found(node: NodeId | null, saturated: boolean, say: Say): Bottleneck {
+  return { node, saturated, text: reviewSentence(({ bottleneck }) => say(bottleneck)) };
+}
+
+export function storeBottleneck(scenario: Scenario, report: Report): Bottleneck {
+  const busiest = findBusiest(scenario, report);
+  const { node, busy, queue } = busiest;
+  const outage = busy < SATURATED ? missingLeader(scenario, report) : null;
+  const waiting = outage ?? lockContention(scenario, report);
+  if (waiting !== null) return waiting;
+  if (busy < SATURATED && queue < LONG_QUEUE)
+    return connectionLimit(report) ?? failures(report, busiest) ?? loadLimit(report, busiest);
+  const why = explainSaturation(scenario, report, busiest);
+  return found(node, true, (strings) => strings.saturated(node, busy, queue, why(strings)));
+}
+
+/** The node with the longest of the long queues, or else the busiest. Successive leaders of a shard count as one. */
+function findBusiest(scenario: Scenario, report: Report): Busiest {
+  const isLeaderOnly = settingsOf(scenario).readFrom === 'leader';
+  const busyMs = (node: NodeId) => gaugeOf(report, node, 'busyMs');
+  const shards = topologyOf(scenario.config).shards.map((copies, shard) => {
+    const node = copies.reduce((a, b) => (busyMs(b) > busyMs(a) ? b : a));
+    const members = isLeaderOnly ? copies : [node];
+    const busy = Math.min(1, sumOf(report, members, 'busyMs') / (report.duration - report.warmUp));
+    return { node, shard, busy, queue: sumOf(report, members, 'queue') };
+  });
+  const rank = ({ busy, queue }: Busiest) => (queue >= LONG_QUEUE ? queue : busy);
+  return shards.reduce((a, b) => (rank(b) > rank(a) ? b : a));
+}
+
+function explainSaturation(scenario: Scenario, report: Report, { node, shard }: Busiest): Say {
+  const settings = settingsOf(scenario);
+  const served = Math.max(1, gaugeOf(report, node, 'served'));
+  const wasted = gaugeOf(report, node, 'wasted') / served;
+  if (wasted >= NOTABLE.wasted) return ({ causes }) => causes.wasted(wasted);
+  const callMs = (gaugeOf(report, node, 'busyMs') * settings.workers) / served;
+  if (callMs >= SLOW_NODE * settings.serviceTime) return ({ causes }) => causes.slow(callMs, settings.serviceTime);
+  const calls = perShard(scenario, report, 'served');
+  const total = calls.reduce((sum, count) => sum + count, 0);
+  const perResponse = (1_000 * total) / (report.throughput * (report.duration - report.warmUp));
+  const isOneCallEach = settings.workload !== 'ycsb-f' && !settings.deduplication;
+  if (isOneCallEach && perResponse >= 1.5 && perResponse < Infinity)
+    return ({ causes }) => causes.repeated(perResponse);
+  if (hasMovedKeys(report)) return ({ causes }) => causes.moved;
+  const inUse = Math.max(settings.shards, calls.filter((count) => count > 0).length);
+  const share = calls[shard]! / total;
+  if (!(share * inUse >= HOT_SHARD)) return ({ causes }) => (inUse === 1 ? causes.onlyShard : causes.even);
+  // The hot key must account for at least half of what the shard serves beyond an even share.
+  const hotKey = settings.cache ? 0 : hotKeyShare(settings);
+  const ownsHotKey = perShard(scenario, report, 'ownsHotKey');
+  return ownsHotKey[shard] === Math.max(...ownsHotKey) && 2 * hotKey >= share - 1 / inUse
+    ? ({ causes }) => causes.hotKey(shardName(shard), hotKey)
+    : ({ causes }) => causes.hotShard(shardName(shard), share, 1 / inUse);
+}
+
+/** The shards' shares of the load then say little, because they mix two layouts. */
+function hasMovedKeys({ marks, warmUp }: Report): boolean {
+  return marks.some(
+    (mark) =>
+      mark.at >= warmUp &&
+      mark.kind === 'plan' &&
+      mark.choice.type === 'request' &&
+      /^\s*(?:add-shards|rebalance)/.test(mark.choice.command),
+  );
+}
+
+function missingLeader(scenario: Scenario, report: Report): Bottleneck | null {
+  const led = perShard(scenario, report, 'leader').slice(0, settingsOf(scenario).shards);
+  const leaderless = 1 - Math.min(...led);
+  if (leaderless < NOTABLE.leaderless) return null;
+  return found(null, true, (strings) => strings.noLeader(shardName(led.indexOf(Math.min(...led))), leaderless));
+}
+
+function lockContention(scenario: Scenario, report: Report): Bottleneck | null {
+  const { routers } = topologyOf(scenario.config);
+  const [waiters, open] = [sumOf(report, routers, 'lockWaiters'), sumOf(report, routers, 'open')];
+  return waiters >= 1 && 2 * waiters >= open ? found(null, true, (strings) => strings.locks(waiters / open)) : null;
+}
+
+function connectionLimit(report: Report): Bottleneck | null {
+  const [waiting, open] = [gaugeOf(report, BALANCER, 'waiting'), gaugeOf(report, BALANCER, 'open')];
+  if (waiting < 1 || 2 * waiting < open) return null;
+  return found(BALANCER, true, (strings) => strings.connections(BALANCER, waiting));
+}
+
+function failures(report: Report, { node, busy }: Busiest): Bottleneck | null {
+  if (report.latency === null) return found(null, true, (strings) => strings.nothingServed);
+  const errors = errorShare(report);
+  if (errors < NOTABLE.errors) return null;
+  const rejected = gaugeOf(report, node, 'rejected');
+  return rejected > 0
+    ? found(node, true, (strings) => strings.rejected(node, busy, rejected))
+    : found(null, false, (strings) => strings.errors(errors));
+}
+
+function loadLimit({ load, latency, throughput }: Report, { node, busy }: Busiest): Bottleneck {
+  const { loop, users, think, rate, varies } = load;
+  const isWaiting =
+    loop === 'closed' ? think < latency!.mean : loop === 'paced' && !varies && throughput < SATURATED * rate;
+  return found(null, false, ({ unsaturated, limits }) => {
+    const limit = isWaiting ? limits.latency(users, latency!.mean) : loop === 'closed' ? limits.think : limits.rate;
+    return unsaturated(node, busy, limit);
+  });
+}

@@ -1,0 +1,84 @@
+/** Builds the checklist's runs from a design. They keep its settings, rules, network and seed, and replace its plan. */
+import type { ChecklistRun } from '#model/design-review.ts';
+import { LOAD_LIMITS } from '#model/load.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
+import { parsePlan } from '#model/text.ts';
+import type { Scenario } from '#model/trace.ts';
+import { summariseLoad } from '#protocols/load/measurable.ts';
+import { initialLayout, ownerOf } from '#protocols/store/node/layout.ts';
+import { withDefaults } from '#protocols/store/node/settings.ts';
+import { shardName, topologyOf } from '#protocols/store/node/topology.ts';
+import { STANDARD_LOAD } from '#protocols/store/scenarios/scenarios.ts';
+import { offeredRate, settingsOf } from './figures.ts';
+
+type Config = Scenario['config'];
+export type Line = readonly [at: Millis, choice: string];
+
+/** The shard that faults are aimed at, which is the owner of the most popular key. */
+export interface Target {
+  readonly leader: string;
+  readonly crashed: string;
+  readonly copies: readonly NodeId[];
+}
+
+const START_MS = 500;
+const SETTLE_MS = 2_000;
+const LONGEST_RAMP_MS = 20_000;
+export const FAULT_MS = 1_500;
+export const RECOVERY_MS = 3_000;
+/** The measured part of a run is long enough for this many requests, within these limits. */
+const WINDOW = { requests: 300, minMs: 3_000, maxMs: 60_000 };
+const STEADY = { startAfter: START_MS, rampUp: 0, burstRate: 0 };
+
+export function runOf(
+  design: Scenario,
+  changes: Config,
+  plan: (target: Target) => readonly Line[],
+  until: Millis,
+  warmUp: Millis,
+): ChecklistRun {
+  const config = withDefaults({ ...design.config, ...changes });
+  const { servers, shards } = topologyOf(config);
+  const shard = ownerOf(initialLayout(config), 'k1');
+  const target = {
+    leader: `leader:${shardName(shard)}`,
+    crashed: `crashed:${shardName(shard)}`,
+    copies: shards[shard]!,
+  };
+  const lines = plan(target).map(([at, choice]) => `${at}ms ${choice}`);
+  return { scenario: { ...design, config, servers, plan: parsePlan(lines.join('\n')) }, until, warmUp };
+}
+
+/** Users who wait for each response cannot overload a design, however slow it is. */
+export function testUsers(users: number): Config {
+  return { ...STEADY, loop: 'closed', users, think: 20, arrivals: 'poisson' };
+}
+
+/** A few users who read and write the same few keys. Wrong answers are then likely, whatever the design's own workload is. */
+export function contendedLoad(design: Scenario): Config {
+  const workload = settingsOf(design).workload === 'ycsb-f' ? 'ycsb-f' : 'ycsb-a';
+  return { ...testUsers(12), workload, writes: 0, keys: 10, keyDistribution: 'zipf' };
+}
+
+/** Runs under the design's own highest load, or under the standard load if it has none. */
+export function ownLoadRuns(design: Scenario) {
+  const { loop, rate, users, think } = summariseLoad(design);
+  const rampUp = Math.min(settingsOf(design).rampUp, LONGEST_RAMP_MS);
+  const load = { ...STEADY, rampUp, ...(loop === 'closed' || rate > 0 ? { loop, users, think } : STANDARD_LOAD), rate };
+  const expected = offeredRate({ ...design, config: { ...design.config, ...load }, plan: [] });
+  const window = Math.min(WINDOW.maxMs, Math.max(WINDOW.minMs, 1_000 * Math.ceil(WINDOW.requests / expected)));
+  const settled = SETTLE_MS + 100 * Math.ceil(rampUp / 100);
+  const recovered = settled + FAULT_MS + RECOVERY_MS;
+  /** The plan's times count from the moment at which the load has settled. */
+  const withFault = (plan: (target: Target) => readonly Line[], changes: Config = {}): ChecklistRun => {
+    const shifted = (target: Target) => plan(target).map(([at, choice]): Line => [settled + at, choice]);
+    return runOf(design, { ...load, ...changes }, shifted, recovered + window, recovered);
+  };
+  /** Returns null if that much load is beyond the lab's limits. */
+  const withMoreLoad = (factor: number): ChecklistRun | null => {
+    const more = { users: Math.ceil(load.users * (load.loop === 'open' ? 1 : factor)), rate: rate * factor };
+    if (more.users > LOAD_LIMITS.users || more.rate > LOAD_LIMITS.rate) return null;
+    return runOf(design, { ...load, ...more }, () => [], settled + window, settled);
+  };
+  return { baseline: withFault(() => []), withFault, withMoreLoad };
+}

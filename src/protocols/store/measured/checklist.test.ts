@@ -1,0 +1,143 @@
+import { describe, expect, test } from 'vitest';
+import type { ChecklistRun } from '#model/design-review.ts';
+import type { Report } from '#model/load.ts';
+import type { Scenario } from '#model/trace.ts';
+import storePlugin from '#protocols/store/index.ts';
+import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
+import { measuredRun } from '#testing/measured-run.ts';
+import { sweep } from '#testing/sweep.ts';
+import { storeChecklist } from './checklist.ts';
+
+type Changes = Scenario['config'] & { readonly off?: string };
+
+/** One shard that can serve 125 calls per second. */
+const SMALL = { shards: 1, serviceTime: 8, serviceDistribution: 'uniform', rate: 60 };
+const FAST = { serviceTime: 1 };
+const ASYNC = { replication: 'primary-async', replicationLag: 200 };
+const UPDATES = { ...FAST, workload: 'ycsb-f', lease: 200 };
+const CACHED = {
+  cache: true,
+  cacheTtl: 60_000,
+  workload: 'ycsb-c',
+  keys: 100,
+  serviceTime: 25,
+  clientTimeout: 300,
+  rate: 150,
+  rampUp: 12_000,
+};
+
+function itemOf(id: string, { off, ...changes }: Changes = {}) {
+  const design = { ...storeScenario({ ...SMALL, ...changes }), off: off === undefined ? [] : [off] };
+  return storeChecklist(design).find((item) => item.id === id)!;
+}
+
+const reports = new Map<string, Report>();
+
+function measure(run: ChecklistRun): Report {
+  const key = JSON.stringify(run);
+  if (!reports.has(key)) reports.set(key, measuredRun(storePlugin, run.scenario, run));
+  return reports.get(key)!;
+}
+
+function resultOf(id: string, changes: Changes, alter: Partial<Report> = {}): string {
+  const item = itemOf(id, changes);
+  if (item.notApplicable !== null) throw new Error(item.notApplicable.en);
+  const { passed, text } = item.evaluate(item.runs.map((run) => ({ ...measure(run), ...alter })));
+  return `${passed ? 'passed' : 'failed'}: ${text.en}`;
+}
+
+const CASES: readonly (readonly [id: string, passing: Changes, failing: Changes, why: RegExp])[] = [
+  ['latency', {}, { linger: 150 }, /p99 of \d{3} ms/],
+  ['fresh-reads', {}, { readFrom: 'any' }, /stale read/],
+  ['fresh-reads', FAST, { ...FAST, cache: true }, /stale read/],
+  ['retried-writes', FAST, { ...FAST, off: 'apply-once' }, /invalid response/],
+  ['concurrent-updates', { ...UPDATES, locks: 'fenced' }, { ...UPDATES, locks: 'unfenced' }, /lost update/],
+  ['concurrent-updates', { ...UPDATES, locks: 'fenced' }, UPDATES, /lost update/],
+  [
+    'deduplication',
+    { deduplication: true },
+    { deduplication: true, off: 'count-references' },
+    /damaged file|reference count/,
+  ],
+  ['headroom', {}, { rate: 100 }, /growing queues/],
+  [
+    'balance',
+    { shards: 2, keyDistribution: 'uniform' },
+    { shards: 2, keys: 1 },
+    /100 % of the calls, which is 2 times/,
+  ],
+  ['leader-crash', {}, { copies: 2 }, /stopped serving/],
+  ['router-crash', {}, { routers: 1 }, /stopped serving/],
+  ['partition', {}, ASYNC, /lost acknowledged write/],
+  [
+    'overload',
+    { clientTimeout: 300, clientRetries: 2, queueLimit: 10 },
+    { clientTimeout: 300, clientRetries: 2 },
+    /stopped serving/,
+  ],
+  ['add-shard', {}, { keys: 1 }, /s2 served no calls/],
+  ['failover', {}, ASYNC, /lost acknowledged write/],
+  ['power-failure', {}, ASYNC, /lost acknowledged write/],
+  ['cache-restart', { ...CACHED, queueLimit: 8 }, CACHED, /Afterwards it served/],
+  ['restore', { backup: 'continuous' }, { backup: 'snapshots' }, /lost acknowledged write/],
+];
+
+sweep(CASES.map((one) => [...one] as const))('%s passes with %j and fails with %j', (id, passing, failing, why) => {
+  expect(resultOf(id, passing)).toMatch(/^passed/);
+  const result = resultOf(id, failing);
+  expect(result).toMatch(/^failed/);
+  expect(result).toMatch(why);
+});
+
+test('every item has a passing and a failing case', () => {
+  expect(new Set(storeChecklist(storeScenario({})).map(({ id }) => id))).toEqual(new Set(CASES.map(([id]) => id)));
+});
+
+test.each<[string, Changes, string]>([
+  ['concurrent-updates', {}, 'no read-modify-write'],
+  ['deduplication', {}, 'is off'],
+  ['headroom', { rate: 9_000 }, 'more than the lab'],
+  ['balance', {}, 'one shard'],
+  ['partition', { copies: 1 }, 'one copy'],
+  ['failover', { copies: 1 }, 'one copy'],
+  ['cache-restart', {}, 'no cache'],
+  ['restore', {}, 'Backups are off'],
+])('%s does not apply with %j', (id, changes, reason) => {
+  expect(itemOf(id, changes).notApplicable?.en).toContain(reason);
+});
+
+describe('a run that shows nothing never passes', () => {
+  test.each<[Partial<Report>, string]>([
+    [{ stopped: 'cancelled' }, 'stopped early'],
+    [{ ok: 0, latency: null }, 'too few'],
+    [{ marks: [{ kind: 'plan', at: 0, choice: { type: 'heal' }, skipped: true }] }, 'could not be applied'],
+    [{ marks: [{ kind: 'error', at: 0, node: 'r1', error: '' }] }, 'threw'],
+  ])('if its report has %j', (alter, reason) => {
+    expect(resultOf('latency', {}, alter)).toMatch(new RegExp(`^failed.*${reason}`));
+  });
+
+  test('if the design is too slow to serve anything', { tags: 'slow' }, () => {
+    const dead = {
+      serviceTime: 60_000,
+      serviceDistribution: 'constant',
+      rate: 100,
+      backup: 'continuous',
+      backupInterval: 2_000,
+    };
+    for (const { id, notApplicable } of storeChecklist(storeScenario({ ...SMALL, ...dead })))
+      if (notApplicable === null) expect(resultOf(id, dead), id).toMatch(/^failed/);
+  });
+});
+
+test('a test that passes mentions the wrong answers that the design allows', () => {
+  expect(resultOf('latency', { readFrom: 'any', keys: 1 })).toMatch(
+    /^passed.*\d+ stale reads, which this design allows\.$/,
+  );
+});
+
+test('the tests use the highest load of the plan, and none of its faults', () => {
+  const design = storeScenario({}, '1s request c1 load 250/s\n2s crash r1');
+  expect(storeChecklist(design).find(({ id }) => id === 'latency')).toMatchObject({
+    runs: [{ scenario: { config: { loop: 'open', rate: 250 }, plan: [] } }],
+  });
+});

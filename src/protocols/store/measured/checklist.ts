@@ -1,0 +1,234 @@
+/** The tests of a design. Those of correctness use their own load, and those of speed and stability use the design's. */
+import type { ChecklistKind, ChecklistRun } from '#model/design-review.ts';
+import type { ChecklistItem } from '#model/load.ts';
+import type { Millis, NodeId } from '#model/protocol.ts';
+import type { Scenario } from '#model/trace.ts';
+import { hasPrimaries, MAX_NODES } from '#protocols/store/node/settings.ts';
+import { CACHE, MONITOR, topologyOf } from '#protocols/store/node/topology.ts';
+import { reviewSentence, type ReviewStrings } from '#protocols/store/strings/review.ts';
+import * as criteria from './checklist-results.ts';
+import { contendedLoad, FAULT_MS, ownLoadRuns, runOf, testUsers, type Line, type Target } from './checklist-runs.ts';
+import { idleLatency, settingsOf, type Settings } from './figures.ts';
+
+type Reason = keyof ReviewStrings['notApplicable'];
+type Context = ReturnType<typeof ownLoadRuns> & { readonly design: Scenario; readonly settings: Settings };
+
+interface Test {
+  readonly kind: ChecklistKind;
+  /** The properties whose wrong answers fail the test, even if the design does not guarantee them. */
+  readonly checked?: readonly string[];
+  readonly criterion: criteria.Criterion;
+  runs(context: Context): readonly ChecklistRun[] | Reason;
+}
+
+const DURABILITY = ['AcknowledgedWritesSurvive'];
+/** When the faults of the correctness tests begin, and how long those tests go on after the last one. */
+const [BEGIN_MS, AFTERWARDS_MS] = [1_500, 2_000];
+const LONGEST_QUIET_MS = 20_000;
+/** More than any log leaves unsynced. */
+const ALL_UNSYNCED = 1_000;
+
+const links = (from: readonly NodeId[], to: readonly NodeId[]): string =>
+  from.flatMap((a) => to.filter((b) => b !== a).map((b) => `${a}>${b}`)).join();
+
+/** Cuts the leader off from these nodes and the other copies. Routers can still reach it. */
+const isolate = ({ leader, copies }: Target, ...others: NodeId[]): string =>
+  `partition ${leader} | ${[...copies, ...others].join()}`;
+
+/** A run under the contended load that ends `AFTERWARDS_MS` after its plan. The plan's times count from `BEGIN_MS`. */
+function contended(
+  { design }: Context,
+  end: Millis,
+  plan: (target: Target) => readonly Line[],
+  changes: Scenario['config'] = {},
+): readonly ChecklistRun[] {
+  const shifted = (target: Target) => plan(target).map(([at, choice]): Line => [BEGIN_MS + at, choice]);
+  return [
+    runOf(design, { ...contendedLoad(design), ...changes }, shifted, BEGIN_MS + end + AFTERWARDS_MS, BEGIN_MS + end),
+  ];
+}
+
+/** Writes for two seconds after a backup, deletes all keys, restores them, and reads one. */
+function restoreRun(context: Context): readonly ChecklistRun[] {
+  const { design } = context;
+  const stop = 2_000;
+  // The last writes must be complete, because a restore rightly undoes those after its target time.
+  const quiet = stop + Math.min(LONGEST_QUIET_MS, 100 * Math.ceil(0.3 * idleLatency(design)));
+  return contended(context, quiet + 2_000, () => [
+    [0, `request ${MONITOR} backup`],
+    ...design.clients.map((client): Line => [stop, `request ${client} load off`]),
+    [quiet + 100, `request ${MONITOR} delete-keys *`],
+    [quiet + 500, `request ${MONITOR} restore to ${BEGIN_MS + quiet}ms`],
+    [quiet + 2_000, `request ${design.clients[0]} get /k1`],
+  ]);
+}
+
+const TESTS: { readonly [id in keyof ReviewStrings['tests']]: Test } = {
+  'fresh-reads': {
+    kind: 'functional',
+    checked: ['NoStaleReads', 'ValidResponses'],
+    criterion: criteria.linearizable,
+    runs: (context) =>
+      contended(context, 0, ({ copies }) => [
+        ...(copies.length > 1 ? [[0, `slow ${links(copies, copies.slice(-1))} 1-50ms`] as const] : []),
+        ...(context.settings.cache ? [[0, `slow r1>${CACHE} 1-50ms`] as const] : []),
+      ]),
+  },
+  'retried-writes': {
+    kind: 'functional',
+    checked: ['ValidResponses'],
+    criterion: criteria.appliedOnce,
+    runs: (context) => contended(context, 0, ({ copies }) => [[-500, `lossy ${links(copies, ['r1'])} 30%`]]),
+  },
+  'concurrent-updates': {
+    kind: 'functional',
+    checked: ['NoLostUpdates'],
+    criterion: criteria.noUpdateLost,
+    runs(context) {
+      if (context.settings.workload !== 'ycsb-f') return 'noUpdates';
+      const delay = context.settings.lease + 200;
+      return contended(context, 3 * delay, ({ copies }) => [
+        [0, `slow ${links(['r1'], copies)} ${delay}ms`],
+        [3 * delay, `slow ${links(['r1'], copies)} off`],
+      ]);
+    },
+  },
+  deduplication: {
+    kind: 'functional',
+    checked: ['FilesReadBackIntact', 'ReferenceCountsCorrect'],
+    criterion: criteria.chunksShared,
+    runs: (context) =>
+      context.settings.deduplication ? contended(context, 0, () => [], { distinctChunks: 20 }) : 'noDeduplication',
+  },
+  latency: { kind: 'performance', criterion: criteria.fastEnough, runs: ({ baseline }) => [baseline] },
+  headroom: {
+    kind: 'performance',
+    criterion: criteria.fastEnough,
+    runs({ withMoreLoad }) {
+      const run = withMoreLoad(criteria.TARGETS.moreLoad);
+      return run === null ? 'tooMuchLoad' : [run];
+    },
+  },
+  balance: {
+    kind: 'performance',
+    criterion: criteria.evenlyLoaded,
+    runs({ design, settings: { shards, sharding } }) {
+      const plan: readonly Line[] = sharding === 'directory' ? [[2_000, `request ${MONITOR} rebalance`]] : [];
+      return shards === 1 ? 'oneShard' : [runOf(design, testUsers(24), () => plan, 5_500, 2_500)];
+    },
+  },
+  'leader-crash': {
+    kind: 'stability',
+    checked: DURABILITY,
+    criterion: criteria.staysAvailable,
+    runs: ({ baseline, withFault }) => [baseline, withFault(({ leader }) => [[0, `crash ${leader}`]])],
+  },
+  'router-crash': {
+    kind: 'stability',
+    criterion: criteria.staysAvailable,
+    runs: ({ baseline, withFault }) => [baseline, withFault(() => [[0, 'crash r1']])],
+  },
+  partition: {
+    kind: 'stability',
+    checked: DURABILITY,
+    criterion: criteria.recovers,
+    runs: ({ baseline, withFault, settings }) =>
+      settings.copies === 1
+        ? 'oneCopy'
+        : [
+            baseline,
+            withFault((target) => [
+              [0, isolate(target, MONITOR)],
+              [FAULT_MS, 'heal'],
+            ]),
+          ],
+  },
+  overload: {
+    kind: 'stability',
+    criterion: criteria.recovers,
+    runs: ({ baseline, withFault }) => [
+      baseline,
+      withFault(({ copies }) => [
+        ...copies.map((node): Line => [0, `request ${node} slowdown 20`]),
+        ...copies.map((node): Line => [FAULT_MS, `request ${node} slowdown off`]),
+      ]),
+    ],
+  },
+  'add-shard': {
+    kind: 'stability',
+    checked: DURABILITY,
+    criterion: criteria.newShardServes,
+    runs({ baseline, withFault, settings }) {
+      const spareShards = Math.max(1, settings.spareShards);
+      if (topologyOf({ ...settings, spareShards }).servers.length > MAX_NODES) return 'tooManyNodes';
+      return [baseline, withFault(() => [[0, `request ${MONITOR} add-shards 1`]], { spareShards })];
+    },
+  },
+  failover: {
+    kind: 'recovery',
+    checked: DURABILITY,
+    criterion: criteria.noWriteLost,
+    runs(context) {
+      if (context.settings.copies === 1) return 'oneCopy';
+      const back = 1_000 + (hasPrimaries(context.settings) ? context.settings.failureTimeout : 0);
+      // The isolation is too short for an election, so the alias still names the same node.
+      return contended(context, back, (target) => [
+        [0, isolate(target)],
+        [90, `crash ${target.leader}`],
+        [90, 'heal'],
+        [back, `restart ${target.crashed}`],
+      ]);
+    },
+  },
+  'power-failure': {
+    kind: 'recovery',
+    checked: DURABILITY,
+    criterion: criteria.noWriteLost,
+    runs(context) {
+      const nodes = topologyOf(context.design.config).shards.flat();
+      return contended(context, 1_000, () => [
+        ...nodes.map((node): Line => [0, `crash ${node} lose ${ALL_UNSYNCED}`]),
+        ...nodes.map((node): Line => [300, `restart ${node}`]),
+      ]);
+    },
+  },
+  'cache-restart': {
+    kind: 'recovery',
+    criterion: criteria.recovers,
+    runs: ({ baseline, withFault, settings }) =>
+      settings.cache
+        ? [
+            baseline,
+            withFault(() => [
+              [FAULT_MS, `crash ${CACHE}`],
+              [FAULT_MS, `restart ${CACHE}`],
+            ]),
+          ]
+        : 'noCache',
+  },
+  restore: {
+    kind: 'recovery',
+    checked: [...DURABILITY, 'RestoredStateExisted'],
+    criterion: criteria.keysRestored,
+    runs: (context) => (context.settings.backup === 'none' ? 'noBackups' : restoreRun(context)),
+  },
+};
+
+export function storeChecklist(design: Scenario): readonly ChecklistItem[] {
+  const context = { ...ownLoadRuns(design), design, settings: settingsOf(design) };
+  return (Object.keys(TESTS) as (keyof typeof TESTS)[]).map((id): ChecklistItem => {
+    const { kind, checked = [], criterion } = TESTS[id];
+    const title = reviewSentence(({ tests }) => tests[id].title);
+    const item = { id, kind, title, criterion: reviewSentence(({ tests }) => tests[id].text) };
+    const runs = TESTS[id].runs(context);
+    if (typeof runs === 'string')
+      return { ...item, notApplicable: reviewSentence((strings) => strings.notApplicable[runs]) };
+    const { scenario } = runs.at(-1)!;
+    return {
+      ...item,
+      notApplicable: null,
+      runs,
+      evaluate: (reports) => criteria.evaluate(reports, scenario, checked, criterion),
+    };
+  });
+}

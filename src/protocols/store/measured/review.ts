@@ -1,0 +1,16 @@
+/** The parts of the store's `Measurable` that propose runs and draw conclusions from them. */
+import { experimentStrings } from '#protocols/store/strings/experiments.ts';
+import { storeBottleneck } from './bottleneck.ts';
+import { storeChecklist } from './checklist.ts';
+import { STORE_DESIGNS } from './designs.ts';
+import { STORE_EXPERIMENTS } from './experiments.ts';
+import { storeWarnings } from './warnings.ts';
+
+export const storeReview = {
+  experiments: STORE_EXPERIMENTS,
+  titles: experimentStrings,
+  designs: STORE_DESIGNS,
+  warnings: storeWarnings,
+  checklist: storeChecklist,
+  bottleneck: storeBottleneck,
+};
