@@ -26,13 +26,13 @@ test.each<[string, Scenario['config'], string, RegExp]>([
   ['a hot key', { rate: 120, keys: 1 }, '', /owns the hot key k1, which gets 100 %/],
   [
     'a hot range',
-    { rate: 120, workload: 'ycsb-d', keyDistribution: 'zipf', sharding: 'range', shards: 4 },
+    { rate: 200, workload: 'ycsb-d', keyDistribution: 'zipf', sharding: 'range', shards: 4 },
     '',
     /served \d+ % of all calls, where an even share is 25 %/,
   ],
   [
     'a slow follower',
-    { rate: 90, readFrom: 'any', workload: 'ycsb-c' },
+    { rate: 90, readFrom: 'any', routerTimeout: 5_000, workload: 'ycsb-c' },
     '0ms request s2c slowdown 8',
     /is s2c, .* took 1\d\d ms instead of 20 ms/,
   ],

@@ -27,11 +27,16 @@ export type Finding = readonly [passed: boolean, say: Say];
 /** `report` is that of the item's last run, and `baseline` that of its first. */
 export type Criterion = (report: Report, baseline: Report, scenario: Scenario) => Finding;
 
-/** Why a run cannot pass any test, or null. */
-function flawIn({ stopped, duration, marks, properties, ok, begun, latency }: Report): Say | null {
+/** Why a run fails whatever the criterion is, or null. */
+function flawIn(
+  { stopped, duration, marks, properties, ok, begun, latency }: Report,
+  checked: readonly string[],
+): Say | null {
   if (stopped !== null) return (strings) => strings.stopped(duration);
   const violated = properties.find(({ state }) => state === 'violated');
   if (violated !== undefined) return (strings) => strings.violated(violated.name, violated.at ?? duration);
+  const failed = properties.find(({ name, state }) => state === 'failed-not-guaranteed' && checked.includes(name));
+  if (failed !== undefined) return (strings) => strings.failed(failed.name, failed.at ?? duration);
   for (const mark of marks) {
     if (mark.kind === 'error') return (strings) => strings.nodeError(mark.node, mark.at);
     if (mark.kind === 'plan' && mark.skipped) return (strings) => strings.faultSkipped(mark.at);
@@ -53,10 +58,10 @@ export function evaluate(
   const report = reports.at(-1)!;
   const wrong = Object.entries(report.wrongAnswers?.byProperty ?? {}).filter(([, count]) => count > 0);
   const forbidden = wrong.filter(([property]) => checked.includes(property));
-  const flaw =
+  const flaw: Say | undefined =
     forbidden.length > 0
-      ? (((strings) => strings.wrong(forbidden, report.ok)) satisfies Say)
-      : reports.map(flawIn).findLast((one) => one !== null);
+      ? (strings) => strings.wrong(forbidden, report.ok)
+      : reports.map((one) => flawIn(one, one === report ? checked : [])).findLast((one) => one !== null);
   const [passed, say]: Finding = flaw === undefined ? criterion(report, reports[0]!, scenario) : [false, flaw];
   return { passed, text: reviewSentence(({ results }) => results.sentence(say(results), passed ? wrong : [])) };
 }

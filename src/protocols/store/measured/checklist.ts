@@ -95,7 +95,7 @@ const TESTS: { readonly [id in keyof ReviewStrings['tests']]: Test } = {
   },
   deduplication: {
     kind: 'functional',
-    checked: ['FilesReadBackIntact', 'ReferenceCountsCorrect'],
+    checked: ['FilesReadBackIntact', 'NoDanglingReferences'],
     criterion: criteria.chunksShared,
     runs: (context) =>
       context.settings.deduplication ? contended(context, 0, () => [], { distinctChunks: 20 }) : 'noDeduplication',

@@ -36,6 +36,7 @@ const SPECS = {
       users: 120,
       think: 0,
       serviceTime: 8,
+      serviceDistribution: 'uniform',
       keys: 100,
       sharding: 'consistent-hash',
       spareShards: 3,
@@ -93,7 +94,15 @@ const SPECS = {
     variants: { 'leader-reads': { readFrom: 'leader' } },
   },
   'stale-cache': {
-    config: { cache: true, workload: 'ycsb-b', shards: 1, rate: 200, keys: 100 },
+    config: {
+      cache: true,
+      workload: 'custom',
+      writes: 20,
+      keyDistribution: 'uniform',
+      shards: 1,
+      rate: 200,
+      keys: 150,
+    },
     plan: ['3s cut r1>cache', '5s heal'],
     variants: { 'short-ttl': { cacheTtl: 500 } },
   },
@@ -109,7 +118,7 @@ const SPECS = {
     variants: { fenced: FENCED },
   },
   'hot-lock': {
-    config: { ...UPDATES, ...FENCED, ...IMPATIENT, rate: 300, keys: 8, keyDistribution: 'zipf' },
+    config: { ...UPDATES, ...FENCED, ...IMPATIENT, rate: 400, keys: 8, keyDistribution: 'zipf' },
     until: 8_000,
     variants: { 'no-hot-key': { keyDistribution: 'uniform', keys: 1_000 } },
   },

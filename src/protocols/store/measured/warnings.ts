@@ -10,9 +10,6 @@ interface Risk {
   applies(settings: Settings, scenario: Scenario): boolean;
 }
 
-/** Above this utilisation of one lock, most requests for its key have to wait. */
-const BUSY_LOCK = 0.7;
-
 const hasUnboundedQueues = ({ queueLimit, queueOrder }: Settings) =>
   queueLimit === 0 && (queueOrder === 'fifo' || queueOrder === 'deadline');
 
@@ -44,10 +41,9 @@ const RISKS = {
   'cold-cache': { settings: ['cache', 'queueLimit'], applies: (all) => all.cache && hasUnboundedQueues(all) },
   'hot-lock': {
     settings: ['locks', 'keyDistribution', 'keys'],
-    // Half of the requests take a lock, and hold it for about one call.
+    // Half of the requests take a lock, and it takes about one call to change hands.
     applies: (all, scenario) =>
-      all.locks !== 'none' &&
-      ((offeredRate(scenario) / 2) * hotKeyShare(all) * idleLatency(scenario)) / 1_000 > BUSY_LOCK,
+      all.locks !== 'none' && ((offeredRate(scenario) / 2) * hotKeyShare(all) * idleLatency(scenario)) / 1_000 > 1,
   },
   'even-copies': { settings: ['copies'], applies: (all) => all.copies === 4 && needsMajority(all) },
   'sequential-inserts': {

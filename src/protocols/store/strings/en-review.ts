@@ -18,8 +18,6 @@ const WRONG_ANSWERS: { readonly [property: string]: string } = {
   AcknowledgedWritesSurvive: 'lost acknowledged write',
   NoLostUpdates: 'lost update',
   FilesReadBackIntact: 'damaged file',
-  ReferenceCountsCorrect: 'wrong reference count',
-  RestoredStateExisted: 'inconsistent restore',
 };
 
 const listWrong = (counts: WrongCounts) =>
@@ -101,6 +99,7 @@ export const reviewEnglish = {
       `${clause}${allowed.length > 0 ? `; the run also had ${listWrong(allowed)}, which this design allows` : ''}.`,
     stopped: (at: Millis) => `The run stopped early, after ${seconds(at)}`,
     violated: (property: string, at: Millis) => `The property ${property} was violated at ${seconds(at)}`,
+    failed: (property: string, at: Millis) => `The property ${property} failed at ${seconds(at)}`,
     nodeError: (node: NodeId, at: Millis) => `The code of ${node} threw an error at ${seconds(at)}`,
     faultSkipped: (at: Millis) => `The fault at ${seconds(at)} could not be applied, so the run shows nothing`,
     tooFew: (ok: number, begun: number) =>
