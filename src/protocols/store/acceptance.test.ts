@@ -1,29 +1,14 @@
 /**
  * The store under heavy load. The runs are shorter than the standard run, which `npm run bench -- store` measures.
+ * `measured/experiments.test.ts` covers 1,000 users with a leader crash, and the retry storms.
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
-import { mergeHistograms, summarise } from '#model/histogram.ts';
-import type { Scenario } from '#model/trace.ts';
 import { loadedScenario, loadedServer } from '#testing/loaded-server.ts';
-import { countBetween, measuredRun, type MeasuredRun } from '#testing/measured-run.ts';
+import { countBetween, measuredRun } from '#testing/measured-run.ts';
 import { failuresOf, measureStore } from '#testing/store-run.ts';
 import { initialLayout, ownerOf } from './node/layout.ts';
-import { STANDARD_LOAD, storeScenario } from './scenarios/scenarios.ts';
-
-function p99Between({ buckets }: MeasuredRun, from: number, to: number): number {
-  return summarise(mergeHistograms(buckets.filter(({ at }) => at >= from && at < to).map((one) => one.latency)))!.p99;
-}
-
-test('1,000 users get 960 to 1,000 responses per second, and notice a leader crash only as a delay', () => {
-  const run = measureStore(storeScenario(STANDARD_LOAD, '7s crash leader:s1\n8s restart crashed:s1'), 12_000, 3_000);
-  expect(run.throughput).toBeGreaterThan(960);
-  expect(run.throughput).toBeLessThan(1_000);
-  expect(p99Between(run, 3_000, 7_000)).toBeLessThan(35);
-  expect(p99Between(run, 7_000, 8_000)).toBeGreaterThan(200);
-  expect(run.begun).toBe(run.ok + run.open);
-  expect(run.wrongAnswers!.total).toBe(0);
-});
+import { storeScenario } from './scenarios/scenarios.ts';
 
 describe('queueing theory', () => {
   // Both runs have the same arrivals and service times. The load generator's tests compare the bare server with theory.
@@ -93,28 +78,4 @@ test('routers that are paused for 5 s cause no election', () => {
   const run = measureStore(storeScenario({ rate: 700, check: false }, plan), 7_000);
   expect(run.overflowed).toBeGreaterThan(0);
   expect(run.marks.filter(({ kind, at }) => kind === 'leader' && at >= 1_000)).toEqual([]);
-});
-
-describe('storms', () => {
-  /** The successful requests per second from 3 s after the fault has ended. */
-  function throughputAfter(config: Scenario['config'], plan: string): number {
-    const run = measureStore(storeScenario({ ...SLOW, shards: 1, ...config }, plan), 10_000);
-    expect(run.wrongAnswers!.total).toBe(0);
-    return countBetween(run, 'ok', 6_000, 10_000) / 4;
-  }
-
-  test('clients’ retries keep a shard overloaded after a stall, unless its queue is limited', () => {
-    const config = { rate: 150, clientTimeout: 500, clientRetries: 2 };
-    const stall = '1s request leader:s1 slowdown 20\n3s request leader:s1 slowdown off';
-    expect(throughputAfter(config, stall)).toBeLessThan(15);
-    expect(throughputAfter({ ...config, queueLimit: 25 }, stall)).toBeGreaterThan(135);
-  });
-
-  test('routers’ resends keep a shard overloaded, unless it drops duplicates or they have a budget', () => {
-    const config = { loop: 'closed', users: 250, think: 0, routerRetryBudget: 0, dropDuplicates: false };
-    const crash = '3s crash leader:s1';
-    expect(throughputAfter(config, crash)).toBeLessThan(150);
-    expect(throughputAfter({ ...config, dropDuplicates: true }, crash)).toBeGreaterThan(200);
-    expect(throughputAfter({ ...config, routerRetryBudget: 10 }, crash)).toBeGreaterThan(200);
-  });
 });

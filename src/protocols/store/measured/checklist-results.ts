@@ -129,5 +129,6 @@ export const chunksShared: Criterion = (report, _baseline, scenario) => {
 export const keysRestored: Criterion = (report, _baseline, scenario) => {
   const keysOf = (copies: readonly string[]) => Math.max(...copies.map((node) => gaugeOf(report, node, 'keys')));
   const keys = Math.round(topologyOf(scenario.config).shards.reduce((sum, copies) => sum + keysOf(copies), 0));
-  return [keys > 0, (strings) => strings.restored(keys)];
+  const hasRestored = report.properties.some(({ name, state }) => name === 'RestoredStateExisted' && state === 'holds');
+  return [hasRestored && keys > 0, (strings) => strings.restored(hasRestored ? keys : 0)];
 };

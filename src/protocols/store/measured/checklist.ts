@@ -48,7 +48,7 @@ function contended(
   ];
 }
 
-/** Writes for two seconds after a backup, deletes all keys, restores them, and reads one. */
+/** Writes for two seconds after a backup, restores the state after the last write, and reads a key. */
 function restoreRun(context: Context): readonly ChecklistRun[] {
   const { design } = context;
   const stop = 2_000;
@@ -57,7 +57,6 @@ function restoreRun(context: Context): readonly ChecklistRun[] {
   return contended(context, quiet + 2_000, () => [
     [0, `request ${MONITOR} backup`],
     ...design.clients.map((client): Line => [stop, `request ${client} load off`]),
-    [quiet + 100, `request ${MONITOR} delete-keys *`],
     [quiet + 500, `request ${MONITOR} restore to ${BEGIN_MS + quiet}ms`],
     [quiet + 2_000, `request ${design.clients[0]} get /k1`],
   ]);

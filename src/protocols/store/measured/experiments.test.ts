@@ -27,7 +27,7 @@ const showsWrongAnswers =
     for (const other of others) expect(other.wrongAnswers!.total).toBe(0);
   };
 
-/** Each takes the main run and then the variants. `acceptance.test.ts` and the benchmark cover the standard run. */
+/** Each takes the main run and then the variants. The standard run is a longer `leader-crash`. */
 const PHENOMENA: { readonly [id in Exclude<ExperimentId, 'standard'>]: (...runs: MeasuredRun[]) => void } = {
   'leader-crash'(run) {
     expect(run.throughput).toBeGreaterThan(960);

@@ -157,12 +157,7 @@ const SPECS = {
   },
   restore: {
     config: { backup: 'snapshots', backupInterval: 4_000, shards: 2, rate: 100, keys: 100 },
-    plan: [
-      '6800ms request c1 load off',
-      '7s request monitor delete-keys *',
-      '8s request monitor restore to 6.9s',
-      '9s request c1 load 100/s',
-    ],
+    plan: ['6800ms request c1 load off', '8s request monitor restore to 6.9s', '9s request c1 load 100/s'],
     variants: { continuous: { backup: 'continuous' } },
   },
 } satisfies { readonly [id: string]: Spec };

@@ -80,8 +80,8 @@ export const reviewEnglish = {
       While 12 users write, all storage nodes lose what they have not synced, and restart. No acknowledged write may be lost.`,
     'cache-restart': `Recovers from a cold cache
       Under your load, the cache restarts empty. ${RECOVERS}`,
-    restore: `A backup undoes a mistake
-      Two seconds after a backup, 12 users stop writing. All keys are then deleted, and restored to just before that. No acknowledged write may be lost.`,
+    restore: `A restore keeps all writes
+      Two seconds after a backup, 12 users stop writing. The store is then restored to a time just after their last write. No acknowledged write may be lost.`,
   }),
   notApplicable: {
     noUpdates: 'The workload has no read-modify-write requests. YCSB F has them.',
@@ -91,7 +91,7 @@ export const reviewEnglish = {
     oneCopy: 'Each shard has only one copy.',
     tooManyNodes: 'Another shard would need more nodes than the lab can simulate.',
     noCache: 'There is no cache.',
-    noBackups: 'Backups are off, so deleted keys could not be restored.',
+    noBackups: 'Backups are off, so there is nothing to restore.',
   },
   /** These are clauses, which `sentence` completes. */
   results: {

@@ -117,8 +117,8 @@ export const experimentStrings = defineStrings(
       Each shard owns ranges of neighbouring keys.`,
     hash: `Hash
       Neighbouring keys go to different shards.`,
-    restore: `Restoring after a mistake
-      All keys are deleted at 7 s and then restored. A snapshot takes the store back to 4 s, and an archived log to 6.9 s.`,
+    restore: `Restoring to a point in time
+      The users pause, and at 8 s the store is restored to 6.9 s. An archived log reaches that time, but snapshots go back to 4 s.`,
     'restore/main': `Snapshots
       The monitor copies all keys every 4 s.`,
     continuous: `Continuous backup
