@@ -184,8 +184,16 @@ export function measureResult(plugin: ProtocolPlugin, scenario: Scenario, report
   return {
     ...reportFields(scenario, report),
     ...statesOf(pluginFor(plugin, scenario), report.properties, timeOf),
-    warnings: warningsOf(scenario, report),
+    warnings: [...warningsOf(scenario, report), ...ignoredCommands(plugin, report)],
   };
+}
+
+function ignoredCommands({ strings: { en } }: ProtocolPlugin, { marks }: Report): readonly string[] {
+  return marks.flatMap((mark) => {
+    if (mark.kind !== 'ignored') return [];
+    const { title, text } = en.notes[mark.note]!(mark.params, mark.node);
+    return [strings.ignoredCommand(mark.at, title, text)];
+  });
 }
 
 function warningsOf({ plan }: Scenario, { stopped, backlog, overflowed, marks, duration }: Report): readonly string[] {

@@ -86,12 +86,16 @@ export interface Frame {
   readonly wrongAnswers: WrongAnswers['byProperty'];
 }
 
+/** A node makes the claim `command-ignored` if it cannot carry out an operator's command. The note explains why. */
+export type IgnoredCommand = { readonly note: string; readonly params: Params };
+
 /** Something to mark on the time axis. */
 export type Mark = { readonly at: Millis } & (
   | { readonly kind: 'plan'; readonly choice: Choice; readonly skipped: boolean }
   | { readonly kind: 'leader'; readonly node: NodeId }
   /** The node's own code threw. */
   | { readonly kind: 'error'; readonly node: NodeId; readonly error: string }
+  | ({ readonly kind: 'ignored'; readonly node: NodeId } & IgnoredCommand)
   /** The first failure of a property. */
   | { readonly kind: 'property'; readonly property: string; readonly guaranteed: boolean }
 );

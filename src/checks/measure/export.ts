@@ -42,6 +42,8 @@ export function markText(mark: Mark): string {
       return `leader ${mark.node}`;
     case 'error':
       return `error ${mark.node}: ${mark.error}`;
+    case 'ignored':
+      return `ignored ${mark.node}: ${mark.note}`;
     case 'property':
       return `${mark.guaranteed ? 'violated' : 'failed'} ${mark.property}`;
   }

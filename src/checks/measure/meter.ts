@@ -9,6 +9,7 @@ import {
   type Checkpoint,
   type Counts,
   type Gauges,
+  type IgnoredCommand,
   type LoadClaims,
   type Mark,
   type Measurable,
@@ -77,6 +78,8 @@ export class Meter {
     if (fact.type !== 'claims') return;
     if (fact.claim === 'request-begun') this.counts.begun += 1;
     else if (fact.claim === 'request-sent') this.counts.sent += 1;
+    else if (fact.claim === 'command-ignored')
+      this.mark({ at, kind: 'ignored', node, ...(fact.with as IgnoredCommand) });
     else if (fact.claim === 'request-ended') {
       const { number, outcome, latency, intendedLatency } = fact.with as LoadClaims['request-ended'];
       this.counts[outcome] += 1;

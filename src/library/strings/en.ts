@@ -7,6 +7,7 @@ export const en = {
     'a run of attached programs cannot be shrunk without running the programs; use consensus-lab attach --test',
   otherProperty: (property: string, broken: string) => `this run does not violate '${property}'; it violates ${broken}`,
   notReached: 'the run ended before this line',
+  ignoredCommand: (at: number, what: string, why: string) => `At ${at}ms, ${what}. ${why}`,
   skippedLine: (line: string) => `The plan line '${line}' was not possible at that time, and was skipped.`,
   unreachedLine: (line: string) => `The run ended before the plan line '${line}'.`,
   noTrace: 'this is not a run; pass the `trace` field of a result, a link, or the text of a saved run',

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { measureResult } from '#library/measure.ts';
 import type { Scenario } from '#model/trace.ts';
 import { claimsNamed, failuresOf, measureStore, notesNamed, playStore, repliesIn } from '#testing/store-run.ts';
 import type { StoreMoment } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';
+import plugin from './index.ts';
 import { timeOfVersion } from './node/machine-state.ts';
 import { REPLICATIONS } from './node/settings.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
@@ -69,6 +71,13 @@ describe('single requests', () => {
       'future',
     ]);
     expect(claimsNamed(moments, 'restores')).toEqual([]);
+  });
+
+  test('a measured run warns about a restore that did nothing', () => {
+    const scenario = storeScenario({ shards: 1 }, script('restore'));
+    expect(measureResult(plugin, scenario, measureStore(scenario, 600)).warnings).toEqual([
+      'At 500ms, monitor cannot restore the store. It has not made a backup yet.',
+    ]);
   });
 
   test('periodic backups keep the latest ten', () => {

@@ -85,10 +85,12 @@ function recoveryPoint(state: MonitorState, to: Millis | null): Backup | undefin
 export function beginRestore(turn: MonitorTurn, to: Millis | null): void {
   const { state, clock } = turn;
   const { layout, backups } = state.disk;
-  if (to !== null && to > clock) return turn.note('no-usable-backup', { reason: 'future' });
+  if (to !== null && to > clock) return turn.ignoreCommand('no-usable-backup', { reason: 'future' });
   const point = recoveryPoint(state, to);
   if (point === undefined)
-    return turn.note('no-usable-backup', { reason: to === null || backups.length === 0 ? 'none' : 'too-early' });
+    return turn.ignoreCommand('no-usable-backup', {
+      reason: to === null || backups.length === 0 ? 'none' : 'too-early',
+    });
   const { version: after, entries: all } = point;
   state.cut = after;
   turn.note('begins-restore', { count: countKeys(all), time: timeOfVersion(after) });

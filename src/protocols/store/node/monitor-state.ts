@@ -3,7 +3,7 @@ import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import { NamedTurn } from '#protocols/kit/node/turn.ts';
 import type { Layout } from './layout.ts';
 import type { LogDisk } from './logs.ts';
-import type { StoreNotes } from './notes.ts';
+import type { StoreClaims, StoreNotes } from './notes.ts';
 import type { Call, Change, Done, Entry, Flush, Message, Move } from './wire.ts';
 
 /** What the monitor has concluded from its pings. It can be wrong. */
@@ -69,7 +69,13 @@ export interface MonitorState {
   readonly loads: readonly number[];
 }
 
-export class MonitorTurn extends NamedTurn<MonitorState, Message, MonitorDisk, StoreNotes, string> {
+export class MonitorTurn extends NamedTurn<MonitorState, Message, MonitorDisk, StoreNotes, string, StoreClaims> {
+  /** Explains why a command has no effect. A measured run keeps no notes, so this is also a claim. */
+  ignoreCommand<K extends keyof StoreNotes>(note: K, params: StoreNotes[K]): void {
+    this.note(note, params);
+    this.claim('command-ignored', { note, params });
+  }
+
   save(change: Partial<MonitorDisk>): void {
     this.persist((this.state.disk = { ...this.state.disk, ...change }));
   }

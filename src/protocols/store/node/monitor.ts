@@ -71,9 +71,9 @@ function onCommand(turn: MonitorTurn, text: string, parse: Parser): void {
   try {
     command = parse(text, turn.state.env);
   } catch (error) {
-    return turn.note('monitor-rejects-command', { text, why: errorSentence(error) });
+    return turn.ignoreCommand('monitor-rejects-command', { text, why: errorSentence(error) });
   }
-  if (!enqueueTask(turn, command)) turn.note('monitor-busy', { count: turn.state.disk.queue.length });
+  if (!enqueueTask(turn, command)) turn.ignoreCommand('monitor-busy', { count: turn.state.disk.queue.length });
   else if (turn.state.disk.queue.length > 1) turn.note('queues-command', { text });
 }
 

@@ -1,4 +1,5 @@
 /** The notes, claims and rules of routers, storage nodes and the monitor. */
+import type { IgnoredCommand } from '#model/load.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { Sentence } from '#model/sentence.ts';
 import { notable, noteTable, type ParamsOf } from '#protocols/kit/node/notes.ts';
@@ -78,6 +79,7 @@ export type StoreNotes = ParamsOf<typeof STORE_NOTES>;
 export type History = { readonly [tenure: string]: number };
 
 export interface StoreClaims {
+  'command-ignored': IgnoredCommand;
   /** A leader starts to serve its shard, with the writes in `history`. */
   'takes-over': { shard: number; epoch: number; tenure: string; history: History };
   /** The shard has returned to version `after`, and undone its changes up to `upTo`. It now has `items`. Every copy reports it. */

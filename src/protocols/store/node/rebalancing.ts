@@ -12,7 +12,7 @@ import type { Parcel } from './wire.ts';
 export function addShards(turn: MonitorTurn, added: number): void {
   const { env, disk, loads } = turn.state;
   const spares = topologyOf(env.config).shards.length - disk.layout.shards;
-  if (added > spares) return turn.note('too-few-spares', { count: spares });
+  if (added > spares) return turn.ignoreCommand('too-few-spares', { count: spares });
   const move = disk.move ?? { from: disk.layout, to: nextLayout(disk.layout, disk.layout.shards + added, loads) };
   turn.save({ move });
   turn.note('begins-move', { before: move.from.shards, after: move.to.shards });

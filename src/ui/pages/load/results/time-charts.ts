@@ -43,6 +43,10 @@ export function markOf(mark: Mark, plugin: ProtocolPlugin, { spec }: Measurement
       return { at, kind: 'change', label: charts.elected(mark.node) };
     case 'error':
       return { at, kind: 'fault', label: charts.threw(mark.node) };
+    case 'ignored': {
+      const { title, text } = plugin.strings[language].notes[mark.note]!(mark.params, mark.node);
+      return { at, kind: 'change', label: `${title}. ${text}` };
+    }
     case 'property':
       return { at, kind: 'fault', label: charts.propertyFailed(propertyTitle(plugin, language, mark.property)) };
   }
