@@ -74,7 +74,7 @@ describe('single requests', () => {
   });
 
   test('a measured run warns about a restore that did nothing', () => {
-    const scenario = storeScenario({ shards: 1 }, script('restore'));
+    const scenario = storeScenario({ shards: 1, rate: 1 }, script('restore'));
     expect(measureResult(plugin, scenario, measureStore(scenario, 600)).warnings).toEqual([
       'At 500ms, monitor cannot restore the store. It has not made a backup yet.',
     ]);
