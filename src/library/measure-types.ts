@@ -110,6 +110,13 @@ export interface StoreResult extends StoreCounts, Omit<MeasureResult, keyof Requ
   readonly wrongAnswersByProperty: { readonly [property: string]: number };
   /** The first 100. */
   readonly firstWrongAnswers: readonly WrongAnswer[];
+  /** The verdict of the general checker, in runs of up to 2,000 requests. `op` is the first request that no order explains. */
+  readonly linearizability?: {
+    readonly verdict: boolean | 'unknown';
+    readonly operations: number;
+    readonly op: string | null;
+    readonly at: number | null;
+  };
   /** What limited the run. `saturated` is false if the store could have served more. */
   readonly bottleneck: { readonly text: string; readonly node: string | null; readonly saturated: boolean } | null;
   /** The risks of the settings, each with the name of a scenario that shows it. */

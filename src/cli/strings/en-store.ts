@@ -1,6 +1,6 @@
 /** The texts of `store`. They are loaded only by that command. */
 import { formatNumber, groupedQuantity, joinList, plural } from '#base/english.ts';
-import type { ChecklistItem, StoreCounts } from '#library/measure-types.ts';
+import type { ChecklistItem, StoreCounts, StoreResult } from '#library/measure-types.ts';
 import type { Scenario } from '#model/trace.ts';
 
 const WRONG_KINDS: { readonly [property: string]: string } = {
@@ -8,6 +8,7 @@ const WRONG_KINDS: { readonly [property: string]: string } = {
   AcknowledgedWritesSurvive: 'lost acknowledged write',
   NoLostUpdates: 'lost update',
   ValidResponses: 'invalid response',
+  FilesReadBackIntact: 'damaged file',
 };
 
 const MAX_NAMED = 4;
@@ -34,6 +35,7 @@ export const storeEnglish = {
     design: 'design',
     answers: 'answers',
     wrong: 'WRONG',
+    history: 'history',
     failure: 'to inspect',
     bottleneck: 'bottleneck',
     met: 'expected',
@@ -67,6 +69,12 @@ export const storeEnglish = {
       ? groupedQuantity(count, WRONG_KINDS[property]!)
       : `${groupedQuantity(count, 'failure')} of '${title}'`,
   firstWrong: (time: string, text: string) => `The first was at ${time}: ${text}`,
+  history: ({ verdict, op }: NonNullable<StoreResult['linearizability']>) =>
+    verdict === 'unknown'
+      ? 'the search for a linearizable order reached its limit'
+      : verdict
+        ? 'linearizable'
+        : `not linearizable${op === null ? '' : `; no order explains ${op}`}`,
   risk: ({ text, scenario }: { readonly text: string; readonly scenario: string }) =>
     `${text} (see: store --scenario ${scenario})`,
   serviceTimes: 'Service times are settings, not measurements of a real product.',

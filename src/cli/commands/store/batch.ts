@@ -92,7 +92,7 @@ export async function printBatch(
   const resultOf = (run: MeasuredRun) => results.get(run)!;
   const { document, expectations, passed, ...formats } =
     batch.points === null
-      ? checklistOutput(plugin, batch, checklistResult(plugin, runs, resultOf))
+      ? checklistOutput(plugin, batch, runs[0]!.setup, checklistResult(plugin, runs, resultOf))
       : sweepOutput(plugin, batch, sweepResult(batch.points, runs, resultOf));
   const all = [...results.values()];
   const missed = expectations.filter(({ met }) => !met);
@@ -137,7 +137,7 @@ function sweepOutput(plugin: ProtocolPlugin, batch: Batch, sweep: SweepResult<Li
 }
 
 /** The tests cause faults and overload on purpose, so only an expectation about wrong answers applies to them too. */
-function checklistOutput(plugin: ProtocolPlugin, batch: Batch, checklist: ChecklistResult<LinkedResult>): Output {
+function checklistOutput(plugin: ProtocolPlugin, batch: Batch, { scenario }: MeasuredSetup, checklist: ChecklistResult<LinkedResult>): Output {
   const { items, run, passed } = checklist;
   const main: NamedResult = { name: strings.checklist.mainRun, result: run };
   const all = [main, ...items.flatMap(({ id, runs }) => runs.map((result) => ({ name: id, result })))];
@@ -149,7 +149,7 @@ function checklistOutput(plugin: ProtocolPlugin, batch: Batch, checklist: Checkl
     document: checklist,
     expectations,
     passed,
-    text: () => checklistText(plugin, checklist, expectations),
+    text: () => checklistText(plugin, scenario, checklist, expectations),
     csv: () => csv([heads, ...items.map((item) => heads.map((head) => item[head]))]),
   };
 }

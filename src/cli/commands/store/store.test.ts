@@ -16,7 +16,7 @@ import { commandLine, splitArguments } from '#testing/command-line.ts';
 
 const say = (text: string) => sentence(() => text);
 
-/** The real checklist takes minutes of virtual time. This one passes if there are at least two shards. */
+/** The real checklist takes many seconds. This one passes if there are at least two shards. */
 const checklist: Measurable['checklist'] = (scenario) => {
   const runs = [{ scenario: { ...scenario, plan: [] }, until: 700, warmUp: 0 }];
   const item = (id: string) => ({ id, title: say(`Title of ${id}`), criterion: say(`Criterion of ${id}.`) });
@@ -174,9 +174,25 @@ test('progress goes to the terminal, and is removed at the end', async () => {
   ]);
 });
 
+const runReal = (line: string) => commandLine(`store ${line}`, { plugins: [{ name: 'store', load: async () => store }] });
+
+test('without options, 1,000 users who think for a second meet no faults', async () => {
+  expect((await runReal('--for 100ms')).out).toMatch(/1,000 users, think time 1 s;.*\n.*no faults/);
+});
+
+test('the text gives the bottleneck, and the risks with the scenarios that show them', async () => {
+  const { out } = await runReal('--design low-latency --users 2 --for 500ms');
+  expect(out).toMatch(/^bottleneck +\S[^]*^warning .*\(see: store --scenario async-failover\)$/m);
+});
+
+test('--variants compares the variants of an experiment', async () => {
+  const { out } = await runReal('async-failover --variants --rate 5 --for 200ms --csv');
+  expect(out.split('\n').map((row) => row.split(',')[0])).toEqual(['variant', 'original', 'raft', 'primary-sync', '']);
+});
+
 test('--list names the designs and the experiments', async () => {
-  const { out } = await commandLine('store --list', { plugins: [{ name: 'store', load: async () => store }] });
-  for (const { id } of [...(store.measurable!.designs ?? []), ...store.measurable!.experiments])
+  const { out } = await runReal('--list');
+  for (const { id } of [...store.measurable!.designs!, ...store.measurable!.experiments])
     expect(out).toContain(`  ${id}  `);
   expect(out).not.toContain('undefined');
 });

@@ -39,11 +39,24 @@ function wrongAnswerLines(plugin: ProtocolPlugin, result: LinkedResult): readonl
   ];
 }
 
-function summaryLines(plugin: ProtocolPlugin, result: LinkedResult): readonly string[] {
+/** These are already named in the first two lines. */
+const NAMED_SETTINGS = ['loop', 'rate', 'users', 'think', 'shards', 'copies', 'replication'];
+
+function changedSettings({ protocol }: ProtocolPlugin, { config }: Scenario): readonly string[] {
+  return protocol.settings
+    .filter(({ key, value }) => !NAMED_SETTINGS.includes(key) && config[key] !== value)
+    .map(({ key }) => `${key}=${String(config[key])}`);
+}
+
+function summaryLines(general: ProtocolPlugin, scenario: Scenario, result: LinkedResult): readonly string[] {
+  const plugin = pluginFor(general, scenario);
   return [
+    title(plugin, result, texts.load(result.load)),
+    headed(heads.design, strings.design(scenario, changedSettings(plugin, scenario))),
     headed(shared.heads.requests, strings.requests(result)),
     ...figureLines(result),
     ...wrongAnswerLines(plugin, result),
+    ...(result.linearizability === undefined || result.ok === 0 ? [] : [headed(heads.history, strings.history(result.linearizability))]),
     ...propertyLines(result),
     ...(result.failureLink === null ? [] : [headed(heads.failure, result.failureLink)]),
     ...(result.bottleneck === null ? [] : [headed(heads.bottleneck, result.bottleneck.text)]),
@@ -59,26 +72,14 @@ export function expectationLines(expectations: readonly CheckedExpectation[]): r
   });
 }
 
-/** These are already named in the first two lines. */
-const NAMED_SETTINGS = ['loop', 'rate', 'users', 'think', 'shards', 'copies', 'replication'];
-
-function changedSettings({ protocol }: ProtocolPlugin, { config }: Scenario): readonly string[] {
-  return protocol.settings
-    .filter(({ key, value }) => !NAMED_SETTINGS.includes(key) && config[key] !== value)
-    .map(({ key }) => `${key}=${String(config[key])}`);
-}
-
 export function runText(
-  general: ProtocolPlugin,
+  plugin: ProtocolPlugin,
   scenario: Scenario,
   result: LinkedResult,
   expectations: readonly CheckedExpectation[],
 ): string {
-  const plugin = pluginFor(general, scenario);
   return [
-    title(plugin, result, texts.load(result.load)),
-    headed(heads.design, strings.design(scenario, changedSettings(plugin, scenario))),
-    ...summaryLines(plugin, result),
+    ...summaryLines(plugin, scenario, result),
     ...expectationLines(expectations),
     `\n${serverTable(result)}\n`,
     NOTE,
@@ -149,7 +150,7 @@ export function sweepText(
 
 function itemLines({ title: name, criterion, state, text, runs }: ChecklistItem<LinkedResult>): readonly string[] {
   const violations = runs.flatMap((run) => violationLines(run));
-  const link = runs.find(({ failureLink }) => failureLink !== null)?.failureLink ?? runs.at(-1)?.link;
+  const link = runs.find(({ outcome }) => outcome.state === 'violated')?.failureLink ?? runs.at(-1)?.link;
   return [
     headed(`  ${strings.checklist.states[state]}`, `${name}: ${text}`),
     ...(state === 'failed' ? [headed('', criterion)] : []),
@@ -160,13 +161,13 @@ function itemLines({ title: name, criterion, state, text, runs }: ChecklistItem<
 
 export function checklistText(
   plugin: ProtocolPlugin,
+  scenario: Scenario,
   { items, run }: ChecklistResult<LinkedResult>,
   expectations: readonly CheckedExpectation[],
 ): string {
   const kinds = [...new Set(items.map(({ kind }) => kind))];
   return [
-    title(plugin, run, texts.load(run.load)),
-    ...summaryLines(plugin, run),
+    ...summaryLines(plugin, scenario, run),
     ...kinds.flatMap((kind) => [
       `\n${strings.checklist.kinds[kind]}\n`,
       ...items.filter((item) => item.kind === kind).flatMap(itemLines),
