@@ -137,7 +137,12 @@ function sweepOutput(plugin: ProtocolPlugin, batch: Batch, sweep: SweepResult<Li
 }
 
 /** The tests cause faults and overload on purpose, so only an expectation about wrong answers applies to them too. */
-function checklistOutput(plugin: ProtocolPlugin, batch: Batch, { scenario }: MeasuredSetup, checklist: ChecklistResult<LinkedResult>): Output {
+function checklistOutput(
+  plugin: ProtocolPlugin,
+  batch: Batch,
+  { scenario }: MeasuredSetup,
+  checklist: ChecklistResult<LinkedResult>,
+): Output {
   const { items, run, passed } = checklist;
   const main: NamedResult = { name: strings.checklist.mainRun, result: run };
   const all = [main, ...items.flatMap(({ id, runs }) => runs.map((result) => ({ name: id, result })))];

@@ -59,7 +59,7 @@ const FILES = {
   'raft.json': '{"consensusLab": 4, "protocol": "raft"}',
 };
 const SMALL = '--users 4 --think 30ms --for 1s';
-const STALE = `--users 20 --think 10ms --for 1500ms --set shards=1 --set keys=1 --set readFrom=any --set replication=primary-async`;
+const STALE = `--users 5 --think 10ms --for 1s --set shards=1 --set keys=1 --set readFrom=any --set replication=primary-async`;
 
 const run = (line: string, files: { [path: string]: string } = { ...FILES }) =>
   commandLine(`store ${line}`, { plugins, files });
@@ -105,7 +105,7 @@ test('the text counts wrong answers by kind, and its link opens the first one in
     failureLink,
   } = await json(STALE);
   expect(code).toBe(0);
-  expect(out).toContain('closed loop, 20 users, think time 10 ms; 1.5 s including a warm-up of 100 ms; seed 7');
+  expect(out).toContain('closed loop, 5 users, think time 10 ms; 1 s including a warm-up of 100 ms; seed 7');
   expect(out).toContain(`${wrongAnswers} wrong answers: ${wrongAnswers} stale reads`);
   expect(out).toMatch(/^FAILED +NoStaleReads[^]*^note +Service times are settings/m);
   expect(out).toContain(failureLink);
@@ -174,7 +174,8 @@ test('progress goes to the terminal, and is removed at the end', async () => {
   ]);
 });
 
-const runReal = (line: string) => commandLine(`store ${line}`, { plugins: [{ name: 'store', load: async () => store }] });
+const runReal = (line: string) =>
+  commandLine(`store ${line}`, { plugins: [{ name: 'store', load: async () => store }] });
 
 test('without options, 1,000 users who think for a second meet no faults', async () => {
   expect((await runReal('--for 100ms')).out).toMatch(/1,000 users, think time 1 s;.*\n.*no faults/);

@@ -56,7 +56,9 @@ function summaryLines(general: ProtocolPlugin, scenario: Scenario, result: Linke
     headed(shared.heads.requests, strings.requests(result)),
     ...figureLines(result),
     ...wrongAnswerLines(plugin, result),
-    ...(result.linearizability === undefined || result.ok === 0 ? [] : [headed(heads.history, strings.history(result.linearizability))]),
+    ...(result.linearizability === undefined || result.ok === 0
+      ? []
+      : [headed(heads.history, strings.history(result.linearizability))]),
     ...propertyLines(result),
     ...(result.failureLink === null ? [] : [headed(heads.failure, result.failureLink)]),
     ...(result.bottleneck === null ? [] : [headed(heads.bottleneck, result.bottleneck.text)]),
