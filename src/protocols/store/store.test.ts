@@ -9,6 +9,7 @@ import { sweep } from '#testing/sweep.ts';
 import plugin from './index.ts';
 import { STORE_NOTES } from './node/notes.ts';
 import { REPLICATIONS } from './node/settings.ts';
+import { replicaIn } from './node/state.ts';
 import type { Item, Operation } from './node/wire.ts';
 import { storeScenario } from './scenarios/scenarios.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
@@ -186,4 +187,19 @@ describe('bad input', () => {
   ])('%s is refused', (line, reason) => {
     expect(errorsOf({}, `1s ${line}`)).toContain(reason);
   });
+});
+
+test('a Multi-Paxos leader whose queue is full answers the calls that it drops', () => {
+  const plan =
+    '500ms slow s1a>s1b,s1a>s1c,s1b>s1a,s1b>s1c,s1c>s1a,s1c>s1b 60ms\n500ms request c1 burst 900/s for 100ms';
+  const moments = playStore(
+    storeScenario({ replication: 'multi-paxos', shards: 1, linger: 0, serviceTime: 0 }, plan),
+    700,
+  );
+  const { proposed } = ['s1a', 's1b', 's1c']
+    .map((node) => replicaIn(moments.at(-1)!.world.nodes[node]!.state)!)
+    .find(({ tenure }) => tenure !== null)!;
+  const count = (note: string) => notesNamed(moments, note).length;
+  expect(count('too-busy')).toBeGreaterThan(0);
+  expect(proposed).toHaveLength(count('proposes-batch') - count('answers-batch') - count('too-busy'));
 });

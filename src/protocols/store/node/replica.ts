@@ -112,9 +112,13 @@ function propose(turn: ReplicaTurn): void {
   const commands = calls.map(({ call }) => call.command);
   const batch: Batch = { name, shard, tenure: tenure.name, now: clock, commands };
   state.waiting = NONE;
-  state.proposed = withLast(state.proposed, { name, calls });
   turn.note('proposes-batch', { count: calls.length });
-  adopt(turn, logOf(state.env).step(state.log, { type: 'propose', clock, command: batch }));
+  const ready = logOf(state.env).step(state.log, { type: 'propose', clock, command: batch });
+  // A Multi-Paxos leader that cannot commit drops proposals once its queue is full. Their senders should try elsewhere.
+  if (ready.effects.some((effect) => effect.type === 'note' && effect.note === 'too-busy'))
+    reply(turn, calls, () => ({ status: 'not-leader', leader: null, mayHaveRun: false }));
+  else state.proposed = withLast(state.proposed, { name, calls });
+  adopt(turn, ready);
 }
 
 /** The tenure is updated first, because a primary that steps down applies entries that no other copy has. */

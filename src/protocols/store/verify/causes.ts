@@ -10,8 +10,7 @@ import { compareItems, type Contradiction, type Request } from './responses.ts';
 
 export const resetCause = ({ after }: Reset): Cause => (after === null ? 'deleted-keys' : 'restored-backup');
 
-export const hasRestored = ({ resets }: Answers): boolean =>
-  resets.length > 0 && resets.some(({ after }) => after !== null);
+export const hasRestored = ({ resets }: Answers): boolean => resets.some(({ after }) => after !== null);
 
 /** True if the reset came after the write, and left its key with an older value or none. */
 export function undoes({ version, items }: Reset, key: string, write: Item): boolean {

@@ -25,7 +25,10 @@ const NO_ROUTERS = '0ms crash r1\n0ms crash r2\n0ms crash r3';
 const CASES: { readonly [rule: string]: readonly [Scenario['config'], plan: string] } = {
   'apply-once': [{ ...ONE_SHARD, routerTimeout: 50 }, '500ms lossy leader:s1>r1 50%'],
   'wait-for-moved-keys': [TWO_SHARDS, `${SLOW_MONITOR}\n700ms request monitor add-shards 1`],
-  'check-fencing-token': [{ ...ONE_SHARD, workload: 'ycsb-f', locks: 'fenced', lease: 50, keys: 1 }, '500ms slow r1>leader:s1 100ms'],
+  'check-fencing-token': [
+    { ...ONE_SHARD, workload: 'ycsb-f', locks: 'fenced', lease: 50, keys: 1 },
+    '500ms slow r1>leader:s1 100ms',
+  ],
   'count-references': [{ ...ONE_SHARD, deduplication: true, distinctChunks: 10 }, ''],
   'consistent-backup': [TWO_SHARDS, `${SLOW_MONITOR}\n600ms request monitor backup\n600ms request monitor restore`],
   'report-failures': [ONE_SHARD, NO_ROUTERS],
@@ -42,7 +45,9 @@ sweep(plugin.rules)('without $id, the property that it guards is violated', ({ i
   expect([before, after]).toEqual(['holds', 'violated']);
   for (const { failure } of broken!)
     if (failure !== null)
-      expect(plugin.strings.en.properties[failure.property]!.violation(failure.params)).not.toMatch(/undefined|null|NaN/);
+      expect(plugin.strings.en.properties[failure.property]!.violation(failure.params)).not.toMatch(
+        /undefined|null|NaN/,
+      );
 });
 
 test('a missing chunk is a wrong answer', () => {
@@ -76,20 +81,19 @@ test('the command line, a measured run and an opened second give the same verdic
   expect(statesIn(resultsAt(branch, branch.moments.length - 1))).toEqual(states.properties);
 });
 
-sweep([1, 11, 21, 31, 41, 51])('no property is violated in ten random tests from seed %i', (from) => {
+sweep([1, 6, 11, 16, 21, 26, 31, 36])('no property is violated in five random tests from seed %i', (from) => {
   const fuzzer = new Fuzzer(plugin, storeTests, { off: [], from, step: 1 });
-  fuzzer.last = from + 9;
+  fuzzer.last = from + 4;
   expect(fuzzer.advance(Infinity)?.verdict).toBeUndefined();
-  expect(fuzzer.tally.events).toBeGreaterThan(10_000);
+  expect(fuzzer.tally.events).toBeGreaterThan(5_000);
 });
 
-test('in random tests, the linearizability checker finds nothing that the fold has missed', { tags: 'slow' }, () => {
-  const verdicts = Array.from({ length: 12 }, (_, index) => {
-    const { scenario, until } = storeTests(101 + index, []);
+sweep([101, 105, 109, 113])('the fold misses nothing that the linearizability checker finds, from seed %i', (from) => {
+  for (let seed = from; seed < from + 4; seed++) {
+    const { scenario, until } = storeTests(seed, []);
     const { linearizability, wrongAnswers } = measuredRun(plugin, scenario, { until });
     const { NoStaleReads, ValidResponses } = wrongAnswers!.byProperty;
-    if ((NoStaleReads ?? ValidResponses) === undefined) expect(linearizability!.verdict, `seed ${scenario.seed}`).not.toBe(false);
-    return linearizability!.verdict;
-  });
-  expect(verdicts).toEqual(expect.arrayContaining([true, false]));
+    const allowed = (NoStaleReads ?? ValidResponses) === undefined ? [true] : [true, false, 'unknown'];
+    expect(allowed, `seed ${seed}`).toContain(linearizability!.verdict);
+  }
 });

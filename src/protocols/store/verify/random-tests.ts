@@ -1,7 +1,6 @@
 /** Random tests: random settings in every layer, under load, with faults and operators' commands. */
 import { Rng } from '#base/rng.ts';
-import { renameNodes } from '#model/choice-nodes.ts';
-import { LEADER, type Choice } from '#model/choice.ts';
+import type { Choice } from '#model/choice.ts';
 import type { Millis, Plain, RuleId } from '#model/protocol.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import { parse } from '#model/text.ts';
@@ -77,14 +76,20 @@ function randomConfig(rng: Rng, fixed: Config): Config {
 /** The lines that start something, and those that end it a little later. */
 type Incident = readonly [begins: readonly string[], ends: readonly string[]];
 
+const onLinks = (fault: string, links: readonly string[], amount: string): Incident => [
+  [`${fault} ${links.join()} ${amount}`],
+  [`${fault} ${links.join()} off`],
+];
+
 /** Faults that aim at the leaders, the routers and the monitor. */
 function randomIncident(rng: Rng, { config, servers }: Scenario): Incident {
   const { shards, routers } = topologyOf(config);
   const shard = rng.below(shards.length);
   const [copies, leader, router] = [shards[shard]!, `leader:${shardName(shard)}`, rng.pick(routers)];
   const each = (verb: string) => copies.map((copy) => `${verb} ${copy}`);
-  const [copy, other] = [rng.pick(copies), rng.pick([...servers.filter((node) => !shards.flat().includes(node))])];
+  const [copy, other] = [rng.pick(copies), rng.pick(servers.filter((node) => !shards.flat().includes(node)))];
   const others = [...copies, 'monitor'].join();
+  const delay = `${50 + rng.below(400)}ms`;
   return rng.pick<Incident>([
     [[`crash ${leader} lose ${1 + rng.below(5)}`], each('restart')],
     [[`crash ${leader}`], each('restart')],
@@ -92,9 +97,27 @@ function randomIncident(rng: Rng, { config, servers }: Scenario): Incident {
     [[`pause ${leader}`], each('resume')],
     [[`partition ${leader} | ${others}`], ['heal']],
     [[`partition ${leader} | ${others}`], ['heal']],
-    [[`lossy ${leader}>${router} 60%`], ['heal']],
-    [[`slow ${router}>${copy} ${50 + rng.below(500)}ms`], ['heal']],
-    [[`slow monitor>${leader} ${50 + rng.below(300)}ms`], ['heal']],
+    onLinks(
+      'lossy',
+      copies.map((node) => `${node}>${rng.pick([router, 'monitor'])}`),
+      '60%',
+    ),
+    onLinks(
+      'slow',
+      copies.map((node) => `${router}>${node}`),
+      delay,
+    ),
+    onLinks(
+      'slow',
+      copies.map((node) => `monitor>${node}`),
+      delay,
+    ),
+    onLinks(
+      'slow',
+      [...copies.filter((node) => node !== copy), router].map((node) => `${node}>${copy}`),
+      delay,
+    ),
+    [['crash monitor'], ['restart monitor']],
     [[`pause ${other}`], [`resume ${other}`]],
     [[`crash ${other}`], [`restart ${other}`]],
     [[`crash ${router}`, `restart ${router}`], []],
@@ -114,29 +137,29 @@ function monitorCommands(rng: Rng, config: Config, hasRestores: boolean): readon
   ];
 }
 
+/** Half of the incidents hit a command of the monitor while it is in progress. */
 function randomPlan(rng: Rng, scenario: Scenario): readonly Planned[] {
   const time = (): Millis => FAULTS_FROM_MS + rng.below(FAULTS_UNTIL_MS - FAULTS_FROM_MS);
   const lines = (at: Millis, texts: readonly string[]) => texts.map((text): Planned => [at, parse(text)]);
-  const plan: Planned[] = [];
-  for (let left = rng.below(8); left > 0; left -= 1) {
-    const [at, [begins, ends]] = [time(), randomIncident(rng, scenario)];
+  const hasRestores = rng.once(2) || scenario.off.includes('consistent-backup');
+  const commands = monitorCommands(rng, scenario.config, hasRestores).flatMap((command) =>
+    lines(time(), [`request monitor ${command}`]),
+  );
+  const plan = [...commands];
+  for (let left = rng.below(9); left > 0; left -= 1) {
+    const at = commands.length > 0 && rng.once(2) ? rng.pick(commands)[0] + rng.below(40) : time();
+    const [begins, ends] = randomIncident(rng, scenario);
     plan.push(...lines(at, begins), ...lines(at + 1 + rng.below(rng.pick([50, 900])), ends));
   }
-  const hasRestores = rng.once(2) || scenario.off.includes('consistent-backup');
-  for (const command of monitorCommands(rng, scenario.config, hasRestores))
-    plan.push([time(), { type: 'request', node: 'monitor', command }]);
-  const jump: Choice = { type: 'clock', node: rng.pick(topologyOf(scenario.config).shards.flat()), jump: 300 };
-  return rng.once(6) ? [...plan, [time(), jump]] : plan;
+  const jump: Choice = { type: 'clock', node: rng.pick(scenario.servers), jump: rng.pick([-300, 300]) };
+  return rng.once(5) ? [...plan, [time(), jump]] : plan;
 }
 
-/** The usual faults name `leader`, which the store's plans do not accept. */
-function withShardLeaders(scenario: Scenario): Scenario {
-  const { shards } = topologyOf(scenario.config);
-  const plan = scenario.plan.map(([at, choice]): Planned => {
-    const leader = `${LEADER}:${shardName(at % shards.length)}`;
-    return [at, renameNodes(choice, (id) => (id === LEADER ? leader : id))];
-  });
-  return { ...scenario, plan };
+/** Brings back the servers that have crashed in the middle of a step. */
+function restarts({ servers }: Scenario): readonly Planned[] {
+  return [800, 1_500, 2_200, FAULTS_UNTIL_MS].flatMap((at) =>
+    servers.map((node): Planned => [at, { type: 'restart', node }]),
+  );
 }
 
 function mixedTest(seed: number, off: readonly RuleId[], fixed: Config = {}): RandomTest {
@@ -146,9 +169,14 @@ function mixedTest(seed: number, off: readonly RuleId[], fixed: Config = {}): Ra
   const network = rng.once(2) ? calm : roughNetwork(rng, 5, 0.01, 0.02);
   const nodes = { servers: topologyOf(config).servers, clients: someClients(rng) };
   const bare: Scenario = { protocol: 'store', ...nodes, config, off, seed, network, plan: [], disks: {} };
+  const tears = seed % 3 === 0 ? 400 : 0;
   const mix = { faults: FAULTS, every: rng.pick([300, 2_000]), until: FAULTS_UNTIL_MS, commands: [] };
-  const scenario = withShardLeaders(withFaults({ ...bare, plan: randomPlan(rng, bare) }, seed, mix));
-  return { scenario, until: END_MS, tears: seed % 3 === 0 ? 800 : 0, tearsUntil: FAULTS_UNTIL_MS };
+  const scenario = withFaults(
+    { ...bare, plan: [...randomPlan(rng, bare), ...(tears > 0 ? restarts(bare) : [])] },
+    seed,
+    mix,
+  );
+  return { scenario, until: END_MS, tears, tearsUntil: FAULTS_UNTIL_MS };
 }
 
 /** Settings with which every property is guaranteed. */
