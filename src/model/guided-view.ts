@@ -10,6 +10,8 @@ export interface Label {
   readonly text: string;
   /** An index into the palette. Give equal values the same colour, so that readers can follow a value from node to node. */
   readonly colour?: number;
+  /** A chunk's hash in hexadecimal. It gives the label that chunk's colour instead. */
+  readonly digest?: string;
 }
 
 export interface ShownValue extends Label {

@@ -1,5 +1,6 @@
 /** The content of a protocol's panels as data. These types say what is shown and where, but not how it is drawn. */
 import type { ChartsPanel } from './charts.ts';
+import type { ChunksPanel } from './chunks-panel.ts';
 import type { CopiesPanel } from './copies-panel.ts';
 import type { LockBar, LockLane, LockLine, LockMark, QueuePlace } from './lock-chart.ts';
 import type { LogRuler } from './log-ruler.ts';
@@ -32,6 +33,7 @@ export type Panel =
   | OutputPanel
   | RingPanel
   | CopiesPanel
+  | ChunksPanel
   | LockPanel
   | QueuesPanel
   | LogRulerPanel

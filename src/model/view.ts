@@ -107,6 +107,8 @@ export interface Cluster {
   readonly servers: readonly NodeId[];
   /** The servers in layers, starting next to the clients. They are then drawn in columns instead of a circle. */
   readonly columns?: readonly (readonly NodeId[])[];
+  /** With titles, the columns are drawn in frames: the first across the top, and the others below it like racks. */
+  readonly columnTitles?: readonly string[];
   /**
    * Whether the link between two nodes is drawn. `links` has the link faults that are not shown as a partition. By
    * default all links are drawn.

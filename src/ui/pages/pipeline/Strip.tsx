@@ -1,6 +1,7 @@
 /** One file as a row of chunks. A chunk's colour comes from its digest, and new chunks are taller. */
 import { memo, type PointerEvent } from 'react';
 import type { IndexedChunk } from '#chunking/pipeline.ts';
+import { chunkFill } from '#ui/shared/theme/chunk-colours.ts';
 import styles from './pipeline.module.css';
 
 /** Below this many chunks there is room for gaps between them. */
@@ -15,11 +16,6 @@ interface Props {
   readonly onPoint: (chunk: IndexedChunk | undefined) => void;
 }
 
-function colourOf(digest: string): string {
-  const hue = Math.round((parseInt(digest.slice(0, 3), 16) * 360) / 4_096);
-  return `oklch(${0.6 + 0.07 * (parseInt(digest[3]!, 16) % 3)} 0.125 ${hue})`;
-}
-
 function boxOf({ offset, bytes, isNew }: IndexedChunk, scale: number) {
   const [y, height] = isNew ? ['0', '100%'] : ['34%', '32%'];
   return { x: `${(100 * offset) / scale}%`, width: `${(100 * bytes) / scale}%`, y, height };
@@ -28,7 +24,7 @@ function boxOf({ offset, bytes, isNew }: IndexedChunk, scale: number) {
 const Boxes = memo(({ chunks, scale }: Pick<Props, 'chunks' | 'scale'>) => {
   const hasGaps = chunks.length < MAX_CHUNKS_WITH_GAPS;
   return chunks.map((chunk, at) => {
-    const colour = colourOf(chunk.digest);
+    const colour = chunkFill(chunk.digest);
     // A chunk that is narrower than a pixel is outlined in its own colour, so that a single new one is still visible.
     return hasGaps && chunk.bytes / scale > 0.004 ? (
       <rect key={at} {...boxOf(chunk, scale)} className={styles.wide} rx={3} fill={colour} />

@@ -22,6 +22,9 @@ export function momentName(
   if (kinds.includes('leads')) return leaderLabel(node);
   const notable = (['reply', 'decides'] as const).find((kind) => kinds.includes(kind));
   if (notable !== undefined) return names[notable](node);
+  if (type === 'request' && world.nodes[node]!.status === 'down') return names.crash(node);
+  if (type === 'request' && (world.nodes[node]!.state as { kind?: string } | null)?.kind === 'server')
+    return names.command(node);
   if (type === 'request' || type === 'fire') return names[type](node);
   return kinds.includes('send') ? names.sends(node) : names.receives(node);
 }

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { SIDES } from '#app/compare/pair.ts';
 import shell from './layout.module.css';
 import { shellStrings } from '#ui/root/strings/strings.ts';
+import { layoutCrowd } from '#ui/run/stage/geometry/crowd-layout.ts';
 import { labInteraction } from '#ui/run/stage/interaction/interaction.ts';
 import { Stage } from '#ui/run/stage/Stage.tsx';
 import { Timeline } from '#ui/run/timeline/Timeline.tsx';
@@ -33,7 +34,7 @@ export function DesktopPair({ comparison }: ComparisonProps) {
               {SIDES.map((side) => (
                 <RunFrame key={side} comparison={comparison} side={side}>
                   <div className={styles.stage}>
-                    <Stage interaction={labInteraction} />
+                    <Stage interaction={labInteraction} arrange={layoutCrowd} />
                     {side === active && <SelectionPopover onDetails={() => comparison.showDetails(side)} />}
                   </div>
                   <div className={styles.timeline}>

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { LETTERS, SIDES, type Side } from '#app/compare/pair.ts';
 import type { OpenPart } from '#ui/run/open-part.ts';
 import { InspectorSheet } from '#ui/run/panels/InspectorSheet.tsx';
+import { layoutCrowd } from '#ui/run/stage/geometry/crowd-layout.ts';
 import { labInteraction } from '#ui/run/stage/interaction/interaction.ts';
 import { Stage } from '#ui/run/stage/Stage.tsx';
 import { Timeline } from '#ui/run/timeline/Timeline.tsx';
@@ -31,7 +32,9 @@ export function PhonePair({ comparison, part }: ComparisonProps & Pick<OpenPart,
         </>
       ) : (
         <Pages comparison={comparison}>
-          <div className={styles.stage}>{part === 'stage' ? <Stage interaction={labInteraction} /> : <Timeline />}</div>
+          <div className={styles.stage}>
+            {part === 'stage' ? <Stage interaction={labInteraction} arrange={layoutCrowd} /> : <Timeline />}
+          </div>
           <InspectorSheet />
         </Pages>
       )}

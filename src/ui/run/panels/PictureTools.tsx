@@ -10,6 +10,7 @@ import type { Picture } from './tabs.ts';
 
 const WITH_LEGEND: ReadonlySet<Panel['type']> = new Set([
   'queues',
+  'chunks',
   'logs',
   'matrix',
   'ladder',

@@ -12,6 +12,7 @@ const Lanes = lazyPart(async () => (await import('./kinds/lanes/Lanes.tsx')).Lan
 const QuorumGrid = lazyPart(async () => (await import('./kinds/grid/QuorumGrid.tsx')).QuorumGrid);
 const RingView = lazyPart(async () => (await import('./kinds/ring/RingView.tsx')).RingView);
 const Copies = lazyPart(async () => (await import('./kinds/copies/Copies.tsx')).Copies);
+const Chunks = lazyPart(async () => (await import('./kinds/chunks/Chunks.tsx')).Chunks);
 const Locks = lazyPart(async () => (await import('./kinds/locks/Locks.tsx')).Locks);
 const Queues = lazyPart(async () => (await import('./kinds/queues/Queues.tsx')).Queues);
 const Ruler = lazyPart(async () => (await import('./kinds/ruler/Ruler.tsx')).Ruler);
@@ -80,6 +81,8 @@ function Kind({ panel, explained }: Omit<Props, 'titled'>) {
       return <Charts panel={panel} />;
     case 'copies':
       return <Copies panel={panel} />;
+    case 'chunks':
+      return <Chunks panel={panel} explained={explained} />;
     case 'ring':
       return <RingView panel={panel} explained={explained} />;
   }

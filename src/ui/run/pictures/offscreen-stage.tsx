@@ -6,6 +6,7 @@ import { Lab } from '#app/lab.ts';
 import type { LabState } from '#app/state.ts';
 import { MotionContext, useMotion } from '#ui/run/stage/motion.ts';
 import { Contents } from '#ui/run/stage/Contents.tsx';
+import { layoutCrowd } from '#ui/run/stage/geometry/crowd-layout.ts';
 import { useScene } from '#ui/run/stage/use-scene.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
@@ -52,7 +53,7 @@ function BareStage({ size }: { readonly size: Size }) {
   return (
     <MotionContext value={useMotion()}>
       <svg {...size}>
-        <Contents scene={useScene(size)!} selected={null} tabbable="" draft={null} />
+        <Contents scene={useScene(size, layoutCrowd)!} selected={null} tabbable="" draft={null} />
       </svg>
     </MotionContext>
   );

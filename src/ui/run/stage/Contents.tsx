@@ -20,6 +20,7 @@ import type { Scene } from './use-scene.ts';
 
 // These are loaded on demand, because the first frame has no partition and no drawing gesture.
 const Hulls = lazyPart(async () => (await import('./links/Hulls.tsx')).Hulls);
+const Frames = lazyPart(async () => (await import('./Frames.tsx')).Frames);
 const DraftUnder = lazyPart(async () => (await import('./interaction/Draft.tsx')).DraftUnder);
 
 export interface ContentsProps {
@@ -49,6 +50,11 @@ export function Contents({ scene, selected, tabbable, draft }: ContentsProps) {
           <path className={styles.hatch} d="M0 0V6" />
         </pattern>
       </defs>
+      {layout.frames && (
+        <LazyPart>
+          <Frames frames={layout.frames} />
+        </LazyPart>
+      )}
       {groups.length > 1 && (
         <LazyPart>
           <Hulls groups={groups} layout={layout} />

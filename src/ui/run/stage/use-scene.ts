@@ -36,24 +36,25 @@ export function useScene(size: Size | null, arrange = layoutStage): Scene | null
   const { scenario } = branch;
   const { world } = moment;
   const { servers, columns, drawsLink } = clusterOf(branch);
+  const view = useView();
+  const titles = view.cluster?.(branch.checkStates.at(-1)!.observed).columnTitles;
   const layout = useMemo(
-    () => (size === null ? null : arrange(size, servers, scenario.clients, columns)),
-    [size, servers, columns, scenario, arrange],
+    () => (size === null ? null : arrange(size, servers, scenario.clients, columns, titles)),
+    [size, servers, columns, titles, scenario, arrange],
   );
   const groups = useMemo(() => groupsOf(servers, (a, b) => isCut(world.links, a, b)), [servers, world.links]);
   const flights = useMemo(() => flightsAt(branch, cursor), [branch, cursor]);
   const touched = inTouch(flights, scenario.clients);
-  const view = useView();
   const standalone = servers.filter((id) => lookOfNode(view, world.nodes[id]!, id).standalone === true).join();
   const pairs = useMemo(() => {
     const alone = standalone.split(',');
     const isDrawn = (a: string, b: string) =>
       drawsLink?.(a, b, groups.length > 1 ? {} : world.links) ?? !(alone.includes(a) || alone.includes(b));
     const permanent = scenario.clients.flatMap((client) =>
-      (columns?.[0] ?? alone).map((server) => `${client} ${server}`),
+      (titles ? [] : (columns?.[0] ?? alone)).map((server) => `${client} ${server}`),
     );
     return drawnPairs(servers, scenario.clients, world.links, new Set([...touched.split(','), ...permanent]), isDrawn);
-  }, [servers, columns, drawsLink, groups, scenario, world.links, touched, standalone]);
+  }, [servers, columns, titles, drawsLink, groups, scenario, world.links, touched, standalone]);
   if (layout === null) return null;
   return {
     moment,

@@ -20,6 +20,7 @@ export const en = {
     leads: (node: string) => `${node} elected`,
     decides: (node: string) => `${node} decides`,
     request: (node: string) => `${node} requests`,
+    command: (node: string) => `Command to ${node}`,
     reply: (node: string) => `Reply to ${node}`,
     crash: (node: string) => `${node} crashes`,
     restart: (node: string) => `${node} starts`,

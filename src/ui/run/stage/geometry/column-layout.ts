@@ -80,7 +80,7 @@ export function layoutColumns(
   };
 }
 
-function slotAt({ x, y, halfWidth, halfHeight }: Place, side: Side, { width, height }: Size): Slot {
+export function slotAt({ x, y, halfWidth, halfHeight }: Place, side: Side, { width, height }: Size): Slot {
   const left = side === 'right' ? x + halfWidth + 7 : x - width / 2;
   const top = side === 'right' ? y - height / 2 : side === 'below' ? y + halfHeight + 4 : y - halfHeight - 4 - height;
   return { side, left, top, right: left + width, bottom: top + height };

@@ -1,7 +1,12 @@
 import type { NodeId } from '#model/protocol.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
 import type { Slot } from './free-space.ts';
+import type { Box } from './labels.ts';
 import type { Place, Point } from './lane.ts';
+
+export interface GroupFrame extends Box {
+  readonly title: string;
+}
 
 /** Where everything on the stage is. All layouts produce this. */
 export interface Layout extends Size {
@@ -19,4 +24,5 @@ export interface Layout extends Size {
   readonly clientWidth: number;
   /** The places for the nodes' labels, if the layout reserves them. */
   readonly slots?: ReadonlyMap<NodeId, Slot>;
+  readonly frames?: readonly GroupFrame[];
 }

@@ -22,13 +22,14 @@ const ROW = 58;
 const LEGEND = 48;
 const CLIENT = { halfWidth: 42, halfHeight: 16 } as const;
 
-const COLUMN_SIZES = { radius: 36, slot: { width: 130, height: 28 }, top: MARGIN.compactTop } as const;
+export const COLUMN_SIZES = { radius: 36, slot: { width: 130, height: 28 }, top: MARGIN.compactTop } as const;
 
 export function layoutStage(
   size: Size,
   servers: readonly NodeId[],
   clients: readonly NodeId[],
   columns?: Cluster['columns'],
+  _titles?: Cluster['columnTitles'],
 ): Layout {
   return columns ? layoutColumns(size, clients, columns, COLUMN_SIZES) : layoutCircle(size, servers, clients);
 }

@@ -3,6 +3,7 @@ import { createContext, use, useCallback, useMemo, useRef, type ReactNode } from
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { lookOfMessage, lookOfNode } from '#ui/run/looks.ts';
+import { Frames } from '#ui/run/stage/Frames.tsx';
 import { bodyOf, outlineOf } from '#ui/run/stage/geometry/free-space.ts';
 import { DraftUnder } from '#ui/run/stage/interaction/Draft.tsx';
 import { interaction } from '#ui/run/stage/interaction/interaction.ts';
@@ -58,13 +59,14 @@ function useCast(): Cast {
   const view = useView();
   const { branch, cursor } = useLabState(({ branch, cursor }) => ({ branch, cursor }));
   const { servers, columns } = clusterOf(branch);
+  const titles = view.cluster?.(branch.checkStates.at(-1)!.observed).columnTitles;
   const { clients } = branch.scenario;
   const looks = servers.map((id) => lookOfNode(view, branch.moments[cursor]!.world.nodes[id]!, id));
   const resource = servers[looks.findIndex(({ store }) => store === true)] ?? null;
   const standalone = looks.some((look) => look.standalone === true && look.store !== true);
   return useMemo(
-    () => ({ servers: servers.filter((id) => id !== resource), clients, resource, standalone, columns }),
-    [servers, clients, resource, standalone, columns],
+    () => ({ servers: servers.filter((id) => id !== resource), clients, resource, standalone, columns, titles }),
+    [servers, clients, resource, standalone, columns, titles],
   );
 }
 
@@ -98,6 +100,7 @@ function Drawing({ scene, selected, tabbable, draft }: ContentsProps) {
   const focus = { selected, tabbable };
   return (
     <g className={styles.drawing}>
+      {layout.frames && <Frames frames={layout.frames} />}
       <Hulls groups={groups} layout={layout} />
       <Links pairs={pairs} layout={layout} links={world.links} symbols={symbols} strings={names} {...focus} />
       {draft !== null && <DraftUnder draft={draft} layout={layout} />}

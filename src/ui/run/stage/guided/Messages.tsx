@@ -18,6 +18,7 @@ import { useMoving, useReducedMotion } from '#ui/run/stage/motion.ts';
 import stage from '#ui/run/stage/stage.module.css';
 import { stageStrings } from '#ui/run/stage/strings/strings.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
+import { chunkStroke } from '#ui/shared/theme/chunk-colours.ts';
 import { paletteColour } from '#ui/shared/theme/epochs.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './guided.module.css';
@@ -144,7 +145,8 @@ function pillsOf(
     const text = isShown ? (held ? strings.delayed(words) : words) : null;
     const size = { width: textWidth(text ?? '', FONT_SIZE) + 16, height: HEIGHT };
     const lane = laneOf(layout, packet.from, packet.to);
-    const [colour, hasValue] = [paletteColour(label?.colour), label?.colour !== undefined];
+    const colour = label?.digest === undefined ? paletteColour(label?.colour) : chunkStroke(label.digest);
+    const hasValue = (label?.colour ?? label?.digest) !== undefined;
     const order = text === null ? 4 : lost !== null ? 3 : held ? 0 : hasValue ? 1 : 2;
     return { key: keyOfFlight(flight), flight, lane, text, colour, size, order };
   });

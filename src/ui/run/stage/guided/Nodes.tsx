@@ -6,6 +6,7 @@ import { keyOf } from '#ui/run/stage/interaction/stops.ts';
 import { hasNotStarted } from '#ui/run/stage/names.ts';
 import { Arc } from '#ui/run/stage/nodes/Arc.tsx';
 import stage from '#ui/run/stage/stage.module.css';
+import { chunkFill, chunkStroke } from '#ui/shared/theme/chunk-colours.ts';
 import { paletteColour } from '#ui/shared/theme/epochs.ts';
 import { ICON_WIDTH, type Chip } from './chips.ts';
 import type { Figure } from './figures.ts';
@@ -128,11 +129,12 @@ export function Values({ figure, name }: Pick<Props, 'figure' | 'name'>) {
 }
 
 function ValueChip({ chip }: { readonly chip: Chip }) {
-  const { left, right, top, bottom, text, state, colour, icon, fontSize } = chip;
+  const { left, right, top, bottom, text, state, colour, digest, icon, fontSize } = chip;
   const Icon = icon === undefined ? null : ICONS[icon];
   const y = (top + bottom) / 2;
+  const color = digest === undefined ? paletteColour(colour) : (state === 'settled' ? chunkFill : chunkStroke)(digest);
   return (
-    <g data-state={state} style={{ color: paletteColour(colour) }}>
+    <g data-state={state} data-chunk={digest} style={{ color }}>
       <rect x={left} y={top} width={right - left} height={bottom - top} rx={6} />
       {Icon && <Icon x={left + 5} y={y - 6.5} size={13} strokeWidth={2.6} aria-hidden />}
       <text x={(left + right + (Icon ? ICON_WIDTH : 0)) / 2} y={y} fontSize={fontSize}>

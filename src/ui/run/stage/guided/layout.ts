@@ -8,6 +8,7 @@ import { layoutColumns } from '#ui/run/stage/geometry/column-layout.ts';
 import { bodyOf, IN_THE_WAY, slotBeside, type Slot } from '#ui/run/stage/geometry/free-space.ts';
 import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
 import type { Layout } from '#ui/run/stage/geometry/layout.ts';
+import { layoutRacks } from '#ui/run/stage/geometry/rack-layout.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
 
 export const FONT_SIZE = 14;
@@ -24,6 +25,7 @@ export interface Cast {
   /** The servers do not talk to each other, so they face the clients instead of forming a ring. */
   readonly standalone: boolean;
   readonly columns?: Cluster['columns'];
+  readonly titles?: Cluster['columnTitles'];
 }
 
 export interface GuidedLayout extends Layout {
@@ -79,7 +81,7 @@ const FOR_AUDIENCE = {
 
 export function layoutGuided(size: Size, cast: Cast, forAudience: boolean): GuidedLayout {
   const { max, steps } = forAudience ? FOR_AUDIENCE : FOR_READER;
-  if (cast.columns) return inColumns(size, cast.clients, cast.columns, max / 10);
+  if (cast.columns) return inColumns(size, cast, cast.columns, max / 10);
   let last: Arrangement | undefined;
   for (const [density, min, limit] of steps)
     for (let tenths = density === ROOMY ? max : min + 2; tenths >= min; tenths--) {
@@ -99,18 +101,29 @@ export function layoutGuided(size: Size, cast: Cast, forAudience: boolean): Guid
 
 /** The room that three layers of up to three nodes need at scale 1. */
 const COLUMNS_ROOM = { width: 620, height: 260 } as const;
+/** On a phone, a button that swaps the pictures covers this much of the top. */
+const CORNER_BUTTON = 32;
+const RACKS_ROOM = { width: 760, height: 400 } as const;
 
 function inColumns(
   size: Size,
-  clients: readonly NodeId[],
+  { clients, titles }: Cast,
   columns: NonNullable<Cluster['columns']>,
   maxScale: number,
 ): GuidedLayout {
-  const fitting = Math.min(size.width / COLUMNS_ROOM.width, size.height / COLUMNS_ROOM.height);
+  const needed = titles ? RACKS_ROOM : COLUMNS_ROOM;
+  const fitting = Math.min(size.width / needed.width, size.height / needed.height);
   const scale = Math.max(1, Math.min(maxScale, Math.floor(10 * fitting) / 10));
   const room = { width: Math.floor(size.width / scale), height: Math.floor(size.height / scale) };
   const sizes = { radius: MEDIUM.radius, slot: { width: MEDIUM.slotWidth, height: 2 * ROW }, top: EDGE };
-  return { ...layoutColumns(room, clients, columns, sizes), scale, minFontSize: 11, compact: true };
+  const layout = titles
+    ? layoutRacks(room, clients, columns, titles, {
+        ...sizes,
+        radius: TIGHT.radius + 4,
+        top: room.width < 500 ? CORNER_BUTTON : EDGE,
+      })
+    : layoutColumns(room, clients, columns, sizes);
+  return { ...layout, scale, minFontSize: 11, compact: true };
 }
 
 interface Arrangement {

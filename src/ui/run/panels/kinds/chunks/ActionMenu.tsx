@@ -1,0 +1,48 @@
+/** A menu of the actions that a plugin offers for a part of its picture. */
+import { Menu } from '@base-ui/react/menu';
+import type { ReactNode } from 'react';
+import { guideOf } from '#app/guide/guide-status.ts';
+import type { Lab } from '#app/lab.ts';
+import { refusalOf } from '#app/state.ts';
+import type { PanelAction } from '#model/chunks-panel.ts';
+import { explainRefusal } from '#model/strings/strings.ts';
+import { FaultDropdown } from '#ui/run/faults/FaultDropdown.tsx';
+import styles from '#ui/run/faults/faults.module.css';
+import { useLab } from '#ui/shared/use-lab.ts';
+
+interface Props {
+  readonly className: string | undefined;
+  readonly actions: readonly PanelAction[];
+  readonly children: ReactNode;
+}
+
+export function ActionMenu({ className, actions, children }: Props) {
+  return (
+    <FaultDropdown className={className} label={children} chevron>
+      {actions.map((action) => (
+        <Item key={action.label} action={action} />
+      ))}
+    </FaultDropdown>
+  );
+}
+
+function Item({ action }: { readonly action: PanelAction }) {
+  const lab = useLab();
+  const state = lab.store.getState();
+  const refused = refusalOf(state, action.choices[0]!);
+  return (
+    <Menu.Item className={styles.item} disabled={refused !== null} onClick={() => void perform(lab, action)}>
+      <span className={styles.label}>
+        {action.label}
+        {refused !== null && <span className={styles.refused}>{explainRefusal(refused, state.language)}</span>}
+      </span>
+    </Menu.Item>
+  );
+}
+
+/** The effects of an action take time, so the run plays afterwards, unless a guide is in control of it. */
+async function perform(lab: Lab, { choices }: PanelAction): Promise<void> {
+  // The choices are queued together, so that no time passes between them.
+  const applied = await Promise.all(choices.map((choice) => lab.choose(choice)));
+  if (applied.every(Boolean) && guideOf(lab).getState() === null) lab.play();
+}

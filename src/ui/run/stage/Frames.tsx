@@ -1,0 +1,18 @@
+/** The outlines and titles of named groups of servers, such as racks. */
+import type { GroupFrame } from './geometry/layout-type.ts';
+import styles from './Frames.module.css';
+
+export function Frames({ frames }: { readonly frames: readonly GroupFrame[] }) {
+  return (
+    <g className={styles.frames} aria-hidden>
+      {frames.map(({ left, top, right, bottom, title }) => (
+        <g key={title} transform={`translate(${left} ${top})`}>
+          <rect width={right - left} height={bottom - top} rx={10} />
+          <text x={right - left - 8} y={10}>
+            {title}
+          </text>
+        </g>
+      ))}
+    </g>
+  );
+}
