@@ -4,10 +4,13 @@ import { pluginWithDefaults } from '#protocols/kit/plugin.ts';
 import { raftGroupStrings } from '#protocols/raft/strings/group.ts';
 import { fileStore } from './file-store.ts';
 import type { Durable, Message, State } from './node/state.ts';
+import { FILE_STORE_SCENARIOS } from './scenarios/scenarios.ts';
 import { fileStoreStrings } from './strings/strings.ts';
 import { fileCommands } from './text/commands.ts';
 import { FILE_STORE_CHECKS } from './verify/checks.ts';
 import type { Observed } from './verify/observer.ts';
+import { reportNode } from './view/nodes.ts';
+import { fileStoreView } from './view/view.ts';
 
 const strings = inEachLanguage((language) => {
   const { ignored: _ignored, measurements: _measurements, ...own } = fileStoreStrings[language];
@@ -21,7 +24,6 @@ const strings = inEachLanguage((language) => {
     properties: { ...properties, ...own.properties },
     settings: { ...settings, ...own.settings },
     values: { ...values, ...own.values },
-    scenarios: {},
   };
 });
 
@@ -30,5 +32,10 @@ export default pluginWithDefaults<State, Message, Durable, Observed>({
   protocol: fileStore,
   strings,
   commands: fileCommands,
-  scenarios: [],
+  scenarios: FILE_STORE_SCENARIOS,
+  views: inEachLanguage(fileStoreView),
+  report: reportNode,
+  guidedView: async () => (await import('./view/guided.ts')).fileStoreGuidedView,
+  guides: async () => (await import('./scenarios/guides.ts')).fileStoreGuides,
+  glossary: async () => (await import('./strings/glossary.ts')).fileStoreGlossary,
 });

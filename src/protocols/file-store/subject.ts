@@ -1,4 +1,9 @@
 import type { SubjectDescription } from '#model/subject.ts';
 import { fileStoreSubjectStrings } from './strings/subject.ts';
 
-export const subject: SubjectDescription = { strings: fileStoreSubjectStrings };
+export const subject: SubjectDescription = {
+  strings: fileStoreSubjectStrings,
+  groups: { failures: ['erasure-coding', 'repair-traffic'], bugs: ['md5-collision'] },
+  guarantees: ['erasure-coding', 'rack-failure', 'silent-corruption', 'leader-crash'],
+  limits: ['erasure-coding', 'md5-collision'],
+};

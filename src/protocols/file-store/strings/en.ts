@@ -6,6 +6,7 @@ import type { ValueOf } from '#protocols/kit/strings/protocol-strings.ts';
 import { titledTexts } from '#protocols/kit/strings/texts.ts';
 import { ignoredEnglish, notesEnglish } from './en-notes.ts';
 import { conditionsEnglish, failuresEnglish, propertiesEnglish, rulesEnglish } from './en-properties.ts';
+import { englishScenarios } from './en-scenarios.ts';
 
 const settings = titledTexts<(typeof OWN_SETTINGS)[number]['key']>({
   redundancy: `Redundancy
@@ -56,6 +57,7 @@ export const fileStoreEnglish = {
   failures: failuresEnglish,
   conditions: conditionsEnglish,
   notes: notesEnglish,
+  scenarios: englishScenarios,
   settings: { ...settings, retryAfter, giveUpAfter },
   values: {
     'rs-6-3': 'erasure coding 6+3',

@@ -2,6 +2,20 @@ import { defineStrings } from '#model/language.ts';
 
 export const fileStoreSubjectStrings = defineStrings('fileStoreSubject', {
   title: 'File store',
-  question: 'How do files survive when the servers that hold them are destroyed?',
-  aliases: ['distributed file system', 'erasure coding', 'deduplication'],
+  question: 'How does a file survive the loss of several servers?',
+  aliases: [
+    'distributed file system',
+    'object storage',
+    'HDFS',
+    'Ceph',
+    'chunks',
+    'deduplication',
+    'erasure coding',
+    'Reed-Solomon',
+    'rack awareness',
+    'garbage collection',
+    'checksums',
+    'bit rot',
+    'scrubbing',
+  ],
 });
