@@ -87,6 +87,13 @@ describe('uploads', () => {
   });
 });
 
+test('a deletion that arrives again after a later upload has no effect', () => {
+  const commands = ['delete a', 'upload a text tea'].map((command) => `400ms request c1 ${command}`).join('\n');
+  const plan = `${commands}\n405ms delay c1>m1#1 600ms\n1100ms request c1 read a`;
+  const run = runFiles(1_300, plan, { config: { ...COPIES, metadataServers: 1 } });
+  expect([run.results, run.notes('file-deleted').length]).toEqual([['ok', 'ok', 'tea'], 1]);
+});
+
 describe('garbage collection', () => {
   test('deleting a file frees only the chunks that no other file uses', () => {
     const plan = `${UPLOAD}\n400ms request c1 upload v2 sample 1 insert 100\n400ms request c1 delete v1`;

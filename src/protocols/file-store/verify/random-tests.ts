@@ -7,6 +7,7 @@ import type { Millis, NodeId } from '#model/protocol.ts';
 import type { RandomTests } from '#model/random-test.ts';
 import { parse } from '#model/text.ts';
 import { DEFAULT_NETWORK, type Planned, type Scenario } from '#model/trace.ts';
+import { linkId } from '#model/world.ts';
 import { layoutOf, serversFor, type Layout } from '#protocols/file-store/node/settings.ts';
 import { FAULT_NAMES, withFaults } from '#protocols/kit/verify/faults.ts';
 import { roughNetwork, someClients } from '#protocols/kit/verify/random-tests.ts';
@@ -53,7 +54,11 @@ function randomCommand(rng: Rng): string {
 }
 
 /** The lines that start a storage fault, and those that end it. */
-type StorageFault = (server: NodeId, rack: readonly NodeId[]) => readonly (readonly string[])[];
+type StorageFault = (
+  server: NodeId,
+  rack: readonly NodeId[],
+  clientLinks: readonly string[],
+) => readonly (readonly string[])[];
 
 const each = (servers: readonly NodeId[], line: string): readonly string[] =>
   servers.map((id) => line.replace('*', id));
@@ -69,17 +74,21 @@ const STORAGE_FAULTS: readonly StorageFault[] = [
   (server, rack) => [[`request ${server} destroy-rack`], each(rack, 'restart *')],
   (_server, rack) => [each(rack, 'crash * lose 3'), each(rack, 'restart *')],
   () => [['request leader collect']],
+  // A client's old requests then arrive after its newer ones.
+  (_server, _rack, links) => [each(links, 'slow * 1-1500ms'), each(links, 'slow * off')],
 ];
 
 const linesAt = (at: Millis, lines: readonly string[]): readonly Planned[] => lines.map((line) => [at, parse(line)]);
 
-function storageFaults(rng: Rng, layout: Layout, until: Millis): readonly Planned[] {
+function storageFaults(rng: Rng, layout: Layout, clients: readonly NodeId[], until: Millis): readonly Planned[] {
   const kinds = STORAGE_FAULTS.filter(() => rng.once(2));
   const every = rng.pick([300, 1_000, 2_500]);
   const plan: Planned[] = [];
   for (let at = 500 + rng.below(every); at < until && kinds.length > 0; at += 1 + rng.below(2 * every)) {
     const server = rng.pick(layout.chunkServers);
-    const [begins = [], ends = []] = rng.pick(kinds)(server, layout.rackServers[layout.rackOf[server]!]!);
+    const client = rng.pick(clients);
+    const links = [server, ...layout.metadataNodes].map((to) => linkId(client, to));
+    const [begins = [], ends = []] = rng.pick(kinds)(server, layout.rackServers[layout.rackOf[server]!]!, links);
     plan.push(...linesAt(at, begins), ...linesAt(Math.min(until, at + 30 + rng.below(2_500)), ends));
   }
   return plan;
@@ -94,7 +103,7 @@ export const fileStoreTests: RandomTests = (seed, off) => {
   const faultEvery = rng.pick([150, 400, 1_000]);
   const calmAt = stormMs + 4 * faultEvery + 1;
   const until = calmAt + 1_500 + repairLimit(layout) + 2 * layout.collectInterval + (rng.once(4) ? 5_000 : 0);
-  const plan = [...storageFaults(rng, layout, stormMs)];
+  const plan = [...storageFaults(rng, layout, clients, stormMs)];
   for (let at = 200; at < until; at += 1 + rng.below(at < stormMs ? 400 : 2_000))
     plan.push(...linesAt(at, [`request ${rng.pick(clients)} ${randomCommand(rng)}`]));
   if (rng.once(3)) {
