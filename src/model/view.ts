@@ -5,6 +5,8 @@
  */
 import type { Field, LaneMark, LogCell, MatrixCell, Panel, RingArc, RingKey, Span, Tone } from './panels.ts';
 import type { Fact, NodeId } from './protocol.ts';
+import type { SystemView } from './system-view.ts';
+import type { Scenario } from './trace.ts';
 import type { Moment, NodeRecord, World } from './world.ts';
 
 export interface Vote {
@@ -138,6 +140,8 @@ export interface View<S = unknown, M = unknown, D = unknown, G = unknown> {
   readonly main?: MainPicture;
   /** By default, all servers of the scenario are drawn. */
   cluster?(observed: G): Cluster;
+  /** Draws the nodes as a system of layers. Rates are measured since `earlier`, which may be the same world. */
+  system?(scenario: Scenario, world: World<S, M, D>, earlier: World<S, M, D>): SystemView;
   /** Replaces the lab's default description of a choice, or returns null to keep it. */
   event?(moment: Moment<S, M, D>, was: World<S, M, D>): EventText | null;
   readonly legend: readonly LegendEntry[];

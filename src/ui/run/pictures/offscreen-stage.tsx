@@ -7,6 +7,7 @@ import type { LabState } from '#app/state.ts';
 import { MotionContext, useMotion } from '#ui/run/stage/motion.ts';
 import { Contents } from '#ui/run/stage/Contents.tsx';
 import { layoutCrowd } from '#ui/run/stage/geometry/crowd-layout.ts';
+import { useSystemDrawing } from '#ui/run/stage/system/SystemStage.tsx';
 import { useScene } from '#ui/run/stage/use-scene.ts';
 import { LabContext } from '#ui/shared/use-lab.ts';
 import type { Size } from '#ui/shared/drawing/size.ts';
@@ -50,10 +51,11 @@ export class OffscreenStage {
 }
 
 function BareStage({ size }: { readonly size: Size }) {
+  const { arrange = layoutCrowd, Drawing = Contents } = useSystemDrawing();
   return (
     <MotionContext value={useMotion()}>
       <svg {...size}>
-        <Contents scene={useScene(size, layoutCrowd)!} selected={null} tabbable="" draft={null} />
+        <Drawing scene={useScene(size, arrange)!} selected={null} tabbable="" draft={null} />
       </svg>
     </MotionContext>
   );

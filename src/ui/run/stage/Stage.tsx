@@ -18,7 +18,7 @@ import type { FaultTarget } from '#ui/run/faults/target.ts';
 import { Deferred } from '#ui/shared/loading/deferred.tsx';
 import type { WordTips } from '#ui/shared/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
-import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';
 import type { layoutStage } from './geometry/layout.ts';
 import { MotionContext, useMotion } from './motion.ts';
 import { Overlay } from './Overlay.tsx';
@@ -34,6 +34,8 @@ import { stageStrings } from './strings/strings.ts';
 const MessageActions = lazyPart(async () => (await import('./messages/MessageActions.tsx')).MessageActions);
 
 const DraftOver = lazyPart(async () => (await import('./interaction/Draft.tsx')).DraftOver);
+
+const SystemStage = lazyPart(async () => (await import('./system/SystemStage.tsx')).SystemStage);
 
 const CLUSTER: FaultTarget = { type: 'cluster' };
 
@@ -65,11 +67,22 @@ interface StageProps {
   readonly interaction?: Interaction;
   /** Overrides the default layout. */
   readonly arrange?: typeof layoutStage;
-  /** Draws the scene instead of `Contents`. The hint and the legend are then left out. */
+  /** Draws the scene instead of `Contents`. */
   readonly Drawing?: ComponentType<ContentsProps> | undefined;
+  /** Leaves out the hint and the legend. */
+  readonly isBare?: boolean | undefined;
 }
 
-export function Stage({ interaction = NONE, arrange, Drawing }: StageProps) {
+export function Stage(props: StageProps) {
+  if (useView().system === undefined || props.Drawing !== undefined) return <Frame {...props} />;
+  return (
+    <LazyPart>
+      <SystemStage>{(own) => <Frame {...props} {...own} />}</SystemStage>
+    </LazyPart>
+  );
+}
+
+function Frame({ interaction = NONE, arrange, Drawing, isBare }: StageProps) {
   const frame = useRef<HTMLDivElement>(null);
   const scene = useScene(useSize(frame), arrange);
   const motion = useMotion();
@@ -77,19 +90,19 @@ export function Stage({ interaction = NONE, arrange, Drawing }: StageProps) {
     <div ref={frame} className={styles.frame} data-facts>
       {scene !== null && (
         <MotionContext value={motion}>
-          <Picture scene={scene} interaction={interaction} Drawing={Drawing} />
+          <Picture scene={scene} interaction={interaction} Drawing={Drawing} isBare={isBare} />
         </MotionContext>
       )}
     </div>
   );
 }
 
-interface PictureProps extends Pick<StageProps, 'Drawing'> {
+interface PictureProps extends Pick<StageProps, 'Drawing' | 'isBare'> {
   readonly scene: Scene;
   readonly interaction: Interaction;
 }
 
-function Picture({ scene, interaction, Drawing = Contents }: PictureProps) {
+function Picture({ scene, interaction, Drawing = Contents, isBare }: PictureProps) {
   const lab = useLab();
   const svg = useRef<SVGSVGElement>(null);
   const strings = useStrings(stageStrings);
@@ -130,7 +143,7 @@ function Picture({ scene, interaction, Drawing = Contents }: PictureProps) {
         </svg>
       </Pressed>
       {interaction.Tips && <interaction.Tips area={svg} focusable="[data-key]" />}
-      {Drawing === Contents && <Overlay scene={scene} drawing={draft !== null} heals={!interaction.framed} />}
+      {!isBare && <Overlay scene={scene} drawing={draft !== null} heals={!interaction.framed} />}
       <Deferred fallback={null}>{!interaction.framed && <MessageActions scene={scene} />}</Deferred>
     </>
   );

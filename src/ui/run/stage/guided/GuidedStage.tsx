@@ -14,6 +14,9 @@ import { serverName, stateName } from '#ui/run/stage/names.ts';
 import type { ContentsProps } from '#ui/run/stage/Contents.tsx';
 import { Stage } from '#ui/run/stage/Stage.tsx';
 import { stageStrings } from '#ui/run/stage/strings/strings.ts';
+import { layoutLargeSystem } from '#ui/run/stage/system/layout.ts';
+import { SystemScene } from '#ui/run/stage/system/SystemStage.tsx';
+import { useSystemShape } from '#ui/run/stage/system/use-system.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import { useLabState, useProtocolStrings, useStrings, useView } from '#ui/shared/use-lab.ts';
 import { figureOf } from './figures.ts';
@@ -38,7 +41,11 @@ export function GuidedStage({ cover }: { readonly cover?: (layout: GuidedLayout)
   const size = useSize(frame);
   const cast = useCast();
   const presenting = useLabState((state) => state.presenting);
-  const layout = useMemo(() => size && layoutGuided(size, cast, presenting), [size, cast, presenting]);
+  const system = useSystemShape();
+  const layout = useMemo(
+    () => size && (system ? layoutLargeSystem(size, system, presenting) : layoutGuided(size, cast, presenting)),
+    [size, system, cast, presenting],
+  );
   const arrange = useCallback(() => layout!, [layout]);
   const { nodes, element } = (layout && cover?.(layout)) ?? NOTHING;
   return (
@@ -46,7 +53,7 @@ export function GuidedStage({ cover }: { readonly cover?: (layout: GuidedLayout)
       {layout !== null && (
         <div className={styles.scaled} style={{ width: layout.width, height: layout.height, scale: layout.scale }}>
           <CoveredNodes value={nodes}>
-            <Stage interaction={interaction} arrange={arrange} Drawing={Drawing} />
+            <Stage interaction={interaction} arrange={arrange} Drawing={system ? GuidedSystem : Drawing} isBare />
           </CoveredNodes>
           {element}
         </div>
@@ -67,6 +74,17 @@ function useCast(): Cast {
   return useMemo(
     () => ({ servers: servers.filter((id) => id !== resource), clients, resource, standalone, columns, titles }),
     [servers, clients, resource, standalone, columns, titles],
+  );
+}
+
+function GuidedSystem(props: ContentsProps) {
+  const { scene, selected, tabbable } = props;
+  const { flights, layout } = scene;
+  const [view, guided] = [useView(), useGuidedView()];
+  return (
+    <SystemScene {...props}>
+      {(obstacles) => <GuidedMessages {...{ flights, layout, view, guided, obstacles, selected, tabbable }} />}
+    </SystemScene>
   );
 }
 

@@ -1,0 +1,121 @@
+/** A system's nodes: a card for each part in front of the shards, and a circle for each copy of a shard. */
+import type { ReactNode } from 'react';
+import type { NodeId } from '#model/protocol.ts';
+import type { ShardCopy, SystemCard, SystemNode, SystemView } from '#model/system-view.ts';
+import type { Place } from '#ui/run/stage/geometry/lane.ts';
+import { Cross, Crown, PauseBars, Scissors } from '#ui/run/stage/glyphs.tsx';
+import { keyOf } from '#ui/run/stage/interaction/stops.ts';
+import stage from '#ui/run/stage/stage.module.css';
+import type { SystemLayout } from './layout.ts';
+import { FittedText, QueueBlocks } from './parts.tsx';
+import styles from './system.module.css';
+
+interface Props {
+  readonly system: SystemView;
+  readonly layout: SystemLayout;
+  /** The nodes that a partition separates from the largest group. */
+  readonly cutOff: readonly NodeId[];
+  /** The keys of the selected node and of the tab stop. */
+  readonly selected: string | null;
+  readonly tabbable: string;
+}
+
+const LINE = 14;
+
+export function SystemNodes({ system, layout: { places, rows }, cutOff, selected, tabbable }: Props) {
+  const { clients, balancer, routers, cache, monitor, shards } = system;
+  const draw = ({ id, status, description }: SystemNode, look: string, contents: ReactNode) => {
+    const { x, y, halfWidth, halfHeight, shape } = places[id]!;
+    const key = keyOf({ type: 'node', node: id });
+    const [inset, size] = [shape === 'box' ? 2 : 0.26 * halfWidth, halfHeight < 14 ? 5 : 7];
+    const corner = { x: halfWidth - inset, y: inset - halfHeight, size };
+    return (
+      <g
+        key={id}
+        className={styles.node}
+        transform={`translate(${x} ${y})`}
+        data-key={key}
+        data-values={id}
+        data-status={status}
+        data-look={look}
+        role="button"
+        tabIndex={tabbable === key ? 0 : -1}
+        aria-label={description}
+        aria-pressed={selected === key}
+        aria-haspopup="menu"
+      >
+        <title>{description}</title>
+        {contents}
+        {status === 'down' && <Cross {...corner} />}
+        {status === 'paused' && <PauseBars {...corner} />}
+        {cutOff.includes(id) && <Scissors {...corner} x={-corner.x} />}
+      </g>
+    );
+  };
+  const hasCrowns = rows[0]!.bottom - rows[0]!.top >= 46;
+  return (
+    <>
+      {[...clients, balancer, ...routers, ...(cache === null ? [] : [cache]), monitor].map((card) =>
+        draw(card, card.mood, <Card card={card} place={places[card.id]!} />),
+      )}
+      {shards.flatMap(({ copies, isSpare }) =>
+        copies.map((copy) =>
+          draw(
+            copy,
+            isSpare ? 'spare' : copy.tone,
+            <Copy copy={copy} radius={places[copy.id]!.halfWidth} isCrowned={hasCrowns && !isSpare} />,
+          ),
+        ),
+      )}
+    </>
+  );
+}
+
+function Card({ card, place: { halfWidth, halfHeight } }: { readonly card: SystemCard; readonly place: Place }) {
+  const box = (margin: number) => ({
+    x: -halfWidth - margin,
+    y: -halfHeight - margin,
+    width: 2 * (halfWidth + margin),
+    height: 2 * (halfHeight + margin),
+    rx: 8 + margin,
+  });
+  const width = 2 * halfWidth - 8;
+  const room = width < 30 ? 0 : Math.max(0, Math.floor((2 * halfHeight - 4) / LINE) - 1);
+  const lines = card.lines.slice(0, room);
+  const hasQueue = card.waiting > 0 && lines.length < room;
+  const top = (-(lines.length + (hasQueue ? 1 : 0)) * LINE) / 2;
+  return (
+    <>
+      <rect className={styles.body} {...box(0)} />
+      <rect className={stage.halo} {...box(3)} />
+      <FittedText className={styles.name} y={top} width={width} size={13}>
+        {card.title}
+      </FittedText>
+      {lines.map((line, i) => (
+        <FittedText key={i} className={styles.state} y={top + (i + 1) * LINE + 1} width={width} size={11}>
+          {line}
+        </FittedText>
+      ))}
+      {hasQueue && <QueueBlocks x={5 - halfWidth} y={-top + 1} width={width} count={card.waiting} />}
+    </>
+  );
+}
+
+function Copy({ copy, radius, isCrowned }: { readonly copy: ShardCopy; readonly radius: number; readonly isCrowned: boolean }) {
+  const hasRole = radius >= 22;
+  return (
+    <>
+      <circle className={styles.body} r={radius} />
+      <circle className={stage.halo} r={radius + 3} />
+      <FittedText className={styles.name} y={hasRole ? -5 : 0} width={2 * radius - 3} size={Math.min(13, 1.3 * radius)}>
+        {radius >= 12 ? copy.id : copy.id.slice(-1)}
+      </FittedText>
+      {hasRole && (
+        <FittedText y={9} width={2 * radius - 7} size={9.5}>
+          {copy.role}
+        </FittedText>
+      )}
+      {isCrowned && copy.tone === 'leading' && <Crown y={-radius - 5} size={6} />}
+    </>
+  );
+}

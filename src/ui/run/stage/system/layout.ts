@@ -1,0 +1,138 @@
+/**
+ * The layout of a whole system. Requests flow from left to right: clients, balancer, routers, and one row per shard. On a
+ * narrow stage the clients are above the balancer.
+ */
+import type { NodeId } from '#model/protocol.ts';
+import type { SystemView } from '#model/system-view.ts';
+import type { Slot } from '#ui/run/stage/geometry/free-space.ts';
+import type { Box } from '#ui/run/stage/geometry/labels.ts';
+import type { Place, Point } from '#ui/run/stage/geometry/lane.ts';
+import type { Layout } from '#ui/run/stage/geometry/layout-type.ts';
+import type { Size } from '#ui/shared/drawing/size.ts';
+
+/** A shard's box has its name on the left, its copies in the middle, and its state from `stateLeft` on. */
+export interface RowBox extends Box {
+  readonly copiesLeft: number;
+  readonly stateLeft: number;
+}
+
+export interface SystemLayout extends Layout {
+  readonly isStacked: boolean;
+  readonly titles: { readonly [column in keyof SystemView['titles']]?: Point };
+  readonly rows: readonly RowBox[];
+  /** Any router can call any shard, so their links meet at this point. */
+  readonly junction: Point;
+  readonly slots: ReadonlyMap<NodeId, Slot>;
+}
+
+/** Sizes in px. */
+const EDGE = 8;
+const TITLE = 22;
+const CARD_HEIGHT = 54;
+const MAX = { width: 1_080, rowPitch: 84, radius: 25 } as const;
+const STACKED_BELOW = 600;
+/** The height that the columns in front of the shards take if there is room. */
+const FRONT_HEIGHT = 250;
+
+const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
+
+const card = (id: NodeId, x: number, y: number, width: number, height: number): Place => ({
+  id,
+  x,
+  y,
+  shape: 'box',
+  halfWidth: width / 2,
+  halfHeight: height / 2,
+});
+
+/** The width and centre of each column, and the left edge of the shards. */
+function columnsOf(width: number, isStacked: boolean) {
+  const used = Math.min(width - 2 * EDGE, MAX.width);
+  const front = clamp(used * (isStacked ? 0.23 : 0.15), 80, 132);
+  const [router, shard] = [clamp(used * 0.1, 46, 92), Math.min(used * (isStacked ? 0.51 : 0.43), 440)];
+  const gap = Math.max(0, used - (isStacked ? 1 : 2) * front - router - shard) / (isStacked ? 2.7 : 3.6);
+  const clientsX = (width - used + front) / 2;
+  const balancerX = isStacked ? clientsX : clientsX + front + 0.9 * gap;
+  const routersX = balancerX + (front + router) / 2 + gap;
+  return { front, router, shard, clientsX, balancerX, routersX, shardsLeft: routersX + router / 2 + 1.7 * gap };
+}
+
+/** `reserved` is the height of the controls at the bottom of the stage. */
+export function layoutSystem({ width, height }: Size, system: SystemView, reserved = 0): SystemLayout {
+  const { clients, balancer, monitor, routers, cache, shards } = system;
+  const isStacked = width < STACKED_BELOW;
+  const { front, router, shard, clientsX, balancerX, routersX, shardsLeft } = columnsOf(width, isStacked);
+  const room = Math.max(60, height - TITLE - 2 * EDGE - reserved);
+  const rowCount = shards.length + (cache === null ? 0 : 1);
+  const block = Math.min(room, Math.max(FRONT_HEIGHT, rowCount * MAX.rowPitch));
+  const top = TITLE + EDGE + (room - block) / 2;
+  const middle = top + block / 2;
+  const spread = (count: number, index: number, pitch: number) => middle + (index - (count - 1) / 2) * pitch;
+  const column = (cards: readonly { readonly id: NodeId }[], x: number, cardWidth: number): Place[] => {
+    const pitch = Math.min(MAX.rowPitch, block / cards.length);
+    const cardHeight = Math.min(CARD_HEIGHT, pitch - 4);
+    return cards.map(({ id }, i) => card(id, x, spread(cards.length, i, pitch), cardWidth, cardHeight));
+  };
+  const frontHeight = Math.min(CARD_HEIGHT, block / 3 - 8);
+  const share = front / clients.length;
+  const users = isStacked
+    ? clients.map(({ id }, i) =>
+        card(id, clientsX - front / 2 + share * (i + 0.5), top + frontHeight / 2, share - 2, frontHeight),
+      )
+    : column(clients, clientsX, front);
+  const pitch = Math.min(MAX.rowPitch, block / rowCount);
+  const rowHeight = pitch - clamp(pitch * 0.12, 2, 10);
+  const rowY = (index: number) => spread(rowCount, index + rowCount - shards.length, pitch);
+  const [copiesLeft, stateLeft] = [shardsLeft + clamp(shard * 0.2, 26, 84), shardsLeft + shard * 0.68];
+  const rows = shards.map((_, i): RowBox => {
+    const [rowTop, bottom] = [rowY(i) - rowHeight / 2, rowY(i) + rowHeight / 2];
+    const left = shard < 260 ? shardsLeft + 26 : copiesLeft;
+    return { left: shardsLeft, right: shardsLeft + shard, top: rowTop, bottom, copiesLeft: left, stateLeft };
+  });
+  const step = (stateLeft - rows[0]!.copiesLeft) / shards[0]!.copies.length;
+  // In a tall row, the copies leave room for the leader's crown.
+  const crown = rowHeight >= 46 ? 9 : 0;
+  const radius = clamp(Math.min((rowHeight - crown) / 2 - (crown > 0 ? 5 : 2), step / 2 - 2), 4, MAX.radius);
+  const copies = shards.flatMap((row, i) =>
+    row.copies.map(({ id }, j): Place => {
+      const [x, y] = [rows[i]!.copiesLeft + step * (j + 0.5), rowY(i) + crown / 2];
+      return { id, x, y, shape: 'circle', halfWidth: radius, halfHeight: radius };
+    }),
+  );
+  const servers = [
+    card(balancer.id, balancerX, middle, front, frontHeight),
+    ...column(routers, routersX, router),
+    ...(cache === null ? [] : [card(cache.id, shardsLeft + shard / 2, rowY(-1), shard, Math.min(rowHeight, CARD_HEIGHT))]),
+    ...copies,
+    card(monitor.id, balancerX, top + block - frontHeight / 2, front, frontHeight),
+  ];
+  const title = (x: number): Point => ({ x, y: top - 10 });
+  const titles = { clients: title(clientsX), routers: title(routersX), shards: title(shardsLeft + shard / 2) };
+  const titleSlot: Slot = { side: 'above', left: 0, right: width, top: top - TITLE - 4, bottom: top };
+  return {
+    width,
+    height,
+    isStacked,
+    servers,
+    clients: users,
+    places: Object.fromEntries([...servers, ...users].map((place) => [place.id, place])),
+    centre: { x: width / 2, y: middle },
+    radius,
+    mark: 7,
+    compact: width < 560 || height < 330,
+    clientWidth: front,
+    slots: new Map([[balancer.id, titleSlot]]),
+    titles: isStacked ? titles : { ...titles, balancer: title(balancerX) },
+    rows,
+    junction: { x: routersX + router / 2 + 0.45 * (shardsLeft - routersX - router / 2), y: middle },
+  };
+}
+
+/** For the guided view and for an audience, where the picture is scaled up as far as its rows allow. */
+export function layoutLargeSystem(size: Size, system: SystemView, forAudience: boolean) {
+  const needed = TITLE + 2 * EDGE + Math.max(FRONT_HEIGHT, 56 * system.shards.length);
+  const fitting = Math.min(size.width / 760, size.height / needed, forAudience ? 2.8 : 1.4);
+  const scale = Math.max(1, Math.floor(10 * fitting) / 10);
+  const room = { width: Math.floor(size.width / scale), height: Math.floor(size.height / scale) };
+  return { ...layoutSystem(room, system), scale, minFontSize: 11 };
+}
