@@ -3,6 +3,7 @@
  * plain data, and the theme gives each tone its colour, pattern, glyph and shape. Texts come from the plugin's string
  * table, so there is one view per language.
  */
+import type { FocusSource } from './focus.ts';
 import type { Field, LaneMark, LogCell, MatrixCell, Panel, RingArc, RingKey, Span, Tone } from './panels.ts';
 import type { Fact, NodeId } from './protocol.ts';
 import type { SystemView } from './system-view.ts';
@@ -135,13 +136,18 @@ export interface MainPicture {
 export interface View<S = unknown, M = unknown, D = unknown, G = unknown> {
   node(record: NodeRecord<S, D>, id: NodeId): NodeView;
   message(message: M): MessageView;
-  panels(moment: Moment<S, M, D>, observed: G): readonly Panel[];
+  /** `run` has all known moments by their seq, including later ones. It is absent where only one moment is kept. */
+  panels(moment: Moment<S, M, D>, observed: G, run?: readonly Moment[]): readonly Panel[];
   /** Which of the panels is the subject's main picture. By default it is the first. */
   readonly main?: MainPicture;
   /** By default, all servers of the scenario are drawn. */
   cluster?(observed: G): Cluster;
   /** Draws the nodes as a system of layers. Rates are measured since `earlier`, which may be the same world. */
   system?(scenario: Scenario, world: World<S, M, D>, earlier: World<S, M, D>): SystemView;
+  /** The parts of a busy run that the timeline can show alone. */
+  readonly focus?: FocusSource;
+  /** The run decides log entries all the time, so a decision is not a key event. */
+  readonly decisionsAreRoutine?: true;
   /** Replaces the lab's default description of a choice, or returns null to keep it. */
   event?(moment: Moment<S, M, D>, was: World<S, M, D>): EventText | null;
   readonly legend: readonly LegendEntry[];

@@ -85,8 +85,8 @@ function isFirstStart({ nodes }: Moment['world'], choice: Moment['choice']): boo
 }
 
 /** Whether the event decides a new slot. */
-function decides({ costs }: Branch, seq: number): boolean {
-  return costs[seq]!.decided > costs[seq - 1]!.decided;
+function decides({ costs, plugin }: Branch, seq: number): boolean {
+  return !viewOf(plugin, FIXED_LANGUAGE).decisionsAreRoutine && costs[seq]!.decided > costs[seq - 1]!.decided;
 }
 
 function newsOf({ moments, scenario, plugin }: Branch, seq: number): readonly string[] {

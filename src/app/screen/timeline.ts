@@ -22,6 +22,8 @@ export interface TimelineState {
   readonly shows: 'diagram' | 'table';
   /** The filter, made of message types and nodes. Items that do not match every word are dimmed. */
   readonly query: string;
+  /** The id of the only shard or request that is shown (`View.focus`), or null. */
+  readonly focus: string | null;
   readonly hideHeartbeats: boolean;
   /** If set, a valid order of the clients' operations is drawn as a line through them. */
   readonly order: boolean;
@@ -37,6 +39,7 @@ export function createTimeline(): StoreApi<TimelineState> {
     follow: true,
     shows: 'diagram',
     query: '',
+    focus: null,
     hideHeartbeats: false,
     order: false,
     markers: [],
@@ -44,11 +47,12 @@ export function createTimeline(): StoreApi<TimelineState> {
   }));
 }
 
-/** Resets the timeline for a new run, scrolling to the start and clearing the markers. */
+/** Resets the timeline for a new run, scrolling to the start and clearing the focus and the markers. */
 export function resetTimeline(timeline: StoreApi<TimelineState>): void {
   timeline.setState(({ viewport }) => ({
     viewport: { ...viewport, start: 0, scale: FIRST_SCALE },
     follow: true,
+    focus: null,
     markers: [],
   }));
 }

@@ -126,7 +126,7 @@ function clientCommands(state: ClientState | null): readonly string[] {
 const spanOf = (entries: readonly Entry[]): string =>
   entries.length < 2 ? String(entries[0]?.index ?? '') : `${entries[0]!.index}–${entries.at(-1)!.index}`;
 
-const messageView = messageViews<Message, ViewStrings>({
+export const messageView = messageViews<Message, ViewStrings>({
   commands: primaryBackupCommands,
   looks: {
     Follow: { letter: 'F' },

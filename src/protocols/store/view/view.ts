@@ -1,86 +1,44 @@
-/** A plain view: the layers in columns, and what the monitor has concluded beside what is true. */
+/** The store in the Lab view. */
 import type { Language } from '#model/language.ts';
-import type { TablePanel } from '#model/panels.ts';
-import type { NodeId } from '#model/protocol.ts';
-import type { Cluster, LegendMark, MessageView, NodeView, View } from '#model/view.ts';
-import type { NodeRecord, World } from '#model/world.ts';
-import { downNode, fieldsOfMessage, titled } from '#protocols/kit/view/view.ts';
-import { loadViewStrings } from '#protocols/load/strings/view.ts';
-import { generatorView, loadMessageView, workFields } from '#protocols/load/view/nodes.ts';
-import { logOf } from '#protocols/store/node/logs.ts';
-import { believedLeader } from '#protocols/store/node/monitor-state.ts';
-import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
-import { BALANCER, MONITOR, roleOf, shardOfNode, topologyOf, type Topology } from '#protocols/store/node/topology.ts';
+import type { ProtocolStrings } from '#model/protocol-strings.ts';
+import type { Cluster, LegendMark, View } from '#model/view.ts';
+import { linkId } from '#model/world.ts';
+import type { Replication } from '#protocols/store/node/settings.ts';
+import type { Durable, State } from '#protocols/store/node/state.ts';
+import { topologyOf } from '#protocols/store/node/topology.ts';
 import type { Message } from '#protocols/store/node/wire.ts';
-import { storeStrings } from '#protocols/store/strings/strings.ts';
 import type { Observed } from '#protocols/store/verify/observer.ts';
+import { storeFocus } from './focus.ts';
+import { storeMessages } from './messages.ts';
+import { nodeView, wordsIn } from './nodes.ts';
+import { statePanels } from './panels.ts';
+import { hasSteadyLoad } from './shards.ts';
+import { systemView } from './system.ts';
+import { requestsPanel, trafficPanel } from './traffic.ts';
 
-function nodeView({ state, durable }: NodeRecord<State, Durable>, id: NodeId, language: Language): NodeView {
-  const [{ roles, fields }, load] = [storeStrings[language].view, loadViewStrings[language]];
-  if (state?.kind === 'client') return generatorView(state, load);
-  if (state === null) return durable?.kind === 'client' ? generatorView(null, load) : downNode(roles[roleOf(id)], []);
-  const running = { ...downNode(roles[state.role], []), tone: 'following' } as const;
-  if (state.role === 'router')
-    return { ...running, fields: titled(fields, 'memory', { open: String(state.jobs.size) }) };
-  if (state.role !== 'storage') return running;
-  const { work, env } = state;
-  const { role, epoch, applied } = logOf(env).status(work.inner.log);
-  const keys = logOf(env).machine(work.inner.log).items.size;
+/** The picture shows flows instead of links, so a link is drawn only while it has a fault. */
+const drawsLink: Cluster['drawsLink'] = (a, b, links) => linkId(a, b) in links || linkId(b, a) in links;
+
+export function storeView(
+  replication: Replication,
+  language: Language,
+  { properties }: Pick<ProtocolStrings, 'properties'>,
+): View<State, Message, Durable, Observed> {
+  const words = wordsIn(language);
+  const { own } = words;
   return {
-    ...running,
-    ...(role === 'leader' && { role: roles.leader, tone: 'leading' }),
-    ...(role === 'candidate' && { tone: 'seeking' }),
-    epoch,
-    badges: work.queue.size > 0 ? [load.waiting(work.queue.size)] : [],
-    fields: [...titled(fields, 'memory', { keys: String(keys), applied: String(applied) }), ...workFields(work, load)],
-  };
-}
-
-function messageView(message: Message, language: Language): MessageView {
-  if (message.type === 'Request' || message.type === 'Response' || message.type === 'Cancel')
-    return loadMessageView(message, loadViewStrings[language]);
-  const shown = message.type === 'Log' ? (message.message as { readonly type: string }) : message;
-  const { type } = shown;
-  const kind = type === 'Call' ? 'request' : type === 'Replies' ? 'reply' : 'heartbeat';
-  const fields = fieldsOfMessage(shown, (_, value: unknown) => JSON.stringify(value));
-  return { type, letter: type[0]!, label: type, kind, answer: null, epoch: null, fields };
-}
-
-function monitorPanel({ nodes }: World<State, Message, Durable>, language: Language): TablePanel {
-  const { states, ...texts } = storeStrings[language].view.monitor;
-  const monitor = nodes[MONITOR]!.state;
-  const panel = { type: 'table', id: 'monitor', ...texts } as const;
-  if (monitor?.kind !== 'server' || monitor.role !== 'monitor') return { ...panel, rows: [] };
-  const leaders = topologyOf(monitor.env.config).shards.map((copies) => believedLeader(monitor, copies));
-  const rows = Object.entries(monitor.beliefs).map(([node, { isUp }]) => {
-    const { status, state } = nodes[node]!;
-    const believed = leaders.includes(node) ? 'leader' : isUp ? 'up' : 'down';
-    const actual = status === 'up' && replicaIn(state)?.tenure != null ? 'leader' : status;
-    return { node, cells: [node, states[believed], states[actual]] };
-  });
-  return { ...panel, rows };
-}
-
-/** Each shard is a row, with one column per copy. */
-function clusterOf({ servers, routers, shards }: Topology): Cluster {
-  const copies = shards[0]!.map((_, copy) => shards.map((members) => members[copy]!));
-  const front = servers.filter((node) => node !== BALANCER && !routers.includes(node) && shardOfNode(node) === null);
-  const isLinked = (a: NodeId, b: NodeId) =>
-    a === BALANCER ? routers.includes(b) : shardOfNode(a) !== null && shardOfNode(a) === shardOfNode(b);
-  return {
-    servers,
-    columns: [[BALANCER, ...front], routers, ...copies],
-    drawsLink: (a, b) => isLinked(a, b) || isLinked(b, a),
-  };
-}
-
-export function storeView(language: Language): View<State, Message, Durable, Observed> {
-  const { legend } = storeStrings[language].view;
-  return {
-    node: (record, id) => nodeView(record, id, language),
-    message: (message) => messageView(message, language),
-    panels: ({ world }) => [monitorPanel(world, language)],
-    cluster: ({ config }) => clusterOf(topologyOf(config)),
-    legend: Object.entries(legend).map(([mark, text]) => ({ mark: mark as LegendMark, text })),
+    node: (record, id) => nodeView(record, id, words),
+    message: storeMessages(replication, language).view,
+    panels(moment, observed, run = []) {
+      const tables = statePanels(moment.world, observed, own, properties);
+      if (hasSteadyLoad(moment.world)) return [trafficPanel(moment, run, own), ...tables];
+      // Without a chart, there is room for the tables beside the picture.
+      return [requestsPanel(moment, run, own), ...tables].map((panel) => ({ ...panel, tab: own.traffic.title }));
+    },
+    cluster: ({ config }) => ({ servers: topologyOf(config).servers, drawsLink }),
+    system: (scenario, world, earlier) => systemView(scenario, world, earlier, words),
+    focus: storeFocus(own),
+    decisionsAreRoutine: true,
+    legend: Object.entries(own.legend).map(([mark, text]) => ({ mark: mark as LegendMark, text })),
   };
 }

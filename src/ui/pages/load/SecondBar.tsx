@@ -4,6 +4,7 @@ import { showLoadTest } from '#app/load/show-load-test.ts';
 import { openSecond } from '#app/load/open-second.ts';
 import type { Origin } from '#app/run/origin.ts';
 import { CHECKPOINT_MS } from '#model/load.ts';
+import { FollowSlowest } from '#ui/run/timeline/FocusPicker.tsx';
 import page from '#ui/shared/page/page.module.css';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -56,6 +57,7 @@ export function SecondBar({ origin }: { readonly origin: Origin }) {
         <strong>{strings.which(start / 1000, (start + CHECKPOINT_MS) / 1000)}</strong>{' '}
         <span>{violated.length + excused.length > 0 ? strings.failedBefore : strings.text}</span>
       </p>
+      <FollowSlowest />
       {isChanged && !embedded && (
         <button
           type="button"

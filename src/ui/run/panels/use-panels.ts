@@ -9,14 +9,14 @@ const latest = new WeakMap<View, { moment: Moment; observed: unknown; panels: re
 
 /** The plugin's panels for the event on screen. */
 export function usePanels(): readonly Panel[] {
-  const { moment, checkState } = useNow();
-  return panelsAt(useView(), moment, checkState.observed);
+  const { moment, checkState, branch } = useNow();
+  return panelsAt(useView(), moment, checkState.observed, branch.moments);
 }
 
-function panelsAt(view: View, moment: Moment, observed: unknown): readonly Panel[] {
+function panelsAt(view: View, moment: Moment, observed: unknown, run: readonly Moment[]): readonly Panel[] {
   const known = latest.get(view);
   if (known?.moment === moment && known.observed === observed) return known.panels;
-  const panels = view.panels(moment, observed);
+  const panels = view.panels(moment, observed, run);
   latest.set(view, { moment, observed, panels });
   return panels;
 }

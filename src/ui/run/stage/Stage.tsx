@@ -13,6 +13,7 @@ import {
   type ReactElement,
 } from 'react';
 import type { LabState } from '#app/state.ts';
+import type { Focus } from '#model/focus.ts';
 import { endsOf, linkId } from '#model/world.ts';
 import type { FaultTarget } from '#ui/run/faults/target.ts';
 import { Deferred } from '#ui/shared/loading/deferred.tsx';
@@ -69,6 +70,8 @@ interface StageProps {
   readonly arrange?: typeof layoutStage;
   /** Draws the scene instead of `Contents`. */
   readonly Drawing?: ComponentType<ContentsProps> | undefined;
+  /** Leaves out the other messages. */
+  readonly focus?: Focus | null;
   /** Leaves out the hint and the legend. */
   readonly isBare?: boolean | undefined;
 }
@@ -82,9 +85,9 @@ export function Stage(props: StageProps) {
   );
 }
 
-function Frame({ interaction = NONE, arrange, Drawing, isBare }: StageProps) {
+function Frame({ interaction = NONE, arrange, Drawing, focus, isBare }: StageProps) {
   const frame = useRef<HTMLDivElement>(null);
-  const scene = useScene(useSize(frame), arrange);
+  const scene = useScene(useSize(frame), arrange, focus);
   const motion = useMotion();
   return (
     <div ref={frame} className={styles.frame} data-facts>

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
 import { momentOf, type LabState } from '#app/state.ts';
 import { keyOf, type TabStop } from './interaction/stops.ts';
+import type { Focus } from '#model/focus.ts';
 import type { Millis } from '#model/protocol.ts';
 import { linkId, type Moment, type World } from '#model/world.ts';
 import { useLabState, useView } from '#ui/shared/use-lab.ts';
@@ -30,7 +31,7 @@ export interface Scene {
 }
 
 /** Returns null until the stage has been measured. */
-export function useScene(size: Size | null, arrange = layoutStage): Scene | null {
+export function useScene(size: Size | null, arrange = layoutStage, focus: Focus | null = null): Scene | null {
   const { branch, cursor } = useLabState((state) => ({ branch: state.branch, cursor: state.cursor }));
   const moment = useLabState(momentOf);
   const { scenario } = branch;
@@ -43,7 +44,8 @@ export function useScene(size: Size | null, arrange = layoutStage): Scene | null
     [size, servers, columns, titles, scenario, arrange],
   );
   const groups = useMemo(() => groupsOf(servers, (a, b) => isCut(world.links, a, b)), [servers, world.links]);
-  const flights = useMemo(() => flightsAt(branch, cursor), [branch, cursor]);
+  const flights = useMemo(
+() => flightsAt(branch, cursor).filter(({ packet }) => focus?.hasPacket(packet) ?? true), [branch, cursor, focus]);
   const touched = inTouch(flights, scenario.clients);
   const standalone = servers.filter((id) => lookOfNode(view, world.nodes[id]!, id).standalone === true).join();
   const pairs = useMemo(() => {

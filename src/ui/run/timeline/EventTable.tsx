@@ -6,6 +6,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { VList, type VListHandle } from 'virtua';
 import type { Branch } from '#app/run/branch.ts';
 import type { View } from '#model/view.ts';
+import { useFocus } from '#ui/run/focus.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
 import { useProtocolStrings, useLab, useLabState, useTimeline, useView, useStrings } from '#ui/shared/use-lab.ts';
 import { eventRow, matchingEvents, type RowContext } from './events.ts';
@@ -129,11 +130,13 @@ interface Rows extends ArrayLike<undefined> {
 
 function useRows(branch: Branch, length: number, view: View): Rows {
   const query = useTimeline((state) => state.query);
+  const focus = useFocus();
   return useMemo(() => {
-    if (query.trim() === '') return { length, count: length, seqs: null };
-    const seqs = matchingEvents(branch, length, view, query);
+    if (query.trim() === '' && focus === null) return { length, count: length, seqs: null };
+    const matching = matchingEvents(branch, length, view, query);
+    const seqs = focus === null ? matching : matching.filter((seq) => focus.hasEvent(branch.moments[seq]!));
     return { length: seqs.length, count: seqs.length, seqs };
-  }, [query, branch, length, view]);
+  }, [query, focus, branch, length, view]);
 }
 
 function go(lab: ReturnType<typeof useLab>, branch: Branch, seq: number): void {

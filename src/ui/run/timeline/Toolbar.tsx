@@ -17,12 +17,14 @@ import { useEffect, useRef, type ReactNode } from 'react';
 import { isAttached } from '#app/run/branch.ts';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
-import { useLab, useLabState, useTimeline, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useTimeline, useStrings, useView } from '#ui/shared/use-lab.ts';
 import { timelineCommands } from './commands.ts';
 import styles from './Timeline.module.css';
 import { timelineStrings } from './strings/strings.ts';
 
 const Legend = lazyPart(async () => (await import('./Legend.tsx')).Legend);
+
+const FocusPicker = lazyPart(async () => (await import('./FocusPicker.tsx')).FocusPicker);
 
 export function Toolbar() {
   const lab = useLab();
@@ -33,8 +35,14 @@ export function Toolbar() {
   const clients = useLabState(({ branch }) => branch.scenario.clients.length > 0);
   const attached = useLabState(isAttached);
   const hides = useTimeline((state) => state.hideHeartbeats);
+  const canFocus = useView().focus !== undefined;
   return (
     <div className={styles.toolbar} role="group" aria-label={strings.toolbar}>
+      {canFocus && (
+        <LazyPart>
+          <FocusPicker />
+        </LazyPart>
+      )}
       <Filter />
       {!attached && (
         <Tool
@@ -45,7 +53,7 @@ export function Toolbar() {
           <HeartOff size={15} aria-hidden />
         </Tool>
       )}
-      {diagram && clients && (
+      {diagram && clients && !canFocus && (
         <Tool label={strings.order} pressed={order} onClick={() => lab.timeline.setState({ order: !order })}>
           <Route size={15} aria-hidden />
         </Tool>

@@ -1,5 +1,7 @@
 /** The stage for a whole system: its diagram, with the faults on links and the messages in flight. */
 import { useMemo, type ComponentType, type ReactNode } from 'react';
+import type { Focus } from '#model/focus.ts';
+import { useFocus } from '#ui/run/focus.ts';
 import type { ContentsProps } from '#ui/run/stage/Contents.tsx';
 import { bodyOf } from '#ui/run/stage/geometry/free-space.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
@@ -33,8 +35,8 @@ export function useSystemDrawing(): SystemDrawing {
   );
 }
 
-export function SystemStage({ children }: { readonly children: (drawing: SystemDrawing) => ReactNode }) {
-  return children(useSystemDrawing());
+export function SystemStage({ children }: { readonly children: (props: SystemDrawing & { readonly focus: Focus | null }) => ReactNode }) {
+  return children({ ...useSystemDrawing(), focus: useFocus() });
 }
 
 function Drawing(props: ContentsProps) {

@@ -9,6 +9,7 @@ import { viewOf } from '#app/plugins/plugin-view.ts';
 import type { LabState } from '#app/state.ts';
 import type { Viewport } from '#app/screen/timeline.ts';
 import { magnificationOf } from '#ui/shared/drawing/magnification.ts';
+import { focusOf } from '#ui/run/focus.ts';
 import { endTime } from '#ui/run/timeline/commands.ts';
 import { matchesOf, type Matches } from '#ui/run/timeline/filter.ts';
 import { placeFlags, type PlacedFlag } from '#ui/run/timeline/flags/flag-places.ts';
@@ -165,7 +166,8 @@ export class Diagram {
   }
 
   private takeIn(state: LabState, begun: number): Tracks {
-    const tracks = tracksOf(state.branch, viewOf(state.plugin, state.language));
+    const focus = focusOf(state.branch, this.lab.timeline.getState().focus);
+    const tracks = tracksOf(state.branch, viewOf(state.plugin, state.language), focus);
     const length = Math.min(state.length, state.branch.moments.length);
     do {
       extendTracks(tracks, state.branch, Math.min(length, tracks.length + PORTION));

@@ -4,6 +4,7 @@
  */
 import { isAttached, type Branch } from '#app/run/branch.ts';
 import { clusterOf } from '#app/plugins/plugin-view.ts';
+import type { Focus } from '#model/focus.ts';
 import type { CommandLanguage } from '#model/spec.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Tone } from '#model/panels.ts';
@@ -74,6 +75,8 @@ export interface Violation extends Point {
 
 export interface Tracks {
   readonly view: View;
+  /** If set, everything else is left out. */
+  readonly focus: Focus | null;
   readonly commands: CommandLanguage;
   readonly lanes: readonly Lane[];
   readonly laneOf: ReadonlyMap<NodeId, number>;
@@ -97,10 +100,10 @@ export interface Tracks {
   length: number;
 }
 
-export function emptyTracks(branch: Branch, view: View): Tracks {
+export function emptyTracks(branch: Branch, view: View, focus: Focus | null = null): Tracks {
   const [{ servers }, { clients }] = [clusterOf(branch), branch.scenario];
   const { nodes } = branch.moments[0]!.world;
-  const lanes = [...servers, ...clients].map((id): Lane => ({
+  const lanes = (focus?.nodes ?? [...servers, ...clients]).map((id): Lane => ({
     id,
     label: view.node(nodes[id]!, id).label ?? id,
     client: clients.includes(id),
@@ -108,6 +111,7 @@ export function emptyTracks(branch: Branch, view: View): Tracks {
   }));
   return {
     view,
+    focus,
     commands: branch.plugin.commands,
     lanes,
     laneOf: new Map(lanes.map(({ id }, index) => [id, index])),
@@ -125,15 +129,15 @@ export function emptyTracks(branch: Branch, view: View): Tracks {
   };
 }
 
-const known = new WeakMap<readonly Moment[], Tracks>();
+const known = new WeakMap<readonly Moment[] | Focus, Tracks>();
 
-/** Returns the tracks that have been built for a branch so far. The cache is keyed by the branch's array of moments. */
-export function tracksOf(branch: Branch, view: View): Tracks {
-  const found = known.get(branch.moments);
-  const lanes = clusterOf(branch).servers.length + branch.scenario.clients.length;
+/** Returns the tracks that have been built for a branch so far. The cache is keyed by its focus or its array of moments. */
+export function tracksOf(branch: Branch, view: View, focus: Focus | null = null): Tracks {
+  const found = known.get(focus ?? branch.moments);
+  const lanes = focus?.nodes.length ?? clusterOf(branch).servers.length + branch.scenario.clients.length;
   if (found?.view === view && found.lanes.length === lanes) return found;
-  const fresh = emptyTracks(branch, view);
-  known.set(branch.moments, fresh);
+  const fresh = emptyTracks(branch, view, focus);
+  known.set(focus ?? branch.moments, fresh);
   return fresh;
 }
 
@@ -164,7 +168,7 @@ function takeIn(tracks: Tracks, moment: Moment, was: World | null): void {
   if (moment.choice !== null && 'packet' in moment.choice) alterArrow(tracks, moment.choice.packet, world);
   if (was !== null && world.links !== was.links) changeBand(tracks, moment);
   const lane = tracks.laneOf.get(node ?? '');
-  if (lane === undefined) return;
+  if (lane === undefined || tracks.focus?.hasEvent(moment) === false) return;
   tracks.density.add(lane, world.now);
   claims(tracks, moment, lane);
 }
@@ -181,6 +185,7 @@ function relook(tracks: Tracks, lane: Lane, world: World): void {
 
 function endArrows(tracks: Tracks, { packet, losses, world }: Moment): void {
   for (const loss of losses) {
+    if (tracks.focus?.hasPacket(loss.packet) === false) continue;
     const arrow = tracks.open.arrows.get(loss.packet.id) ?? beginArrow(tracks, loss.packet, world.now);
     endArrow(tracks, arrow, { seq: world.seq, at: world.now, why: loss.why });
   }
@@ -190,9 +195,11 @@ function endArrows(tracks: Tracks, { packet, losses, world }: Moment): void {
 
 /** New packets come after all known ones in the list. */
 function beginArrows(tracks: Tracks, world: World): void {
-  let first = world.packets.length;
-  while (first > 0 && !tracks.open.arrows.has(world.packets[first - 1]!.id)) first--;
-  for (const packet of world.packets.slice(first)) beginArrow(tracks, packet, world.now);
+  const { focus } = tracks;
+  const packets = focus === null ? world.packets : world.packets.filter((packet) => focus.hasPacket(packet));
+  let first = packets.length;
+  while (first > 0 && !tracks.open.arrows.has(packets[first - 1]!.id)) first--;
+  for (const packet of packets.slice(first)) beginArrow(tracks, packet, world.now);
 }
 
 function beginArrow(tracks: Tracks, packet: Packet, now: Millis): Arrow {
@@ -252,6 +259,7 @@ function claims(tracks: Tracks, { effects, world }: Moment, lane: number): void 
       effect.type === 'fact' &&
       effect.fact.type === 'decides' &&
       effect.fact.slot > 0 &&
+      tracks.view.decisionsAreRoutine !== true &&
       !tracks.open.slots.has(effect.fact.slot)
     ) {
       tracks.open.slots.add(effect.fact.slot);
@@ -261,6 +269,7 @@ function claims(tracks: Tracks, { effects, world }: Moment, lane: number): void 
 }
 
 function invoke(tracks: Tracks, invoked: Point, lane: number, op: OpId, command: Plain): void {
+  if (tracks.focus !== null && tracks.focus.request?.id !== op) return;
   const taken = new Set([...tracks.open.bars.values()].filter((bar) => bar.lane === lane).map(({ level }) => level));
   let level = 0;
   while (taken.has(level)) level++;

@@ -1,0 +1,59 @@
+/** The main panel: charts of the requests that have ended, or a list of them if there is no steady load. */
+import type { ChartsPanel } from '#model/charts.ts';
+import type { TablePanel } from '#model/panels.ts';
+import type { Moment } from '#model/world.ts';
+import { tablePanel } from '#protocols/kit/view/panels.ts';
+import type { StoreViewStrings } from '#protocols/store/strings/view.ts';
+import { runLogOf, type EndedRequest } from './run-log.ts';
+
+/** The width of a column, and the shortest and longest time shown, for a whole run and for an opened second. */
+const CHART_MS = {
+  run: { step: 500, shortest: 6_000, longest: 20_000 },
+  second: { step: 25, shortest: 1_000, longest: 1_000 },
+} as const;
+const LISTED_REQUESTS = 8;
+
+export function trafficPanel({ world }: Moment, run: readonly Moment[], { traffic }: StoreViewStrings): ChartsPanel {
+  const { requests, marks } = runLogOf(run);
+  const start = run[0]?.world.now ?? 0;
+  const { step, shortest, longest } = CHART_MS[start > 0 ? 'second' : 'run'];
+  // A column is shown when it is complete, because a partial one would look like a drop.
+  const end = Math.floor(world.now / step) * step;
+  const from = Math.max(start, end - longest);
+  const columns = Array.from({ length: Math.max(0, (end - from) / step) }, (): EndedRequest[] => []);
+  for (let i = requests.length - 1; i >= 0 && requests[i]!.at >= from; i--)
+    columns[Math.floor((requests[i]!.at - from) / step)]?.push(requests[i]!);
+  const rates = (isOk: boolean) =>
+    columns.map((column) => (1_000 * column.filter(({ outcome }) => (outcome === 'ok') === isOk).length) / step);
+  const latencies = columns.map((column) => column.map(({ latency }) => latency).toSorted((a, b) => a - b));
+  const throughput = [
+    { label: traffic.ok, tone: 'good', stroke: 'area', values: rates(true) },
+    { label: traffic.failed, tone: 'bad', values: rates(false) },
+  ] as const;
+  const latency = [
+    { label: traffic.slowest, tone: 'warn', values: latencies.map((sorted) => sorted.at(-1) ?? null) },
+    { label: traffic.median, tone: 'accent', values: latencies.map((sorted) => sorted[sorted.length >> 1] ?? null) },
+  ] as const;
+  return {
+    type: 'charts',
+    id: 'traffic',
+    title: traffic.title,
+    from,
+    to: Math.max(end, from + shortest),
+    step,
+    marks: marks.filter(({ seq, at }) => seq <= world.seq && at >= from),
+    charts: [
+      { type: 'lines', title: traffic.throughput, unit: traffic.perSecond, series: throughput },
+      { type: 'lines', title: traffic.latency, unit: traffic.millis, series: latency },
+    ],
+  };
+}
+
+export function requestsPanel({ world }: Moment, run: readonly Moment[], strings: StoreViewStrings): TablePanel {
+  const ended = runLogOf(run).requests.filter(({ seq }) => seq <= world.seq);
+  const rows = ended.slice(-LISTED_REQUESTS).map(({ id, outcome, latency, client }) => ({
+    node: client,
+    cells: [id, { text: strings.outcomes[outcome], mood: outcome === 'ok' ? 'plain' : 'warn' } as const, strings.ms(latency)],
+  }));
+  return tablePanel(strings, 'requests', ['request', 'outcome', 'latency'], rows);
+}
