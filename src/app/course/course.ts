@@ -12,7 +12,8 @@ export type PartId =
   | 'rings'
   | 'locks'
   | 'replication'
-  | 'load';
+  | 'load'
+  | 'systems';
 
 interface Outline {
   readonly part: PartId;
@@ -128,6 +129,10 @@ const OUTLINES = {
   'slow-server': { part: 'load', picture: true, opens: 'balancer/slow-server' },
   'retry-storm': { part: 'load', picture: true, opens: 'balancer/retry-storm' },
   'coordinated-omission': { part: 'load', picture: true, opens: 'balancer/coordinated-omission' },
+
+  'through-the-layers': { part: 'systems', opens: 'store/one-request' },
+  'hot-key': { part: 'systems', picture: true, opens: 'store/hot-key' },
+  'cold-cache': { part: 'systems', picture: true, opens: 'store/cold-cache' },
 } as const satisfies { readonly [id: string]: Outline };
 
 export type LessonId = keyof typeof OUTLINES;

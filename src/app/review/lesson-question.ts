@@ -18,6 +18,7 @@ const KINDS: { readonly [part in PartId]: readonly QuestionKind[] } = {
   rings: ['answer'],
   locks: ['answer'],
   load: ['pick'],
+  systems: ['route'],
   replication: ['answer'],
 };
 

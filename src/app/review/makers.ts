@@ -9,6 +9,7 @@ import type { Operation } from '#checks/history.ts';
 import { decisionQuestions } from './decision-questions.ts';
 import { notesAt, notesBefore, outcomeOf, type Note } from './notes.ts';
 import { lastIntervention, type QuestionMaker } from './question.ts';
+import { cacheResult, shardOfKey } from './store-questions.ts';
 import { reviewStrings } from './strings/strings.ts';
 
 /** Any more would not fit in the guide's bar on a phone. */
@@ -228,5 +229,7 @@ export const MAKERS = [
   clientAnswer,
   rowCount,
   nextPick,
+  shardOfKey,
+  cacheResult,
   violatedProperty,
 ];

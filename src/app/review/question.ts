@@ -5,7 +5,7 @@ import { CATEGORY } from '#model/choice.ts';
 import type { Goal, Question } from '#model/guide.ts';
 import type { Language } from '#model/language.ts';
 
-export type QuestionKind = 'leader' | 'vote' | 'committed' | 'answer' | 'fate' | 'law' | 'pick';
+export type QuestionKind = 'leader' | 'vote' | 'committed' | 'answer' | 'fate' | 'law' | 'pick' | 'route';
 
 export interface RunQuestion extends Pick<Question, 'ask' | 'options'> {
   readonly kind: QuestionKind;

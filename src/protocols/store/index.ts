@@ -7,7 +7,6 @@ import { notesOfGroup } from '#protocols/kit/verify/group.ts';
 import { measurableWith } from '#protocols/load/measurable.ts';
 import { GENERATOR_TIMERS } from '#protocols/load/node/generator-state.ts';
 import { WORK_TIMERS } from '#protocols/load/node/work-state.ts';
-import { loadCommands } from '#protocols/load/text/commands.ts';
 import { LOAD_NOTES } from '#protocols/load/verify/properties.ts';
 import { multiPaxosGroupStrings } from '#protocols/multi-paxos/strings/group.ts';
 import { primaryGroupStrings } from '#protocols/primary-backup/strings/group.ts';
@@ -25,6 +24,7 @@ import type { Message } from './node/wire.ts';
 import { STORE_SCENARIOS } from './scenarios/scenarios.ts';
 import { store } from './store.ts';
 import { storeStrings } from './strings/strings.ts';
+import { storeCommands } from './text/requests.ts';
 import { storeChecks } from './verify/checks.ts';
 import { gaugesOf, STORE_COUNTERS } from './verify/gauges.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
@@ -41,7 +41,7 @@ const LOG_STRINGS: { readonly [replication in Replication]: Localized<GroupStrin
 
 function stringsWith(replication: Replication) {
   return inEachLanguage((language) => {
-    const { view: _view, ...own } = storeStrings[language];
+    const own = storeStrings[language];
     const { epoch, epochText, notes, timers, properties } = LOG_STRINGS[replication][language];
     return {
       ...own,
@@ -63,15 +63,18 @@ const measurable = measurableWith<State>({
 });
 
 function pluginWith(replication: Replication): ProtocolPlugin {
-  const checker = LOG_CHECKERS[replication];
+  const [checker, strings] = [LOG_CHECKERS[replication], stringsWith(replication)];
   return pluginWithDefaults<State, Message, Durable, Observed>({
     protocol: store,
-    strings: stringsWith(replication),
-    views: inEachLanguage(storeView),
+    strings,
+    views: inEachLanguage((language) => storeView(replication, language, strings[language])),
+    guidedView: async () => (await import('./view/guided.ts')).storeGuidedView(replication),
     notes: { ...checker.notes, ...LOAD_NOTES, ...notesOfGroup(PROXY_NOTES), ...STORE_NOTES },
     ...storeChecks(checker),
-    commands: loadCommands,
+    commands: storeCommands,
     scenarios: STORE_SCENARIOS,
+    guides: async () => (await import('./scenarios/guides.ts')).storeGuides,
+    glossary: async () => (await import('./strings/glossary.ts')).storeGlossary,
     measurable,
     loadForm: storeForm,
     livePicture: storePicture,

@@ -1,4 +1,9 @@
 import type { SubjectDescription } from '#model/subject.ts';
 import { storeSubjectStrings } from './strings/subject.ts';
 
-export const subject: SubjectDescription = { strings: storeSubjectStrings };
+export const subject: SubjectDescription = {
+  strings: storeSubjectStrings,
+  groups: { failures: ['hot-key', 'retry-storm'], advanced: ['unfenced-lock', 'restore-backup'] },
+  guarantees: ['leader-crash', 'hot-key', 'retry-storm'],
+  limits: ['lost-write', 'hot-key', 'cold-cache', null],
+};

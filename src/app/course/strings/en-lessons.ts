@@ -179,4 +179,19 @@ export const lessons: { readonly [id in LessonId]: LessonTexts } = {
     aim: 'Find out what a benchmark tool records when the server stops.',
     why: 'A tool that waits for each response stops sending while the server is slow, so it omits the requests that would have suffered most. This is called coordinated omission. Its percentiles look far better than what independent users see. Send requests on a schedule, or measure each one from when it was due.',
   },
+  'through-the-layers': {
+    title: 'One request through all the layers',
+    aim: 'Follow a write and a read through a balancer, a router and a replicated shard.',
+    why: 'The balancer and the routers keep no data, so any router can serve any user. A key belongs to exactly one shard, and every router computes the same one. Within that shard, the leader orders reads and writes in a replicated log. A read therefore sees every acknowledged write, whichever path it takes.',
+  },
+  'hot-key': {
+    title: 'From three shards to six',
+    aim: 'Find out how much load twice as many shards can carry.',
+    why: 'All requests for a key go to one shard, so the most popular key limits the whole store, however many shards it has. Real workloads are usually skewed like this. Replicas or a cache can spread that key’s reads, at the risk of stale results. To spread its writes, the application has to split the key.',
+  },
+  'cold-cache': {
+    title: 'Restarting a cache',
+    aim: 'See what a cache in front of a store does to its capacity.',
+    why: 'The store could carry its load only because the cache absorbed most of it. After the restart, the misses overload the shard, and replies come too late to fill the cache. This is a metastable failure: it outlasts its cause. Bound the queue, raise the load gradually, or keep enough capacity to run without the cache.',
+  },
 };

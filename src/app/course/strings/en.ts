@@ -13,6 +13,7 @@ export const en = {
     locks: 'Locks',
     replication: 'Replication without consensus',
     load: 'Load balancing and overload',
+    systems: 'Whole systems',
   } satisfies Record<PartId, string>,
   lessons,
   /** The lesson in the placement lab. Shares are percentages. */

@@ -101,6 +101,18 @@ export const en = {
       `${balancer} uses round robin. Its latest picks were ${latest.join(', then ')}.`,
     ask: 'Which server gets the next request?',
   },
+  route: {
+    given: (first: NodeId, key: string, shard: string, second: NodeId) =>
+      `${first} sent a request for “${key}” to shard ${shard}. Now ${second} gets one for the same key.`,
+    ask: (router: NodeId) => `To which shard does ${router} send it?`,
+  },
+  cache: {
+    given: (key: string, readers: number) =>
+      `A router asks the cache for “${key}”. ${readers === 0 ? 'No user has' : 'Another user has already'} asked for that key.`,
+    ask: 'Does this read reach a shard?',
+    hit: 'No, the cache answers it',
+    miss: 'Yes',
+  },
   property: {
     given: 'The next event violates one of these properties.',
     ask: 'Which one?',

@@ -1,7 +1,7 @@
 /** How servers, clients and messages are shown, the commands in their menus, and the tables of the State tab. */
 import type { Field, TablePanel } from '#model/panels.ts';
 import type { Plain } from '#model/protocol.ts';
-import type { NodeView, View } from '#model/view.ts';
+import type { MessageView, NodeView, View } from '#model/view.ts';
 import type { NodeRecord } from '#model/world.ts';
 import { keyValueText, type Store } from '#protocols/client/node/key-value.ts';
 import { clientView } from '#protocols/client/view/view.ts';
@@ -126,7 +126,10 @@ function clientCommands(state: ClientState | null): readonly string[] {
 const spanOf = (entries: readonly Entry[]): string =>
   entries.length < 2 ? String(entries[0]?.index ?? '') : `${entries[0]!.index}–${entries.at(-1)!.index}`;
 
-export const messageView = messageViews<Message, ViewStrings>({
+export const messageView: (message: Message, strings: PrimaryBackupStrings) => MessageView = messageViews<
+  Message,
+  ViewStrings
+>({
   commands: primaryBackupCommands,
   looks: {
     Follow: { letter: 'F' },

@@ -3,7 +3,7 @@ import type { Experiment } from '#model/load.ts';
 import type { ScenarioPreset } from '#model/scenario-preset.ts';
 import { parsePlan } from '#model/text.ts';
 import { commandsIn, DEFAULT_NETWORK, type Scenario } from '#model/trace.ts';
-import { preset } from '#protocols/kit/scenarios/scenario-spec.ts';
+import { FIXED_LATENCY, preset } from '#protocols/kit/scenarios/scenario-spec.ts';
 import { defineScenarios } from '#protocols/kit/scenarios/scenarios.ts';
 import { withDefaults } from '#protocols/store/node/settings.ts';
 import { topologyOf } from '#protocols/store/node/topology.ts';
@@ -18,11 +18,89 @@ export function storeScenario(settings: Scenario['config'], plan = '', seed = 1)
   return { protocol: 'store', ...nodes, config, off: [], seed, network, disks: {}, plan: lines };
 }
 
-export const STORE_SCENARIOS: readonly ScenarioPreset[] = defineScenarios(storeScenario({ shards: 2, routers: 2 }), {
-  'one-request': preset(700)`
+/** The load begins when the first elections are over. */
+const small = (settings: Scenario['config']) => {
+  const usual = { routers: 2, startAfter: 500, arrivals: 'even', serviceDistribution: 'constant', serviceTime: 20 };
+  const { config, servers } = storeScenario({ ...usual, ...settings });
+  return { config, servers };
+};
+
+/** In an overload, a router's own resends would hide what the scenario is about. */
+const PATIENT_ROUTERS = { routerTimeout: 5_000 };
+
+/** The scenarios have slow nodes and little load, so that single requests can be followed. */
+export const STORE_SCENARIOS: readonly ScenarioPreset[] = defineScenarios(
+  { protocol: 'store', clients: ['c1'], network: FIXED_LATENCY, ...small({}) },
+  {
+    'one-request': preset(1_100, { clients: ['c1', 'c2', 'c3'], seed: 2 })`
       500ms request c1 post /cart
-      600ms request c1 get /cart`,
-});
+      700ms request c2 get /cart
+      900ms request c3 post /photo`,
+    'leader-crash': preset(5_000, small({ rate: 30, keys: 30, keyDistribution: 'uniform' }))`
+      2s crash leader:s1
+      4s restart crashed:s1`,
+    'hot-key': preset(
+      10_000,
+      { ...small({
+        ...PATIENT_ROUTERS,
+        spareShards: 3,
+        workload: 'custom',
+        writes: 25,
+        keys: 20,
+        rate: 22,
+        serviceTime: 100,
+      }), seed: 7 },
+    )`
+      3500ms request monitor add-shards 3
+      5s request c1 load 44/s`,
+    'retry-storm': preset(
+      8_000,
+      small({ ...PATIENT_ROUTERS, shards: 1, rate: 18, serviceTime: 40, clientTimeout: 600, clientRetries: 2 }),
+    )`
+      2s request leader:s1 slowdown 10
+      3s request leader:s1 slowdown off`,
+    'cold-cache': preset(
+      11_000,
+      small({
+        ...PATIENT_ROUTERS,
+        shards: 1,
+        cache: true,
+        cacheTtl: 60_000,
+        workload: 'ycsb-c',
+        keys: 30,
+        keyDistribution: 'uniform',
+        rate: 50,
+        rampUp: 5_000,
+        serviceTime: 80,
+        clientTimeout: 600,
+      }),
+    )`
+      7s crash cache
+      7010ms restart cache`,
+    'lost-write': preset(2_600, {
+      ...small({ shards: 1, replication: 'primary-async', replicationLag: 500 }),
+      clients: ['c1', 'c2'],
+    })`
+      600ms request c1 post /cart
+      750ms crash leader:s1
+      2s request c2 get /cart`,
+    'unfenced-lock': preset(1_900, {
+      ...small({ shards: 1, workload: 'ycsb-f', locks: 'unfenced', lease: 300 }),
+      clients: ['c1', 'c2'],
+    })`
+      500ms request c1 post /stock
+      580ms pause r1
+      1s request c2 post /stock
+      1400ms resume r1`,
+    'restore-backup': preset(3_000, { ...small({ shards: 2 }), clients: ['c1', 'c2'] })`
+      500ms request c1 post /cart
+      800ms request monitor backup
+      1200ms request c1 post /photo
+      1600ms request monitor delete-keys *
+      2s request monitor restore
+      2700ms request c2 get /photo`,
+  },
+);
 
 export const STANDARD_LOAD = { loop: 'closed', users: 1_000, think: 1_000 } as const;
 export const STANDARD_PLAN = '20s crash leader:s1\n40s restart crashed:s1';

@@ -1,5 +1,5 @@
 /** English strings for the store. The plugin adds those of the chosen log. */
-import { scenarioTexts, titledTexts } from '#protocols/kit/strings/texts.ts';
+import { titledTexts } from '#protocols/kit/strings/texts.ts';
 import { successEnglish } from '#protocols/load/strings/en-success.ts';
 import { loadEnglish } from '#protocols/load/strings/en.ts';
 import { proxySettingsEnglish, proxyValuesEnglish } from '#protocols/proxy/strings/en-settings.ts';
@@ -7,6 +7,7 @@ import { proxyEnglish } from '#protocols/proxy/strings/en.ts';
 import type { StoreRule } from '#protocols/store/node/notes.ts';
 import { notesEnglish } from './en-notes.ts';
 import { conditionsEnglish, failuresEnglish, propertiesEnglish } from './en-properties.ts';
+import { scenariosEnglish } from './en-scenarios.ts';
 import { settingsEnglish, valuesEnglish } from './en-settings.ts';
 
 const rules = titledTexts<StoreRule>({
@@ -26,6 +27,17 @@ export const storeEnglish = {
   name: 'The whole store',
   system: 'The store',
   promise: 'A balancer, routers and replicated shards serve many users as if there were one copy of each key.',
+  survives: [
+    'the crash of a shard’s leader, with consensus or synchronous replication: its requests wait, and no write is lost',
+    'new shards under load: keys move while the others are served',
+    'a short overload, if the storage nodes limit their queues',
+  ],
+  fails: [
+    'with asynchronous replication, a failover loses acknowledged writes',
+    'more shards do not help a single hot key',
+    'retries or an empty cache can keep a healthy shard overloaded',
+    'service times are settings, so latencies and capacities say nothing about a real product',
+  ],
   rules: { ...rules, 'report-failures': proxyEnglish.rules['report-failures'], ...loadEnglish.rules },
   properties: {
     ...propertiesEnglish,
@@ -36,10 +48,7 @@ export const storeEnglish = {
   failures: { ...failuresEnglish, ...successEnglish.failures },
   conditions: { ...conditionsEnglish, ...loadEnglish.conditions },
   notes: { ...loadEnglish.notes, ...proxyEnglish.notes, ...notesEnglish },
-  scenarios: scenarioTexts({
-    'one-request': `One request through all the layers
-      A write passes the balancer and a router, and is replicated within its shard. A read then returns it.`,
-  }),
+  scenarios: scenariosEnglish,
   settings: { ...proxySettingsEnglish, ...loadEnglish.settings, ...settingsEnglish },
   values: { ...proxyValuesEnglish, ...loadEnglish.values, ...valuesEnglish },
   timers: {
@@ -51,23 +60,5 @@ export const storeEnglish = {
     backup: 'next backup',
     archive: 'archive the log',
     'disk-sync': 'fsync',
-  },
-  view: {
-    roles: {
-      balancer: 'balancer',
-      router: 'router',
-      cache: 'cache',
-      storage: 'copy',
-      monitor: 'monitor',
-      leader: 'leader',
-    },
-    fields: { open: 'open requests', keys: 'keys', applied: 'applied index' },
-    legend: { request: 'request', reply: 'response', heartbeat: 'replication or ping' },
-    monitor: {
-      title: 'Monitor',
-      empty: 'The monitor is down.',
-      columns: ['Node', 'According to the monitor', 'Actually'],
-      states: { up: 'up', down: 'down', paused: 'paused', leader: 'leader' },
-    },
   },
 };

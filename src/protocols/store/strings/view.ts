@@ -31,7 +31,8 @@ export const storeViewStrings = defineStrings('storeView', {
     describe: (id: string, parts: readonly string[]) => [`node ${id}`, ...parts].join(', '),
     noneOpen: 'none open',
     hits: (share: number) => `${percent(share)} hits`,
-    cached: (keys: number, hits: string | null) => [`${groupedQuantity(keys, 'key')} cached`, hits].filter(Boolean).join(', '),
+    cached: (keys: number, hits: string | null) =>
+      [`${groupedQuantity(keys, 'key')} cached`, hits].filter(Boolean).join(', '),
     serving: 'serving',
     spare: 'spare',
     missing: (role: string) => `no ${role}`,
@@ -42,6 +43,7 @@ export const storeViewStrings = defineStrings('storeView', {
     seesDown: (nodes: readonly string[]) => `sees ${nodes.length === 1 ? nodes[0] : nodes.length} down`,
     thinks: (node: string, isUp: boolean) => `thinks ${node} is ${isUp ? 'up' : 'down'}`,
     actually: (status: string) => `but it is ${status}`,
+    tasks: { backup: 'makes a backup', restore: 'restores', 'delete-keys': 'deletes keys' },
     moving: (keys: number) => (keys === 0 ? 'starts a move' : `moves ${groupedQuantity(keys, 'key')}`),
   },
   fields: {
@@ -129,10 +131,13 @@ export const storeViewStrings = defineStrings('storeView', {
     holder: 'Holder',
     token: 'Fencing token',
     lease: 'Lease',
-    chunksPut: 'Chunks written',
+    files: 'Files',
+    references: 'References to chunks',
     chunksStored: 'Chunks stored',
-    saved: 'Saved',
+    saved: 'Space saved',
     backup: 'Backup',
+    upTo: 'State at',
+    contents: 'Contents',
   },
   frontEnd: 'Other nodes',
   health: (leader: string | null, down: readonly string[], paused: readonly string[]) =>
@@ -141,10 +146,14 @@ export const storeViewStrings = defineStrings('storeView', {
       down.length > 0 && `${joinList(down)} down`,
       paused.length > 0 && `${joinList(paused)} paused`,
       down.length + paused.length === 0 && 'all up',
-    ].filter(Boolean).join(', '),
+    ]
+      .filter(Boolean)
+      .join(', '),
   leads: (node: string | null) => (node === null ? 'no leader' : `${node} leads`),
   leaseLeft: (time: Millis) => (time > 0 ? `${ms(time)} left` : 'expired'),
   earlier: (count: number) => `and ${formatNumber(count)} earlier`,
+  entries: (count: number) => groupedQuantity(count, 'entry', 'entries'),
+  changes: (count: number) => groupedQuantity(count, 'change'),
   snapshot: 'snapshot',
   archivedLog: 'archived log',
 });

@@ -64,7 +64,9 @@ function requestFocus(request: EndedRequest, config: Env['config'], moments: rea
   const life = moments.slice(0, seq + 1).filter(({ world }) => world.now >= from);
   const isOwn = (message: Message) => requestsOf(message).includes(id);
   const touched = life.flatMap(({ packet, losses }) =>
-    [packet, ...losses.map((loss) => loss.packet)].flatMap((one) => (one && isOwn(one.message) ? [one.from, one.to] : [])),
+    [packet, ...losses.map((loss) => loss.packet)].flatMap((one) =>
+      one && isOwn(one.message) ? [one.from, one.to] : [],
+    ),
   );
   const { servers, shards } = topologyOf(config);
   const copies = shards.filter((_, shard) => touched.some((node) => shardOfNode(node) === shard)).flat();
@@ -85,7 +87,8 @@ function requestFocus(request: EndedRequest, config: Env['config'], moments: rea
       const { message } = effect;
       const isInLog = isMember && message.type === 'Log' && members.includes(effect.to);
       const isElection = isInLog && ELECTION.test((message.message as { readonly type: string }).type);
-      if (!isOwn(message) && !isElection && !(isInLog && (effect.to === acknowledges || carriesRequest(message)))) continue;
+      if (!isOwn(message) && !isElection && !(isInLog && (effect.to === acknowledges || carriesRequest(message))))
+        continue;
       messages.add(message);
       events.add(moment);
     }

@@ -29,7 +29,10 @@ function logMessages(replication: Replication, language: Language, text: (batch:
     case 'raft':
       return { view: raftGroupView(raftGroupStrings[language], texts).message, label: raftMessageLabel };
     case 'multi-paxos':
-      return { view: multiPaxosGroupView(multiPaxosGroupStrings[language], texts).message, label: multiPaxosMessageLabel };
+      return {
+        view: multiPaxosGroupView(multiPaxosGroupStrings[language], texts).message,
+        label: multiPaxosMessageLabel,
+      };
     case 'zab':
       return { view: zabGroupView(zabGroupStrings[language], texts).message, label: zabMessageLabel };
     default:
@@ -50,7 +53,7 @@ export function requestsOf(message: Message): readonly OpId[] {
   return message.type === 'Replies' ? message.replies.map(({ id }) => id) : 'id' in message ? [message.id] : [];
 }
 
-const SUCCESSES: readonly Outcome['status'][] = ['ok', 'granted', 'done'];
+const SUCCESSES: readonly Outcome['status'][] = ['ok', 'granted', 'done', 'chunk'];
 /** Longer values, such as the keys of a whole shard, are cut. */
 const MAX_FIELD_LENGTH = 300;
 

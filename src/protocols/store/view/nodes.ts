@@ -64,7 +64,7 @@ function monitorActs({ env, disk }: MonitorState): readonly string[] {
     ...(spares > 0 ? [`add-shards ${spares}`] : []),
     ...(storeConfig(env).sharding === 'directory' ? ['rebalance'] : []),
     'backup',
-    'restore',
+    ...(disk.backups.length > 0 ? ['restore'] : []),
   ];
 }
 

@@ -5,12 +5,13 @@ import type { TablePanel } from '#model/panels.ts';
 import type { ProtocolStrings } from '#model/protocol-strings.ts';
 import type { NodeId } from '#model/protocol.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
+import { timeOfVersion } from '#protocols/store/node/machine-state.ts';
 import { believedLeader } from '#protocols/store/node/monitor-state.ts';
 import { storeConfig } from '#protocols/store/node/settings.ts';
 import { CACHE, MONITOR, shardOfNode } from '#protocols/store/node/topology.ts';
 import type { StoreViewStrings } from '#protocols/store/strings/view.ts';
 import type { Observed } from '#protocols/store/verify/observer.ts';
-import { shardsOf, stateOf, sumOf, type ShardFacts, type StoreWorld } from './shards.ts';
+import { monitorDiskOf, shardsOf, stateOf, sumOf, type ShardFacts, type StoreWorld } from './shards.ts';
 
 const MOST_ROWS = 8;
 
@@ -29,7 +30,7 @@ export function statePanels(
   strings: StoreViewStrings,
   properties: ProtocolStrings['properties'],
 ): readonly TablePanel[] {
-  const { cache, locks } = storeConfig(observed);
+  const { cache, locks, deduplication, backup } = storeConfig(observed);
   const context = { world, shards: shardsOf(observed.config, world), strings };
   return [
     wrongAnswersPanel(observed, strings, properties),
@@ -37,6 +38,8 @@ export function statePanels(
     monitorPanel(context),
     ...(cache ? [cachePanel(context)] : []),
     ...(locks === 'none' ? [] : [locksPanel(context)]),
+    ...(deduplication ? [deduplicationPanel(context)] : []),
+    ...(backup !== 'none' || monitorDiskOf(world)?.backups.length ? [backupsPanel(context)] : []),
   ];
 }
 
@@ -45,7 +48,9 @@ function wrongAnswersPanel(
   strings: StoreViewStrings,
   properties: ProtocolStrings['properties'],
 ): TablePanel {
-  const latest = Array.from({ length: Math.min(MOST_ROWS, listed.length) }, (_, i) => at(listed, listed.length - 1 - i)!);
+  const latest = Array.from({ length: Math.min(MOST_ROWS, listed.length) }, (_, i) =>
+    at(listed, listed.length - 1 - i)!,
+  );
   const rows = latest.map(({ at: time, property, params }) =>
     row(strings.ms(time), { text: properties[property]!.violation(params), mood: 'bad' }),
   );
@@ -68,8 +73,14 @@ function monitorPanel({ world, shards, strings }: Context): TablePanel {
   const columns = ['part', 'belief', 'truth'] as const;
   if (monitor === null) return tablePanel(strings, 'monitor', columns, []);
   const compare = (name: string, nodes: readonly NodeId[], believed: string | null, actual: string | null) => {
-    const belief = strings.health(believed, nodes.filter((node) => !monitor.beliefs[node]!.isUp), []);
-    const [down, paused] = (['down', 'paused'] as const).map((status) => nodes.filter((node) => world.nodes[node]!.status === status));
+    const belief = strings.health(
+      believed,
+      nodes.filter((node) => !monitor.beliefs[node]!.isUp),
+      [],
+    );
+    const [down, paused] = (['down', 'paused'] as const).map((status) =>
+      nodes.filter((node) => world.nodes[node]!.status === status),
+    );
     const truth = strings.health(actual, down!, paused!);
     return row(name, { text: belief, mood: belief === truth ? 'plain' : 'warn' }, truth);
   };
@@ -91,9 +102,32 @@ function cachePanel({ world, strings }: Context): TablePanel {
 }
 
 function locksPanel({ world, shards, strings }: Context): TablePanel {
-  const leases = shards.flatMap(({ machine }) => entriesOf(machine.leases)).toSorted(([, a], [, b]) => b.until - a.until);
+  const leases = shards
+    .flatMap(({ machine }) => entriesOf(machine.leases))
+    .toSorted(([, a], [, b]) => b.until - a.until);
   const rows = leases
     .slice(0, MOST_ROWS)
     .map(([key, { holder, token, until }]) => row(key, holder, String(token), strings.leaseLeft(until - world.now)));
   return tablePanel(strings, 'locks', ['key', 'holder', 'token', 'lease'], rows);
+}
+
+function deduplicationPanel({ shards, strings }: Context): TablePanel {
+  const chunks = shards.flatMap(({ machine }) => entriesOf(machine.chunks));
+  const references = sumOf(chunks.map(([, { holders }]) => holders.length));
+  const counts = [sumOf(shards.map(({ machine }) => machine.items.size)), references, chunks.length].map(
+    strings.number,
+  );
+  const rows = references === 0 ? [] : [row(...counts, strings.percent(1 - chunks.length / references))];
+  return tablePanel(strings, 'deduplication', ['files', 'references', 'chunksStored', 'saved'], rows);
+}
+
+function backupsPanel({ world, strings }: Context): TablePanel {
+  const { backups = [], archive } = monitorDiskOf(world) ?? {};
+  const timeOf = (version: number) => strings.ms(timeOfVersion(version));
+  const rows = backups.map(({ version, entries }) =>
+    row(strings.snapshot, timeOf(version), strings.entries(entries.length)),
+  );
+  const changes = sumOf(archive?.segments.map(({ length }) => length) ?? []);
+  if (changes > 0) rows.push(row(strings.archivedLog, timeOf(archive!.through), strings.changes(changes)));
+  return tablePanel(strings, 'backups', ['backup', 'upTo', 'contents'], rows);
 }

@@ -122,8 +122,10 @@ function monitorDetails({ world, shards, own: { system, statuses } }: Context): 
     return { mood: 'warn', lines: [system.thinks(node, isUp), system.actually(statuses[status])] };
   }
   const down = beliefs.flatMap(([node, { isUp }]) => (isUp ? [] : [node]));
-  const move = state.disk.move === null ? [] : [system.moving(sumOf(shards.map(({ arriving }) => arriving)))];
-  return { lines: [...move, down.length === 0 ? system.allUp : system.seesDown(down)] };
+  const op = state.disk.queue[0]?.op ?? 'archive';
+  const moving = system.moving(sumOf(shards.map(({ arriving }) => arriving)));
+  const task = op === 'archive' ? [] : [op === 'add-shards' ? moving : system.tasks[op]];
+  return { lines: [...task, down.length === 0 ? system.allUp : system.seesDown(down)] };
 }
 
 /** Why the shard cannot serve writes, or null. */
@@ -150,10 +152,19 @@ function rowOf(shard: ShardFacts, context: Context): ShardRow {
   const row = { name, isSpare, rate: rate ?? 0, waiting, copies: copies.map((id) => nodeOf(id, context)) };
   if (isSpare) return { ...row, contents: '', state: own.system.spare, mood: 'muted', busy: null };
   const { size } = machine.items;
-  const contents = size > 0 && size <= NAMED_KEYS ? entriesOf(machine.items).map(([key]) => key).join() : own.keys(size);
+  const contents =
+    size > 0 && size <= NAMED_KEYS
+      ? entriesOf(machine.items)
+          .map(([key]) => key)
+          .join()
+      : own.keys(size);
   const problem = problemOf(shard, context);
   if (problem !== null) return { ...row, contents, state: problem, mood: 'bad', busy: null };
-  const serving = { ...row, contents, busy: rate === null ? null : Math.min(1, Math.max(...(busyMs as number[])) / 1_000) };
+  const serving = {
+    ...row,
+    contents,
+    busy: rate === null ? null : Math.min(1, Math.max(...(busyMs as number[])) / 1_000),
+  };
   if (arriving > 0) return { ...serving, state: own.system.receiving(arriving), mood: 'good' };
   if (waiting >= LONG_QUEUE) return { ...serving, state: load.waiting(waiting), mood: 'warn' };
   return { ...serving, state: rate === null ? own.system.serving : own.rate(rate), mood: 'plain' };

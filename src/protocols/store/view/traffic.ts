@@ -53,7 +53,11 @@ export function requestsPanel({ world }: Moment, run: readonly Moment[], strings
   const ended = runLogOf(run).requests.filter(({ seq }) => seq <= world.seq);
   const rows = ended.slice(-LISTED_REQUESTS).map(({ id, outcome, latency, client }) => ({
     node: client,
-    cells: [id, { text: strings.outcomes[outcome], mood: outcome === 'ok' ? 'plain' : 'warn' } as const, strings.ms(latency)],
+    cells: [
+      id,
+      { text: strings.outcomes[outcome], mood: outcome === 'ok' ? 'plain' : 'warn' } as const,
+      strings.ms(latency),
+    ],
   }));
   return tablePanel(strings, 'requests', ['request', 'outcome', 'latency'], rows);
 }

@@ -17,7 +17,7 @@ import { systemView } from './system.ts';
 import { requestsPanel, trafficPanel } from './traffic.ts';
 
 /** The picture shows flows instead of links, so a link is drawn only while it has a fault. */
-const drawsLink: Cluster['drawsLink'] = (a, b, links) => linkId(a, b) in links || linkId(b, a) in links;
+const drawsLink: NonNullable<Cluster['drawsLink']> = (a, b, links) => linkId(a, b) in links || linkId(b, a) in links;
 
 export function storeView(
   replication: Replication,

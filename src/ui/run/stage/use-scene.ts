@@ -45,7 +45,9 @@ export function useScene(size: Size | null, arrange = layoutStage, focus: Focus 
   );
   const groups = useMemo(() => groupsOf(servers, (a, b) => isCut(world.links, a, b)), [servers, world.links]);
   const flights = useMemo(
-() => flightsAt(branch, cursor).filter(({ packet }) => focus?.hasPacket(packet) ?? true), [branch, cursor, focus]);
+    () => flightsAt(branch, cursor).filter(({ packet }) => focus?.hasPacket(packet) ?? true),
+    [branch, cursor, focus],
+  );
   const touched = inTouch(flights, scenario.clients);
   const standalone = servers.filter((id) => lookOfNode(view, world.nodes[id]!, id).standalone === true).join();
   const pairs = useMemo(() => {

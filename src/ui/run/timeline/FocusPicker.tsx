@@ -93,7 +93,11 @@ export function FollowSlowest() {
   const isFollowing = useTimeline((state) => state.focus) === slowest?.id;
   return (
     slowest !== undefined && (
-      <button type="button" className={controls.button} onClick={() => chooseFocus(lab, isFollowing ? null : slowest.id)}>
+      <button
+        type="button"
+        className={controls.button}
+        onClick={() => chooseFocus(lab, isFollowing ? null : slowest.id)}
+      >
         {isFollowing ? strings.showEverything : strings.followSlowest}
       </button>
     )

@@ -105,11 +105,19 @@ function Shard({ shard, box }: { readonly shard: ShardRow; readonly box: RowBox 
       aria-label={[name, state, contents].filter(Boolean).join(', ')}
     >
       <rect x={left} y={top} width={right - left} height={height} rx={Math.min(10, height / 3)} />
-      <text className={styles.name} x={left + (nameWidth >= 38 ? 10 : 5)} y={place === 'name' ? middle - 8 : middle} fontSize={nameWidth >= 38 ? 14 : 11}>
+      <text
+        className={styles.name}
+        x={left + (nameWidth >= 38 ? 10 : 5)}
+        y={place === 'name' ? middle - 8 : middle}
+        fontSize={nameWidth >= 38 ? 14 : 11}
+      >
         {name}
       </text>
       {place !== null && (
-        <FittedText {...(place === 'name' ? { x: left + 10, y: middle + 9, width: nameWidth } : { x, y: stateY - 14, width })} size={11}>
+        <FittedText
+          {...(place === 'name' ? { x: left + 10, y: middle + 9, width: nameWidth } : { x, y: stateY - 14, width })}
+          size={11}
+        >
           {contents}
         </FittedText>
       )}

@@ -101,7 +101,15 @@ function Card({ card, place: { halfWidth, halfHeight } }: { readonly card: Syste
   );
 }
 
-function Copy({ copy, radius, isCrowned }: { readonly copy: ShardCopy; readonly radius: number; readonly isCrowned: boolean }) {
+function Copy({
+  copy,
+  radius,
+  isCrowned,
+}: {
+  readonly copy: ShardCopy;
+  readonly radius: number;
+  readonly isCrowned: boolean;
+}) {
   const hasRole = radius >= 22;
   return (
     <>

@@ -35,7 +35,11 @@ export function useSystemDrawing(): SystemDrawing {
   );
 }
 
-export function SystemStage({ children }: { readonly children: (props: SystemDrawing & { readonly focus: Focus | null }) => ReactNode }) {
+export function SystemStage({
+  children,
+}: {
+  readonly children: (props: SystemDrawing & { readonly focus: Focus | null }) => ReactNode;
+}) {
   return children({ ...useSystemDrawing(), focus: useFocus() });
 }
 

@@ -102,7 +102,9 @@ export function layoutSystem({ width, height }: Size, system: SystemView, reserv
   const servers = [
     card(balancer.id, balancerX, middle, front, frontHeight),
     ...column(routers, routersX, router),
-    ...(cache === null ? [] : [card(cache.id, shardsLeft + shard / 2, rowY(-1), shard, Math.min(rowHeight, CARD_HEIGHT))]),
+    ...(cache === null
+      ? []
+      : [card(cache.id, shardsLeft + shard / 2, rowY(-1), shard, Math.min(rowHeight, CARD_HEIGHT))]),
     ...copies,
     card(monitor.id, balancerX, top + block - frontHeight / 2, front, frontHeight),
   ];
