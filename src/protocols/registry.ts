@@ -35,7 +35,7 @@ export const REGISTRY = [
   { name: 'redis-lock', family: 'locks' },
   { name: 'redlock', family: 'locks' },
   { name: 'row-lock', family: 'locks' },
-  { name: 'store', family: 'systems', measurable: true, draft: true },
+  { name: 'store', family: 'systems', measurable: true },
   { name: 'file-store', family: 'systems', draft: true },
   { name: 'skeleton', family: 'replication', draft: true },
 ] as const satisfies readonly Registration[];
