@@ -46,13 +46,13 @@ export const STORE_SCENARIOS: readonly ScenarioPreset[] = defineScenarios(
         spareShards: 3,
         workload: 'custom',
         writes: 25,
-        keys: 20,
-        rate: 22,
+        keys: 12,
+        rate: 18,
         serviceTime: 100,
       }), seed: 7 },
     )`
       3500ms request monitor add-shards 3
-      5s request c1 load 44/s`,
+      5s request c1 load 36/s`,
     'retry-storm': preset(
       8_000,
       small({ ...PATIENT_ROUTERS, shards: 1, rate: 18, serviceTime: 40, clientTimeout: 600, clientRetries: 2 }),
