@@ -18,9 +18,16 @@ export function storeScenario(settings: Scenario['config'], plan = '', seed = 1)
   return { protocol: 'store', ...nodes, config, off: [], seed, network, disks: {}, plan: lines };
 }
 
-/** The load begins when the first elections are over. */
+/** The load begins when the first elections are over. Health checks would only add messages to the picture. */
 const small = (settings: Scenario['config']) => {
-  const usual = { routers: 2, startAfter: 500, arrivals: 'even', serviceDistribution: 'constant', serviceTime: 20 };
+  const usual = {
+    routers: 2,
+    check: false,
+    startAfter: 500,
+    arrivals: 'even',
+    serviceDistribution: 'constant',
+    serviceTime: 20,
+  };
   const { config, servers } = storeScenario({ ...usual, ...settings });
   return { config, servers };
 };
@@ -39,9 +46,8 @@ export const STORE_SCENARIOS: readonly ScenarioPreset[] = defineScenarios(
     'leader-crash': preset(5_000, small({ rate: 30, keys: 30, keyDistribution: 'uniform' }))`
       2s crash leader:s1
       4s restart crashed:s1`,
-    'hot-key': preset(
-      10_000,
-      { ...small({
+    'hot-key': preset(10_000, {
+      ...small({
         ...PATIENT_ROUTERS,
         spareShards: 3,
         workload: 'custom',
@@ -49,8 +55,9 @@ export const STORE_SCENARIOS: readonly ScenarioPreset[] = defineScenarios(
         keys: 12,
         rate: 18,
         serviceTime: 100,
-      }), seed: 7 },
-    )`
+      }),
+      seed: 7,
+    })`
       3500ms request monitor add-shards 3
       5s request c1 load 36/s`,
     'retry-storm': preset(

@@ -86,11 +86,11 @@ export const storeViewStrings = defineStrings('storeView', {
   },
   traffic: {
     title: 'Traffic',
-    throughput: 'Requests that ended',
+    throughput: 'Requests per second',
     perSecond: '/s',
     ok: 'succeeded',
     failed: 'failed or timed out',
-    latency: 'Latency (service times are settings, not measurements of a product)',
+    latency: 'Latency in ms (simulated)',
     millis: 'ms',
     median: 'median',
     slowest: 'slowest',

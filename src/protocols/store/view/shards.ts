@@ -50,7 +50,7 @@ export function shardsOf(config: Env['config'], world: StoreWorld): readonly Sha
     const running = copies.flatMap((node) => stateOf(world, node, 'storage') ?? []);
     const [best] = running.toSorted((a, b) => epochOf(b) - epochOf(a) || appliedBy(b) - appliedBy(a));
     const parcels = transfers.map(({ shard: to, call: { command } }) =>
-      to === shard && command.op === 'install' ? command.parcel.items.length : 0,
+      to === shard && command.op === 'install' ? command.parcel.entries.length : 0,
     );
     return {
       name: shardName(shard),

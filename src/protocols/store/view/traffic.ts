@@ -17,14 +17,16 @@ export function trafficPanel({ world }: Moment, run: readonly Moment[], { traffi
   const { requests, marks } = runLogOf(run);
   const start = run[0]?.world.now ?? 0;
   const { step, shortest, longest } = CHART_MS[start > 0 ? 'second' : 'run'];
-  // A column is shown when it is complete, because a partial one would look like a drop.
   const end = Math.floor(world.now / step) * step;
   const from = Math.max(start, end - longest);
-  const columns = Array.from({ length: Math.max(0, (end - from) / step) }, (): EndedRequest[] => []);
+  const columns = Array.from({ length: Math.max(0, (end - from) / step) + 1 }, (): EndedRequest[] => []);
   for (let i = requests.length - 1; i >= 0 && requests[i]!.at >= from; i--)
-    columns[Math.floor((requests[i]!.at - from) / step)]?.push(requests[i]!);
+    if (requests[i]!.seq <= world.seq) columns[Math.floor((requests[i]!.at - from) / step)]?.push(requests[i]!);
+  // The last column is incomplete, so its rate would look like a drop.
   const rates = (isOk: boolean) =>
-    columns.map((column) => (1_000 * column.filter(({ outcome }) => (outcome === 'ok') === isOk).length) / step);
+    columns
+      .slice(0, -1)
+      .map((column) => (1_000 * column.filter(({ outcome }) => (outcome === 'ok') === isOk).length) / step);
   const latencies = columns.map((column) => column.map(({ latency }) => latency).toSorted((a, b) => a - b));
   const throughput = [
     { label: traffic.ok, tone: 'good', stroke: 'area', values: rates(true) },
@@ -39,7 +41,7 @@ export function trafficPanel({ world }: Moment, run: readonly Moment[], { traffi
     id: 'traffic',
     title: traffic.title,
     from,
-    to: Math.max(end, from + shortest),
+    to: Math.max(end + step, from + shortest),
     step,
     marks: marks.filter(({ seq, at }) => seq <= world.seq && at >= from),
     charts: [

@@ -17,7 +17,7 @@ import { labInteraction } from '#ui/run/stage/interaction/interaction.ts';
 import { Stage } from '#ui/run/stage/Stage.tsx';
 import { Strip } from '#ui/run/strip/Strip.tsx';
 import { Timeline } from '#ui/run/timeline/Timeline.tsx';
-import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';
 import styles from './layout.module.css';
 import { useKeys } from '#ui/root/commands/keys.ts';
 import { shellStrings } from '#ui/root/strings/strings.ts';
@@ -42,7 +42,11 @@ export function Desktop({ onWhole }: { readonly onWhole: (() => void) | undefine
   );
 }
 
+/** A whole system has many lanes, but its picture needs the height more than the explanation does. */
+const SYSTEM_EXPLANATION_PX = 136;
+
 function OneRun() {
+  const isSystem = useView().system !== undefined;
   const strings = useStrings(shellStrings);
   const { initial, panelRef, height, setHeight } = useTimelineHeight();
   return (
@@ -55,7 +59,7 @@ function OneRun() {
               <Stage interaction={labInteraction} arrange={layoutCrowd} />
               <SelectionPopover />
             </section>
-            <Explanation height={height} />
+            <Explanation height={isSystem ? Math.min(height, SYSTEM_EXPLANATION_PX) : height} />
           </div>
         </Panel>
         <Separator className={styles.across} aria-label={strings.resizeAcross} />

@@ -93,7 +93,8 @@ function Shard({ shard, box }: { readonly shard: ShardRow; readonly box: RowBox 
   const [nameWidth, width] = [copiesLeft - left - 10, right - x - 6];
   // A narrow box has no room for its contents under its name, so they go above its state.
   const place = height < 32 || contents === '' ? null : nameWidth >= 38 ? 'name' : height >= 40 ? 'state' : null;
-  const hasMeter = height >= 24 && (waiting > 0 || busy !== null);
+  const hasQueue = waiting > 0 && (busy === null || mood === 'warn');
+  const hasMeter = height >= 24 && (hasQueue || busy !== null);
   const stateY = middle + (place === 'state' ? 7 : 0) - (hasMeter ? 5 : 0);
   return (
     <g
@@ -124,8 +125,8 @@ function Shard({ shard, box }: { readonly shard: ShardRow; readonly box: RowBox 
       <FittedText className={styles.state} x={x} y={stateY} width={width} size={12}>
         {state}
       </FittedText>
-      {hasMeter && <QueueBlocks x={x} y={stateY + 12} width={width} count={waiting} />}
-      {hasMeter && waiting === 0 && (
+      {hasMeter && hasQueue && <QueueBlocks x={x} y={stateY + 12} width={width} count={waiting} />}
+      {hasMeter && !hasQueue && (
         <>
           <path className={styles.track} d={`M${x + 2} ${stateY + 12}h${width - 4}`} />
           <path className={styles.busy} d={`M${x + 2} ${stateY + 12}h${(width - 4) * busy!}`} />

@@ -29,8 +29,9 @@ export interface SystemLayout extends Layout {
 const EDGE = 8;
 const TITLE = 22;
 const CARD_HEIGHT = 54;
-const MAX = { width: 1_080, rowPitch: 84, radius: 25 } as const;
-const STACKED_BELOW = 600;
+const MAX = { width: 1_080, cardPitch: 84, rowPitch: 132, radius: 25 } as const;
+/** The widths below which one client, or several, go above the balancer. */
+const STACKED_BELOW = { one: 720, several: 600 } as const;
 /** The height that the columns in front of the shards take if there is room. */
 const FRONT_HEIGHT = 250;
 
@@ -48,7 +49,7 @@ const card = (id: NodeId, x: number, y: number, width: number, height: number): 
 /** The width and centre of each column, and the left edge of the shards. */
 function columnsOf(width: number, isStacked: boolean) {
   const used = Math.min(width - 2 * EDGE, MAX.width);
-  const front = clamp(used * (isStacked ? 0.23 : 0.15), 80, 132);
+  const front = clamp(used * (isStacked ? 0.2 : 0.135), 84, 120);
   const [router, shard] = [clamp(used * 0.1, 46, 92), Math.min(used * (isStacked ? 0.51 : 0.43), 440)];
   const gap = Math.max(0, used - (isStacked ? 1 : 2) * front - router - shard) / (isStacked ? 2.7 : 3.6);
   const clientsX = (width - used + front) / 2;
@@ -60,7 +61,7 @@ function columnsOf(width: number, isStacked: boolean) {
 /** `reserved` is the height of the controls at the bottom of the stage. */
 export function layoutSystem({ width, height }: Size, system: SystemView, reserved = 0): SystemLayout {
   const { clients, balancer, monitor, routers, cache, shards } = system;
-  const isStacked = width < STACKED_BELOW;
+  const isStacked = width < STACKED_BELOW[clients.length > 1 ? 'several' : 'one'];
   const { front, router, shard, clientsX, balancerX, routersX, shardsLeft } = columnsOf(width, isStacked);
   const room = Math.max(60, height - TITLE - 2 * EDGE - reserved);
   const rowCount = shards.length + (cache === null ? 0 : 1);
@@ -69,18 +70,19 @@ export function layoutSystem({ width, height }: Size, system: SystemView, reserv
   const middle = top + block / 2;
   const spread = (count: number, index: number, pitch: number) => middle + (index - (count - 1) / 2) * pitch;
   const column = (cards: readonly { readonly id: NodeId }[], x: number, cardWidth: number): Place[] => {
-    const pitch = Math.min(MAX.rowPitch, block / cards.length);
+    const pitch = Math.min(MAX.cardPitch, block / cards.length);
     const cardHeight = Math.min(CARD_HEIGHT, pitch - 4);
     return cards.map(({ id }, i) => card(id, x, spread(cards.length, i, pitch), cardWidth, cardHeight));
   };
   const frontHeight = Math.min(CARD_HEIGHT, block / 3 - 8);
   const share = front / clients.length;
+  const userHeight = clients.length > 1 ? Math.min(30, frontHeight) : frontHeight;
   const users = isStacked
     ? clients.map(({ id }, i) =>
-        card(id, clientsX - front / 2 + share * (i + 0.5), top + frontHeight / 2, share - 2, frontHeight),
+        card(id, clientsX - front / 2 + share * (i + 0.5), top + userHeight / 2, share - 2, userHeight),
       )
     : column(clients, clientsX, front);
-  const pitch = Math.min(MAX.rowPitch, block / rowCount);
+  const pitch = Math.min(rowCount === 1 ? 1.4 * MAX.rowPitch : MAX.rowPitch, block / rowCount);
   const rowHeight = pitch - clamp(pitch * 0.12, 2, 10);
   const rowY = (index: number) => spread(rowCount, index + rowCount - shards.length, pitch);
   const [copiesLeft, stateLeft] = [shardsLeft + clamp(shard * 0.2, 26, 84), shardsLeft + shard * 0.68];
@@ -93,9 +95,12 @@ export function layoutSystem({ width, height }: Size, system: SystemView, reserv
   // In a tall row, the copies leave room for the leader's crown.
   const crown = rowHeight >= 46 ? 9 : 0;
   const radius = clamp(Math.min((rowHeight - crown) / 2 - (crown > 0 ? 5 : 2), step / 2 - 2), 4, MAX.radius);
+  // If there is room, the copies form a zigzag, so that the messages between them can be seen.
+  const spare = (rowHeight - crown) / 2 - radius - 8;
+  const zigzag = spare >= 8 && shards[0]!.copies.length > 2 ? spare : 0;
   const copies = shards.flatMap((row, i) =>
     row.copies.map(({ id }, j): Place => {
-      const [x, y] = [rows[i]!.copiesLeft + step * (j + 0.5), rowY(i) + crown / 2];
+      const [x, y] = [rows[i]!.copiesLeft + step * (j + 0.5), rowY(i) + crown / 2 + (j % 2 === 0 ? zigzag : -zigzag)];
       return { id, x, y, shape: 'circle', halfWidth: radius, halfHeight: radius };
     }),
   );
@@ -108,9 +113,9 @@ export function layoutSystem({ width, height }: Size, system: SystemView, reserv
     ...copies,
     card(monitor.id, balancerX, top + block - frontHeight / 2, front, frontHeight),
   ];
-  const title = (x: number): Point => ({ x, y: top - 10 });
+  const title = (x: number): Point => ({ x, y: top - 12 });
   const titles = { clients: title(clientsX), routers: title(routersX), shards: title(shardsLeft + shard / 2) };
-  const titleSlot: Slot = { side: 'above', left: 0, right: width, top: top - TITLE - 4, bottom: top };
+  const titleSlot: Slot = { side: 'above', left: 0, right: width, top: top - TITLE - 2, bottom: top };
   return {
     width,
     height,

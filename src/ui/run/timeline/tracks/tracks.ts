@@ -268,11 +268,15 @@ function claims(tracks: Tracks, { effects, world }: Moment, lane: number): void 
   }
 }
 
+/** A busy run has hundreds of open requests. The focus shows any one of them. */
+const MOST_LEVELS = 3;
+
 function invoke(tracks: Tracks, invoked: Point, lane: number, op: OpId, command: Plain): void {
   if (tracks.focus !== null && tracks.focus.request?.id !== op) return;
   const taken = new Set([...tracks.open.bars.values()].filter((bar) => bar.lane === lane).map(({ level }) => level));
   let level = 0;
   while (taken.has(level)) level++;
+  if (tracks.view.focus !== undefined && level >= MOST_LEVELS) return;
   const bar: Bar = {
     op,
     lane,
