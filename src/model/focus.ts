@@ -6,7 +6,7 @@ import type { Moment, Packet } from './world.ts';
 export interface Focus {
   /** The lanes of the timeline, in order. They include both ends of every packet in the focus. */
   readonly nodes: readonly NodeId[];
-  /** Present if the focus is one request. It was open during this time. */
+  /** Present if the focus is one request. The time covers its life, and a crash that delayed it. */
   readonly request?: { readonly id: OpId; readonly from: Millis; readonly to: Millis };
   hasPacket(packet: Packet): boolean;
   hasEvent(moment: Moment): boolean;

@@ -1,6 +1,6 @@
 /** The filters for a busy run: one shard, or one request on its way through all the layers. */
 import type { Focus, FocusOption, FocusSource } from '#model/focus.ts';
-import type { Env, NodeId } from '#model/protocol.ts';
+import type { Env, Millis, NodeId } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
 import { hasPrimaries, storeConfig } from '#protocols/store/node/settings.ts';
 import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
@@ -55,14 +55,28 @@ function shardFocus(copies: readonly NodeId[], config: Env['config']): Focus {
 }
 
 /**
+ * If the request was sent to a node that was down, returns the time of that node's crash, which can be before the request
+ * began. Otherwise returns infinity.
+ */
+function crashThatDelayed(past: readonly StoreMoment[], isOwn: (message: Message) => boolean): Millis {
+  const isMissed = ({ why, packet }: StoreMoment['losses'][number]) => why === 'down' && isOwn(packet.message);
+  const seq = past.findIndex(({ losses }) => losses.some(isMissed));
+  if (seq < 0) return Infinity;
+  const { to } = past[seq]!.losses.find(isMissed)!.packet;
+  const lastUp = past.slice(0, seq).findLastIndex(({ world }) => world.nodes[to]!.status !== 'down');
+  return past[lastUp + 1]!.world.now;
+}
+
+/**
  * A request's own messages, the log entries that carry it with their acknowledgements, and the faults and elections in its
  * shards while it was open.
  */
 function requestFocus(request: EndedRequest, config: Env['config'], moments: readonly StoreMoment[]): Focus {
   const { id, client, seq, at: to, latency } = request;
-  const from = Math.max(moments[0]!.world.now, to - latency);
-  const life = moments.slice(0, seq + 1).filter(({ world }) => world.now >= from);
   const isOwn = (message: Message) => requestsOf(message).includes(id);
+  const past = moments.slice(0, seq + 1);
+  const from = Math.max(moments[0]!.world.now, Math.min(to - latency, crashThatDelayed(past, isOwn)));
+  const life = past.filter(({ world }) => world.now >= from);
   const touched = life.flatMap(({ packet, losses }) =>
     [packet, ...losses.map((loss) => loss.packet)].flatMap((one) =>
       one && isOwn(one.message) ? [one.from, one.to] : [],

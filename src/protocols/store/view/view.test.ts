@@ -58,9 +58,10 @@ describe.each(REPLICATIONS)('after a leader has crashed, with %s', { tags: 'slow
     const focus = view.focus!.focusOn(id, scenario, moments)!;
     const own = packets.filter((packet) => focus.hasPacket(packet));
     const labels = own.map(({ message }) => view.message(message));
-    expect(labels.map(({ type }) => type).join(' ')).toMatch(
-      /^Request Request .*(Vote|Prepare|Notification).* Replies Response Response/,
-    );
+    const types = labels.map(({ type }) => type).join(' ');
+    expect(types).toMatch(/Request Request .*Call .*Replies Response Response/);
+    expect(types).toMatch(/RequestVote|Prepare|Notification/);
+    expect(focus.hasEvent(moments.find(({ choice }) => choice?.type === 'crash')!)).toBe(true);
     expect(own.flatMap(({ message }) => (message as { id?: string }).id ?? []).filter((other) => other !== id)).toEqual(
       [],
     );
@@ -83,10 +84,10 @@ test('a request’s focus includes its log entry, and a shard’s focus leaves o
 });
 
 test.each([
-  ['pause', 'leader paused'],
-  ['isolate', 'leader cut off'],
+  ['pause s1a', 'primary paused'],
+  ['partition s1a | lb1 r1 r2 r3 s1b s1c s2a s2b s2c monitor c1', 'primary cut off'],
 ])('after “%s”, a shard is shown as blocked although its leader has not stepped down', (fault, state) => {
-  expect(run({ rate: 0 }, `600ms ${fault} leader:s1`, 610).systemAt(610).shards[0]).toMatchObject({
+  expect(run({ rate: 0, replication: 'primary-sync' }, `600ms ${fault}`, 610).systemAt(610).shards[0]).toMatchObject({
     state,
     mood: 'bad',
   });
