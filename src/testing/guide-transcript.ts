@@ -41,7 +41,8 @@ export function transcribe(
     const { done, on } = solveTask(plugin, preset.scenario, branch, task.solution);
     const stops = namedStops(task, on);
     const { now } = done.moments.at(-1)!.world;
-    branch = said(done, stops, stopsAhead(done, stops, now + STOP_TIMEOUT).arrivals, on, lines, faults);
+    const until = Math.max(preset.until, now + STOP_TIMEOUT);
+    branch = said(done, stops, stopsAhead(done, stops, until).arrivals, on, lines, faults);
   }
   return { lines, faults };
 }

@@ -79,7 +79,9 @@ export abstract class GuideBase {
     const { branch, cursor, time } = this.lab.store.getState();
     const { task, next, truth } = this.progress;
     const question = task < 0 && truth === null ? (this.guide.question ?? null) : null;
-    const until = (task < 0 ? Math.max(this.options.until, time) : time) + STOP_TIMEOUT;
+    // A task can restart the scenario, so its stops may come as late as the scenario's end.
+    const end = this.options.until;
+    const until = task < 0 ? Math.max(end, time) + STOP_TIMEOUT : Math.max(end, time + STOP_TIMEOUT);
     const looking = lookAhead(branch, from ?? cursor, { stops: this.series, next, question }, until);
     const look = ++this.looks;
     this.ahead = null;

@@ -27,7 +27,7 @@ export function solvedRun(
   let run = livedTo(firstBranch(plugin, scenario), stops, until + STOP_TIMEOUT);
   for (const task of tasks) {
     const { done, on } = solveTask(plugin, scenario, withoutPlan(run), task.solution);
-    run = livedTo(done, namedStops(task, on), done.moments.at(-1)!.world.now + STOP_TIMEOUT);
+    run = livedTo(done, namedStops(task, on), Math.max(until, done.moments.at(-1)!.world.now + STOP_TIMEOUT));
   }
   return { version: 1, scenario: run.scenario, script: run.script, length: run.moments.length - 1 };
 }

@@ -76,7 +76,7 @@ export const storeGuides = defineGuides(storeGuideStrings, {
     tasks: {
       readAnyCopy: {
         does: READ_ANY_COPY,
-        stops: { spread: quickly('note reads-own-copy id=c1.230', 6) },
+        stops: { shared: quickly('note reads-own-copy key=k1'), spread: quickly('note load-ends id=c1.230', 6) },
       },
     },
     next: { fullSize: experiment('add-shards'), coldCache: 'store/cold-cache' },
@@ -99,7 +99,7 @@ export const storeGuides = defineGuides(storeGuideStrings, {
         does: BOUNDED_QUEUE,
         stops: {
           refused: quickly('note work-queue-full'),
-          recovered: quickly('note load-ends id=c1.100 outcome=ok', 4),
+          recovered: quickly('note load-ends id=c1.85 outcome=ok', 4),
         },
       },
     },

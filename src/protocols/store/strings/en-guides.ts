@@ -94,7 +94,10 @@ export const en = {
       readAnyCopy: {
         ask: 'Most requests are reads. Run again, and let any copy answer them.',
         button: 'Read from any copy',
-        stops: { spread: 'The three copies of s2 share the reads, and s2 keeps up. However, reads may now be stale.' },
+        stops: {
+          shared: 'Any copy of s2 now answers reads of k1, without asking the leader.',
+          spread: 'With twice the load, the queues still stay short. The price is that reads may be stale.',
+        },
       },
     },
     saw: [

@@ -85,7 +85,7 @@ test('a request’s focus includes its log entry, and a shard’s focus leaves o
 
 test.each([
   ['pause s1a', 'primary paused'],
-  ['partition s1a | lb1 r1 r2 r3 s1b s1c s2a s2b s2c monitor c1', 'primary cut off'],
+  ['partition s1a | r1,r2,r3,s1b,s1c', 'primary cut off'],
 ])('after “%s”, a shard is shown as blocked although its leader has not stepped down', (fault, state) => {
   expect(run({ rate: 0, replication: 'primary-sync' }, `600ms ${fault}`, 610).systemAt(610).shards[0]).toMatchObject({
     state,
