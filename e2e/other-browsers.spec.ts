@@ -4,7 +4,8 @@ import { encodeLoadTest } from '#app/load/load-link.ts';
 import { encodeLink } from '#app/share/codec.ts';
 import balancer from '#protocols/balancer/index.ts';
 import { plugins } from '#protocols/index.ts';
-import { reportOf, smallLoadTest } from '#testing/load-tests.ts';
+import store from '#protocols/store/index.ts';
+import { reportOf, smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';
 import { findOthers, type OtherBrowser } from './other-browsers.ts';
 
 /** The number of events to replay from each protocol's first scenario. */
@@ -44,7 +45,7 @@ for (const { name, launch, needs } of findOthers())
   });
 
 for (const { name, launch, needs } of findOthers())
-  test(`${name}: a load test gives the same numbers as in Node`, async ({ baseURL }) => {
+  test(`${name}: load tests of the balancer and the store give the same numbers as in Node`, async ({ baseURL }) => {
     test.skip(launch === null, `${name} is not here: it takes ${needs}`);
     // These settings need logarithms and exponentials, which JavaScript engines round differently.
     const spec = smallLoadTest({
@@ -54,4 +55,6 @@ for (const { name, launch, needs } of findOthers())
     await browser.open(`${baseURL!}#/load?${await encodeLoadTest(balancer, spec)}`);
     const checksum = () => browser!.evaluate(`document.querySelector('[data-checksum]')?.textContent ?? null`);
     await expect.poll(checksum, { timeout: 15_000 }).toBe(reportOf(spec).checksum);
+    await browser.open(`${baseURL!}#/store?${await encodeLoadTest(store, smallStoreTest())}`);
+    await expect.poll(checksum, { timeout: 15_000 }).toBe(reportOf(smallStoreTest()).checksum);
   });

@@ -1,10 +1,13 @@
-/** How quickly the load test page responds in Chromium. */
+/** How quickly the load test page and the store's page respond in Chromium. */
 import type { Page } from 'playwright';
 import { figure, type Figure } from './figures.ts';
 import { SITE, withSite } from './site.ts';
 
 export function full(): Promise<readonly Figure[]> {
-  return withSite((inPage) => inPage((page) => measurePage(page, 300)));
+  return withSite(async (inPage) => [
+    ...(await inPage((page) => measurePage(page, 300))),
+    ...(await inPage(measureStorePage)),
+  ]);
 }
 
 export function summary(): Promise<readonly Figure[]> {
@@ -45,5 +48,28 @@ async function measurePage(page: Page, seconds: number): Promise<readonly Figure
     figure('first point of the charts', firstPoint, 'ms after load', 1_000, 'at most'),
     figure(`longest task while ${seconds} s are measured (0: none over 50 ms)`, longest, 'ms', 100, 'at most'),
     figure('a second of that run, opened', opened - pressed, 'ms', 2_000, 'at most'),
+  ];
+}
+
+async function measureStorePage(page: Page): Promise<readonly Figure[]> {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const openCrash = async (): Promise<number> => {
+    await page.locator('[data-checksum]').waitFor({ timeout: 120_000 });
+    await page.getByRole('slider', { name: 'Time in the picture' }).fill('8500');
+    await button('Open this second').focus();
+    const pressed = await page.evaluate(() => performance.now());
+    await page.keyboard.press('Enter');
+    return (await timeWhen(page, 'section[aria-label="Load test"]')) - pressed;
+  };
+  await page.goto(`${SITE}#/store`);
+  const firstPoint = await timeWhen(page, '[data-chart=lines] path[d*="M"]:not([aria-hidden] *)');
+  const usual = await openCrash();
+  await button('Back to the charts').click();
+  await page.getByRole('textbox', { name: 'Think time' }).fill('0');
+  await page.keyboard.press('Enter');
+  return [
+    figure('store: first point of the charts', firstPoint, 'ms after load', 1_000, 'at most'),
+    figure('store: the second of a leader crash, opened', usual, 'ms', 2_000, 'at most'),
+    figure('store: the same without think time', await openCrash(), 'ms', 2_000, 'at most'),
   ];
 }

@@ -16,7 +16,8 @@ import type { Property } from '#model/property.ts';
 import { parse } from '#model/text.ts';
 import { LIMITS } from '#model/world.ts';
 import balancer from '#protocols/balancer/index.ts';
-import { smallLoadTest } from '#testing/load-tests.ts';
+import store from '#protocols/store/index.ts';
+import { smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';
 import { sweep } from '#testing/sweep.ts';
 import { openSecond } from './open-second.ts';
 import { fileProblem, refuseInSecond } from './refuse-in-second.ts';
@@ -38,6 +39,14 @@ sweep([2_000, 0, 1_000])('the second that starts at %i ms ends in the next check
   const [second, next] = [branchOf(await labAt(start + 300)), branchOf(await labAt(start + 1_000))];
   expect(second.moments[0]!.world).toMatchObject({ seq: 0, now: start });
   expect(second.moments.length).toBeGreaterThan(200);
+  expect(checksum(inWholeRun(second.moments.at(-1)!.world, second.origin!))).toBe(checksum(next.origin!.checkpoint));
+  expect(second.checkStates.at(-1)!.observed).toEqual(next.checkStates[0]!.observed);
+});
+
+test('the second in which a leader of the store crashes ends in the next checkpoint', { tags: 'slow' }, async () => {
+  const run = smallStoreTest();
+  const [second, next] = [branchOf(await labAt(2_300, store, run)), branchOf(await labAt(3_000, store, run))];
+  expect(second.moments.some(({ choice }) => choice?.type === 'crash')).toBe(true);
   expect(checksum(inWholeRun(second.moments.at(-1)!.world, second.origin!))).toBe(checksum(next.origin!.checkpoint));
   expect(second.checkStates.at(-1)!.observed).toEqual(next.checkStates[0]!.observed);
 });

@@ -5,7 +5,7 @@ import { BUCKET_MS } from '#model/load.ts';
 import type { Millis } from '#model/protocol.ts';
 import { withLines } from './fault-plan.ts';
 import { loadPage, runTest, selectedRun } from './load-store.ts';
-import { changedSetup, parseSeconds } from './load-test.ts';
+import { changedSetup, parseSeconds, type LoadTest } from './load-test.ts';
 import { isRunning, measurements, type Measurement } from './measurements.ts';
 
 export interface Playhead {
@@ -47,11 +47,19 @@ export function advance(): void {
   else if (!isRunning(measurement)) followRun();
 }
 
+/** The latest action, with the tests before and after it, so that it can be undone. */
+export const lastAction = createStore<{
+  readonly label: string;
+  readonly at: Millis;
+  readonly before: LoadTest;
+  readonly after: LoadTest;
+} | null>(() => null);
+
 /** A run is made longer if less than the first of these times would remain to show what an action does. */
 const [LEAST_AFTER_ACTION_MS, EXTENSION_MS] = [3_000, 10_000];
 
 /** Adds the action to the plan at the time that is shown, and plays on from there. */
-export function act({ lines }: LiveAction): void {
+export function act({ lines, label }: LiveAction): void {
   const test = loadPage.getState().test!;
   const at = shownTime(playhead.getState(), shownMeasurement());
   const isTooShort = parseSeconds(test.duration) - at < LEAST_AFTER_ACTION_MS;
@@ -60,7 +68,14 @@ export function act({ lines }: LiveAction): void {
     setup: changedSetup(test, { plan: withLines(test.setup.plan, at, lines) }),
     ...(isTooShort && { duration: String(Math.ceil((at + EXTENSION_MS) / 1000)) }),
   });
+  lastAction.setState({ label, at, before: test, after: loadPage.getState().test! }, true);
   playhead.setState({ at, isPlaying: loadPage.getState().problem === null });
+}
+
+export function undoAction(): void {
+  const { before, at } = lastAction.getState()!;
+  runTest(before);
+  showTime(at);
 }
 
 // A time in one test means nothing in an unrelated one.

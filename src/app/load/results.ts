@@ -1,4 +1,5 @@
 /** What the load test page says about a measurement, and the files that it exports. */
+import { propertyTitle } from '#app/explore/property-strings.ts';
 import { bucketsCsv, reportJson, sweepCsv } from '#checks/measure/export.ts';
 import { measureStrings } from '#checks/measure/strings/strings.ts';
 import { theoryCurve } from '#checks/measure/theory.ts';
@@ -8,7 +9,6 @@ import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { keyOf, type RunSpec } from './load-test.ts';
 import type { Measurement } from './measurements.ts';
-import { wrongAnswersBefore } from './second-summary.ts';
 
 export function describeLoad({ load }: Report, language: Language): string {
   return measureStrings[language].load(load);
@@ -61,8 +61,14 @@ export function curveOf({ measurable }: ProtocolPlugin, scenario: Scenario, lang
 }
 
 /** The wrong answers so far, for each kind that the plugin always shows or that has occurred. */
-export function wrongCountsOf({ livePicture }: ProtocolPlugin, { items }: Measurement, language: Language) {
-  return Object.entries(livePicture?.views[language].wrongAnswers ?? {})
-    .map(([property, title]) => ({ property, title, count: wrongAnswersBefore(items, items.length, property) }))
+export function wrongCountsOf(plugin: ProtocolPlugin, { items }: Measurement, language: Language) {
+  const titles = plugin.livePicture?.views[language].wrongAnswers ?? {};
+  const counts = items.at(-1)?.frame?.wrongAnswers ?? {};
+  return Object.keys({ ...titles, ...counts })
+    .map((property) => ({
+      property,
+      title: titles[property] ?? propertyTitle(plugin, language, property),
+      count: counts[property] ?? 0,
+    }))
     .filter(({ count }, index) => index < 2 || count > 0);
 }

@@ -374,7 +374,8 @@ test('every page, the event table and error messages are translated', async () =
     seen.place = `${type} ${path}`;
     lab.openDialog({ type, path });
     await pageShown();
-    if (type === 'load') await until(() => expect(document.querySelector('[data-checksum]')).not.toBeNull());
+    if (type === 'load' || type === 'store')
+      await until(() => expect(document.querySelector('[data-checksum]')).not.toBeNull());
     if (type === 'locks' || type === 'replication')
       await until(() => expect(document.querySelector('table[aria-busy=false]')).not.toBeNull());
     if (type === 'pipeline') await until(() => expect(document.querySelector('[data-good]')).not.toBeNull());

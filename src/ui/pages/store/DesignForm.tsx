@@ -23,9 +23,9 @@ export function DesignForm({ test, problem }: { readonly test: LoadTest; readonl
   const { plugin } = test;
   const scenario = useStore(loadPage, ({ measured }) => measured?.runs[0]!.spec.scenario);
   const warnings = (scenario && problem === null && plugin.measurable!.warnings?.(scenario)) || [];
-  const { groups, applies } = plugin.loadForm!.en;
+  const form = plugin.loadForm!.en;
   const isVisible = (key: string) =>
-    groups.some(({ common }) => common.includes(key)) && applies?.(key, test.setup.settings) !== false;
+    form.groups.some(({ common }) => common.includes(key)) && form.applies?.(key, test.setup.settings) !== false;
   // A warning about settings that are folded away goes to the top.
   const below = (key: string | undefined) =>
     warnings

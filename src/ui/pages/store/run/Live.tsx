@@ -2,13 +2,15 @@
 import { Pause, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Measurement } from '#app/load/measurements.ts';
-import { act, advance, play, playhead, showTime } from '#app/load/playhead.ts';
+import { loadPage } from '#app/load/load-store.ts';
+import { isRunning, type Measurement } from '#app/load/measurements.ts';
+import { act, advance, lastAction, play, playhead, showTime, undoAction } from '#app/load/playhead.ts';
 import type { LiveAction } from '#model/live-picture.ts';
 import { BUCKET_MS } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
 import { storePageStrings } from '#ui/pages/store/strings/strings.ts';
+import { formatSeconds } from '#ui/shared/charts/read-out.ts';
 import { chartStrings } from '#ui/shared/charts/strings/strings.ts';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
@@ -22,9 +24,12 @@ interface Props {
   readonly plugin: ProtocolPlugin;
   readonly measurement: Measurement;
   readonly time: Millis;
+  /** The name of the run, if several are being compared. */
+  readonly title: string | null;
 }
 
-export function Live({ plugin, measurement: { items, spec, job }, time }: Props) {
+export function Live({ plugin, measurement, time, title }: Props) {
+  const { items, spec, job } = measurement;
   const strings = useStrings(storePageStrings).live;
   const { seconds } = useStrings(chartStrings);
   const view = plugin.livePicture!.views[useLabState((state) => state.language)];
@@ -40,7 +45,6 @@ export function Live({ plugin, measurement: { items, spec, job }, time }: Props)
     if (action.obstacle === undefined) act(action);
     else setNotice({ text: action.obstacle, job });
   };
-  const isCatchingUp = useStore(playhead, ({ at }) => at !== null && at > time + BUCKET_MS && at <= spec.duration);
   const clock = seconds((time / 1000).toFixed(1));
   const [Icon, label] = isPlaying ? [Pause, strings.pause] : [Play, strings.play];
   return (
@@ -82,11 +86,31 @@ export function Live({ plugin, measurement: { items, spec, job }, time }: Props)
       </div>
       <Picture picture={picture} time={time} />
       <p className={styles.hint}>
-        <span role="status" data-notice={notice?.job === job}>
-          {notice?.job === job ? notice.text : isCatchingUp ? strings.restarts : strings.hint}
-        </span>
-        <span>{picture.facts.join(' · ')}</span>
+        <Status measurement={measurement} obstacle={notice?.job === job ? notice.text : null} />
+        <span>{[...(title === null ? [] : [strings.showing(title)]), ...picture.facts].join(' · ')}</span>
       </p>
     </section>
+  );
+}
+
+/** Says what the latest action did or why it was not possible, or else how to take one. */
+function Status({ measurement, obstacle }: { readonly measurement: Measurement; readonly obstacle: string | null }) {
+  const strings = useStrings(storePageStrings).live;
+  const test = useStore(loadPage, (state) => state.test);
+  const last = useStore(lastAction, (action) => (action?.after === test && obstacle === null ? action : null));
+  const isBehind = useStore(
+    playhead,
+    ({ at }) => isRunning(measurement) && (at ?? 0) > (measurement.items.length + 1) * BUCKET_MS,
+  );
+  const done = last === null ? strings.hint : strings.added(last.label, formatSeconds(last.at));
+  return (
+    <span data-notice={obstacle !== null}>
+      <span role="status">{obstacle ?? (isBehind ? strings.restarts : done)}</span>{' '}
+      {last !== null && (
+        <button type="button" className={controls.link} onClick={undoAction}>
+          {strings.undo}
+        </button>
+      )}
+    </span>
   );
 }

@@ -8,7 +8,7 @@ import { BUCKET_MS } from '#model/load.ts';
 import results from '#ui/pages/load/results/results.module.css';
 import { RunCharts } from '#ui/pages/load/results/RunCharts.tsx';
 import { Summary } from '#ui/pages/load/results/Summary.tsx';
-import { Variants } from '#ui/pages/load/results/Variants.tsx';
+import { runTitle, Variants } from '#ui/pages/load/results/Variants.tsx';
 import { loadPageStrings } from '#ui/pages/load/strings/strings.ts';
 import styles from '#ui/pages/store/store.module.css';
 import { storePageStrings } from '#ui/pages/store/strings/strings.ts';
@@ -45,7 +45,12 @@ export function RunPane({ test, runs, isOutdated }: Props) {
           {strings.failed(measurement.error)}
         </p>
       )}
-      <Live plugin={plugin} measurement={measurement} time={time} />
+      <Live
+        plugin={plugin}
+        measurement={measurement}
+        time={time}
+        title={runs.length > 1 ? runTitle(test, run.variant, language) : null}
+      />
       <Moment plugin={plugin} measurement={measurement} time={selected} watch={watch} />
       <div className={`${results.figures} ${styles.figures}`}>
         <Summary plugin={plugin} measurement={measurement}>

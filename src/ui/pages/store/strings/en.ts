@@ -30,6 +30,9 @@ export const en = {
     busy: (percent: number) => `${percent} % busy`,
     at: (node: string, seconds: string) => `${node} at ${seconds} s`,
     hint: 'Click any node to crash, pause or partition it.',
+    added: (action: string, seconds: string) => `“${action}” was added to the plan at ${seconds} s.`,
+    undo: 'Undo',
+    showing: (run: string) => `Showing: ${run}`,
     restarts: 'The nodes or settings have changed, so the run is being measured again from its start.',
   },
   moment: {

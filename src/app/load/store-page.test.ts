@@ -1,0 +1,195 @@
+/**
+ * The state of the store's page, with the main thread in place of the workers.
+ * @module-tag slow
+ */
+import { afterEach, expect, test, vi } from 'vitest';
+import { CheckedRun } from '#checks/measure/checked-run.ts';
+import type { LiveAction, PictureNode, SystemPicture } from '#model/live-picture.ts';
+import balancer from '#protocols/balancer/index.ts';
+import store from '#protocols/store/index.ts';
+import { reportOf, smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';
+import { designOf, withComparedDesign, withDesign } from './designs.ts';
+import { decodeLoadTest, encodeLoadTest } from './load-link.ts';
+import { changeSetup, fullQuery, loadPage, openQuery, openTest, runTest } from './load-store.ts';
+import { specsOf, testOfRun, withPinnedRun, type LoadTest, type RunSpec } from './load-test.ts';
+import { isRunning, measurements, type Measurement } from './measurements.ts';
+import { act, advance, play, playhead, showTime, undoAction } from './playhead.ts';
+import { wrongCountsOf } from './results.ts';
+import { slowestTime, summariseSecond } from './second-summary.ts';
+import { cancelTrials, keepTrialsOf, runsOf, runTrials, statusOf, trials } from './trials.ts';
+
+const sources = [balancer, store].map((plugin) => ({
+  name: plugin.protocol.name,
+  measurable: true as const,
+  load: async () => plugin,
+}));
+const view = store.livePicture!.views.en;
+const WAIT = { timeout: 15_000, interval: 5 };
+
+afterEach(() => vi.restoreAllMocks());
+
+async function finished(): Promise<Measurement> {
+  const all = () => loadPage.getState().measured!.runs.map(({ key }) => measurements.getState().measure.get(key)!);
+  await vi.waitFor(() => expect(all().some(isRunning)).toBe(false), WAIT);
+  return all()[0]!;
+}
+
+function open(parts?: Parameters<typeof smallStoreTest>[0]): Promise<Measurement> {
+  openTest(testOfRun(store, smallStoreTest(parts)));
+  return finished();
+}
+
+const pictureAt = ({ spec, items }: Measurement, time: number) =>
+  view.draw(spec.scenario, items.slice(0, time / 100).slice(-5));
+const nodesOf = ({ layers, shards, monitor }: SystemPicture) => [
+  ...[...layers, ...shards].flatMap(({ nodes }) => nodes),
+  monitor,
+];
+const leaderOf = ({ shards }: SystemPicture): PictureNode => shards[0]!.nodes.find(({ isLeader }) => isLeader)!;
+
+/** Takes an action at this time, and returns the new measurement. */
+async function take(
+  time: number,
+  id: string,
+  owner: (picture: SystemPicture) => { readonly actions: readonly LiveAction[] },
+) {
+  showTime(time);
+  const action = owner(pictureAt(await finished(), time)).actions.find((one) => one.id === id)!;
+  expect(action.obstacle).toBeUndefined();
+  act(action);
+  expect(loadPage.getState().problem).toBeNull();
+  const measurement = await finished();
+  expect(measurement.result!.marks.filter((mark) => mark.kind === 'plan' && mark.skipped)).toEqual([]);
+  return measurement;
+}
+
+test('the form lists every setting once', () => {
+  const keys = store.loadForm!.en.groups.flatMap(({ common, rare }) => [...common, ...rare]);
+  expect(keys.toSorted()).toEqual(store.protocol.settings.map(({ key }) => key).toSorted());
+});
+
+test('an action resumes from a checkpoint, and gives the same report as its link does from the start', async () => {
+  const before = await open({ settings: { users: 800 }, plan: ['1s crash s2a'] });
+  const steps = vi.spyOn(CheckedRun.prototype, 'checkpoint');
+  const after = await take(4_300, 'crash', leaderOf);
+  expect(steps.mock.calls[0]).toEqual([4_000]);
+  expect(after.items[42]).toBe(before.items[42]);
+  expect(loadPage.getState().test).toMatchObject({
+    duration: '15',
+    setup: { plan: '1s crash s2a\n4.3s crash leader:s1' },
+  });
+  const [linked] = specsOf((await decodeLoadTest(sources, await fullQuery())) as LoadTest) as readonly RunSpec[];
+  expect(after.result).toEqual(reportOf(linked!));
+  expect(after.items.map(({ at }) => at)).toEqual(Array.from({ length: 150 }, (_, index) => index * 100));
+  undoAction();
+  expect((await finished()).result).toEqual(before.result);
+});
+
+test('the picture shows a crash at once, and the monitor only after its timeout', async () => {
+  const measurement = await open();
+  const { id } = leaderOf(pictureAt(measurement, 2_000));
+  const at = (time: number) => nodesOf(pictureAt(measurement, time)).find((node) => node.id === id);
+  expect(at(2_100)).toMatchObject({ status: 'down', believed: 'the leader', isMisjudged: true });
+  expect(pictureAt(measurement, 2_100).shards.map(({ state }) => state)).toEqual(['stalled', 'serving']);
+  expect(pictureAt(measurement, 2_100).monitor.note).toBe(`Thinks ${id} is the leader, but it is down.`);
+  expect(at(3_500)).toMatchObject({ status: 'down', believed: 'down', isMisjudged: false });
+  const spike = summariseSecond(measurement.items, slowestTime(measurement.items, 1_000)!);
+  expect(spike.from).toBe(2_000);
+  expect(spike.p99).toBeGreaterThan(4 * spike.usual!);
+  expect(summariseSecond(measurement.items, 5_000)).toMatchObject({ from: 4_000, usual: null });
+});
+
+test.each([
+  ['crash', 'down', 'restart'],
+  ['pause', 'paused', 'resume'],
+  ['partition', 'cut-off', 'heal'],
+])('%s makes the leader %s until %s', async (fault, status, repair) => {
+  const { id } = leaderOf(pictureAt(await open({ plan: [] }), 1_000));
+  const node = (picture: SystemPicture) => nodesOf(picture).find((one) => one.id === id)!;
+  const broken = pictureAt(await take(1_000, fault, node), 1_100);
+  expect(nodesOf(broken).filter((one) => one.status !== 'up')).toMatchObject([{ id, status }]);
+  expect(node(pictureAt(await take(2_000, repair, node), 2_100)).status).toBe('up');
+});
+
+test('an added shard receives keys, and an earlier partition still isolates its node', async () => {
+  await open({ plan: [] });
+  await take(1_000, 'partition', ({ shards }) => shards[1]!.nodes.find(({ isLeader }) => !isLeader)!);
+  const measurement = await take(2_000, 'add-shards', (picture) => picture);
+  expect(loadPage.getState().test!.setup.plan).toMatch(/^1s partition s2. \| .*s3a,s3b,s3c/);
+  expect(pictureAt(measurement, 2_000).shards[2]).toMatchObject({ state: 'spare', keys: 0 });
+  expect(pictureAt(measurement, 4_000).shards[2]!.keys).toBeGreaterThan(0);
+  changeSetup({ settings: { copies: '5', routers: '1' } });
+  expect(loadPage.getState().problem).toBeNull();
+});
+
+test('a restore needs a backup, and the writes that it undoes are counted', async () => {
+  const first = await open({ plan: [], settings: { cache: true } });
+  expect(pictureAt(first, 1_000).actions.find(({ id }) => id === 'restore')!.obstacle).toMatch(/Back up first/);
+  await take(1_000, 'backup', (picture) => picture);
+  await take(1_500, 'restart-cache', (picture) => picture);
+  const restored = await take(2_000, 'restore', (picture) => picture);
+  const { byProperty, total } = restored.result!.wrongAnswers!;
+  const counts = wrongCountsOf(store, restored, 'en');
+  expect(byProperty['AcknowledgedWritesSurvive']).toBeGreaterThan(0);
+  expect(counts[1]).toMatchObject({ title: 'Lost writes', count: byProperty['AcknowledgedWritesSurvive'] });
+  expect(counts.reduce((sum, { count }) => sum + count, 0)).toBe(total);
+});
+
+test('the picture plays from the start in steps of one bucket, and stops at the end', async () => {
+  await open();
+  play();
+  for (let step = 0; step < 50; step++) advance();
+  expect(playhead.getState()).toEqual({ at: 5_000, isPlaying: true });
+  advance();
+  expect(playhead.getState()).toEqual({ at: null, isPlaying: false });
+});
+
+test('a pinned design keeps its settings, and follows the users and the faults', async () => {
+  await open();
+  runTest(withPinnedRun(loadPage.getState().test!));
+  changeSetup({ settings: { replication: 'zab', users: '20' }, plan: '1s pause r1' });
+  const [main, pinned] = loadPage.getState().measured!.runs.map(({ spec }) => spec.scenario);
+  expect(pinned).toEqual({ ...main, config: { ...main!.config, replication: 'raft' } });
+  await finished();
+});
+
+test('each page returns to its own test', async () => {
+  await openQuery(sources, await encodeLoadTest(balancer, smallLoadTest()), 'load');
+  await openQuery(sources, await encodeLoadTest(store, smallStoreTest()), 'store');
+  await openQuery(sources, '', 'load');
+  expect(loadPage.getState().measured!.runs[0]!.spec).toEqual(smallLoadTest());
+  await openQuery(sources, '', 'store');
+  expect(loadPage.getState().measured!.runs[0]!.spec).toEqual(smallStoreTest());
+  await finished();
+});
+
+test.each(store.measurable!.designs!)('the design $id keeps the faults that it can have', (design) => {
+  const start = testOfRun(
+    store,
+    smallStoreTest({ settings: { shards: 8 }, plan: ['1s crash leader:s8', '2s pause r1'] }),
+  );
+  const chosen = withDesign(start, design);
+  expect(designOf(chosen)).toBe(design);
+  expect(chosen.setup.plan).toBe('# 1s crash leader:s8\n2s pause r1');
+  const [main, other] = specsOf(withComparedDesign(chosen, store.measurable!.designs![0]!)) as readonly RunSpec[];
+  expect(other!.scenario).toMatchObject({
+    plan: main!.scenario.plan,
+    config: { workload: main!.scenario.config['workload'] },
+  });
+});
+
+test('a check has the result of its own runs, and only for its own design', async () => {
+  const { scenario } = smallStoreTest({ settings: { users: 20 } });
+  const other = smallStoreTest({ settings: { users: 21 } }).scenario;
+  const [item, otherItem] = [scenario, other].map((one) => store.measurable!.checklist!(one)[0]!);
+  const state = (one = item) => statusOf(one!, trials.getState()).state;
+  keepTrialsOf(scenario);
+  runTrials(store, runsOf(item!));
+  expect(state()).toBe('running');
+  keepTrialsOf(other);
+  expect(state()).toBe('not-run');
+  runTrials(store, runsOf(item!));
+  await vi.waitFor(() => expect(state()).toBe('passed'), WAIT);
+  cancelTrials();
+  expect([state(), state(otherItem)]).toEqual(['passed', 'not-run']);
+});
