@@ -35,7 +35,7 @@ test('a link gives the same checksum as Node, and a spike names its cause and op
 
 test('a node is crashed with the keyboard, and the address replays the run', async ({ lab, page }) => {
   await lab.open(await addressOf(smallStoreTest({ plan: [] })));
-  await expect(checksum(page)).toBeVisible();
+  await expect(checksum(page)).toBeAttached();
   await page.getByRole('slider', { name: 'Time in the picture' }).fill('1500');
   await button(page, /^s2., the leader/).press('Enter');
   await expect(page.getByRole('menuitem', { name: /^Crash s2/ })).toBeFocused();

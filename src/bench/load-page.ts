@@ -54,7 +54,7 @@ async function measurePage(page: Page, seconds: number): Promise<readonly Figure
 async function measureStorePage(page: Page): Promise<readonly Figure[]> {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const openCrash = async (): Promise<number> => {
-    await page.locator('[data-checksum]').waitFor({ timeout: 120_000 });
+    await page.locator('[data-checksum]').waitFor({ state: 'attached', timeout: 120_000 });
     await page.getByRole('slider', { name: 'Time in the picture' }).fill('8500');
     await button('Open this second').focus();
     const pressed = await page.evaluate(() => performance.now());

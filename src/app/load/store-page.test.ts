@@ -69,18 +69,21 @@ test('the form lists every setting once', () => {
 });
 
 test('an action resumes from a checkpoint, and gives the same report as its link does from the start', async () => {
-  const before = await open({ settings: { users: 800 }, plan: ['1s crash s2a'] });
+  const before = await open({
+    settings: { loop: 'open', rate: 800 },
+    plan: ['1s crash s2a', '3s request c1 load 20/s'],
+  });
   const steps = vi.spyOn(CheckedRun.prototype, 'checkpoint');
-  const after = await take(4_300, 'crash', leaderOf);
-  expect(steps.mock.calls[0]).toEqual([4_000]);
-  expect(after.items[42]).toBe(before.items[42]);
+  const after = await take(3_300, 'crash', leaderOf);
+  expect(steps.mock.calls[0]).toEqual([3_000]);
+  expect(after.items[32]).toBe(before.items[32]);
   expect(loadPage.getState().test).toMatchObject({
-    duration: '15',
-    setup: { plan: '1s crash s2a\n4.3s crash leader:s1' },
+    duration: '14',
+    setup: { plan: expect.stringMatching(/\n3.3s crash leader:s1$/) },
   });
   const [linked] = specsOf((await decodeLoadTest(sources, await fullQuery())) as LoadTest) as readonly RunSpec[];
   expect(after.result).toEqual(reportOf(linked!));
-  expect(after.items.map(({ at }) => at)).toEqual(Array.from({ length: 150 }, (_, index) => index * 100));
+  expect(after.items.map(({ at }) => at)).toEqual(Array.from({ length: 140 }, (_, index) => index * 100));
   undoAction();
   expect((await finished()).result).toEqual(before.result);
 });

@@ -59,7 +59,7 @@ export function runTrials(plugin: ProtocolPlugin, runs: readonly ChecklistRun[])
     queue.push([plugin, run]);
     update(run, { status: 'waiting' });
   }
-  const most = Math.max(1, Math.min(MOST_WORKERS, navigator.hardwareConcurrency - 1));
+  const most = Math.max(1, Math.min(MOST_WORKERS, (globalThis.navigator?.hardwareConcurrency ?? 0) - 1));
   while (queue.length > 0 && workers.size < most) {
     const measurer = new Measurer();
     workers.add(measurer);

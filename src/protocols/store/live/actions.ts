@@ -53,13 +53,9 @@ export function nodeActions(node: NodeId, isOnlyLeader: boolean, situation: Situ
   return [
     ...verbs.map((id) => ({ id, label: faults[id](node), lines: [`${id} ${name}`] })),
     ...(status === 'cut-off' ? [] : [partition]),
-    ...healing(situation),
+    ...(frame.cuts.length > 0 ? [{ id: 'heal', label: actions.heal, lines: ['heal'] }] : []),
     ...(node === MONITOR && isRunning(node, frame) ? mistakes(situation) : []),
   ];
-}
-
-function healing({ frame, language }: Situation): readonly LiveAction[] {
-  return frame.hasCuts ? [{ id: 'heal', label: storeLiveStrings[language].actions.heal, lines: ['heal'] }] : [];
 }
 
 /** The kind of mistake that backups are for, and a restore to just before it. */
@@ -92,6 +88,5 @@ export function systemActions(situation: Situation): readonly LiveAction[] {
     unless(!cache && obstacles.noCache, { id: 'restart-cache', label: actions.restartCache, lines: restart }),
     unless(noMonitor, command('backup', actions.backup)),
     unless(noMonitor || (frame.backedUp === 0 && obstacles.noBackup), command('restore', actions.restore)),
-    ...healing(situation),
   ];
 }

@@ -63,7 +63,7 @@ export const storeForm = inEachLanguage((language): LoadForm => {
       {
         title: groups.front,
         common: ['algorithm', 'routers'],
-        rare: ['check', 'checkInterval', 'maxConnections', 'responseTimeout'],
+        rare: ['weights', 'hashKey', 'check', 'checkInterval', 'maxConnections', 'responseTimeout'],
       },
       {
         title: groups.work,

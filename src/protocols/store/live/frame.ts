@@ -17,7 +17,7 @@ import type { Observed } from '#protocols/store/verify/observer.ts';
 export interface StoreFrame extends Frame {
   /** The nodes that are not up and reachable. A node is cut off if it cannot reach half of the others. */
   readonly troubles: { readonly [node: NodeId]: PictureNode['status'] };
-  readonly hasCuts: boolean;
+  readonly cuts: readonly string[];
   /** Null while the monitor is down. */
   readonly beliefs: { readonly down: readonly NodeId[]; readonly leaders: readonly NodeId[] } | null;
   /** The shards that own keys, and the version of their layout. */
@@ -36,7 +36,7 @@ export function initialFrame(shards: number): StoreFrame {
   return {
     wrongAnswers: {},
     troubles: {},
-    hasCuts: false,
+    cuts: [],
     beliefs: { down: [], leaders: [] },
     shards,
     calls: {},
@@ -45,7 +45,8 @@ export function initialFrame(shards: number): StoreFrame {
 }
 
 export function frameOf({ nodes, links }: World<State>, { answers, config }: Observed): StoreFrame {
-  const senders = Object.keys(links).flatMap((link) => (links[link as keyof typeof links]!.cut ? endsOf(link)[0] : []));
+  const cuts = Object.entries(links).flatMap(([link, { cut }]) => (cut ? link : []));
+  const senders = cuts.map((link) => endsOf(link)[0]);
   const ids = Object.keys(nodes);
   const troubles: { [node: NodeId]: PictureNode['status'] } = {};
   const calls: { [router: NodeId]: number } = {};
@@ -61,7 +62,7 @@ export function frameOf({ nodes, links }: World<State>, { answers, config }: Obs
     ...initialFrame(Number(config['shards'])),
     wrongAnswers: answers.counts,
     troubles,
-    hasCuts: senders.length > 0,
+    cuts,
     beliefs: monitor && beliefsOf(monitor),
     calls,
     ...(disk && {

@@ -4,6 +4,7 @@ import type { Flow, LivePicture, PictureNode, PictureShard, SystemPicture } from
 import { BUCKET_MS, type Bucket } from '#model/load.ts';
 import type { NodeId } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
+import { linkId } from '#model/world.ts';
 import { generatorConfig, workConfig } from '#protocols/load/node/settings.ts';
 import { hasPrimaries, storeConfig } from '#protocols/store/node/settings.ts';
 import { BALANCER, CACHE, MONITOR, shardName, topologyOf } from '#protocols/store/node/topology.ts';
@@ -100,6 +101,7 @@ function monitorOf(scene: Scene, watched: readonly PictureNode[]): PictureNode {
 function factsOf({ scenario, frame, strings: { facts }, rate }: Scene): readonly string[] {
   const total = (gauge: string) => topologyOf(scenario.config).routers.reduce((sum, id) => sum + rate(id, gauge), 0);
   return [
+    frame.cuts.length > 0 && facts.cuts,
     frame.task === 'add-shards' && facts.moving,
     total('chunksPut') > 0 && facts.duplicates(Math.round((total('duplicateChunks') * 100) / total('chunksPut'))),
     frame.backedUp > 0 && facts.backedUp(Math.round(frame.backedUp / 100) / 10),
@@ -121,11 +123,15 @@ function draw(scenario: Scenario, recent: readonly Bucket[], language: Language)
   const hitRate = strings.hits(Math.round((hits * 100) / Math.max(1, lookups)));
   const cache = storeConfig(scenario).cache ? nodeOf(scene, CACHE, hitRate) : null;
   const shards = topology.shards.map((copies, index) => shardOf(scene, copies, index));
+  const leaders = new Map(
+    shards.map(({ id, nodes }) => [id, nodes.find(({ isLeader, status }) => isLeader && status === 'up')?.id]),
+  );
+  const isCut = (a: NodeId, b: NodeId) => frame.cuts.includes(linkId(a, b)) || frame.cuts.includes(linkId(b, a));
   const flow = (from: NodeId, to: string, perSecond: number, isStalled = false): Flow => ({
     from,
     to,
     rate: perSecond,
-    isBroken: isStalled || from in frame.troubles || to in frame.troubles,
+    isBroken: isStalled || from in frame.troubles || to in frame.troubles || isCut(from, leaders.get(to) ?? to),
   });
   const allCalls = Math.max(
     1,

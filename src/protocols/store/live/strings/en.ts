@@ -30,7 +30,7 @@ export const en = {
   shard: { spare: 'spare', noLeader: 'no leader', noMajority: 'no majority' },
   states: { up: 'up', leader: 'the leader', down: 'down', paused: 'paused', 'cut-off': 'cut off' },
   monitor: {
-    allUp: 'Thinks all nodes are up, and they are.',
+    allUp: 'Knows that all nodes are up.',
     knows: (nodes: readonly NodeId[]) => `Knows that ${are(nodes)} down.`,
     mistakes: (node: NodeId, believed: string, actual: string, others: readonly NodeId[]) =>
       `Thinks ${node} is ${believed}, but it is ${actual}.${others.length > 0 ? ` Also wrong about ${list(others)}.` : ''}`,
@@ -52,6 +52,7 @@ export const en = {
     crashed: (shard: string) => `the crashed node of ${shard}`,
   },
   facts: {
+    cuts: 'Some links are cut',
     moving: 'Keys are moving',
     backedUp: (seconds: number) => `Last backup at ${seconds} s`,
     duplicates: (percent: number) => `${percent} % of chunks are duplicates`,

@@ -1,6 +1,6 @@
 /** The headline figures of a measurement. While it runs, they cover what has been measured so far. */
 import { sum } from 'd3';
-import { errorsIn } from '#app/load/columns.ts';
+import { columnWidth, errorsIn } from '#app/load/columns.ts';
 import type { Measurement } from '#app/load/measurements.ts';
 import { mergeHistograms, summarise } from '#model/histogram.ts';
 import { BUCKET_MS, type LatencySummary } from '#model/load.ts';
@@ -22,7 +22,15 @@ export function figuresOf(measurement: Measurement): Figures {
   const rate = (count: number) => (warm.length === 0 ? null : (count * 1000) / (warm.length * BUCKET_MS));
   const errors = sum(items, errorsIn);
   const ended = errors + sum(items, ({ ok }) => ok);
-  const soFar = () => summarise(mergeHistograms(columnsIn(measurement).map(({ latency }) => latency)));
+  const skipped = warm.length === 0 ? 0 : Math.floor(spec.warmUp / columnWidth(spec.duration));
+  const soFar = () =>
+    summarise(
+      mergeHistograms(
+        columnsIn(measurement)
+          .slice(skipped)
+          .map(({ latency }) => latency),
+      ),
+    );
   return {
     offered: rate(sum(warm, ({ begun }) => begun)),
     throughput: result?.throughput ?? rate(sum(warm, ({ ok }) => ok)),

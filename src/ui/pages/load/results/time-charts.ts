@@ -52,9 +52,15 @@ export function markOf(mark: Mark, plugin: ProtocolPlugin, { spec }: Measurement
   }
 }
 
-/** Every run begins with elections, which would only crowd the axis. */
-function isFirstElection({ kind, at }: Mark, { plan }: Scenario): boolean {
-  return kind === 'leader' && at < Math.min(CHECKPOINT_MS, plan[0]?.[0] ?? Infinity);
+/** Leaves out the elections with which every run begins, and an old primary that restarts without knowing that it was replaced. */
+export function notableMarks(marks: readonly Mark[], { plan }: Scenario): readonly Mark[] {
+  const restarts = new Set(
+    marks.map((mark) => mark.kind === 'plan' && mark.choice.type === 'restart' && `${mark.at} ${mark.choice.node}`),
+  );
+  const started = Math.min(CHECKPOINT_MS, plan[0]?.[0] ?? Infinity);
+  return marks.filter(
+    (mark) => mark.kind !== 'leader' || (mark.at >= started && !restarts.has(`${mark.at} ${mark.node}`)),
+  );
 }
 
 /** The number of wrong answers in each column. There is no chart if there are none. */
@@ -84,9 +90,9 @@ function axisOf(plugin: ProtocolPlugin, measurement: Measurement, language: Lang
   const ahead = spec.scenario.plan
     .slice(reached.filter(({ kind }) => kind === 'plan').length)
     .map(([at, choice]): Mark => ({ at, kind: 'plan', choice, skipped: false }));
-  const marks = [...reached, ...ahead]
-    .filter((mark) => !isFirstElection(mark, spec.scenario))
-    .map((mark) => markOf(mark, plugin, measurement, language));
+  const marks = notableMarks([...reached, ...ahead], spec.scenario).map((mark) =>
+    markOf(mark, plugin, measurement, language),
+  );
   return { from: 0, to: spec.duration, step: columnWidth(spec.duration), marks };
 }
 

@@ -1,5 +1,5 @@
 /** The bottleneck and the properties of the selected run, and the checklist and the sweep of the design. */
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { loadPage, selectedRun } from '#app/load/load-store.ts';
 import { specsOf, type LoadTest } from '#app/load/load-test.ts';
@@ -10,11 +10,15 @@ import { sentenceIn } from '#model/sentence.ts';
 import { Checks } from '#ui/pages/load/results/details.tsx';
 import results from '#ui/pages/load/results/results.module.css';
 import { runTitle } from '#ui/pages/load/results/Variants.tsx';
+import { Segments } from '#ui/pages/load/Segments.tsx';
 import styles from '#ui/pages/store/store.module.css';
 import { storePageStrings } from '#ui/pages/store/strings/strings.ts';
+import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import { Checklist } from './Checklist.tsx';
 import { Sweep } from './Sweep.tsx';
+
+const PARTS = ['checklist', 'sweep', 'properties'] as const;
 
 interface Props {
   readonly test: LoadTest;
@@ -28,6 +32,7 @@ export function ChecksPane({ test: { plugin }, checked }: Props) {
   const language = useLabState((state) => state.language);
   const { key, spec } = useStore(loadPage, selectedRun);
   const report = useStore(measurements, ({ measure }) => measure.get(key)?.result ?? null);
+  const [part, setPart] = useState<(typeof PARTS)[number]>('checklist');
   const bottleneck = report && plugin.measurable!.bottleneck?.(spec.scenario, report);
   const designs = useMemo(() => {
     const specs = specsOf(checked);
@@ -44,15 +49,27 @@ export function ChecksPane({ test: { plugin }, checked }: Props) {
           {bottleneck ? sentenceIn(bottleneck.text, language) : strings.bottleneck.pending}
         </p>
       </section>
-      {main !== undefined && <Checklist test={checked} scenario={main} />}
-      {main !== undefined && <Sweep test={checked} designs={designs} />}
-      {report !== null && (
-        <Checks
-          plugin={plugin}
-          report={report}
-          open={(time, event) => void openSecond(lab, plugin, spec, time, event)}
+      <div className={styles.parts}>
+        <Segments
+          label={strings.checks.label}
+          options={PARTS.map((one) => [one, strings.checks[one]])}
+          value={part}
+          onChange={setPart}
         />
-      )}
+      </div>
+      {part === 'checklist' && main !== undefined && <Checklist test={checked} scenario={main} />}
+      {part === 'sweep' && main !== undefined && <Sweep test={checked} designs={designs} />}
+      <div hidden={part !== 'properties'}>
+        {report === null ? (
+          <section className={`${results.card} ${controls.soft}`}>{strings.checks.pending}</section>
+        ) : (
+          <Checks
+            plugin={plugin}
+            report={report}
+            open={(time, event) => void openSecond(lab, plugin, spec, time, event)}
+          />
+        )}
+      </div>
     </section>
   );
 }

@@ -9,7 +9,7 @@ import type { Language } from '#model/language.ts';
 import { BUCKET_MS, CHECKPOINT_MS } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import type { Millis } from '#model/protocol.ts';
-import { markOf } from '#ui/pages/load/results/time-charts.ts';
+import { markOf, notableMarks } from '#ui/pages/load/results/time-charts.ts';
 import { loadPageStrings } from '#ui/pages/load/strings/strings.ts';
 import styles from '#ui/pages/store/store.module.css';
 import { storePageStrings } from '#ui/pages/store/strings/strings.ts';
@@ -45,7 +45,10 @@ function eventsOf(
     const before = items[at / BUCKET_MS - 1]?.frame;
     const changes = before && frame ? plugin.livePicture!.views[language].changes(before, frame) : [];
     return [
-      ...marks.map((mark) => markOf(mark, plugin, measurement, language)),
+      // The first elections do explain the first second.
+      ...(at < CHECKPOINT_MS ? marks : notableMarks(marks, measurement.spec.scenario)).map((mark) =>
+        markOf(mark, plugin, measurement, language),
+      ),
       ...changes.map((label): TimeMark => ({ at: at + BUCKET_MS, kind: 'change', label })),
     ];
   });
@@ -78,10 +81,7 @@ export function Moment({ plugin, measurement, time, watch }: Props) {
   return (
     <section className={styles.moment} aria-label={strings.label} aria-live={isPlaying ? 'off' : 'polite'}>
       {time === undefined ? (
-        <div>
-          {watch !== undefined && <p>{watch}</p>}
-          <p className={controls.soft}>{strings.hint}</p>
-        </div>
+        <div>{watch ?? strings.hint}</div>
       ) : (
         <Second plugin={plugin} measurement={measurement} time={time} />
       )}
@@ -112,7 +112,16 @@ function Second({ plugin, measurement, time }: Pick<Props, 'plugin' | 'measureme
     <>
       <div>
         <p>
-          <strong>{interval(formatSeconds(from), formatSeconds(to))}</strong> {describe(second, language)}
+          <strong>{interval(formatSeconds(from), formatSeconds(to))}</strong> {describe(second, language)}{' '}
+          {wrong !== undefined && (
+            <button
+              type="button"
+              className={controls.link}
+              onClick={() => void openSecond(lab, plugin, spec, wrong.at, wrong.seq)}
+            >
+              {strings.openWrong}
+            </button>
+          )}
         </p>
         <p className={styles.events}>
           {events.slice(0, MOST_EVENTS).map(({ at, kind, label }, index) => (
@@ -123,12 +132,8 @@ function Second({ plugin, measurement, time }: Pick<Props, 'plugin' | 'measureme
           {events.length > MOST_EVENTS && <small>{strings.more(events.length - MOST_EVENTS)}</small>}
         </p>
       </div>
-      <button
-        type="button"
-        className={controls.primary}
-        onClick={() => void openSecond(lab, plugin, spec, wrong?.at ?? start, wrong?.seq)}
-      >
-        {wrong === undefined ? open : strings.openWrong}
+      <button type="button" className={controls.primary} onClick={() => void openSecond(lab, plugin, spec, start)}>
+        {open}
       </button>
     </>
   );

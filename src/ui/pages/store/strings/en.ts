@@ -29,7 +29,7 @@ export const en = {
     load: 'Load',
     busy: (percent: number) => `${percent} % busy`,
     at: (node: string, seconds: string) => `${node} at ${seconds} s`,
-    hint: 'Click any node to crash, pause or partition it.',
+    hint: 'Click a node to crash, pause or partition it. Click a chart to go to that time.',
     added: (action: string, seconds: string) => `“${action}” was added to the plan at ${seconds} s.`,
     undo: 'Undo',
     showing: (run: string) => `Showing: ${run}`,
@@ -56,6 +56,13 @@ export const en = {
     open: (seconds: number) => `Open at ${seconds} s`,
     more: 'Show more',
     unlisted: (count: number) => `${formatNumber(count)} more were counted but not kept.`,
+  },
+  checks: {
+    label: 'Kind of check',
+    checklist: 'Checklist',
+    sweep: 'Sweep',
+    properties: 'Properties',
+    pending: 'They are listed when the run has ended.',
   },
   bottleneck: { title: 'Bottleneck', pending: 'It is named when the run has ended.' },
   checklist: {
