@@ -64,7 +64,7 @@ test('an impossible design is refused, and a risky one leads to a run with wrong
   const second = Number(/\d+/.exec((await open.textContent())!)![0]);
   await open.click();
   await expect(region(page, 'Load test')).toContainText(`${second}–${second + 1} s`);
-  await expect(page.getByText('An acknowledged write was lost.').first()).toBeVisible();
+  await expect(region(page, 'Load test')).toContainText(/Write c1\.\d+ .*acknowledged/);
   await button(page, 'Back to the charts').click();
   await button(page, 'Back to your design').click();
   await expect(page.getByRole('textbox', { name: 'Shards', exact: true })).toHaveValue('2');
@@ -91,7 +91,7 @@ test('a phone shows the page in four tabs', async ({ lab, page }) => {
   const parts = { Live: 'Live picture', Charts: 'Charts', Design: 'Settings', Checks: 'Checklist' };
   for (const [tab, shown] of Object.entries(parts)) {
     await button(page, tab).click();
-    for (const name of Object.values(parts)) await expect(region(page, name)).toBeVisible({ visible: name === shown });
+    for (const name of Object.values(parts)) await expect(region(page, name)).toHaveCount(name === shown ? 1 : 0);
     expect(await page.locator('[data-page]').evaluate((main) => main.scrollWidth)).toBe(390);
   }
 });

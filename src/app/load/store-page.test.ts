@@ -183,7 +183,7 @@ test.each(store.measurable!.designs!)('the design $id keeps the faults that it c
 
 test('a check has the result of its own runs, and only for its own design', async () => {
   const { scenario } = smallStoreTest({ settings: { users: 20 } });
-  const other = smallStoreTest({ settings: { users: 21 } }).scenario;
+  const other = smallStoreTest({ settings: { users: 20, copies: 5 } }).scenario;
   const [item, otherItem] = [scenario, other].map((one) => store.measurable!.checklist!(one)[0]!);
   const state = (one = item) => statusOf(one!, trials.getState()).state;
   keepTrialsOf(scenario);

@@ -76,12 +76,12 @@ export function cancelTrials(): void {
   trials.setState(new Map(finished.slice(-MOST_KEPT)), true);
 }
 
-const SWEEP_PERCENTAGES = [15, 35, 55, 70, 85, 100];
+const SWEEP_PERCENTAGES = [20, 45, 65, 80, 95, 110];
 const SWEEP_RUN = { until: 4_000, warmUp: 1_500 };
 
-/** The design at steady rates up to its capacity. The load starts after the first elections. */
+/** The design at steady rates up to just past its capacity. The load starts after the first elections. */
 export function sweepRuns({ measurable, livePicture }: ProtocolPlugin, scenario: Scenario): readonly ChecklistRun[] {
-  const top = Math.min(LOAD_LIMITS.rate, livePicture!.capacity(scenario));
+  const top = Math.min(LOAD_LIMITS.rate / 1.1, livePicture!.capacity(scenario));
   const steady = { ...scenario, plan: [], config: { ...scenario.config, startAfter: 500 } };
   return SWEEP_PERCENTAGES.map((percentage) => ({
     ...SWEEP_RUN,

@@ -98,12 +98,21 @@ function monitorOf(scene: Scene, watched: readonly PictureNode[]): PictureNode {
   return { ...nodeOf(scene, MONITOR, note), isMisjudged: wrong !== undefined };
 }
 
-function factsOf({ scenario, frame, strings: { facts }, rate }: Scene): readonly string[] {
+/** With fewer chunks per second, their share of duplicates would only flicker. */
+const LEAST_CHUNK_RATE = 40;
+
+function factsOf({ scenario, frame, strings: { facts }, rate, level }: Scene): readonly string[] {
+  const stored = topologyOf(scenario.config).shards.reduce(
+    (sum, copies) => sum + Math.max(...copies.map((id) => level(id, 'chunksStored'))),
+    0,
+  );
   const total = (gauge: string) => topologyOf(scenario.config).routers.reduce((sum, id) => sum + rate(id, gauge), 0);
   return [
     frame.cuts.length > 0 && facts.cuts,
     frame.task === 'add-shards' && facts.moving,
-    total('chunksPut') > 0 && facts.duplicates(Math.round((total('duplicateChunks') * 100) / total('chunksPut'))),
+    stored > 0 && facts.chunks(stored),
+    total('chunksPut') >= LEAST_CHUNK_RATE &&
+      facts.duplicates(Math.round((total('duplicateChunks') * 100) / total('chunksPut'))),
     frame.backedUp > 0 && facts.backedUp(Math.round(frame.backedUp / 100) / 10),
   ].filter((text) => text !== false);
 }
@@ -182,10 +191,11 @@ function changesBetween(before: StoreFrame, after: StoreFrame, language: Languag
   ].filter((text) => text !== false);
 }
 
-/** Assumes that the leaders do all the work and share it evenly. */
+/** Assumes that the leaders share the work evenly, and have half as much if something else serves the reads. */
 function capacityOf(scenario: Scenario): number {
   const { serviceTime, workers } = workConfig(scenario);
-  return (storeConfig(scenario).shards * workers * 1000) / serviceTime;
+  const { shards, cache, readFrom } = storeConfig(scenario);
+  return (shards * workers * (cache || readFrom === 'any' ? 2 : 1) * 1000) / serviceTime;
 }
 
 export const storePicture: LivePicture = {

@@ -1,8 +1,10 @@
 /** The bar above a run that is one second of a load test. */
 import { ArrowLeft, ChevronLeft, ChevronRight } from 'lucide-react';
+import { violationText } from '#app/explore/property-strings.ts';
 import { showLoadTest } from '#app/load/show-load-test.ts';
 import { openSecond } from '#app/load/open-second.ts';
 import type { Origin } from '#app/run/origin.ts';
+import type { LabState } from '#app/state.ts';
 import { CHECKPOINT_MS } from '#model/load.ts';
 import { FollowSlowest } from '#ui/run/timeline/FocusPicker.tsx';
 import page from '#ui/shared/page/page.module.css';
@@ -10,6 +12,13 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './load.module.css';
 import { loadPageStrings } from './strings/strings.ts';
+
+/** Explains the first wrong answer of the event at which the run is paused, if it has one. */
+function wrongAnswerText({ plugin, branch: { checkStates }, cursor, status, language }: LabState): string | null {
+  const listedAt = (index: number) => plugin.measurable?.wrongAnswers?.(checkStates[index]!.observed).listed ?? [];
+  const wrong = status === 'playing' || cursor === 0 ? undefined : listedAt(cursor)[listedAt(cursor - 1).length];
+  return wrong === undefined ? null : violationText(plugin, language, wrong.property, wrong.params);
+}
 
 export function SecondBar({ origin }: { readonly origin: Origin }) {
   const lab = useLab();
@@ -20,6 +29,7 @@ export function SecondBar({ origin }: { readonly origin: Origin }) {
     isChanged: branch.script.length > 0 || branch.scenario !== first!.scenario,
     embedded,
   }));
+  const wrong = useLabState(wrongAnswerText);
   const {
     duration,
     world: { now: start },
@@ -55,7 +65,11 @@ export function SecondBar({ origin }: { readonly origin: Origin }) {
       )}
       <p aria-live="polite">
         <strong>{strings.which(start / 1000, (start + CHECKPOINT_MS) / 1000)}</strong>{' '}
-        <span>{violated.length + excused.length > 0 ? strings.failedBefore : strings.text}</span>
+        {wrong === null ? (
+          <span>{violated.length + excused.length > 0 ? strings.failedBefore : strings.text}</span>
+        ) : (
+          <em>{strings.wrongAnswer(wrong)}</em>
+        )}
       </p>
       <FollowSlowest />
       {isChanged && !embedded && (

@@ -26,15 +26,15 @@ export function StorePage({ title, query }: PageProps) {
   const { tabs } = useStrings(loadPageStrings);
   const { test, problem, measured } = useLoadTest(STORE, query);
   const detour = activeDetour(useStore(detours), test);
-  const isPhone = useMedia('(width < 800px)');
+  const isNarrow = useMedia('(width < 1000px)');
   const [chosen, setTab] = useState<(typeof TABS)[number]>('live');
   const [visited, setVisited] = useState(detour);
   if (visited !== detour) {
     setVisited(detour);
-    if (isPhone && detour !== null) setTab('charts');
+    if (isNarrow && detour !== null) setTab('charts');
   }
   // On a wider screen the run is always visible, so the tabs only choose what is beside it.
-  const offered = isPhone ? TABS : TABS.slice(2);
+  const offered = isNarrow ? TABS : TABS.slice(2);
   const tab = measured !== null && offered.includes(chosen) ? chosen : 'design';
   return (
     <ViewFrame title={title} text={strings.text} fill actions={measured === null ? undefined : <Actions />}>

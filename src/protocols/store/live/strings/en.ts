@@ -55,7 +55,8 @@ export const en = {
     cuts: 'Some links are cut',
     moving: 'Keys are moving',
     backedUp: (seconds: number) => `Last backup at ${seconds} s`,
-    duplicates: (percent: number) => `${percent} % of chunks are duplicates`,
+    chunks: (count: number) => `${groupedQuantity(count, 'chunk')} stored`,
+    duplicates: (percent: number) => `${percent} % of new ones are duplicates`,
   },
   obstacles: {
     noCache: 'This design has no cache. Turn it on under Services.',

@@ -3,6 +3,7 @@ import { area, max, scaleLinear } from 'd3';
 import { X } from 'lucide-react';
 import { useStore } from 'zustand';
 import { columnWidth, type Column } from '#app/load/columns.ts';
+import { designOf, variantNameOf } from '#app/load/designs.ts';
 import { loadPage, runTest, type ShownRun } from '#app/load/load-store.ts';
 import {
   changesBetween,
@@ -33,7 +34,9 @@ export function runTitle(test: LoadTest, variant: string | null, language: Langu
   const strings = loadPageStrings[language].variants;
   const { plugin, experiment } = test;
   const original = isUnchangedExperiment(test) ? plugin.measurable!.titles[language][`${experiment}/main`] : undefined;
-  if (variant === null) return original?.title ?? strings.main;
+  const design = variant === null ? designOf(test) : undefined;
+  if (variant === null)
+    return original?.title ?? (design ? titleOf(plugin, variantNameOf(design), language) : strings.main);
   return isPinned({ name: variant }) ? strings.pinned(variant) : titleOf(plugin, variant, language);
 }
 

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState, type CSSProperties, type RefObject }
 import type { Flow, PictureShard, SystemPicture } from '#model/live-picture.ts';
 import type { Millis } from '#model/protocol.ts';
 import { storePageStrings } from '#ui/pages/store/strings/strings.ts';
+import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { useSize } from '#ui/shared/hooks/use-size.ts';
 import { paletteColour, serverTone } from '#ui/shared/theme/epochs.ts';
 import { useStrings } from '#ui/shared/use-lab.ts';
@@ -16,12 +17,13 @@ export function Picture({ picture, time }: { readonly picture: SystemPicture; re
   const strings = useStrings(storePageStrings).live;
   const { layers, cache, shards, monitor, flows } = picture;
   const ref = useRef<HTMLDivElement>(null);
+  const mostRows = useMedia('(height < 800px)') ? 4 : 7;
   const mostKeys = Math.max(1, ...shards.map(({ keys }) => keys));
   const parts = [...layers.flatMap(({ nodes }) => nodes), ...shards, ...shards[0]!.nodes, cache]
     .map((part) => part?.id)
     .join();
   return (
-    <div className={styles.scroller}>
+    <div className={styles.scroller} data-tall={shards.length + Number(cache !== null) > mostRows}>
       <div ref={ref} className={styles.picture} data-dense={shards.length > MOST_ROOMY}>
         <Flows flows={flows} area={ref} parts={parts} />
         {layers.map(({ title, nodes }, index) => (

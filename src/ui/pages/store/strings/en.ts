@@ -29,7 +29,7 @@ export const en = {
     load: 'Load',
     busy: (percent: number) => `${percent} % busy`,
     at: (node: string, seconds: string) => `${node} at ${seconds} s`,
-    hint: 'Click a node to crash, pause or partition it. Click a chart to go to that time.',
+    hint: 'Click a node to crash, pause or partition it.',
     added: (action: string, seconds: string) => `“${action}” was added to the plan at ${seconds} s.`,
     undo: 'Undo',
     showing: (run: string) => `Showing: ${run}`,
