@@ -59,9 +59,21 @@ test.each<[string, Scenario['config'], string, RegExp]>([
   ['a lock', { ...CROWD, serviceTime: 1, workload: 'ycsb-f', locks: 'fenced', keys: 1 }, '', /lock contention/],
   ['the balancer', { ...CROWD, serviceTime: 1, maxConnections: 1 }, '', /connection limit of lb1/],
   ['a shard without a leader', { rate: 20 }, '0ms crash s2a\n0ms crash s2b', /s2, which had no leader for 100 %/],
-  ['a crashed balancer', { rate: 20 }, '900ms crash lb1', /no request succeeded/],
+  ['a crashed balancer', { rate: 20 }, '0ms crash lb1', /is lb1, which was down or paused for 100 %/],
+  [
+    'all routers',
+    { rate: 20, routers: 2 },
+    '0ms crash r1\n1s pause r2\n1750ms resume r2',
+    /the routers, which were all down or paused for 50 %/,
+  ],
+  ['the network', { rate: 20 }, '0ms cut c1-lb1', /no request succeeded.*network faults/],
 ])('the bottleneck is found when it is %s', (_title, config, plan, text) => {
   expect(bottleneckOf(config, plan)).toMatchObject({ saturated: true, text: expect.stringMatching(text) as string });
+});
+
+test('the first election is not blamed in a short run', () => {
+  const scenario = storeScenario({ rate: 50 });
+  expect(storeBottleneck(scenario, measureStore(scenario, 1_000)).saturated).toBe(false);
 });
 
 test.each<[Scenario['config'], string, RegExp]>([

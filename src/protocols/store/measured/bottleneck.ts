@@ -1,4 +1,4 @@
-/** Names what limited a run, from the gauges of its report. Routers and the cache take no time, so they never do. */
+/** Names what limited a run, from the gauges of its report. Routers and the cache take no time, so they are never saturated. */
 import type { Bottleneck } from '#model/design-review.ts';
 import type { Report } from '#model/load.ts';
 import type { NodeId } from '#model/protocol.ts';
@@ -15,8 +15,11 @@ const LONG_QUEUE = 10;
 const HOT_SHARD = 1.15;
 /** A node is slow if its calls take this many times the service time. */
 const SLOW_NODE = 1.5;
-/** Smaller shares of failed requests, wasted work or time without a leader are not the main thing about a run. */
-const NOTABLE = { errors: 0.01, wasted: 0.25, leaderless: 0.1 };
+/** Smaller shares of failed requests, wasted work or time out of service are not the main thing about a run. */
+const NOTABLE = { errors: 0.01, wasted: 0.25, outage: 0.1 };
+/** The shards have elected their first leaders by then. */
+const START_UP_MS = 600;
+const NETWORK_FAULTS: readonly string[] = ['cut', 'partition', 'holdLink', 'slow', 'lossy', 'loss'];
 
 type Say = (strings: ReviewStrings['bottleneck']) => string;
 type Busiest = { readonly node: NodeId; readonly shard: number; readonly busy: number; readonly queue: number };
@@ -26,6 +29,8 @@ function found(node: NodeId | null, saturated: boolean, say: Say): Bottleneck {
 }
 
 export function storeBottleneck(scenario: Scenario, report: Report): Bottleneck {
+  const blocked = stoppedFront(scenario, report);
+  if (blocked !== null) return blocked;
   const busiest = findBusiest(scenario, report);
   const { node, busy, queue } = busiest;
   const outage = busy < SATURATED ? missingLeader(scenario, report) : null;
@@ -87,10 +92,36 @@ function hasMovedKeys({ marks, warmUp }: Report): boolean {
   );
 }
 
+/** The share of the measured time in which the plan had crashed or paused all of these nodes. */
+function stoppedShare({ marks, warmUp, duration }: Report, nodes: readonly NodeId[]): number {
+  const stopped = new Set<NodeId>();
+  let [total, since] = [0, warmUp];
+  for (const mark of marks) {
+    if (mark.kind !== 'plan' || mark.skipped || !('node' in mark.choice) || !nodes.includes(mark.choice.node)) continue;
+    const [{ type, node }, at] = [mark.choice, Math.max(warmUp, mark.at)];
+    if (stopped.size === nodes.length) total += at - since;
+    since = at;
+    if (type === 'crash' || type === 'pause') stopped.add(node);
+    else if (type === 'restart' || type === 'resume') stopped.delete(node);
+  }
+  return (total + (stopped.size === nodes.length ? duration - since : 0)) / (duration - warmUp);
+}
+
+/** No request gets through without the balancer and one router. */
+function stoppedFront(scenario: Scenario, report: Report): Bottleneck | null {
+  for (const nodes of [[BALANCER], topologyOf(scenario.config).routers]) {
+    const share = stoppedShare(report, nodes);
+    if (share >= NOTABLE.outage)
+      return found(nodes.length === 1 ? nodes[0]! : null, true, (strings) => strings.stopped(nodes, share));
+  }
+  return null;
+}
+
 function missingLeader(scenario: Scenario, report: Report): Bottleneck | null {
   const led = perShard(scenario, report, 'leader').slice(0, settingsOf(scenario).shards);
   const leaderless = 1 - Math.min(...led);
-  if (leaderless < NOTABLE.leaderless) return null;
+  const startUp = Math.max(0, START_UP_MS - report.warmUp) / (report.duration - report.warmUp);
+  if (leaderless - startUp < NOTABLE.outage) return null;
   return found(null, true, (strings) => strings.noLeader(shardName(led.indexOf(Math.min(...led))), leaderless));
 }
 
@@ -107,13 +138,14 @@ function connectionLimit(report: Report): Bottleneck | null {
 }
 
 function failures(report: Report, { node, busy }: Busiest): Bottleneck | null {
-  if (report.latency === null) return found(null, true, (strings) => strings.nothingServed);
+  const isNetwork = report.marks.some((mark) => mark.kind === 'plan' && NETWORK_FAULTS.includes(mark.choice.type));
+  if (report.latency === null) return found(null, true, (strings) => strings.nothingServed(isNetwork));
   const errors = errorShare(report);
   if (errors < NOTABLE.errors) return null;
   const rejected = gaugeOf(report, node, 'rejected');
   return rejected > 0
     ? found(node, true, (strings) => strings.rejected(node, busy, rejected))
-    : found(null, false, (strings) => strings.errors(errors));
+    : found(null, false, (strings) => strings.errors(errors, isNetwork));
 }
 
 function loadLimit({ load, latency, throughput }: Report, { node, busy }: Busiest): Bottleneck {

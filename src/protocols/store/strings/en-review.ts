@@ -23,6 +23,7 @@ const WRONG_ANSWERS: { readonly [property: string]: string } = {
 const listWrong = (counts: WrongCounts) =>
   joinList(counts.map(([property, count]) => groupedQuantity(count, WRONG_ANSWERS[property] ?? 'invalid response')));
 
+const NETWORK_HINT = ', probably because of the network faults in the plan';
 const AVAILABLE = 'At most 1 % of the requests may fail, and throughput must return to 90 %.';
 const RECOVERS = 'Within 3 s after that, throughput must return to 90 %, with no requests piling up.';
 
@@ -137,7 +138,7 @@ export const reviewEnglish = {
   },
   bottleneck: {
     saturated: (node: NodeId, busy: number, queue: number, cause: string) =>
-      `The bottleneck is ${node}, which was ${percent(busy)} busy with on average ${rounded(queue)} calls waiting, ${cause}.`,
+      `The bottleneck is ${node}, which was ${percent(busy)} busy with on average ${rounded(queue)} ${plural(Number(rounded(queue)), 'call')} waiting, ${cause}.`,
     causes: {
       wasted: (share: number) => `and finished ${percent(share)} of its calls after their users had given up`,
       slow: (callMs: Millis, usual: Millis) =>
@@ -159,9 +160,12 @@ export const reviewEnglish = {
       `The bottleneck is the connection limit of ${node}, where on average ${rounded(waiting)} requests were waiting for a router.`,
     rejected: (node: NodeId, busy: number, calls: number) =>
       `The bottleneck is ${node}, which was ${percent(busy)} busy on average but at times so overloaded that it rejected ${groupedQuantity(calls, 'call')}.`,
-    errors: (share: number) =>
-      `No node was saturated on average, but ${percent(share)} of the requests failed or timed out.`,
-    nothingServed: 'No node was saturated, but no request succeeded after the warm-up.',
+    stopped: (nodes: readonly NodeId[], share: number) =>
+      `The bottleneck is ${nodes.length === 1 ? `${nodes[0]}, which was` : 'the routers, which were all'} down or paused for ${percent(share)} of the time.`,
+    errors: (share: number, isNetwork: boolean) =>
+      `No node was saturated on average, but ${percent(share)} of the requests failed or timed out${isNetwork ? NETWORK_HINT : ''}.`,
+    nothingServed: (isNetwork: boolean) =>
+      `No node was saturated, but no request succeeded after the warm-up${isNetwork ? NETWORK_HINT : ''}.`,
     unsaturated: (node: NodeId, busy: number, limit: string) =>
       busy < 0.01
         ? `The storage nodes were almost idle, and ${limit}.`
