@@ -50,16 +50,23 @@ function contended(
 
 /** Writes for two seconds after a backup, restores the state after the last write, and reads a key. */
 function restoreRun(context: Context): readonly ChecklistRun[] {
-  const { design } = context;
+  const { design, settings } = context;
   const stop = 2_000;
-  // The last writes must be complete, because a restore rightly undoes those after its target time.
-  const quiet = stop + Math.min(LONGEST_QUIET_MS, 100 * Math.ceil(0.3 * idleLatency(design)));
-  return contended(context, quiet + 2_000, () => [
-    [0, `request ${MONITOR} backup`],
-    ...design.clients.map((client): Line => [stop, `request ${client} load off`]),
-    [quiet + 500, `request ${MONITOR} restore to ${BEGIN_MS + quiet}ms`],
-    [quiet + 2_000, `request ${design.clients[0]} get /k1`],
-  ]);
+  // The last writes must be complete, because a restore rightly undoes those after its target time. With
+  // many keys, few of them wait for a lock, but those may have to wait for a lease to expire.
+  const lockWait = settings.locks === 'none' ? 0 : 2 * settings.lease + 1_000;
+  const quiet = stop + Math.min(LONGEST_QUIET_MS, 100 * Math.ceil((30 * idleLatency(design) + lockWait) / 100));
+  return contended(
+    context,
+    quiet + 2_000,
+    () => [
+      [0, `request ${MONITOR} backup`],
+      ...design.clients.map((client): Line => [stop, `request ${client} load off`]),
+      [quiet + 500, `request ${MONITOR} restore to ${BEGIN_MS + quiet}ms`],
+      [quiet + 2_000, `request ${design.clients[0]} get /k1`],
+    ],
+    { keys: 200, keyDistribution: 'uniform' },
+  );
 }
 
 const TESTS: { readonly [id in keyof ReviewStrings['tests']]: Test } = {
@@ -169,12 +176,13 @@ const TESTS: { readonly [id in keyof ReviewStrings['tests']]: Test } = {
     criterion: criteria.noWriteLost,
     runs(context) {
       if (context.settings.copies === 1) return 'oneCopy';
-      const back = 1_000 + (hasPrimaries(context.settings) ? context.settings.failureTimeout : 0);
-      // The isolation is too short for an election, so the alias still names the same node.
+      // Consensus would soon elect another leader, which the alias would then name. A primary stays while the monitor hears it.
+      const [crash, failover] = hasPrimaries(context.settings) ? [1_000, context.settings.failureTimeout] : [90, 0];
+      const back = crash + failover + 1_000;
       return contended(context, back, (target) => [
         [0, isolate(target)],
-        [90, `crash ${target.leader}`],
-        [90, 'heal'],
+        [crash, `crash ${target.leader}`],
+        [crash, 'heal'],
         [back, `restart ${target.crashed}`],
       ]);
     },
@@ -185,10 +193,12 @@ const TESTS: { readonly [id in keyof ReviewStrings['tests']]: Test } = {
     criterion: criteria.noWriteLost,
     runs(context) {
       const nodes = topologyOf(context.design.config).shards.flat();
-      return contended(context, 1_000, () => [
-        ...nodes.map((node): Line => [0, `crash ${node} lose ${ALL_UNSYNCED}`]),
-        ...nodes.map((node): Line => [300, `restart ${node}`]),
-      ]);
+      return contended(context, 4_000, () =>
+        [0, 1_500, 3_000].flatMap((at) => [
+          ...nodes.map((node): Line => [at, `crash ${node} lose ${ALL_UNSYNCED}`]),
+          ...nodes.map((node): Line => [at + 300, `restart ${node}`]),
+        ]),
+      );
     },
   },
   'cache-restart': {

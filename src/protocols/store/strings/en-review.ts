@@ -78,7 +78,7 @@ export const reviewEnglish = {
     failover: `A failover keeps all writes
       While 12 users write, a leader loses contact with its copies and then crashes. No acknowledged write may be lost.`,
     'power-failure': `A power failure keeps all writes
-      While 12 users write, all storage nodes lose what they have not synced, and restart. No acknowledged write may be lost.`,
+      While 12 users write, all storage nodes lose power three times, and with it what they have not synced. No acknowledged write may be lost.`,
     'cache-restart': `Recovers from a cold cache
       Under your load, the cache restarts empty. ${RECOVERS}`,
     restore: `A restore keeps all writes
