@@ -112,7 +112,8 @@ export const fileStoreTests: RandomTests = (seed, off) => {
   }
   const returning = servers.filter((id) => layout.metadataNodes.includes(id) || !rng.once(3));
   plan.push(...linesAt(calmAt, ['heal', 'loss 0%', 'latency 8-20ms', ...each(returning, 'restart *')]));
-  // Only corruption that outlasts the faults can show that nothing scrubs.
+  // These two rules matter only if files share a chunk, and if corruption outlasts the faults.
+  if (off.includes('count-references')) plan.push(...linesAt(100, each(FILES, 'request c1 upload * text x')));
   if (off.includes('scrub')) plan.push(...linesAt(calmAt, ['request s1 corrupt all']));
   const network = rng.once(2) ? DEFAULT_NETWORK : roughNetwork(rng, 60, 0.05, 0.1);
   const scenario = { protocol: 'file-store', servers, clients, config, off, seed, network, plan, disks: {} };
