@@ -1,6 +1,20 @@
 /** Tests the library's public API. `e2e/package.spec.ts` runs the documented examples on the installed package. */
 import { describe, expect, test } from 'vitest';
-import { BadInput, explore, fuzz, judge, link, place, replay, run, shrink, type Result } from './index.ts';
+import {
+  BadInput,
+  checklist,
+  explore,
+  fuzz,
+  judge,
+  link,
+  measure,
+  place,
+  replay,
+  run,
+  shrink,
+  sweep,
+  type Result,
+} from './index.ts';
 
 /** A run that violates a property after a few seconds, because of the messages lost with its seed. */
 const broken = () => run('raft', { off: ['vote-once'], clients: 2, network: { loss: '5%' }, until: 5_000 });
@@ -40,6 +54,26 @@ test('run reaches a verdict despite many operations with an unknown outcome', ()
   const result = run('raft', { servers: 3, clients: 5, network: { loss: '20%' }, settings, plan: load, until: 8_000 });
   expect(result.operations.filter(({ outcome }) => outcome === 'unknown').length).toBeGreaterThan(20);
   expect(result).toMatchObject({ linearizable: true, undecided: null, laws: { linearizability: 'holds' } });
+});
+
+test('measure and sweep count the store’s wrong answers, and leave the balancer’s fields as they are', () => {
+  const load = { users: 2, think: 20, duration: 600 };
+  const result = measure('store', { ...load, design: 'consensus', settings: { shards: 1 }, buckets: true });
+  expect(result).toMatchObject({ wrongAnswers: 0, begun: result.ok + result.refused + result.unknown + result.open });
+  expect(result.buckets!.reduce((sum, { ok }) => sum + ok, 0)).toBe(result.ok);
+  expect(sweep('store', { ...load, vary: { shards: [1] } }).runs[0]!.checksum).toBe(result.checksum);
+  expect(sweep('balancer', { duration: 200, vary: { rate: [10, 20] } }).runs).toMatchObject([
+    { values: { rate: 10 }, load: { rate: 10 }, failed: 0 },
+    { values: { rate: 20 }, load: { rate: 20 }, failed: 0 },
+  ]);
+});
+
+test('sweep and checklist reject bad options before they measure', () => {
+  expect(() => sweep('store', { vary: { shards: [3, 99] } })).toThrow('with shards=99: ');
+  expect(() => sweep('store', { vary: { shards: [] } })).toThrow('no values for shards');
+  expect(() => sweep('store', { users: 5, vary: { users: [1] } })).toThrow('both set and swept');
+  expect(() => checklist('store', { design: 'concensus' })).toThrow('did you mean consensus?');
+  expect(() => measure('balancer', { design: 'consensus' })).toThrow('no ready-made designs');
 });
 
 test('shrink, link and replay reproduce the violation with a smaller run', async () => {

@@ -16,7 +16,6 @@ import { shortReport } from '#library/store.ts';
 import type { Bucket } from '#model/load.ts';
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { traceUntil } from '#model/trace.ts';
-import { draftPlugins } from '#protocols/index.ts';
 import { batchOf, printBatch } from './batch.ts';
 import { checkExpectations, parseExpectations, type Expectation } from './expect.ts';
 import type { StoreFlags } from './flags.ts';
@@ -51,7 +50,7 @@ function checkCombination(flags: StoreFlags): void {
 /** Returns the exit code. Throws BadInput before anything is measured. */
 export async function runStore(given: Context, positionals: readonly string[], flags: StoreFlags): Promise<number> {
   checkCombination(flags);
-  const context = withoutRepeats({ ...given, plugins: [...given.plugins, ...draftPlugins()] });
+  const context = withoutRepeats(given);
   const expectations = parseExpectations(flags.expect);
   const threads = threadsOf(context, flags.workers);
   const plugin = await pluginOf(context, 'store');
