@@ -31,10 +31,12 @@ const DETECTORS: { readonly [failure: string]: (branch: Branch, seq: number) => 
     lostWrites(writes[seq]!, scenario.servers, moments[seq]!.world).length > 0,
   'a bad sighting': ({ checkStates }, seq) =>
     checkStates[seq]!.sighted.some(({ property }) => BAD_SIGHTINGS.includes(property)),
-  'two decisions for one slot'({ moments, scenario }, seq) {
+  'two decisions for one slot'({ moments, scenario, plugin }, seq) {
     // Each group of the sharded store numbers its own slots.
     if (scenario.protocol === 'sharded' || decisionsIn(moments.slice(seq, seq + 1)).length === 0) return false;
-    const all = decisionsIn(moments.slice(0, seq + 1));
+    const shardOf = ({ node }: Branch['moments'][number]) => node && plugin.protocol.shardOf?.(node);
+    const inShard = moments.slice(0, seq + 1).filter((moment) => shardOf(moment) === shardOf(moments[seq]!));
+    const all = decisionsIn(inShard);
     return (
       new Set(all.map(({ slot, value }) => JSON.stringify([slot, value]))).size >
       new Set(all.map(({ slot }) => slot)).size

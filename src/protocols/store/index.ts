@@ -72,6 +72,7 @@ function pluginWith(replication: Replication): ProtocolPlugin {
     notes: { ...checker.notes, ...LOAD_NOTES, ...notesOfGroup(PROXY_NOTES), ...STORE_NOTES },
     ...storeChecks(checker),
     commands: storeCommands,
+    listsOperations: true,
     scenarios: STORE_SCENARIOS,
     guides: async () => (await import('./scenarios/guides.ts')).storeGuides,
     glossary: async () => (await import('./strings/glossary.ts')).storeGlossary,

@@ -3,7 +3,7 @@ import { storeSubjectStrings } from './strings/subject.ts';
 
 export const subject: SubjectDescription = {
   strings: storeSubjectStrings,
-  groups: { failures: ['hot-key', 'retry-storm'], advanced: ['unfenced-lock', 'restore-backup'] },
+  groups: { failures: ['hot-key', 'retry-storm'], advanced: ['restore-backup'] },
   guarantees: ['leader-crash', 'hot-key', 'retry-storm'],
   limits: ['lost-write', 'hot-key', 'cold-cache', null],
 };

@@ -13,7 +13,7 @@ const BOUNDED_QUEUE = 'set queueLimit 5';
 export const storeGuides = defineGuides(storeGuideStrings, {
   'one-request': {
     question: {
-      before: 'sameShard',
+      before: 'read',
       options: { cart: 'else', nothing: 'reply c2.1 ok null' },
       rightWith: {
         nothing: {
@@ -24,16 +24,12 @@ export const storeGuides = defineGuides(storeGuideStrings, {
     },
     stops: {
       sent: 'note load-sends id=c1.1',
-      balanced: 'note picks-server id=c1.1',
-      routed: 'note routes-call id=c1.1',
-      proposed: 'note proposes-batch',
-      committed: 'note answers-batch',
-      acknowledged: 'reply c1.1 ok',
-      otherRouter: quickly('note picks-server id=c2.1'),
-      sameShard: 'note routes-call id=c2.1',
-      read: quickly('reply c2.1 ok', 5),
-      redirected: quickly('note redirects-call id=c3.1'),
-      stored: quickly('reply c3.1 ok', 5),
+      routed: quickly('note routes-call id=c1.1'),
+      proposed: quickly('note proposes-batch', 2),
+      acknowledged: quickly('reply c1.1 ok'),
+      otherRouter: quickly('note picks-server id=c2.1', 2),
+      read: quickly('reply c2.1 ok'),
+      stored: quickly('reply c3.1 ok', 2),
     },
     tasks: {
       crashFollower: {
@@ -155,7 +151,7 @@ export const storeGuides = defineGuides(storeGuideStrings, {
     },
     tasks: {
       fence: {
-        does: 'set locks fenced',
+        does: 'rule check-fencing-token on',
         stops: { rejected: quickly('note write-fenced', 5), repeated: quickly('reply c1.1 ok') },
       },
     },

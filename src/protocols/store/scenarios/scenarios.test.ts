@@ -105,8 +105,8 @@ test('lost-write: asynchronous replication is faster and loses the write, which 
 });
 
 test('unfenced-lock: an update is lost, unless the shard checks the token', () => {
-  const [unfenced, fenced] = [run('unfenced-lock'), run('unfenced-lock', 'set locks fenced')];
-  expect([unfenced.outcomes(0), unfenced.failed]).toEqual([['ok'], ['NoLostUpdates failed-not-guaranteed']]);
+  const [unfenced, fenced] = [run('unfenced-lock'), run('unfenced-lock', 'rule check-fencing-token on')];
+  expect([unfenced.outcomes(0), unfenced.failed]).toEqual([['ok'], ['NoLostUpdates violated']]);
   expect([fenced.outcomes(0), fenced.failed, fenced.notes('write-fenced').length]).toEqual([['ok'], [], 1]);
 });
 

@@ -92,7 +92,9 @@ export const STORE_SCENARIOS: readonly ScenarioPreset[] = defineScenarios(
       750ms crash leader:s1
       2s request c2 get /cart`,
     'unfenced-lock': preset(1_900, {
-      ...small({ shards: 1, workload: 'ycsb-f', locks: 'unfenced', lease: 300 }),
+      ...small({ shards: 1, workload: 'ycsb-f', locks: 'fenced', lease: 300 }),
+      off: ['check-fencing-token'],
+      violates: 'NoLostUpdates',
       clients: ['c1', 'c2'],
     })`
       500ms request c1 post /stock

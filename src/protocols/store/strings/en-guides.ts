@@ -16,19 +16,15 @@ export const en = {
     },
     stops: {
       sent: {
-        say: 'c1 writes the key “cart”. Users know only one address: that of the balancer, lb1.',
-        more: 'All times here are settings of the simulation, not measurements of a real product.',
+        say: 'c1 writes the key “cart”. It knows only the balancer, lb1.',
+        more: 'Service times here are settings, not measurements of a real product.',
       },
-      balanced: 'lb1 does not look at the key. It passes the request to the next router in turn, r1.',
-      routed: 'r1 hashes the key and finds that it belongs to shard s3. It calls that shard’s leader.',
-      proposed: 'The leader, s3a, adds the write to its Raft log and sends the entry to its two followers.',
-      committed: 'A follower has stored the entry. Two of three copies are a majority, so s3a commits it and replies.',
-      acknowledged: 'c1 has its response after 110 ms. Only three of the nine storage nodes have the key.',
+      routed: 'lb1 has picked the router r1. The key’s hash tells r1 to call shard s3.',
+      proposed: 'The shard’s leader, s3a, logs the write and sends it to its followers.',
+      acknowledged: 'A majority of s3 has stored the write, so c1 gets its response after 110 ms.',
       otherRouter: 'Now c2 reads the cart. This time, lb1 picks the other router.',
-      sameShard: 'Routers store no data. r2 computes the same hash, so it calls the same shard.',
-      read: 'c2 gets the value that c1 wrote. The read went through the log too, so it cannot be stale.',
-      redirected: 'c3 writes “photo”, which belongs to s1. r1 guesses the wrong leader, and s1a refers it to s1c.',
-      stored: 'Each shard has its own keys, its own log and its own leader.',
+      read: 'c2 gets the cart. Routers store no data, and r2 has called the same shard.',
+      stored: 'c3’s key “photo” goes to s1. Each shard has its own keys, log and leader.',
     },
     tasks: {
       crashFollower: {

@@ -15,6 +15,10 @@ const en = glossary({
   'term, terms, ballot, ballots, epoch, epochs':
     'A number that grows with each change of leader. Every shard counts its own.',
   'election, elections': 'How a shard’s copies choose a new leader. The winner needs the votes of a majority.',
+  'commit, commits, committed':
+    'An entry is committed when enough copies have stored it that no new leader can lack it.',
+  'no-op': 'An entry without commands. A new leader uses it to settle the entries of earlier leaders.',
+  'retry budget': 'A limit on retries as a share of all requests, so that failures cannot multiply the load.',
   failover: 'Making a replica the primary after the old primary has stopped responding.',
   monitor: 'The node that pings all others, promotes replicas, moves keys and keeps backups. Its view can be wrong.',
   '[call], [calls]': 'A router’s message to a shard or the cache. One request can need several calls.',

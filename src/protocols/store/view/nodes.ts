@@ -81,6 +81,7 @@ function storageView({ work, env }: StorageState, { own, load }: Words): NodeVie
   return {
     ...downNode(name, [...fields, ...workFields(work, load)], epoch || null),
     tone: TONES[role],
+    timer: role === 'leader' ? null : 'election',
     badges: work.slowdown === 1 ? [] : [load.slowdown(work.slowdown)],
     acts: [work.slowdown === 1 ? 'slowdown 3' : 'slowdown off'],
   };

@@ -15,6 +15,8 @@ interface Props {
   readonly layout: SystemLayout;
   /** The nodes that a partition separates from the largest group. */
   readonly cutOff: readonly NodeId[];
+  /** Draws a copy's election timeout, which is shown only while its shard needs a new leader. */
+  readonly drawTimer: (id: NodeId) => ReactNode;
   /** The keys of the selected node and of the tab stop. */
   readonly selected: string | null;
   readonly tabbable: string;
@@ -22,7 +24,7 @@ interface Props {
 
 const LINE = 14;
 
-export function SystemNodes({ system, layout: { places, rows }, cutOff, selected, tabbable }: Props) {
+export function SystemNodes({ system, layout: { places, rows }, cutOff, drawTimer, selected, tabbable }: Props) {
   const { clients, balancer, routers, cache, monitor, shards } = system;
   const draw = ({ id, status, description }: SystemNode, look: string, contents: ReactNode) => {
     const { x, y, halfWidth, halfHeight, shape } = places[id]!;
@@ -58,12 +60,15 @@ export function SystemNodes({ system, layout: { places, rows }, cutOff, selected
       {[...clients, balancer, ...routers, ...(cache === null ? [] : [cache]), monitor].map((card) =>
         draw(card, card.mood, <Card card={card} place={places[card.id]!} />),
       )}
-      {shards.flatMap(({ copies, isSpare }) =>
+      {shards.flatMap(({ copies, isSpare, mood }) =>
         copies.map((copy) =>
           draw(
             copy,
             isSpare ? 'spare' : copy.tone,
-            <Copy copy={copy} radius={places[copy.id]!.halfWidth} isCrowned={hasCrowns && !isSpare} />,
+            <>
+              <Copy copy={copy} radius={places[copy.id]!.halfWidth} isCrowned={hasCrowns && !isSpare} />
+              {mood === 'bad' && drawTimer(copy.id)}
+            </>,
           ),
         ),
       )}

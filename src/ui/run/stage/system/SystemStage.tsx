@@ -1,7 +1,9 @@
 /** The stage for a whole system: its diagram, with the faults on links and the messages in flight. */
 import { useMemo, type ComponentType, type ReactNode } from 'react';
 import type { Focus } from '#model/focus.ts';
+import type { NodeId } from '#model/protocol.ts';
 import { useFocus } from '#ui/run/focus.ts';
+import { lookOfNode } from '#ui/run/looks.ts';
 import type { ContentsProps } from '#ui/run/stage/Contents.tsx';
 import { bodyOf } from '#ui/run/stage/geometry/free-space.ts';
 import type { Box } from '#ui/run/stage/geometry/labels.ts';
@@ -10,6 +12,7 @@ import { DraftUnder } from '#ui/run/stage/interaction/Draft.tsx';
 import { Links } from '#ui/run/stage/links/Links.tsx';
 import { linkSymbols } from '#ui/run/stage/links/symbols.ts';
 import { Messages } from '#ui/run/stage/messages/Messages.tsx';
+import { Arc } from '#ui/run/stage/nodes/Arc.tsx';
 import { stageStrings } from '#ui/run/stage/strings/strings.ts';
 import { useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';
 import { Backdrop, textBoxes } from './Backdrop.tsx';
@@ -69,13 +72,21 @@ export function SystemScene({
   const taken = [...Object.values(layout.places).map((place) => bodyOf(place)), ...textBoxes(layout)];
   const symbols = linkSymbols(scene, taken, strings);
   const cutOff = groups.toSorted((a, b) => b.length - a.length).slice(1);
+  const view = useView();
+  const drawTimer = (id: NodeId) => {
+    const [record, radius] = [world.nodes[id]!, layout.radius];
+    const { timer } = lookOfNode(view, record, id);
+    return (
+      timer !== null && <Arc {...{ record, timer, radius }} longest={scene.longest(timer)} width={3} full={false} />
+    );
+  };
   return (
     <g className={styles.system}>
       <Backdrop system={system} layout={layout} />
       <Links {...{ pairs, layout, symbols, strings, selected, tabbable }} links={world.links} />
       {draft !== null && <DraftUnder draft={draft} layout={layout} />}
       {children([...taken, ...symbols])}
-      <SystemNodes {...{ system, layout, selected, tabbable }} cutOff={cutOff.flat()} />
+      <SystemNodes {...{ system, layout, selected, tabbable }} cutOff={cutOff.flat()} drawTimer={drawTimer} />
     </g>
   );
 }
