@@ -29,6 +29,12 @@ test('a link gives the same checksum as Node, and a spike names its cause and op
   expect(await findingsLightAndDark(lab, '[data-page]')).toEqual([]);
   await button(page, 'Open this second').click();
   await expect(region(page, 'Load test')).toContainText('2–3 s');
+  await button(page, 'Follow the slowest request').click();
+  await page.getByRole('button', { name: /as a table/i }).click();
+  const events = page.getByRole('table').last();
+  await expect(events).toContainText(/crash s1/);
+  await expect(events).not.toContainText(/s2[abc]/);
+  expect(Number(await events.getAttribute('aria-rowcount'))).toBeLessThan(60);
   await button(page, 'Back to the charts').click();
   await expect(button(page, /^s1., down/)).toBeVisible();
 });

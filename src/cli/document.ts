@@ -54,7 +54,8 @@ function summary(plugin: ProtocolPlugin, scenario: Scenario, document: RunDocume
   const { events, now, leaders, committed, nodes, messages, forcedWrites, operations, link } = document;
   const { name, epoch } = plugin.strings[LANGUAGE];
   const cluster = plugin.strings[LANGUAGE].cluster?.(scenario);
-  const isCheckedByProperties = plugin.protocol.attached !== undefined && document.undecided === 'no-specification';
+  const checksResponses = plugin.protocol.attached !== undefined || plugin.measurable?.wrongAnswers !== undefined;
+  const isCheckedByProperties = checksResponses && document.undecided === 'no-specification';
   const ended = (wanted: string) => operations.filter(({ outcome }) => outcome === wanted).length;
   return [
     strings.title(name, scenario.servers.length, scenario.clients.length, scenario.seed, events, now),
@@ -62,7 +63,7 @@ function summary(plugin: ProtocolPlugin, scenario: Scenario, document: RunDocume
     headed(
       'leaders',
       Object.entries(leaders)
-        .map(([at, id]) => `${id} (${epoch} ${at})`)
+        .map(([at, id]) => `${id} (${epoch} ${at.slice(at.indexOf('/') + 1)})`)
         .join(', ') || strings.none,
     ),
     ...(plugin.listsOperations

@@ -52,7 +52,7 @@ export class RunRecord {
   /** The properties that have had nothing to check so far. */
   private untried: readonly Property[];
   private readonly idle: RunResult['withoutEffect'][number][] = [];
-  private readonly leaders = new Map<number, NodeId>();
+  private readonly leaders = new Map<string, { readonly epoch: number; readonly node: NodeId }>();
   private readonly decided = new Map<number, Plain>();
   private readonly times: Millis[] = [];
   private last: Moment | null = null;
@@ -94,9 +94,18 @@ export class RunRecord {
     for (const effect of effects) {
       if (effect.type !== 'fact') continue;
       const { fact } = effect;
-      if (fact.type === 'leads' && !this.leaders.has(fact.epoch)) this.leaders.set(fact.epoch, node!);
-      else if (fact.type === 'decides' && !this.decided.has(fact.slot)) this.decided.set(fact.slot, fact.value);
+      if (fact.type === 'leads') this.recordLeader(fact.epoch, node!);
+      else if (fact.type === 'decides' && !this.decided.has(fact.slot) && this.plugin.protocol.shardOf?.(node!) == null)
+        this.decided.set(fact.slot, fact.value);
     }
+  }
+
+  private recordLeader(epoch: number, node: NodeId): void {
+    const { plugin } = this;
+    const shard = plugin.protocol.shardOf?.(node) ?? null;
+    const text = plugin.epochKey?.(epoch) ?? plugin.strings[LANGUAGE].epochText(epoch);
+    const key = shard === null ? text : `${shard}/${text}`;
+    if (!this.leaders.has(key)) this.leaders.set(key, { epoch, node });
   }
 
   /** The latest world. At least one moment must have been added. */
@@ -206,9 +215,7 @@ export class RunRecord {
     return {
       now: this.world.now,
       leaders: Object.fromEntries(
-        [...this.leaders]
-          .sort(([a], [b]) => a - b)
-          .map(([epoch, id]) => [plugin.epochKey?.(epoch) ?? plugin.strings[LANGUAGE].epochText(epoch), id]),
+        [...this.leaders].sort(([, a], [, b]) => a.epoch - b.epoch).map(([key, { node }]) => [key, node]),
       ),
       committed: [...this.decided].sort(([a], [b]) => a - b).map(([, value]) => valueText(plugin, value)),
       messages: { sent: costs.sent, delivered: costs.delivered, lost: costs.lost },

@@ -132,10 +132,10 @@ export interface RunReport {
   readonly now: number;
   /**
    * The first leader of each term, epoch or ballot, keyed in the protocol's own notation. It is empty for leaderless
-   * protocols.
+   * protocols. In the whole store, a key starts with the shard, as in `s2/1`.
    */
   readonly leaders: { readonly [epoch: string]: string };
-  /** What was decided, in slot order: log commands, values or transaction outcomes. */
+  /** What was decided, in slot order: log commands, values or transaction outcomes. It omits the logs of the whole store's shards. */
   readonly committed: readonly string[];
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly forcedWrites: number;

@@ -29,6 +29,7 @@ import { storeChecks } from './verify/checks.ts';
 import { gaugesOf, STORE_COUNTERS } from './verify/gauges.ts';
 import { LOG_CHECKERS } from './verify/log-checkers.ts';
 import { wrongAnswersIn, type Observed } from './verify/observer.ts';
+import { storeReport } from './view/report.ts';
 import { storeView } from './view/view.ts';
 
 const LOG_STRINGS: { readonly [replication in Replication]: Localized<GroupStrings<unknown>> } = {
@@ -73,6 +74,7 @@ function pluginWith(replication: Replication): ProtocolPlugin {
     ...storeChecks(checker),
     commands: storeCommands,
     listsOperations: true,
+    report: storeReport,
     scenarios: STORE_SCENARIOS,
     guides: async () => (await import('./scenarios/guides.ts')).storeGuides,
     glossary: async () => (await import('./strings/glossary.ts')).storeGlossary,

@@ -122,7 +122,6 @@ export const storeViewStrings = defineStrings('storeView', {
     leader: 'Leader',
     keys: 'Keys',
     arriving: 'Keys in transit',
-    calls: 'Calls served',
     waiting: 'Waiting',
     hits: 'Hits',
     misses: 'Misses',

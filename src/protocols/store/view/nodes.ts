@@ -13,6 +13,7 @@ import type { Durable, ServerState, State } from '#protocols/store/node/state.ts
 import type { StorageState } from '#protocols/store/node/storage.ts';
 import { roleOf, topologyOf } from '#protocols/store/node/topology.ts';
 import { storeViewStrings, type StoreViewStrings } from '#protocols/store/strings/view.ts';
+import { isClient } from './report.ts';
 
 export interface Words {
   readonly own: StoreViewStrings;
@@ -27,7 +28,7 @@ const TONES = { leader: 'leading', candidate: 'seeking', follower: 'following' }
 
 export function nodeView({ state }: NodeRecord<State, Durable>, id: NodeId, words: Words): NodeView {
   const { own, load } = words;
-  if (state === null) return /^c\d/.test(id) ? generatorView(null, load) : downNode(own.roles[roleOf(id)], []);
+  if (state === null) return isClient(id) ? generatorView(null, load) : downNode(own.roles[roleOf(id)], []);
   if (state.kind === 'client') {
     const view = generatorView(state, load);
     return { ...view, acts: ['post /cart', 'get /cart', ...view.acts!.slice(1)] };

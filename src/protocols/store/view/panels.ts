@@ -33,7 +33,7 @@ export function statePanels(
   const { cache, locks, deduplication, backup } = storeConfig(observed);
   const context = { world, shards: shardsOf(observed.config, world), strings };
   return [
-    wrongAnswersPanel(observed, strings, properties),
+    wrongAnswersPanel(obstrings, properties),
     shardsPanel(context),
     monitorPanel(context),
     ...(cache ? [cachePanel(context)] : []),
@@ -60,12 +60,11 @@ function wrongAnswersPanel(
 }
 
 function shardsPanel({ shards, strings }: Context): TablePanel {
-  const rows = shards.map(({ name, leader, machine, arriving, waiting, running, isSpare }) => {
-    const served = sumOf(running.map(({ work }) => work.served));
+  const rows = shards.map(({ name, leader, machine, arriving, waiting, isSpare }) => {
     const head = isSpare ? strings.system.spare : (leader ?? ({ text: strings.none, mood: 'bad' } as const));
     return row(name, head, ...[machine.items.size, arriving, served, waiting].map(strings.number));
   });
-  return tablePanel(strings, 'shards', ['shard', 'leader', 'keys', 'arriving', 'calls', 'waiting'], rows);
+  return tablePanel(strings, 'shards', ['shard', 'leader', 'keys', 'arriving', 'waiting'], rows);
 }
 
 function monitorPanel({ world, shards, strings }: Context): TablePanel {

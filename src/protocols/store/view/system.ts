@@ -16,8 +16,6 @@ import { completeConfig, hasSteadyLoad, shardsOf, stateOf, sumOf, type ShardFact
 const MIN_RATE_MS = 50;
 /** A router's card has no room for more waiting requests than this. */
 const MOST_COUNTED_JOBS = 100;
-/** Up to this many keys are named instead of counted. */
-const NAMED_KEYS = 1;
 /** A shard with this many waiting calls is highlighted. */
 const LONG_QUEUE = 4;
 
@@ -137,8 +135,14 @@ function problemOf({ leader, copies }: ShardFacts, { config, world, own }: Conte
   return others.every((node) => world.links[linkId(leader, node)]?.cut === true) ? own.system.cutOff(role) : null;
 }
 
+/** A single key is named. A read-only workload stores nothing, so it has no count. */
+function contentsOf({ machine: { items } }: ShardFacts, { config, own }: Context): string {
+  if (items.size === 1) return entriesOf(items)[0]![0];
+  return items.size === 0 && storeConfig({ config }).workload === 'ycsb-c' ? '' : own.keys(items.size);
+}
+
 function rowOf(shard: ShardFacts, context: Context): ShardRow {
-  const { name, copies, machine, isSpare, arriving, waiting } = shard;
+  const { name, copies, isSpare, arriving, waiting } = shard;
   const { rateOf, own, load } = context;
   const workOf = (world: StoreWorld, node: NodeId) => stateOf(world, node, 'storage')?.work;
   const rates = copies.map((node) => rateOf((world) => workOf(world, node)?.received));
@@ -151,13 +155,7 @@ function rowOf(shard: ShardFacts, context: Context): ShardRow {
   const rate = rates[0] === null ? null : sumOf(rates as number[]);
   const row = { name, isSpare, rate: rate ?? 0, waiting, copies: copies.map((id) => nodeOf(id, context)) };
   if (isSpare) return { ...row, contents: '', state: own.system.spare, mood: 'muted', busy: null };
-  const { size } = machine.items;
-  const contents =
-    size > 0 && size <= NAMED_KEYS
-      ? entriesOf(machine.items)
-          .map(([key]) => key)
-          .join()
-      : own.keys(size);
+  const contents = contentsOf(shard, context);
   const problem = problemOf(shard, context);
   if (problem !== null) return { ...row, contents, state: problem, mood: 'bad', busy: null };
   const serving = {

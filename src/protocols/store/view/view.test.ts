@@ -1,5 +1,6 @@
 /** The store's view with each kind of replication, and its filters. */
 import { describe, expect, test } from 'vitest';
+import { RunRecord } from '#library/record.ts';
 import { pluginFor } from '#model/plugin.ts';
 import type { Scenario } from '#model/trace.ts';
 import { RESET } from '#model/world.ts';
@@ -115,4 +116,29 @@ test('the table of locks shows a lease until it is released', () => {
   const rows = moments.filter(({ world }) => world.now > 600).flatMap(({ world }) => tableAt(world.now, 'locks'));
   expect(rows[0]).toEqual(['a', 'c1.1', expect.any(String), expect.stringMatching(/ms left$/)]);
   expect(tableAt(700, 'locks')).toEqual([]);
+});
+
+test('a node’s report is a few figures, also while it is down', () => {
+  const { plugin, moments } = run(
+    { rate: 0, shards: 1, replication: 'primary-sync' },
+    '600ms request c1 post /a\n700ms crash r1',
+    750,
+  );
+  const { nodes } = moments.at(-1)!.world;
+  expect(['s1a', 'r1', 'c1'].map((id) => plugin.report(nodes[id]!, id))).toEqual([
+    { status: 'up', role: 'leader', epoch: 1, applied: 1, keys: 1, served: 1, waiting: 0 },
+    { status: 'down', role: 'router' },
+    { status: 'up', role: 'client', requests: 1, open: 0 },
+  ]);
+});
+
+test('the report of a run lists the leaders of every shard, and does not mix their logs', () => {
+  const { plugin, scenario, moments } = run({ rate: 0 }, '', 500);
+  const record = new RunRecord(plugin, scenario);
+  for (const moment of moments) record.add(moment);
+  const { leaders, committed } = record.report();
+  expect([leaders, committed]).toEqual([
+    { 's1/1': expect.stringMatching(/^s1/), 's2/1': expect.stringMatching(/^s2/) },
+    [],
+  ]);
 });

@@ -124,7 +124,7 @@ function Copy({
         {radius >= 12 ? copy.id : copy.id.slice(-1)}
       </FittedText>
       {hasRole && (
-        <FittedText y={9} width={2 * radius - 7} size={9.5}>
+        <FittedText y={9} width={2 * radius - 1} size={9}>
           {copy.role}
         </FittedText>
       )}
