@@ -86,9 +86,9 @@ export const storeGuides = defineGuides(storeGuideStrings, {
     stops: {
       steady: quickly('time 1900ms'),
       slowed: quickly('note work-slowdown factor=10'),
-      retrying: quickly('note load-sends attempt=2'),
-      healthy: quickly('note work-slowdown factor=1'),
-      stuck: quickly('time 7s', 4),
+      retrying: quickly('note load-sends attempt=2', 2),
+      healthy: quickly('note work-slowdown factor=1', 1.5),
+      stuck: quickly('time 7s'),
     },
     tasks: {
       limitQueue: {

@@ -33,7 +33,7 @@ export function statePanels(
   const { cache, locks, deduplication, backup } = storeConfig(observed);
   const context = { world, shards: shardsOf(observed.config, world), strings };
   return [
-    wrongAnswersPanel(obstrings, properties),
+    wrongAnswersPanel(observed, strings, properties),
     shardsPanel(context),
     monitorPanel(context),
     ...(cache ? [cachePanel(context)] : []),
@@ -62,7 +62,7 @@ function wrongAnswersPanel(
 function shardsPanel({ shards, strings }: Context): TablePanel {
   const rows = shards.map(({ name, leader, machine, arriving, waiting, isSpare }) => {
     const head = isSpare ? strings.system.spare : (leader ?? ({ text: strings.none, mood: 'bad' } as const));
-    return row(name, head, ...[machine.items.size, arriving, served, waiting].map(strings.number));
+    return row(name, head, ...[machine.items.size, arriving, waiting].map(strings.number));
   });
   return tablePanel(strings, 'shards', ['shard', 'leader', 'keys', 'arriving', 'waiting'], rows);
 }
