@@ -85,6 +85,8 @@ export function setupOf(plugin: ProtocolPlugin, options: ExploreOptions, startsW
   const setup = plugin.search.setup(servers ?? usual.servers, clients ?? usual.clients, off);
   const config = { ...setup.scenario.config, ...chosenSettings(loadErrors, plugin.protocol.settings, settings) };
   throwFirstLoadError(loadErrors);
+  const fixed = plugin.search.fixed?.find((key) => config[key] !== setup.scenario.config[key]);
+  if (fixed !== undefined) throw new BadInput(strings.fixedSetting(fixed, String(setup.scenario.config[fixed])));
   const starting = startsWith(setup);
   const commands = typeof requests === 'object' ? requests : setup.commands.slice(0, requests ?? starting.requests);
   for (const command of commands) readText(() => plugin.commands.parse(command));

@@ -19,4 +19,8 @@ export interface RandomTest {
  * Generates the random test for a seed. With all rules on, every property and the clients' guarantee must hold in each
  * one.
  */
-export type RandomTests = (seed: number, off: readonly RuleId[]) => RandomTest;
+export interface RandomTests {
+  (seed: number, off: readonly RuleId[]): RandomTest;
+  /** Returns tests that are built around these settings, for a plugin whose nodes follow from its settings. */
+  readonly withSettings?: (settings: Scenario['config']) => RandomTests;
+}

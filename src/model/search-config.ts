@@ -89,6 +89,8 @@ export interface SearchConfig<S = unknown, M = unknown, D = unknown, G = unknown
    * commands may depend on which rules are off. For example, a rule about reads matters only if clients read.
    */
   setup(servers: number, clients: number, off: readonly RuleId[], variant?: number): Setup;
+  /** Settings that the setup depends on, so that a search cannot change them. */
+  readonly fixed?: readonly string[];
   /** Sets of interchangeable nodes. Swapping two members of a set throughout a run gives another valid run. */
   symmetric(setup: Setup): readonly (readonly NodeId[])[];
   /** Fields that hold lists whose order does not matter. */

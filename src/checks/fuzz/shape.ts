@@ -65,8 +65,9 @@ function fitting(
   off: Scenario['off'],
 ): RandomTest {
   const named = [...new Set(plan.flatMap(([, choice]) => nodesOf(choice)))].filter((id) => parseAlias(id) === null);
+  const tests = randomTests.withSettings?.(settings ?? {}) ?? randomTests;
   const testOf = (from: number): RandomTest => {
-    const { scenario, ...test } = randomTests(from, off);
+    const { scenario, ...test } = tests(from, off);
     return { ...test, scenario: { ...scenario, seed, config: { ...scenario.config, ...settings } } };
   };
   const fitOf = ({ scenario }: RandomTest): number => {

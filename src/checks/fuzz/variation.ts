@@ -195,11 +195,12 @@ function asked(rng: Rng, { clients }: Scenario, { commands }: ProtocolPlugin, un
       ];
 }
 
-/** With presets, only some settings apply and some combinations are impossible. */
+/** With presets, or with nodes that follow from the settings, some combinations are impossible. */
 function withRandomSetting(rng: Rng, scenario: Scenario, plugin: ProtocolPlugin): Scenario {
   const { presets, protocol } = plugin;
   const changed = set(rng, scenario, rng.pick(presets?.settingsFor(scenario.config) ?? protocol.settings));
-  return presets === undefined || settingsError(plugin, changed) === null ? changed : scenario;
+  const isFree = presets === undefined && protocol.nodes === undefined;
+  return isFree || settingsError(plugin, changed) === null ? changed : scenario;
 }
 
 function set(rng: Rng, scenario: Scenario, setting: Setting): Scenario {

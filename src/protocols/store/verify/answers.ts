@@ -9,15 +9,7 @@ import type { Item, Operation } from '#protocols/store/node/wire.ts';
 import { contradictionCause, damageCause, lostUpdateCause, staleReadCause } from './causes.ts';
 import { auditWrites, checkAcknowledged, forgetEpoch, recordTakeover } from './durability.ts';
 import { auditFiles, checkChunks, checkReferences, releasedFiles } from './files.ts';
-import {
-  draftOf,
-  report,
-  type Answers,
-  type Cause,
-  type Circumstance,
-  type Context,
-  type Problem,
-} from './findings.ts';
+import { draftOf, remember, report, type Answers, type Cause, type Context, type Problem } from './findings.ts';
 import { leadersOf } from './leaders.ts';
 import {
   abandonRequests,
@@ -58,11 +50,6 @@ export function observeAnswers(before: Answers, moment: Moment, was: World, conf
     if (keys.length > 0) checkReferences((next ??= draftOf(before)), { moment, config }, new Set(keys));
   }
   return next ?? before;
-}
-
-function remember(all: Draft<Answers>, circumstance: Circumstance): Draft<Answers> {
-  if (!all.circumstances.includes(circumstance)) all.circumstances = [...all.circumstances, circumstance];
-  return all;
 }
 
 /** Returns null if nothing has changed. */

@@ -105,6 +105,11 @@ export function draftOf(answers: Answers): Draft<Answers> {
   return { newest, highest, ledgers, takeovers, resets, circumstances, counts, listed, latest };
 }
 
+export function remember(all: Draft<Answers>, circumstance: Circumstance): Draft<Answers> {
+  if (!all.circumstances.includes(circumstance)) all.circumstances = [...all.circumstances, circumstance];
+  return all;
+}
+
 export function report(all: Draft<Answers>, { world: { now: at, seq } }: Moment, params: AnswerParams): void {
   const property = PROPERTY_OF[params.problem];
   const first = all.latest?.[property];

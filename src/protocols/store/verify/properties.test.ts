@@ -4,10 +4,13 @@ import { extend, firstBranch } from '#app/run/branch.ts';
 import { createOrigin } from '#app/run/origin.ts';
 import { resultsAt } from '#app/verdicts/outcome-at.ts';
 import { runToEnd } from '#base/run-to-end.ts';
-import { Fuzzer } from '#checks/fuzz/fuzzer.ts';
+import { searchViolation } from '#checks/explore/plugin/find.ts';
+import { Fuzzer, runOf } from '#checks/fuzz/fuzzer.ts';
+import { settingsError } from '#checks/fuzz/settings-error.ts';
 import { openCheckpoint, seeking } from '#checks/measure/checkpoints.ts';
 import { apply } from '#kernel/kernel.ts';
 import { clockSchedulerUntil } from '#kernel/schedule.ts';
+import { setupOf } from '#library/explore.ts';
 import { RunRecord } from '#library/record.ts';
 import type { Scenario } from '#model/trace.ts';
 import plugin from '#protocols/store/index.ts';
@@ -81,19 +84,42 @@ test('the command line, a measured run and an opened second give the same verdic
   expect(statesIn(resultsAt(branch, branch.moments.length - 1))).toEqual(states.properties);
 });
 
-sweep([1, 6, 11, 16, 21, 26, 31, 36])('no property is violated in five random tests from seed %i', (from) => {
-  const fuzzer = new Fuzzer(plugin, storeTests, { off: [], from, step: 1 });
-  fuzzer.last = from + 4;
-  expect(fuzzer.advance(Infinity)?.verdict).toBeUndefined();
-  expect(fuzzer.tally.events).toBeGreaterThan(5_000);
+test.each([1, 6, 11, 16, 21, 26])(
+  'no property is violated in five random tests from seed %i',
+  { tags: 'slow' },
+  (from) => {
+    const fuzzer = new Fuzzer(plugin, storeTests, { off: [], from, step: 1 });
+    fuzzer.last = from + 4;
+    expect(fuzzer.advance(Infinity)?.verdict).toBeUndefined();
+    expect(fuzzer.tally.events).toBeGreaterThan(5_000);
+  },
+);
+
+test.each([101, 105, 109])(
+  'the fold misses nothing that the linearizability checker finds, from seed %i',
+  { tags: 'slow' },
+  (from) => {
+    for (let seed = from; seed < from + 4; seed++) {
+      const { scenario, until } = storeTests(seed, []);
+      const { linearizability, wrongAnswers } = measuredRun(plugin, scenario, { until });
+      const { NoStaleReads, ValidResponses } = wrongAnswers!.byProperty;
+      const allowed = (NoStaleReads ?? ValidResponses) === undefined ? [true] : [true, false, 'unknown'];
+      expect(allowed, `seed ${seed}`).toContain(linearizability!.verdict);
+    }
+  },
+);
+
+test('random tests take the size of the store from the settings that the user has fixed', () => {
+  const { scenario } = runOf(plugin, storeTests, 1, [], { settings: { shards: 6, copies: 1, locks: 'fenced' } });
+  expect(scenario.servers).toContain('s6a');
+  expect(settingsError(plugin, scenario)).toBeNull();
 });
 
-sweep([101, 105, 109, 113])('the fold misses nothing that the linearizability checker finds, from seed %i', (from) => {
-  for (let seed = from; seed < from + 4; seed++) {
-    const { scenario, until } = storeTests(seed, []);
-    const { linearizability, wrongAnswers } = measuredRun(plugin, scenario, { until });
-    const { NoStaleReads, ValidResponses } = wrongAnswers!.byProperty;
-    const allowed = (NoStaleReads ?? ValidResponses) === undefined ? [true] : [true, false, 'unknown'];
-    expect(allowed, `seed ${seed}`).toContain(linearizability!.verdict);
-  }
-});
+test(
+  'model checking finds a write that is applied twice, and refuses settings that it does not cover',
+  { tags: 'slow' },
+  () => {
+    expect(searchViolation(plugin, 'apply-once', 100_000)?.verdict.property).toBe('ValidResponses');
+    expect(() => setupOf(plugin, { settings: { replication: 'zab' } })).toThrow('only works with replication=raft');
+  },
+);

@@ -127,12 +127,7 @@ export const STORE_RULES = [
     'wait-for-moved-keys': guarded(SOURCES.moves, 'NoStaleReads', 'AcknowledgedWritesSurvive'),
     'check-fencing-token': guarded(SOURCES.locks, 'NoLostUpdates'),
     'count-references': guarded(SOURCES.chunks, 'NoDanglingReferences', 'FilesReadBackIntact'),
-    'consistent-backup': guarded(
-      SOURCES.backups,
-      'RestoredStateExisted',
-      'AcknowledgedWritesSurvive',
-      'NoDanglingReferences',
-    ),
+    'consistent-backup': guarded(SOURCES.backups, 'RestoredStateExisted'),
   }),
   ...rulesIn({ 'report-failures': PROXY_RULES['report-failures'], ...LOAD_RULES }),
 ];

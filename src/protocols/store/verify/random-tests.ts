@@ -5,7 +5,7 @@ import type { Millis, Plain, RuleId } from '#model/protocol.ts';
 import type { RandomTest, RandomTests } from '#model/random-test.ts';
 import { parse } from '#model/text.ts';
 import type { Planned, Scenario } from '#model/trace.ts';
-import { testsInTurn, withFaults, type FaultName, type TestsByRule } from '#protocols/kit/verify/faults.ts';
+import { withFaults, type FaultName } from '#protocols/kit/verify/faults.ts';
 import { roughNetwork, someClients } from '#protocols/kit/verify/random-tests.ts';
 import { hasPrimaries, REPLICATIONS, storeConfig, withDefaults } from '#protocols/store/node/settings.ts';
 import { shardName, topologyOf } from '#protocols/store/node/topology.ts';
@@ -141,13 +141,12 @@ function monitorCommands(rng: Rng, config: Config, hasRestores: boolean): readon
 function randomPlan(rng: Rng, scenario: Scenario): readonly Planned[] {
   const time = (): Millis => FAULTS_FROM_MS + rng.below(FAULTS_UNTIL_MS - FAULTS_FROM_MS);
   const lines = (at: Millis, texts: readonly string[]) => texts.map((text): Planned => [at, parse(text)]);
-  const hasRestores = rng.once(2) || scenario.off.includes('consistent-backup');
-  const commands = monitorCommands(rng, scenario.config, hasRestores).flatMap((command) =>
+  const commands = monitorCommands(rng, scenario.config, rng.once(2)).flatMap((command) =>
     lines(time(), [`request monitor ${command}`]),
   );
   const plan = [...commands];
   for (let left = rng.below(9); left > 0; left -= 1) {
-    const at = commands.length > 0 && rng.once(2) ? rng.pick(commands)[0] + rng.below(40) : time();
+    const at = commands.length > 0 && rng.once(2) ? rng.pick(commands)[0] - 20 + rng.below(60) : time();
     const [begins, ends] = randomIncident(rng, scenario);
     plan.push(...lines(at, begins), ...lines(at + 1 + rng.below(rng.pick([50, 900])), ends));
   }
@@ -162,7 +161,7 @@ function restarts({ servers }: Scenario): readonly Planned[] {
   );
 }
 
-function mixedTest(seed: number, off: readonly RuleId[], fixed: Config = {}): RandomTest {
+function randomTest(seed: number, off: readonly RuleId[], fixed: Config): RandomTest {
   const rng = new Rng(seed * 31 + 11);
   const config = randomConfig(rng, fixed);
   const calm = { latency: [1, 2], loss: 0, duplicate: 0, reorder: true } as const;
@@ -182,17 +181,38 @@ function mixedTest(seed: number, off: readonly RuleId[], fixed: Config = {}): Ra
 /** Settings with which every property is guaranteed. */
 const SAFE = { replication: 'raft', readFrom: 'leader', cache: false, locks: 'fenced' };
 
-const fixing = (config: Config) => (seed: number, off: readonly RuleId[]) =>
-  mixedTest(seed, off, { ...SAFE, ...config });
+const TWO_BUSY_SHARDS = { shards: 2, copies: 1, loop: 'open', rate: 150, keys: 6, workload: 'ycsb-a', backup: 'none' };
 
-const BY_RULE: TestsByRule<RuleId> = {
-  'apply-once': fixing({ routerTimeout: 30, workload: 'ycsb-a' }),
-  'wait-for-moved-keys': fixing({ shards: 2, spareShards: 1, keys: 30 }),
-  'check-fencing-token': fixing({ workload: 'ycsb-f', lease: 20, keys: 2 }),
-  'count-references': fixing({ deduplication: true, distinctChunks: 4 }),
-  'consistent-backup': fixing({ shards: 2, backup: 'none' }),
-  'client-retry-budget': fixing({ clientRetries: 3, clientRetryBudget: 10, clientTimeout: 100 }),
-  'report-failures': fixing({ responseTimeout: 60 }),
+/** Settings that make the absence of a rule show sooner. */
+const BY_RULE: { readonly [rule: RuleId]: Config } = {
+  'apply-once': { routerTimeout: 30, workload: 'ycsb-a' },
+  'wait-for-moved-keys': { ...TWO_BUSY_SHARDS, spareShards: 1 },
+  'check-fencing-token': { workload: 'ycsb-f', lease: 20, keys: 2 },
+  'count-references': { deduplication: true, distinctChunks: 4 },
+  'consistent-backup': { ...TWO_BUSY_SHARDS, spareShards: 0 },
+  'client-retry-budget': { clientRetries: 3, clientRetryBudget: 10, clientTimeout: 100 },
+  'report-failures': { responseTimeout: 60 },
 };
 
-export const storeTests: RandomTests = (seed, off) => testsInTurn(BY_RULE, mixedTest, seed, off);
+/** These rules matter only if the monitor's commands reach one shard much later than another. */
+const SLOW_COMMANDS: { readonly [rule: RuleId]: readonly string[] } = {
+  'wait-for-moved-keys': ['add-shards 1'],
+  'consistent-backup': ['backup', 'restore'],
+};
+
+function withSlowCommands({ scenario }: RandomTest, commands: readonly string[]): RandomTest {
+  const lines = ['slow monitor>s2a 100ms', ...commands.map((command) => `request monitor ${command}`)];
+  const plan = lines.map((line): Planned => [FAULTS_FROM_MS, parse(line)]);
+  return { scenario: { ...scenario, plan }, until: 1_500, tears: 0 };
+}
+
+function withSettings(settings: Config): RandomTests {
+  return (seed, off) => {
+    const rule = off[seed % off.length];
+    if (rule === undefined) return randomTest(seed, off, settings);
+    const test = randomTest(seed, off, { ...SAFE, ...BY_RULE[rule], ...settings });
+    return rule in SLOW_COMMANDS ? withSlowCommands(test, SLOW_COMMANDS[rule]!) : test;
+  };
+}
+
+export const storeTests: RandomTests = Object.assign(withSettings({}), { withSettings });

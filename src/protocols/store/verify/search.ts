@@ -8,6 +8,7 @@ import { MAX_COPIES, storeConfig, withDefaults } from '#protocols/store/node/set
 import { replicaIn, type Durable, type State } from '#protocols/store/node/state.ts';
 import { topologyOf } from '#protocols/store/node/topology.ts';
 import type { Message } from '#protocols/store/node/wire.ts';
+import { remember } from './findings.ts';
 import { LOG_CHECKERS } from './log-checkers.ts';
 import type { Observed } from './observer.ts';
 
@@ -23,13 +24,16 @@ export const storeSearch: SearchConfig<State, Message, Durable, Observed> = {
       config,
       commands: ['post /x', 'get /x'],
       timers: ['election'],
-      bounds: { requests: 2, timeouts: 2, crashes: 1, duplicates: off.length > 0 ? 1 : 0 },
+      bounds: { requests: 2, timeouts: 1, ...(off.length > 0 ? { duplicates: 1 } : { crashes: 1 }) },
     });
     return { ...setup, asks: ['lb1'], scenario: { ...scenario, servers: topologyOf(config).servers } };
   },
+  fixed: [...Object.keys(CONFIG), 'replication', 'spareShards', 'copies', 'cache', 'diskLatency', 'backup'],
   symmetric: () => [],
   sets: [],
   epochs: [],
+  // The model checker duplicates messages without telling the observer, so it must assume that it has.
+  forget: (observed) => ({ ...observed, answers: remember({ ...observed.answers }, 'duplicates') }),
   epochOf(state) {
     const replica = replicaIn(state);
     return replica === null ? 0 : LOG_CHECKERS[storeConfig(replica.env).replication].epochOf(replica.log);
