@@ -10,7 +10,7 @@ const FORMAT = 'consensus-lab progress 1';
 /** The maximum number of records of each kind. Unknown names are kept, because another release may use them. */
 const MOST_RECORDS = 500;
 
-/** Times are Unix milliseconds. Records are tuples to keep the total under 4 KB. */
+/** Times are Unix milliseconds. Records are tuples to keep the total at a few KB. */
 export interface CourseProgress {
   /** `answer` is the first answer given, or null for "I don't know". `ended` is null until the lesson is finished. */
   readonly lessons: Records<readonly [when: number, answer: number | null, ended: number | null]>;

@@ -18,7 +18,7 @@ export const SOURCES = {
   reads: 'Raft §6.4',
   batching: 'Raft §10.2.2',
   moves: 'MongoDB: balancer',
-  locks: 'Chubby §2.4',
+  locks: 'Chubby paper §2.4',
   chunks: 'Ceph deduplication',
   backups: 'PostgreSQL continuous archiving',
   overload: 'Site Reliability Engineering, ch. 21',
