@@ -370,6 +370,7 @@ test('the views of valid and invalid histories and traces are translated', async
 });
 
 test('every page, the event table and error messages are translated', async () => {
+  allowTexts('lb1', 'monitor'); // These are names of the store's nodes.
   for (const { type, path = '' } of [...pageNames.map((name): Page => ({ type: name })), ...SUBPAGES]) {
     seen.place = `${type} ${path}`;
     lab.openDialog({ type, path });

@@ -33,6 +33,7 @@ function describe(choice: Choice, language: Language): string | null {
   };
   if (choice.type === 'crash' || choice.type === 'restart' || choice.type === 'pause' || choice.type === 'resume')
     return Object.keys(choice).length > 2 ? null : loadFormStrings[language][choice.type](name(choice.node));
+  if (choice.type === 'slow') return choice.latency === null ? actions.endDelay : actions.delay(choice.links.length);
   if (choice.type === 'heal') return actions.heal;
   if (choice.type === 'partition') return actions.partition(choice.groups[0]!.map(name).join(', '));
   if (choice.type !== 'request' || choice.node !== MONITOR) return null;

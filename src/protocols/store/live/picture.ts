@@ -85,7 +85,7 @@ function monitorOf(scene: Scene, watched: readonly PictureNode[]): PictureNode {
     .filter(({ isMisjudged }) => isMisjudged)
     .toSorted((a, b) => Number(a.status === 'up') - Number(b.status === 'up'));
   const down = scene.frame.beliefs?.down ?? [];
-  const correct = down.length > 0 ? strings.knows(down) : strings.allUp;
+  const correct = down.length > 0 ? strings.someDown(down) : strings.allUp;
   const note =
     wrong === undefined
       ? correct

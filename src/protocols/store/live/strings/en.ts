@@ -30,13 +30,15 @@ export const en = {
   shard: { spare: 'spare', noLeader: 'no leader', noMajority: 'no majority' },
   states: { up: 'up', leader: 'the leader', down: 'down', paused: 'paused', 'cut-off': 'cut off' },
   monitor: {
-    allUp: 'Knows that all nodes are up.',
-    knows: (nodes: readonly NodeId[]) => `Knows that ${are(nodes)} down.`,
+    allUp: 'Thinks that all nodes are up, which is true.',
+    someDown: (nodes: readonly NodeId[]) => `Thinks that ${are(nodes)} down, which is true.`,
     mistakes: (node: NodeId, believed: string, actual: string, others: readonly NodeId[]) =>
       `Thinks ${node} is ${believed}, but it is ${actual}.${others.length > 0 ? ` Also wrong about ${list(others)}.` : ''}`,
   },
   actions: {
     partition: (node: string) => `Partition ${node}`,
+    delay: (links: number) => `Delay ${groupedQuantity(links, 'link')}`,
+    endDelay: 'End the delay',
     heal: 'Heal the network',
     addShards: (count: number) => (count === 1 ? 'Add a shard' : `Add ${count} shards`),
     rebalance: 'Rebalance',
