@@ -59,7 +59,7 @@ async function measureStorePage(page: Page): Promise<readonly Figure[]> {
     await button('Open this second').focus();
     const pressed = await page.evaluate(() => performance.now());
     await page.keyboard.press('Enter');
-    return (await timeWhen(page, 'section[aria-label="Load test"]')) - pressed;
+    return (await timeWhen(page, 'body:not(:has([data-page])) section[aria-label="Load test"]')) - pressed;
   };
   await page.goto(`${SITE}#/store`);
   const firstPoint = await timeWhen(page, '[data-chart=lines] path[d*="M"]:not([aria-hidden] *)');
