@@ -43,6 +43,11 @@ const ROWS: { readonly [protocol: string]: Row } = {
     tab: 'Placement',
     reads: ['listitem', /^shard 3: g1, leader n4; \d+ requests$/],
   },
+  'file-store': {
+    scenario: 'upload-and-read',
+    tab: 'Files and chunks',
+    reads: ['img', /^A copy of chunk a4fc: stored$/],
+  },
   'row-lock': { scenario: 'two-clients', tab: 'Locks', reads: ['img', /^write of x by c2 .*: accepted$/] },
 };
 

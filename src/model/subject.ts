@@ -20,11 +20,15 @@ export interface SubjectStrings {
   readonly question: string;
   /** Other words that people search for, such as abbreviations and products. */
   readonly aliases: readonly string[];
+  /** The label of the link to `SubjectDescription.tool`. */
+  readonly tool?: string;
 }
 
 /** What a protocol's `subject.ts` exports as `subject`. Scenarios are given by their ids. */
 export interface SubjectDescription {
   readonly strings: Localized<SubjectStrings>;
+  /** The address of a page that goes with the subject. */
+  readonly tool?: string;
   /** The scenario that plays in the live picture. The default is the first one. */
   readonly picture?: string;
   /** The scenarios that `defaultGroup` would put in the wrong group. */

@@ -36,7 +36,7 @@ export const REGISTRY = [
   { name: 'redlock', family: 'locks' },
   { name: 'row-lock', family: 'locks' },
   { name: 'store', family: 'systems', measurable: true },
-  { name: 'file-store', family: 'systems', draft: true },
+  { name: 'file-store', family: 'systems' },
   { name: 'skeleton', family: 'replication', draft: true },
 ] as const satisfies readonly Registration[];
 

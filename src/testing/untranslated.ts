@@ -54,14 +54,14 @@ const words = new Set(['ms', 's', 'kB', 'B', 'error', 'no-op', 'register', 'sess
 /** Field names from the papers, which precede their values. */
 const fields = new Set<string>();
 
-/** A command in the log of a lock service begins with its name in that service's interface. */
+/** A command in the log of a lock service or the file store begins with its name in that service's interface. */
 const LOGGED =
-  'createSession closeSession create delete grant revoke acquire release destroy open close lock unlock epoch'.split(
+  'createSession closeSession create delete grant revoke acquire release destroy open close lock unlock epoch begin commit lookup'.split(
     ' ',
   );
 
 /** Words from choices, commands and outcomes, which appear within longer lines. */
-const verbs = new Set(['commit', 'abort', ...LOGGED]);
+const verbs = new Set(['abort', ...LOGGED]);
 
 /** Collects the message names, field names and client values of a run. */
 export function learnNames({ commands, views }: ProtocolPlugin, moments: readonly Moment[]): void {
@@ -82,6 +82,9 @@ export function learnNames({ commands, views }: ProtocolPlugin, moments: readonl
       for (const word of (view.node(record, id).acts ?? []).flatMap(wordsIn)) verbs.add(word);
     if (choice !== null) for (const word of wordsIn(print(choice))) verbs.add(word);
     for (const effect of effects) {
+      // A result, such as the digest of a file, is data like the values in a command.
+      if (effect.type === 'reply' && typeof effect.result === 'string')
+        for (const word of wordsIn(effect.result)) verbs.add(word);
       if (effect.type !== 'invoke') continue;
       const [verb, ...values] = wordsIn(commands.print(effect.command));
       verbs.add(verb!);

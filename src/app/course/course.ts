@@ -133,6 +133,9 @@ const OUTLINES = {
   'through-the-layers': { part: 'systems', opens: 'store/one-request' },
   'hot-key': { part: 'systems', picture: true, opens: 'store/hot-key' },
   'cold-cache': { part: 'systems', picture: true, opens: 'store/cold-cache' },
+  'inserted-byte': { part: 'systems', picture: true, opens: 'file-store/inserted-byte' },
+  'erasure-coding': { part: 'systems', picture: true, opens: 'file-store/erasure-coding' },
+  'silent-corruption': { part: 'systems', picture: true, opens: 'file-store/silent-corruption' },
 } as const satisfies { readonly [id: string]: Outline };
 
 export type LessonId = keyof typeof OUTLINES;

@@ -44,6 +44,8 @@ test.each([
   ['vote', 'two-phase/no-vote'],
   ['committed', 'raft/figure-8'],
   ['answer', 'ring/stale-read'],
+  ['answer', 'file-store/inserted-byte'],
+  ['answer', 'file-store/erasure-coding'],
   ['fate', 'zab/diff-trunc-snap'],
   ['law', 'paxos/own-value'],
 ] as const)('%s questions about %s have different answers for different seeds', async (kind, opens) => {

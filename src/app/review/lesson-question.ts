@@ -18,7 +18,7 @@ const KINDS: { readonly [part in PartId]: readonly QuestionKind[] } = {
   rings: ['answer'],
   locks: ['answer'],
   load: ['pick'],
-  systems: ['route'],
+  systems: ['route', 'answer', 'law'],
   replication: ['answer'],
 };
 

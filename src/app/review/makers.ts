@@ -7,6 +7,7 @@ import { leaderAt } from '#app/guide/names.ts';
 import { items } from '#base/sequence.ts';
 import type { Operation } from '#checks/history.ts';
 import { decisionQuestions } from './decision-questions.ts';
+import { chunksSent, fileSurvives } from './file-questions.ts';
 import { notesAt, notesBefore, outcomeOf, type Note } from './notes.ts';
 import { lastIntervention, type QuestionMaker } from './question.ts';
 import { cacheResult, shardOfKey } from './store-questions.ts';
@@ -231,5 +232,7 @@ export const MAKERS = [
   nextPick,
   shardOfKey,
   cacheResult,
+  chunksSent,
+  fileSurvives,
   violatedProperty,
 ];

@@ -34,6 +34,7 @@ function withOtherValue(choice: Choice, offset: number): Choice {
     // Without its condition, a transaction that aborted may commit.
     .replace(/; check [^;]+/, (condition) => (offset % 2 === 0 ? '' : condition))
     .replace(/(?<=^put \S+ )\d{1,6}$/, (value) => String(Number(value) + offset))
+    .replace(/(?<=^upload .* insert )100$/, String(400 * offset - 300))
     .replace(/(?<=^propose )\S+$/, (value) => rotated(PROPOSALS, value, offset));
   return { ...choice, command };
 }

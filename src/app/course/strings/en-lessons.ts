@@ -194,4 +194,19 @@ export const lessons: { readonly [id in LessonId]: LessonTexts } = {
     aim: 'See what a cache in front of a store does to its capacity.',
     why: 'The store could carry its load only because the cache absorbed most of it. After the restart, the misses overload the shard, and replies come too late to fill the cache. This is a metastable failure: it outlasts its cause. Bound the queue, raise the load gradually, or keep enough capacity to run without the cache.',
   },
+  'inserted-byte': {
+    title: 'One inserted byte',
+    aim: 'Find out what a small edit costs in a store that keeps each chunk once.',
+    why: 'Deduplication finds only chunks that are exactly equal. An insertion shifts the rest of the file, so every later fixed-size chunk changes. Content-defined chunking puts boundaries where the data has a certain pattern. They move with the data, so usually only the chunk around the edit is new. Fixed-size chunks work well if data is only overwritten or appended.',
+  },
+  'erasure-coding': {
+    title: 'Parity instead of copies',
+    aim: 'See what happens to a file that has no second copy when servers are destroyed.',
+    why: 'With a 6+3 Reed-Solomon code, any six of the nine parts determine the others. The file survives any three losses in 1.5 times its size, while three copies survive two losses in three times its size. The price is paid in repairs, which read six parts to rebuild one, and must finish before a fourth is lost.',
+  },
+  'silent-corruption': {
+    title: 'Three copies and a bad disk',
+    aim: 'Learn which faults copies alone protect against.',
+    why: 'A disk can return wrong bytes without reporting an error. A repair trusts whichever copy it reads, so it can spread the damage until no good copy is left. A checksum lets a server recognise a corrupt copy and treat it as missing. Scrubbing checks the data that is rarely read, while the other copies are still good.',
+  },
 };

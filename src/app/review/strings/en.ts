@@ -113,6 +113,16 @@ export const en = {
     hit: 'No, the cache answers it',
     miss: 'Yes',
   },
+  files: {
+    inserted: (file: string, offset: number, fixedSize: number | null) =>
+      `${file} is a stored file with one byte inserted at offset ${offset}. Chunks ${fixedSize === null ? 'are content-defined' : `have ${fixedSize} bytes`}.`,
+    howMany: (total: number) => `How many of its ${total} chunks does the store need?`,
+    down: (redundancy: string, servers: readonly NodeId[]) =>
+      `The file was stored with ${redundancy}, and ${joinList(servers)} ${servers.length === 1 ? 'is' : 'are'} down.`,
+    canRead: (client: NodeId) => `Does ${client}’s read succeed?`,
+    ok: 'Yes',
+    fail: 'No',
+  },
   property: {
     given: 'The next event violates one of these properties.',
     ask: 'Which one?',

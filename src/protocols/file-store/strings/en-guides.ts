@@ -96,7 +96,7 @@ export const en = {
         },
       },
     },
-    saw: ['Once a client is told not to send a chunk, the store must keep that chunk until the upload ends.'],
+    saw: ['If the store lets a client skip a chunk, it must keep that chunk until the upload ends.'],
     next: { leaderCrash: 'The leader fails during an upload' },
   },
   'rack-failure': {

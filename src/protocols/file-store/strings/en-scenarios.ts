@@ -9,7 +9,7 @@ export const englishScenarios = scenarioTexts({
   'md5-collision': `Two texts with the same MD5
     The store takes the second text for a duplicate of the first. Its upload is acknowledged, but its bytes are never stored.`,
   'garbage-collection': `Garbage collection eats an upload
-    c2 is told that its chunks are already stored. They are deleted as garbage before it commits its file.`,
+    c2 skips the chunks that the store already has. They are deleted as garbage before it commits its file.`,
   'rack-failure': `A rack fails
     Three servers fail together. Every chunk has copies in the other racks, and the store replaces the ones that it has lost.`,
   'erasure-coding': `Lose three parts of nine, then a fourth

@@ -176,8 +176,9 @@ function describeState({ observed, files, uploads, strings: { summary } }: Scene
   if (degraded > 0) return statement('warn', summary.degraded(degraded));
   const [upload] = uploads;
   if (upload !== undefined) {
-    const { client, file, newChunks, content } = upload;
-    return statement('plain', summary.uploading(client, file, newChunks, encodeFile(content, layout).length));
+    const { client, file, content } = upload;
+    const missing = sessionOf(upload, observed)?.upload?.written.length ?? null;
+    return statement('plain', summary.uploading(client, file, missing, encodeFile(content, layout).length));
   }
   if (holdersOf('garbage').length > 0) return statement('plain', summary.garbage);
   if (files.length === 0) return statement('plain', summary.empty);

@@ -36,7 +36,14 @@ export const fileStoreGuidedView = defineGuidedView<State, Message, Durable, Obs
         ({ hash, part, state: shown }): ShownValue[] => {
           if (shown === 'pending' || shown === 'missing') return [];
           const text = chunkLabel(hash, hashes) + (observed.layout.code.data > 1 ? subscript(part + 1) : '');
-          return [{ text, state: STATES[shown], ...(shown === 'stored' && { digest: hash }) }];
+          return [
+            {
+              text,
+              state: STATES[shown],
+              ...(shown === 'stored' && { digest: hash }),
+              ...(shown === 'corrupt' && { icon: 'no' }),
+            },
+          ];
         },
       );
       return { role: '', values: orPlaceholder(values, words.empty) };

@@ -1,9 +1,10 @@
 /** The storage pipeline page. */
-import { FilePlus } from 'lucide-react';
+import { ArrowRight, FilePlus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { EXPERIMENTS } from '#app/pipeline/experiments.ts';
 import { addFiles, openExperiment, pipeline, watchPipeline } from '#app/pipeline/pipeline-store.ts';
+import content from '#ui/shared/page/content.module.css';
 import { ViewFrame, type PageProps } from '#ui/shared/page/ViewFrame.tsx';
 import controls from '#ui/shared/theme/controls.module.css';
 import { useStrings } from '#ui/shared/use-lab.ts';
@@ -24,7 +25,16 @@ export function PipelinePage({ title, query }: PageProps) {
   useEffect(() => watchPipeline(), []);
   const isDragging = useDroppedFiles(addFiles);
   return (
-    <ViewFrame title={title} text={strings.text}>
+    <ViewFrame
+      title={title}
+      text={strings.text}
+      actions={
+        <a className={`${controls.plain} ${content.action}`} href="#/file-store">
+          {strings.fileStore}
+          <ArrowRight size={14} aria-hidden />
+        </a>
+      }
+    >
       <div className={styles.page} data-busy={isBusy}>
         <div className={styles.toolbar}>
           <div className={styles.experiments} role="group" aria-label={strings.experimentsLabel}>

@@ -29,7 +29,7 @@ interface Props {
 
 export function SubjectView({ subject, outline, picture }: Props) {
   const strings = useStrings(subjectPageStrings);
-  const { title, question } = useStrings(subject.strings);
+  const { title, question, tool } = useStrings(subject.strings);
   const language = useLabState((state) => state.language);
   const isStore = subject.name === STORE;
   const loadTest = isStore ? storeRouteStrings[language].title : loadRouteStrings[language].action;
@@ -58,6 +58,12 @@ export function SubjectView({ subject, outline, picture }: Props) {
           <a className={`${controls.button} ${content.action}`} href={outline.lab}>
             {strings.openInLab}
           </a>
+          {subject.tool !== undefined && (
+            <a className={`${controls.plain} ${content.action}`} href={subject.tool}>
+              {tool}
+              <ArrowRight size={14} aria-hidden />
+            </a>
+          )}
           {comparison !== undefined && (
             <a className={`${controls.plain} ${content.action}`} href={comparison.address}>
               {comparison.strings[language].title}

@@ -46,7 +46,8 @@ export function Desktop({ onWhole }: { readonly onWhole: (() => void) | undefine
 const SYSTEM_EXPLANATION_PX = 136;
 
 function OneRun() {
-  const isSystem = useView().system !== undefined;
+  const hasRacks = useLabState(({ branch }) => clusterOf(branch).columnTitles !== undefined);
+  const isSystem = useView().system !== undefined || hasRacks;
   const strings = useStrings(shellStrings);
   const { initial, panelRef, height, setHeight } = useTimelineHeight();
   return (

@@ -131,6 +131,7 @@ function useNodes({ layout, world, history, longest }: Scene) {
     };
   });
   const taken = [
+    ...(layout.frames ?? []).map(({ titleBox }) => titleBox),
     ...clients.flatMap(({ place, look, command }) => clientBoxes(place, look, command, layout.clientWidth)),
     ...servers.flatMap(({ place, look, caption }) => [serverBox(place, look), ...(caption === null ? [] : [caption])]),
   ];

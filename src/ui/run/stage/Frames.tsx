@@ -5,10 +5,10 @@ import styles from './Frames.module.css';
 export function Frames({ frames }: { readonly frames: readonly GroupFrame[] }) {
   return (
     <g className={styles.frames} aria-hidden>
-      {frames.map(({ left, top, right, bottom, title }) => (
-        <g key={title} transform={`translate(${left} ${top})`}>
-          <rect width={right - left} height={bottom - top} rx={10} />
-          <text x={right - left - 8} y={10}>
+      {frames.map(({ left, top, right, bottom, title, titleBox }) => (
+        <g key={title}>
+          <rect x={left} y={top} width={right - left} height={bottom - top} rx={10} />
+          <text x={titleBox.right} y={(titleBox.top + titleBox.bottom) / 2}>
             {title}
           </text>
         </g>

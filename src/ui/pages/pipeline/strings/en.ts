@@ -5,6 +5,7 @@ const megabytes = (count: number): string => `${formatNumber(Math.ceil(count / 1
 
 export const en = {
   text: 'Follow real bytes through the stages of a file store, and then read them back.',
+  fileStore: 'See a file store run on a cluster',
   experimentsLabel: 'Experiments',
   experiments: {
     edit: {

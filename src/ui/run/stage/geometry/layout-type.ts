@@ -6,6 +6,8 @@ import type { Place, Point } from './lane.ts';
 
 export interface GroupFrame extends Box {
   readonly title: string;
+  /** The place of the title, which labels must not cover. */
+  readonly titleBox: Box;
 }
 
 /** Where everything on the stage is. All layouts produce this. */

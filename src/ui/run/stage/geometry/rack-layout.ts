@@ -8,7 +8,8 @@ import { slotAt, type ColumnSizes } from './column-layout.ts';
 import type { Slot } from './free-space.ts';
 import type { Box } from './labels.ts';
 import type { Place } from './lane.ts';
-import type { Layout } from './layout-type.ts';
+import type { GroupFrame, Layout } from './layout-type.ts';
+import { textWidth } from './text-width.ts';
 
 /** Sizes in px. `TITLE` is the height of a frame's title, and `CROWN` the further room that a leader needs. */
 const [EDGE, GAP, TITLE, CROWN] = [4, 8, 17, 2];
@@ -43,7 +44,7 @@ export function layoutRacks(
   const frames = [
     { left, right: left + total, top: top + margin, bottom: controlTop + cell.height },
     ...racks.map((_, i) => cellAt(left + i * cell.width, racksTop - TITLE, cell.width, TITLE + rows * cell.height)),
-  ].map((box, i) => ({ ...box, title: titles[i]! }));
+  ].map((box, i) => frameOf(box, titles[i]!));
   const slots = new Map<NodeId, Slot>();
   const pitch = (total + GAP) / control.length;
   const cells = [
@@ -72,6 +73,15 @@ export function layoutRacks(
   const style = { radius, mark: radius < 28 ? 7 : 9, compact: width < 560 || height < 330, clientWidth: label.width };
   const centre = { x: width / 2, y: height / 2 };
   return { width, height, centre, servers, clients: boxes, places, slots, frames, ...style };
+}
+
+function frameOf(box: Box, title: string): GroupFrame {
+  const right = box.right - GAP;
+  return {
+    ...box,
+    title,
+    titleBox: { left: right - textWidth(title, 12), right, top: box.top + 3, bottom: box.top + TITLE },
+  };
 }
 
 function cellAt(left: number, top: number, width: number, height: number): Box {

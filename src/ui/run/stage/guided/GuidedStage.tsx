@@ -107,6 +107,7 @@ function Drawing({ scene, selected, tabbable, draft }: ContentsProps) {
       : outlineOf(place, look.tone === 'leading' ? CROWN : 0)),
     ...chips,
   ]);
+  taken.push(...(layout.frames ?? []).map(({ titleBox }) => titleBox));
   // A held message already shows that it is held, and needs the space on its link.
   const held = flights.filter(
     (flight) => flight.held && !lookOfMessage(view, flight.packet).kind.startsWith('heartbeat'),

@@ -32,6 +32,14 @@ export function Chunks({ panel, explained }: { readonly panel: ChunksPanel; read
         {metadata.map((member) => (
           <NodeName key={member.node} {...member} />
         ))}
+        <dl className={styles.figures}>
+          {figures.map(({ name, value }) => (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
         <ActionMenu className={controls.button} actions={uploads}>
           <Upload size={13} aria-hidden />
           {strings.upload}
@@ -48,14 +56,6 @@ export function Chunks({ panel, explained }: { readonly panel: ChunksPanel; read
           <RackBox key={rack.title} rack={rack} pointed={pointed} />
         ))}
       </div>
-      <dl className={styles.figures}>
-        {figures.map(({ name, value }) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
       <div className={styles.legend}>
         {legend.length > 0 && (
           <ul className={parts.legend} aria-label={strings.legend}>

@@ -1,19 +1,4 @@
-import type { ShownChunk } from '#model/chunks-panel.ts';
 import { defineStrings } from '#model/language.ts';
+import { en } from './en.ts';
 
-export const chunksStrings = defineStrings('chunks', {
-  files: 'Files',
-  noFiles: 'There are no files yet.',
-  metadata: 'Metadata',
-  upload: 'Upload',
-  chunksOf: (name: string) => `Chunks of ${name}`,
-  legend: 'Legend',
-  states: {
-    stored: 'stored',
-    shared: 'already stored',
-    pending: 'on its way',
-    corrupt: 'corrupt',
-    missing: 'missing',
-    garbage: 'garbage',
-  } satisfies Record<ShownChunk['state'], string>,
-});
+export const chunksStrings = defineStrings('chunks', en);

@@ -1,0 +1,18 @@
+import type { ShownChunk } from '#model/chunks-panel.ts';
+
+export const en = {
+  files: 'Files',
+  noFiles: 'There are no files yet.',
+  metadata: 'Metadata',
+  upload: 'Upload',
+  chunksOf: (name: string) => `Chunks of ${name}`,
+  legend: 'Legend',
+  states: {
+    stored: 'stored',
+    shared: 'already stored',
+    pending: 'on its way',
+    corrupt: 'corrupt',
+    missing: 'missing',
+    garbage: 'garbage',
+  } satisfies Record<ShownChunk['state'], string>,
+};
