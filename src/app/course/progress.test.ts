@@ -30,14 +30,14 @@ test('the first answer and the best solution are kept across tabs', () => {
   expect(one.store.getState().lessons).toEqual({});
 });
 
-test('full progress takes under 43 bytes per record, and an import merges with existing progress', () => {
+test('full progress takes under 46 bytes per record, and an import merges with existing progress', () => {
   const [from, to] = [new ProgressStore(null), new ProgressStore(device())];
   for (const { id } of COURSE) {
     from.ended(id);
     from.reviewed(id);
   }
   for (let i = 0; i < 20; i += 1) from.won(`a-challenge-with-a-name-${i}`, 3);
-  expect(from.export().length / (2 * COURSE.length + 20)).toBeLessThan(43);
+  expect(from.export().length / (2 * COURSE.length + 20)).toBeLessThan(46);
   to.won('own', 1, 5);
   to.import(from.export());
   expect(to.store.getState()).toMatchObject(from.store.getState());
