@@ -53,13 +53,13 @@ sweep(plugin.rules)('without $id, the property that it guards is violated', ({ i
       );
 });
 
-test('a missing chunk is a wrong answer', () => {
+test('a missing chunk is a wrong answer', { tags: 'slow' }, () => {
   const run = measureStore({ ...storeScenario(...CASES['count-references']!), off: ['count-references'] }, 1_400);
   expect(failuresOf(run)).toEqual({ NoDanglingReferences: 'violated', FilesReadBackIntact: 'violated' });
   expect(run.wrongAnswers!.byProperty).toEqual({ FilesReadBackIntact: run.failed });
 });
 
-test('the command line, a measured run and an opened second give the same verdicts', () => {
+test('the command line, a measured run and an opened second give the same verdicts', { tags: 'slow' }, () => {
   const config = { ...ONE_SHARD, replication: 'primary-async', replicationLag: 300, workload: 'ycsb-f' };
   const scenario = storeScenario(config, '550ms crash leader:s1\n1500ms request monitor delete-keys k1');
   const statesIn = (results: readonly { name: string; state: string }[]) =>

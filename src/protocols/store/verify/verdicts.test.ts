@@ -48,7 +48,7 @@ describe('runs', () => {
     expect(listed[0]).toMatchObject({ at: promoted, property: 'AcknowledgedWritesSurvive' });
   });
 
-  test('reads from a copy that is 30 ms behind are stale, which the settings do not rule out', () => {
+  test('reads from a copy that is 30 ms behind are stale, which the settings do not rule out', { tags: 'slow' }, () => {
     const scenario = storeScenario({ ...BUSY, readFrom: 'any' }, '500ms slow leader:s1>s1a,leader:s1>s1b 30ms');
     const run = measureStore(scenario, 1_500);
     expect(failuresOf(run)).toEqual({ NoStaleReads: 'failed-not-guaranteed' });
@@ -190,11 +190,11 @@ describe('planted faults', () => {
     expect(failures).toEqual({ AcknowledgedWritesSurvive: 'violated' });
   });
 
-  test.each([
+  sweep([
     ['raft', 'applies', 'StateMachineSafety'],
     ['multi-paxos', 'applies', 'PrefixExec'],
     ['zab', 'delivers', 'Agreement'],
-  ])('a copy of the second %s shard that %s another entry violates %s', (replication, claim, property) => {
+  ] as const)('a copy of the second %s shard that %s another entry violates %s', (replication, claim, property) => {
     const scenario = storeScenario({ replication, shards: 2, rate: 20 });
     const failures = failuresWith(scenario, 's2b', changeClaim(claim, { value: 'other', key: 'other' }));
     expect(failures).toEqual({ [property]: 'violated' });
