@@ -21,8 +21,13 @@ const NO_CHANGE: Change = { version: 0, item: null };
 const mapOf = (entries: Iterable<readonly [string, Item | null]>): PersistentMap<Item | null> =>
   [...entries].reduce<PersistentMap<Item | null>>((map, [key, item]) => withEntry(map, key, item), EMPTY_MAP);
 
-/** Every copy reports a reset. A new leader repeats it with another version if the first one was never committed. */
+/**
+ * Every copy reports a reset. A primary that steps down also applies those that were never committed, and its successor
+ * repeats them with another version.
+ */
 function isNew(all: Answers, { moment }: Context, shard: number, task: number, version: number): boolean {
+  if (moment.effects.some((effect) => effect.type === 'note' && effect.note === 'steps-down')) return false;
+  if (all.resets.some((reset) => reset.shard === shard && reset.task > task)) return false;
   const known = all.resets.find((reset) => reset.shard === shard && reset.task === task);
   if (known === undefined || known.version === version) return known === undefined;
   return (replicaAt(moment.world, moment.node!)?.tenure?.epoch ?? -1) >= (all.takeovers[shard]?.epoch ?? 0);

@@ -109,6 +109,23 @@ describe('restores and deletions', () => {
     ).toEqual({ NoStaleReads: 'violated' });
   });
 
+  test('a restore that only a deposed primary has applied does not count', () => {
+    const plan = `${script('post /x', 'backup', 'post /x')}
+      790ms cut s1a>s1b,s1a>s1c
+      800ms request monitor restore
+      850ms partition s1a | s1b,s1c,monitor
+      1000ms crash monitor
+      1010ms restart monitor
+      2400ms heal
+      3000ms request monitor restore to 1200ms`;
+    const run = measureStore(
+      storeScenario({ shards: 1, replication: 'primary-sync', backup: 'continuous' }, plan),
+      3_300,
+    );
+    expect(stateOf(run, 'RestoredStateExisted')).toBe('holds');
+    expect(run.wrongAnswers!.listed.map(({ params }) => params['id'])).toEqual(['c1.2']);
+  });
+
   test('with skewed clocks, a restore can keep a write and undo an earlier one in another shard', () => {
     const skew = ['s1a', 's1b', 's1c'].map((node) => `0ms clock ${node} jump 5s`).join('\n');
     const plan = script('post /k1', 'post /k2', 'post /k3', 'post /k4', 'post /k1', 'post /k2', 'restore to 1090ms');
