@@ -1,4 +1,5 @@
 /** The clients' history: operations from call to return, collected from the moments. */
+import { EMPTY_MAP, lookUp, withEntry, withoutEntry, type PersistentMap } from '#base/persistent-map.ts';
 import { append, at, replace, sequence, type Sequence } from '#base/sequence.ts';
 import type { Millis, NodeId, OpId, Outcome, Plain } from '#model/protocol.ts';
 import type { Moment } from '#model/world.ts';
@@ -17,20 +18,20 @@ export interface Operation {
   } | null;
 }
 
-/** Operations in the order of their calls. `open` has the indices of the pending ones. */
+/** Operations in the order of their calls. `pending` has the indices of those that have not returned, which are thousands under load. */
 export interface History {
   readonly operations: Sequence<Operation>;
-  readonly open: { readonly [op: OpId]: number };
+  readonly pending: PersistentMap<number>;
 }
 
-export const NO_HISTORY: History = { operations: sequence(), open: {} };
+export const NO_HISTORY: History = { operations: sequence(), pending: EMPTY_MAP };
 
 export function recordMoment(history: History, moment: Moment): History {
-  let { operations, open } = history;
+  let { operations, pending } = history;
   const { seq, now } = moment.world;
   for (const effect of moment.effects) {
     if (effect.type === 'invoke') {
-      open = { ...open, [effect.op]: operations.length };
+      pending = withEntry(pending, effect.op, operations.length);
       operations = append(operations, {
         op: effect.op,
         client: moment.node!,
@@ -39,16 +40,21 @@ export function recordMoment(history: History, moment: Moment): History {
         returned: null,
       });
     } else if (effect.type === 'reply') {
-      const index = open[effect.op];
+      const index = lookUp(pending, effect.op);
       const operation = index === undefined ? undefined : at(operations, index);
       if (index === undefined || operation === undefined) continue; // A reply without a request. The client's own property reports that.
-      const { [effect.op]: _, ...rest } = open;
-      open = rest;
+      pending = withoutEntry(pending, effect.op);
       operations = replace(operations, index, {
         ...operation,
         returned: { seq, at: now, outcome: effect.outcome, result: effect.result },
       });
     }
   }
-  return operations === history.operations ? history : { operations, open };
+  return operations === history.operations ? history : { operations, pending };
+}
+
+/** Returns undefined if the operation has returned or was never called. */
+export function pendingOperation({ operations, pending }: History, op: OpId): Operation | undefined {
+  const index = lookUp(pending, op);
+  return index === undefined ? undefined : at(operations, index);
 }

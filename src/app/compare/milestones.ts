@@ -5,7 +5,7 @@
 import type { Branch } from '#app/run/branch.ts';
 import { valueText } from '#app/exports/events.ts';
 import { propertyTitle } from '#app/explore/property-strings.ts';
-import { at } from '#base/sequence.ts';
+import { pendingOperation } from '#checks/history.ts';
 import type { Language } from '#model/language.ts';
 import type { Millis } from '#model/protocol.ts';
 import { eventTitle } from './first-event.ts';
@@ -51,9 +51,8 @@ export function milestonesAt(branch: Branch, seq: number, language: Language): r
     add('sighting', property, '', strings.seen(propertyTitle(plugin, language, property)), null);
   for (const effect of effects) {
     if (effect.type === 'reply') {
-      const { operations, open } = histories[seq - 1]!;
-      const index = open[effect.op];
-      const command = index === undefined ? effect.op : valueText(plugin, at(operations, index)!.command);
+      const operation = pendingOperation(histories[seq - 1]!, effect.op);
+      const command = operation === undefined ? effect.op : valueText(plugin, operation.command);
       const told = answer(effect.outcome, effect.result);
       add('answer', effect.op, told, strings.answered(node!, command, told), strings.unanswered);
     } else if (effect.type === 'fact' && effect.fact.type === 'leads')

@@ -1,5 +1,6 @@
 /** Whether the result of one client operation can be trusted, so that a stale read is never shown in green. */
 import type { Branch } from '#app/run/branch.ts';
+import { NO_HISTORY, pendingOperation } from '#checks/history.ts';
 import type { Verdict } from '#checks/properties.ts';
 import type { PropertyState } from '#model/property.ts';
 import type { OpId } from '#model/protocol.ts';
@@ -19,7 +20,7 @@ export function resultStateAt(branch: Branch, seq: number, op: OpId, returnedAt:
     params['op'] === op ||
     (at <= returnedAt &&
       params['client'] === branch.moments[returnedAt]?.node &&
-      branch.histories[at - 1]?.open[op] !== undefined);
+      pendingOperation(branch.histories[at - 1] ?? NO_HISTORY, op) !== undefined);
   const { violated, excused } = branch.checkStates[seq]!;
   if (violated.some(isInvolved)) return 'violated';
   if (excused.some(({ failure }) => isInvolved(failure))) return 'failed-not-guaranteed';

@@ -136,7 +136,7 @@ function Trouble({ now: { branch, cursor, world } }: { readonly now: Now }) {
     ...(idle > 0 ? [strings.idle(idle)] : []),
   ];
   if (texts.length === 0) return null;
-  const hasSimplyEnded = stuck && texts.length === 1 && Object.keys(branch.histories[cursor]!.open).length === 0;
+  const hasSimplyEnded = stuck && texts.length === 1 && branch.histories[cursor]!.pending.size === 0;
   return (
     <span className={styles.trouble} data-warns={!hasSimplyEnded}>
       <PauseCircle size={14} aria-hidden />

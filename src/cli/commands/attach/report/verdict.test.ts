@@ -193,7 +193,7 @@ test('a live run stops at an anomaly, which is recorded at its event', async () 
   await commands(session, 'request c2>n1 txn r 1');
   const seq = await onTestClock(found);
   expect([live.isStopped, firstViolation(live.branch, 0, live.world.seq)]).toEqual([true, seq]);
-  expect(live.branch.histories[seq]!.open).not.toEqual(live.branch.histories[seq - 1]!.open);
+  expect(live.branch.histories[seq]!.pending).not.toEqual(live.branch.histories[seq - 1]!.pending);
   expect(violationLines(live.branch, seq)[1]).toMatchInlineSnapshot(
     `"  G-single-item-realtime: read skew, using real-time order. T1 is c2.1 (1 = nil); T2 is c1.1 (1 ← 5). T1 read 1 = nil, which T2 replaced with 5; T2 ended before T1 began."`,
   );

@@ -1,10 +1,11 @@
 /** Looks up operations by id or by client, for the Clients tab and the status bar. */
+import { entriesOf, lookUp } from '#base/persistent-map.ts';
 import { at, items } from '#base/sequence.ts';
 import type { NodeId, OpId } from '#model/protocol.ts';
 import type { History, Operation } from '#ui/run/now.ts';
 
-export function operationOf({ operations, open }: History, op: OpId): Operation | null {
-  const index = open[op];
+export function operationOf({ operations, pending }: History, op: OpId): Operation | null {
+  const index = lookUp(pending, op);
   if (index !== undefined) return at(operations, index) ?? null;
   return items(operations).find((operation) => operation.op === op) ?? null;
 }
@@ -17,8 +18,9 @@ export function operationsOf(history: History, client: NodeId): readonly Operati
 }
 
 /** Returns the pending operations in the order in which they were called. */
-export function waitingIn({ operations, open }: History): readonly Operation[] {
-  return Object.values(open)
+export function waitingIn({ operations, pending }: History): readonly Operation[] {
+  return entriesOf(pending)
+    .map(([, index]) => index)
     .toSorted((a, b) => a - b)
     .flatMap((index) => at(operations, index) ?? []);
 }
