@@ -48,15 +48,18 @@ describe('every kind of replication', () => {
       }
     }
     const observed = observer.initial(scenario);
-    expect(views.en.cluster!(observed).columns!.flat().toSorted()).toEqual(scenario.servers.toSorted());
-    expect(views.en.panels(moments.at(-1)!, observed)).toMatchObject([{ rows: { length: 7 } }]);
+    const { world } = moments.at(-1)!;
+    const { balancer, routers, shards, monitor } = views.en.system!(scenario, world, world);
+    expect([balancer, ...routers, ...shards[0]!.copies, monitor].map(({ id }) => id)).toEqual(scenario.servers);
+    const panels = views.en.panels(moments.at(-1)!, observed, moments);
+    expect(panels.map(({ id }) => id)).toEqual(['traffic', 'wrong', 'shards', 'monitor']);
     expect(Object.keys(LOG_CHECKERS[replication].notes).filter((name) => name in STORE_NOTES)).toEqual([]);
   });
 });
 
 test('the scenario’s read returns its write', () => {
   const { scenario, until } = plugin.scenarios[0]!;
-  expect(resultsOf(playStore(scenario, until)).map((item) => item?.value)).toEqual(['c1.1', 'c1.1']);
+  expect(resultsOf(playStore(scenario, until)).map((item) => item?.value)).toEqual(['c1.1', 'c1.1', 'c3.1']);
 });
 
 test('a write that is sent again is applied once', () => {

@@ -95,11 +95,12 @@ export const storeViewStrings = defineStrings('storeView', {
     median: 'median',
     slowest: 'slowest',
   },
+  inProgress: 'in progress',
   outcomes: { ok: 'succeeded', refused: 'refused', failed: 'failed', unknown: 'timed out' },
   panels: {
     requests: {
       title: 'Requests',
-      empty: 'No request has ended yet. Service times are settings, not measurements of a real product.',
+      empty: 'No request has been sent yet. Service times are settings, not measurements of a real product.',
     },
     wrong: { title: 'Wrong answers', empty: 'Every response so far was correct.' },
     monitor: { title: 'Monitor', empty: 'The monitor is down.' },
@@ -111,6 +112,7 @@ export const storeViewStrings = defineStrings('storeView', {
   },
   columns: {
     request: 'Request',
+    command: 'Command',
     outcome: 'Outcome',
     latency: 'Latency',
     time: 'Time',

@@ -1,7 +1,7 @@
 /** The ended requests and the main events of a run, collected once per moment as the run grows. */
 import type { TimeMark } from '#model/charts.ts';
 import type { LoadClaims } from '#model/load.ts';
-import type { Millis, NodeId, OpId } from '#model/protocol.ts';
+import type { Millis, NodeId, OpId, Plain } from '#model/protocol.ts';
 import { print } from '#model/text.ts';
 import type { Moment } from '#model/world.ts';
 
@@ -12,6 +12,7 @@ export type EndedRequest = Pick<LoadClaims['request-ended'], 'id' | 'outcome' | 
 };
 
 export interface RunLog {
+  readonly begun: { readonly id: OpId; readonly command: Plain; readonly seq: number; readonly at: Millis }[];
   /** In the order in which they ended. */
   readonly requests: EndedRequest[];
   readonly byId: Map<OpId, EndedRequest>;
@@ -25,7 +26,7 @@ const SLOWEST = 5;
 const known = new WeakMap<readonly Moment[], RunLog>();
 
 export function runLogOf(moments: readonly Moment[]): RunLog {
-  const log = known.get(moments) ?? { requests: [], byId: new Map(), slowest: [], marks: [], length: 0 };
+  const log = known.get(moments) ?? { begun: [], requests: [], byId: new Map(), slowest: [], marks: [], length: 0 };
   known.set(moments, log);
   for (; log.length < moments.length; log.length++) record(log, moments[log.length]!);
   return log;
@@ -37,6 +38,7 @@ function record(log: RunLog, moment: Moment): void {
   const mark = markOf(moment);
   if (mark !== null) log.marks.push({ ...mark, seq, at });
   for (const effect of effects) {
+    if (effect.type === 'invoke') log.begun.push({ id: effect.op, command: effect.command, seq, at });
     if (effect.type !== 'fact' || effect.fact.type !== 'claims' || effect.fact.claim !== 'request-ended') continue;
     const { id, outcome, latency } = effect.fact.with as LoadClaims['request-ended'];
     const request = { id, outcome, latency, client: node!, seq, at };

@@ -1,9 +1,10 @@
-/** The main panel: charts of the requests that have ended, or a list of them if there is no steady load. */
+/** The main panel: charts of the requests, or a list of the latest ones if there is no steady load. */
 import type { ChartsPanel } from '#model/charts.ts';
 import type { TablePanel } from '#model/panels.ts';
 import type { Moment } from '#model/world.ts';
 import { tablePanel } from '#protocols/kit/view/panels.ts';
 import type { StoreViewStrings } from '#protocols/store/strings/view.ts';
+import { storeCommands } from '#protocols/store/text/requests.ts';
 import { runLogOf, type EndedRequest } from './run-log.ts';
 
 /** The width of a column, and the shortest and longest time shown, for a whole run and for an opened second. */
@@ -11,7 +12,7 @@ const CHART_MS = {
   run: { step: 500, shortest: 6_000, longest: 20_000 },
   second: { step: 25, shortest: 1_000, longest: 1_000 },
 } as const;
-const LISTED_REQUESTS = 8;
+const LISTED_REQUESTS = 5;
 
 export function trafficPanel({ world }: Moment, run: readonly Moment[], { traffic }: StoreViewStrings): ChartsPanel {
   const { requests, marks } = runLogOf(run);
@@ -52,14 +53,15 @@ export function trafficPanel({ world }: Moment, run: readonly Moment[], { traffi
 }
 
 export function requestsPanel({ world }: Moment, run: readonly Moment[], strings: StoreViewStrings): TablePanel {
-  const ended = runLogOf(run).requests.filter(({ seq }) => seq <= world.seq);
-  const rows = ended.slice(-LISTED_REQUESTS).map(({ id, outcome, latency, client }) => ({
-    node: client,
-    cells: [
-      id,
-      { text: strings.outcomes[outcome], mood: outcome === 'ok' ? 'plain' : 'warn' } as const,
-      strings.ms(latency),
-    ],
-  }));
-  return tablePanel(strings, 'requests', ['request', 'outcome', 'latency'], rows);
+  const { begun, byId } = runLogOf(run);
+  const latest = begun.filter(({ seq }) => seq <= world.seq).slice(-LISTED_REQUESTS);
+  const rows = latest.map(({ id, command, at }) => {
+    const ended = byId.get(id);
+    const end = ended !== undefined && ended.seq <= world.seq ? ended : null;
+    const mood = end === null || end.outcome === 'ok' ? 'plain' : 'warn';
+    const outcome = { text: end === null ? strings.inProgress : strings.outcomes[end.outcome], mood } as const;
+    const text = storeCommands.print(command);
+    return { node: null, cells: [id, { text, code: true }, outcome, strings.ms(end?.latency ?? world.now - at)] };
+  });
+  return tablePanel(strings, 'requests', ['request', 'command', 'outcome', 'latency'], rows);
 }

@@ -116,6 +116,10 @@ test('the table of locks shows a lease until it is released', () => {
   const rows = moments.filter(({ world }) => world.now > 600).flatMap(({ world }) => tableAt(world.now, 'locks'));
   expect(rows[0]).toEqual(['a', 'c1.1', expect.any(String), expect.stringMatching(/ms left$/)]);
   expect(tableAt(700, 'locks')).toEqual([]);
+  expect([605, 700].map((time) => tableAt(time, 'requests')[0]!.slice(0, 3))).toEqual([
+    ['c1.1', 'post /a', 'in progress'],
+    ['c1.1', 'post /a', 'succeeded'],
+  ]);
 });
 
 test('a node’s report is a few figures, also while it is down', () => {

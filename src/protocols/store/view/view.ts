@@ -30,10 +30,8 @@ export function storeView(
     node: (record, id) => nodeView(record, id, words),
     message: storeMessages(replication, language).view,
     panels(moment, observed, run = []) {
-      const tables = statePanels(moment.world, observed, own, properties);
-      if (hasSteadyLoad(moment.world)) return [trafficPanel(moment, run, own), ...tables];
-      // Without a chart, there is room for the tables beside the picture.
-      return [requestsPanel(moment, run, own), ...tables].map((panel) => ({ ...panel, tab: own.traffic.title }));
+      const main = (hasSteadyLoad(moment.world) ? trafficPanel : requestsPanel)(moment, run, own);
+      return [main, ...statePanels(moment.world, observed, own, properties)];
     },
     cluster: ({ config }) => ({ servers: topologyOf(config).servers, drawsLink }),
     system: (scenario, world, earlier) => systemView(scenario, world, earlier, words),
