@@ -61,7 +61,7 @@ const LOGGED =
   );
 
 /** Words from choices, commands and outcomes, which appear within longer lines. */
-const verbs = new Set(['abort', ...LOGGED]);
+const verbs = new Set(['abort', 'batch', ...LOGGED]);
 
 /** Collects the message names, field names and client values of a run. */
 export function learnNames({ commands, views }: ProtocolPlugin, moments: readonly Moment[]): void {

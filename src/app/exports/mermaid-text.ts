@@ -11,13 +11,16 @@ export function sizeOf(lines: readonly string[]): number {
 }
 
 /**
- * `note`, `end` and twenty other names are Mermaid keywords, so any name that does not look like `n1` or `lb1` gets an alias.
+ * `note`, `end` and twenty other names are Mermaid keywords, so every name gets an alias except those of the lab's own
+ * protocols, such as `n1`, `lb1`, `s1a` and `monitor`.
  */
 export class Participants {
   private readonly names: ReadonlyMap<string, string>;
 
   constructor(ids: readonly string[]) {
-    this.names = new Map(ids.map((id, at) => [id, /^[a-z]{1,2}\d+$/.test(id) ? id : `node${at + 1}`]));
+    this.names = new Map(
+      ids.map((id, at) => [id, /^(?:[a-z]{1,2}\d+[a-z]?|monitor|cache)$/.test(id) ? id : `node${at + 1}`]),
+    );
   }
 
   of(id: string): string | undefined {

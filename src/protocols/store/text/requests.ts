@@ -4,7 +4,7 @@ import { loadCommands } from '#protocols/load/text/commands.ts';
 import type { Operation } from '#protocols/store/node/wire.ts';
 
 export const storeCommands: CommandLanguage = {
-  parse: loadCommands.parse,
+  ...loadCommands,
   print(command) {
     const { op, key } = command as Partial<Operation>;
     return key === undefined ? loadCommands.print(command) : `${op === 'get' ? 'get' : 'post'} /${key}`;

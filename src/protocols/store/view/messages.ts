@@ -19,7 +19,7 @@ import { zabGroupView, zabMessageLabel } from '#protocols/zab/view/group.ts';
 import { wordsIn } from './nodes.ts';
 
 interface LogMessages {
-  readonly view: (message: never) => MessageView;
+  readonly view: { message(message: never): MessageView };
   readonly label: (message: never, language: Language) => Label | null;
 }
 
@@ -27,16 +27,16 @@ function logMessages(replication: Replication, language: Language, text: (batch:
   const texts = { text, label: text };
   switch (replication) {
     case 'raft':
-      return { view: raftGroupView(raftGroupStrings[language], texts).message, label: raftMessageLabel };
+      return { view: raftGroupView(raftGroupStrings[language], texts), label: raftMessageLabel };
     case 'multi-paxos':
       return {
-        view: multiPaxosGroupView(multiPaxosGroupStrings[language], texts).message,
+        view: multiPaxosGroupView(multiPaxosGroupStrings[language], texts),
         label: multiPaxosMessageLabel,
       };
     case 'zab':
-      return { view: zabGroupView(zabGroupStrings[language], texts).message, label: zabMessageLabel };
+      return { view: zabGroupView(zabGroupStrings[language], texts), label: zabMessageLabel };
     default:
-      return { view: (message) => primaryMessageView(message, language), label: primaryMessageLabel };
+      return { view: { message: (message) => primaryMessageView(message, language) }, label: primaryMessageLabel };
   }
 }
 
@@ -80,7 +80,7 @@ export function storeMessages(replication: Replication, language: Language) {
   function view(message: Message): MessageView {
     if (message.type === 'Request' || message.type === 'Response' || message.type === 'Cancel')
       return loadMessageView(message, load);
-    if (message.type === 'Log') return log.view(message.message as never);
+    if (message.type === 'Log') return log.view.message(message.message as never);
     const { type } = message;
     const look = { type, letter: type[0]!, label: type, answer: null, epoch: null };
     if (message.type === 'Replies') {

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { openPartOf } from '#ui/run/open-part.ts';
 import { WordTips } from '#ui/shared/glossary/WordTips.tsx';
 import { lazyPart, LazyPart } from '#ui/shared/loading/lazy.tsx';
-import { useLab, useLabState, useStrings } from '#ui/shared/use-lab.ts';
+import { useLab, useLabState, useStrings, useView } from '#ui/shared/use-lab.ts';
 import { useToDecision } from './decided.ts';
 import { MainPicture } from './MainPicture.tsx';
 import styles from './Panels.module.css';
@@ -85,7 +85,9 @@ function PictureTab({ picture, isMain, explained }: PictureProps) {
   const area = useRef<HTMLDivElement>(null);
   const toDecision = useToDecision();
   const presets = useLabState(({ plugin }) => plugin.presets);
-  const isFitted = isMain && picture?.panels.length === 1 && isDrawing(picture.panels[0]!);
+  // Beside a system's diagram, the main picture may be a table, which is then kept short.
+  const isSystem = useView().system !== undefined;
+  const isFitted = isMain && picture?.panels.length === 1 && (isSystem || isDrawing(picture.panels[0]!));
   return (
     <Tabs.Panel
       ref={area}

@@ -6,7 +6,7 @@ import type { Place } from '#ui/run/stage/geometry/lane.ts';
 import { Cross, Crown, PauseBars, Scissors } from '#ui/run/stage/glyphs.tsx';
 import { keyOf } from '#ui/run/stage/interaction/stops.ts';
 import stage from '#ui/run/stage/stage.module.css';
-import type { SystemLayout } from './layout.ts';
+import { CROWNED_ROW, type SystemLayout } from './layout.ts';
 import { FittedText, QueueBlocks } from './parts.tsx';
 import styles from './system.module.css';
 
@@ -54,7 +54,7 @@ export function SystemNodes({ system, layout: { places, rows }, cutOff, drawTime
       </g>
     );
   };
-  const hasCrowns = rows[0]!.bottom - rows[0]!.top >= 46;
+  const hasCrowns = rows[0]!.bottom - rows[0]!.top >= CROWNED_ROW;
   return (
     <>
       {[...clients, balancer, ...routers, ...(cache === null ? [] : [cache]), monitor].map((card) =>

@@ -58,6 +58,34 @@ function columnsOf(width: number, isStacked: boolean) {
   return { front, router, shard, clientsX, balancerX, routersX, shardsLeft: routersX + router / 2 + 1.7 * gap };
 }
 
+/** Rows from this height on have room for the leader's crown. */
+export const CROWNED_ROW = 46;
+
+function layoutShards(
+  shards: SystemView['shards'],
+  { left, width, height }: Size & { readonly left: number },
+  rowY: (index: number) => number,
+) {
+  const [copiesLeft, stateLeft] = [left + (width < 260 ? 26 : Math.min(width * 0.2, 84)), left + width * 0.68];
+  const rows = shards.map((_, i): RowBox => {
+    const [top, bottom] = [rowY(i) - height / 2, rowY(i) + height / 2];
+    return { left, right: left + width, top, bottom, copiesLeft, stateLeft };
+  });
+  const count = shards[0]!.copies.length;
+  const [step, crown] = [(stateLeft - copiesLeft) / count, height >= CROWNED_ROW ? 9 : 0];
+  const radius = clamp(Math.min((height - crown) / 2 - (crown > 0 ? 5 : 2), step / 2 - 2), 4, MAX.radius);
+  // If there is room, the copies form a zigzag, so that the messages between them can be seen.
+  const spare = (height - crown) / 2 - radius - 8;
+  const zigzag = spare >= 8 && count > 2 ? spare : 0;
+  const copies = shards.flatMap((row, i) =>
+    row.copies.map(({ id }, j): Place => {
+      const [x, y] = [copiesLeft + step * (j + 0.5), rowY(i) + crown / 2 + (j % 2 === 0 ? zigzag : -zigzag)];
+      return { id, x, y, shape: 'circle', halfWidth: radius, halfHeight: radius };
+    }),
+  );
+  return { rows, copies, radius };
+}
+
 /** `reserved` is the height of the controls at the bottom of the stage. */
 export function layoutSystem({ width, height }: Size, system: SystemView, reserved = 0): SystemLayout {
   const { clients, balancer, monitor, routers, cache, shards } = system;
@@ -85,25 +113,7 @@ export function layoutSystem({ width, height }: Size, system: SystemView, reserv
   const pitch = Math.min(rowCount === 1 ? 1.4 * MAX.rowPitch : MAX.rowPitch, block / rowCount);
   const rowHeight = pitch - clamp(pitch * 0.12, 2, 10);
   const rowY = (index: number) => spread(rowCount, index + rowCount - shards.length, pitch);
-  const [copiesLeft, stateLeft] = [shardsLeft + clamp(shard * 0.2, 26, 84), shardsLeft + shard * 0.68];
-  const rows = shards.map((_, i): RowBox => {
-    const [rowTop, bottom] = [rowY(i) - rowHeight / 2, rowY(i) + rowHeight / 2];
-    const left = shard < 260 ? shardsLeft + 26 : copiesLeft;
-    return { left: shardsLeft, right: shardsLeft + shard, top: rowTop, bottom, copiesLeft: left, stateLeft };
-  });
-  const step = (stateLeft - rows[0]!.copiesLeft) / shards[0]!.copies.length;
-  // In a tall row, the copies leave room for the leader's crown.
-  const crown = rowHeight >= 46 ? 9 : 0;
-  const radius = clamp(Math.min((rowHeight - crown) / 2 - (crown > 0 ? 5 : 2), step / 2 - 2), 4, MAX.radius);
-  // If there is room, the copies form a zigzag, so that the messages between them can be seen.
-  const spare = (rowHeight - crown) / 2 - radius - 8;
-  const zigzag = spare >= 8 && shards[0]!.copies.length > 2 ? spare : 0;
-  const copies = shards.flatMap((row, i) =>
-    row.copies.map(({ id }, j): Place => {
-      const [x, y] = [rows[i]!.copiesLeft + step * (j + 0.5), rowY(i) + crown / 2 + (j % 2 === 0 ? zigzag : -zigzag)];
-      return { id, x, y, shape: 'circle', halfWidth: radius, halfHeight: radius };
-    }),
-  );
+  const { rows, copies, radius } = layoutShards(shards, { left: shardsLeft, width: shard, height: rowHeight }, rowY);
   const servers = [
     card(balancer.id, balancerX, middle, front, frontHeight),
     ...column(routers, routersX, router),
