@@ -16,8 +16,8 @@ const [EDGE, GAP, TITLE, CROWN] = [4, 8, 17, 2];
 const CLIENT = { halfWidth: 36, halfHeight: 14 } as const;
 const MAX_CELL = { width: 250, height: 80 } as const;
 const ROOMY_CELL_HEIGHT = 62;
-/** In a narrower cell, a label goes below its server if there is room. */
-const MIN_WIDTH_BESIDE = 135;
+/** In a narrow and tall cell, the label goes below its server. */
+const STACKED_CELL = { maxWidth: 135, minHeight: 70 } as const;
 
 export function layoutRacks(
   { width, height }: Size,
@@ -91,7 +91,7 @@ function cellAt(left: number, top: number, width: number, height: number): Box {
 /** Puts a server and its label in a cell. The label is left out if it has no room. */
 function placeServer(id: NodeId, cell: Box, maxRadius: number, slots: Map<NodeId, Slot>): Place {
   const [width, height] = [cell.right - cell.left, cell.bottom - cell.top];
-  const isBelow = width < MIN_WIDTH_BESIDE && height >= 60;
+  const isBelow = width < STACKED_CELL.maxWidth && height >= STACKED_CELL.minHeight;
   const radius = Math.max(5, Math.min(maxRadius, 0.2 * width, isBelow ? (height - 34) / 2 : 0.42 * height));
   const point = isBelow
     ? { x: cell.left + width / 2, y: cell.top + radius + 2 }

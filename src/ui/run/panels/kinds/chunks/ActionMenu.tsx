@@ -1,7 +1,6 @@
 /** A menu of the actions that a plugin offers for a part of its picture. */
 import { Menu } from '@base-ui/react/menu';
 import type { ReactNode } from 'react';
-import { guideOf } from '#app/guide/guide-status.ts';
 import type { Lab } from '#app/lab.ts';
 import { refusalOf } from '#app/state.ts';
 import type { PanelAction } from '#model/chunks-panel.ts';
@@ -40,9 +39,9 @@ function Item({ action }: { readonly action: PanelAction }) {
   );
 }
 
-/** The effects of an action take time, so the run plays afterwards, unless a guide is in control of it. */
+/** The effects of an action take time, so the run plays afterwards. */
 async function perform(lab: Lab, { choices }: PanelAction): Promise<void> {
   // The choices are queued together, so that no time passes between them.
   const applied = await Promise.all(choices.map((choice) => lab.choose(choice)));
-  if (applied.every(Boolean) && guideOf(lab).getState() === null) lab.play();
+  if (applied.every(Boolean)) lab.play();
 }
