@@ -100,7 +100,7 @@ describe('scenario files', () => {
 
   test('replaying a run of an old format prints a one-line warning', async () => {
     expect((await call('replay a.txt', file(1, { length: 3 }))).err).toMatch(
-      /^consensus-lab replay: This run was saved in format 1,[^\n]*$/,
+      /^consensus-lab replay: This run does not use some of the current defaults\. Rules that are off: [^\n]*$/,
     );
   });
 

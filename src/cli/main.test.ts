@@ -8,8 +8,6 @@ import { plugins } from '#protocols/index.ts';
 import raft from '#protocols/raft/index.ts';
 import { decodeLink, encodeLink } from '#app/share/codec.ts';
 import { readFile, writeFile } from '#app/share/file.ts';
-import { writtenScenario } from '#app/share/format.ts';
-import { omittedFixes } from '#app/share/omitted-fixes.ts';
 import { assemble } from '#app/share/scenario.ts';
 import { completeSettings } from '#kernel/initial-world.ts';
 import { CATEGORY } from '#model/choice.ts';
@@ -137,11 +135,8 @@ sweep(plugins)('every scenario of $name round-trips through a link and a file', 
       position: 1,
       checksum: null,
     };
-    // A scenario that turns off the newest fixes is saved in an older format, and opens with a note that names them.
-    const fixes = omittedFixes(plugin, { format: writtenScenario(plugin, whole).format, parts: {}, length: 3 });
-    expect(whole.off, id).toEqual(expect.arrayContaining([...(fixes?.rules ?? [])]));
-    for (const { key, value } of fixes?.settings ?? []) expect(whole.config[key], id).toBe(value);
-    const opened = { plugin, shared, loadError: null, ...(fixes !== null && { omittedFixes: fixes }) };
+    // There is no note about omitted fixes, even if the scenario switches some off and is saved in an older format.
+    const opened = { plugin, shared, loadError: null };
     expect(await decodeLink(plugins, (await encodeLink(plugin, shared)).fragment), id).toEqual(opened);
     expect(await readFile(plugins, writeFile(plugin, shared)), id).toEqual(opened);
   }

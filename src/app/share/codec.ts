@@ -57,7 +57,7 @@ export async function decodeLink(plugins: readonly PluginSource[], link: string,
   const said = await unpackJson(packed, Tuple, fromTuple);
   if ('kind' in said) return notOpened(said);
   const position = parameters.get('t');
-  return openParsed(
+  const opened = await openParsed(
     plugins,
     {
       ...said,
@@ -66,6 +66,10 @@ export async function decodeLink(plugins: readonly PluginSource[], link: string,
     },
     maxLength,
   );
+  // Unlike a file, a link has no format field that its reader could raise.
+  return opened.plugin === null || opened.omittedFixes === undefined
+    ? opened
+    : { ...opened, omittedFixes: { ...opened.omittedFixes, isScenario: false } };
 }
 
 /** Packs data for a link as a digest followed by deflated JSON. */

@@ -51,6 +51,13 @@ test.each([
   expect((await readFile(sources, writeFile(corrected, saved))).shared!.trace).toEqual(saved.trace);
 });
 
+test('the note on a link never suggests editing a file, even if the run has no events', async () => {
+  const empty = { ...run, trace: { ...run.trace, script: [], length: 0 }, position: 0 };
+  const { fragment } = await encodeLink(gossipPlugin, empty);
+  expect(await decodeLink(sources, fragment)).toMatchObject({ omittedFixes: { isScenario: false } });
+  expect(await readFile(sources, writeFile(gossipPlugin, empty))).toMatchObject({ omittedFixes: { isScenario: true } });
+});
+
 test('a new run includes the fix', () => {
   expect(assemble(corrected, {}).scenario).toMatchObject({ off: [], config: { patience: 200 } });
 });

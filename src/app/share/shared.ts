@@ -79,7 +79,7 @@ export async function openParsed(
   const length = Math.min(cut, wholeNumber(found, 'length', said.length, [0, maxLength], 0));
   const position = wholeNumber(found, 'position', said.position, [0, maxLength], length);
   const trace: Trace = { version: 1, scenario, script, length };
-  const fixes = omittedFixes(plugin, said);
+  const fixes = omittedFixes(plugin, said, scenario);
   return {
     plugin,
     shared: { trace, position: Math.min(position, length), checksum: found.length > 0 ? null : said.checksum },

@@ -75,12 +75,15 @@ export const en = {
       `${client} is a client, but “${command}” must be sent directly to a server: request ${server} ${command}`,
     twoGroups: 'a node is in two groups',
   },
-  /** The note on a link or file whose format is older than some fixes. */
+  /**
+   * The note on a link or file whose format is older than some fixes. A new run gets that format too if its author has
+   * switched those fixes off, so the note must not claim that the run is old.
+   */
   oldFormat: {
     summary: ({ isScenario, format }: OmittedFixes) =>
       isScenario
         ? `This scenario is in format ${format}, so it runs without later fixes.`
-        : `This run was saved in format ${format}, so it runs without later fixes.`,
+        : 'This run does not use some of the current defaults.',
     list: ({ rules, settings }: OmittedFixes) =>
       [
         ...(rules.length === 0 ? [] : [`Rules that are off: ${rules.join(', ')}.`]),
