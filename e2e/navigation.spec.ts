@@ -91,6 +91,9 @@ test('an unknown page and an unknown scenario are reported', async ({ lab, page 
   await expect(lab.titled('Page not found')).toContainText('There is no page at #/learn/nothing.');
   await page.goto('./#/raft/figure-9');
   await expect(page.getByRole('alert')).toContainText('Raft has no scenario named “figure-9”.');
+  await page.goto('./#/tools');
+  await expect(lab.titled('Tools')).toBeVisible();
+  await expect(page.getByText('Raft has no scenario named')).toHaveCount(0);
 });
 
 test('search opens on top of a page by key and by its field, and closing it keeps the page', async ({ lab, page }) => {

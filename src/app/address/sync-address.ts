@@ -154,7 +154,10 @@ class Follower {
       // A run that is still loading must not replace the page when it arrives.
       lab.screen.store.setState({ fetching: null });
       if (this.opening > 0) this.written = null;
-      if (!lab.store.getState().embedded && !this.isInAddress(lab.store.getState().page)) lab.openDialog(page);
+      const { embedded, page: shown, problem } = lab.store.getState();
+      if (embedded || this.isInAddress(shown)) return;
+      if (problem?.kind === 'link' || problem?.kind === 'file') lab.showProblem(null);
+      lab.openDialog(page);
       return;
     }
     if (location.hash !== this.written || history.state === null) void this.openAddress();
