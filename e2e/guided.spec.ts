@@ -147,6 +147,23 @@ test.describe('on a phone', () => {
     await lab.node('n3').tap();
     await expect(sentence(page)).toContainText('expires first');
   });
+
+  test('the button for the second picture does not cover the cluster', async ({ lab, page }) => {
+    await openGuide(lab, '#/primary-backup/replication-lag');
+    const swap = (await button(page, 'Logs').boundingBox())!;
+    const cluster = (await page.getByRole('region', { name: 'Cluster', exact: true }).boundingBox())!;
+    expect(swap.y + swap.height).toBeLessThanOrEqual(cluster.y);
+  });
+
+  test('the status bar shows the whole sentence of a failure that is not guaranteed', async ({ lab, page }) => {
+    await lab.prefer({ guides: false, view: 'lab' });
+    await lab.open('#/redis-lock/failover-hole?view=lab');
+    await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: 'Maximum' });
+    const text = page.locator('[data-part=laws] [data-outcome=failed-not-guaranteed] > span');
+    await expect(text).toContainText('after a failover.');
+    expect(await text.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+    await expect(text).toBeInViewport({ ratio: 1 });
+  });
 });
 
 test('a task is done with the button on its server', async ({ lab, page }) => {

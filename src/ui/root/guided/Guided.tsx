@@ -62,7 +62,7 @@ export function Guided({ onWhole }: { readonly onWhole: (() => void) | undefined
 function Swap({ swapped, press }: { readonly swapped: boolean; readonly press: () => void }) {
   const [{ picture }, title] = [useStrings(guidedLayoutStrings), useMainPictureTitle()];
   return (
-    <button type="button" className={`${controls.button} ${styles.corner}`} data-facts onClick={press}>
+    <button type="button" className={`${controls.button} ${styles.swap}`} data-facts onClick={press}>
       {swapped ? picture : title}
     </button>
   );
