@@ -14,7 +14,7 @@ import { along } from '#ui/run/stage/geometry/lane.ts';
 import { lookOfMessage, lookOfNode } from '#ui/run/looks.ts';
 import { useReducedMotion } from '#ui/run/stage/motion.ts';
 import { useLabState } from '#ui/shared/use-lab.ts';
-import { placesFor, SIZE, type Places } from './places.ts';
+import { columnsOf, placesFor, SIZE, type Places } from './places.ts';
 import styles from './picture.module.css';
 import { Client, Message, Server, Wires } from './marks.tsx';
 import { shareFrames } from './turns.ts';
@@ -40,8 +40,15 @@ export const Picture = memo(function Picture({
     const { links, last } = surveyScenario(plugin, preset);
     const store = servers.findLast((id) => lookOfNode(view, last.nodes[id]!, id).store === true);
     const independent = !servers.some((a) => servers.some((b) => links.has(linkId(a, b))));
-    const columns = view.cluster?.(plugin.observer.initial(preset.scenario)).columns;
-    return { places: placesFor(servers, clients, { store, independent, columns }), links };
+    const system = view.system?.(preset.scenario, last, last);
+    const columns = system ? columnsOf(system) : view.cluster?.(plugin.observer.initial(preset.scenario)).columns;
+    // A monitor pings every node, and those lines would hide the path of a request.
+    const wires = new Set(links);
+    for (const id of system ? servers : []) {
+      wires.delete(linkId(id, system!.monitor.id));
+      wires.delete(linkId(system!.monitor.id, id));
+    }
+    return { places: placesFor(servers, clients, { store, independent, columns }), links: wires };
   });
   const guided = useGuidedView(plugin);
   const frame = useRef<SVGSVGElement>(null);

@@ -14,6 +14,9 @@ import type { Places } from './places.ts';
 /** Servers smaller than this are too close together for a label under each. */
 const MIN_RADIUS_WITH_ROLE = 16;
 
+/** A server with a longer name is drawn wider. */
+const MAX_NAME_IN_CIRCLE = 5;
+
 /** Lines join only the nodes that exchange messages in this run. */
 export const Wires = memo(function Wires({
   places,
@@ -60,6 +63,8 @@ export const Server = memo(function Server({
         <Sheet radius={radius} />
       ) : look.shape === 'database' ? (
         <Cylinder radius={radius * 1.1} />
+      ) : id.length > MAX_NAME_IN_CIRCLE ? (
+        <ellipse rx={(id.length * CHARACTER_PX) / 2 + 8} ry={radius} />
       ) : (
         <circle r={radius} />
       )}

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { surveyScenario } from '#app/scenarios/thumbnail.ts';
 import { LIMITS } from '#model/world.ts';
+import store from '#protocols/store/index.ts';
 import type { Place } from '#ui/run/stage/geometry/lane.ts';
-import { placesFor, SIZE } from './places.ts';
+import { columnsOf, placesFor, SIZE } from './places.ts';
 
 const names = (letter: string, count: number) => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 
@@ -33,6 +35,20 @@ test('nodes never overlap or leave the picture, whatever their number', () => {
       }
     }
   }
+});
+
+test('a system is arranged in layers, with one row per shard', () => {
+  const preset = store.scenarios[0]!;
+  const { last } = surveyScenario(store, preset);
+  const columns = columnsOf(store.views.en.system!(preset.scenario, last, last));
+  expect(columns.map((column) => column.join(' '))).toEqual([
+    'lb1',
+    'r1 r2',
+    's1a s2a s3a',
+    's1b s2b s3b',
+    's1c s2c s3c',
+    'monitor',
+  ]);
 });
 
 test('the two directions of a link get separate lanes', () => {

@@ -1,5 +1,6 @@
 /** The layout of a small cluster picture: servers on a wide ellipse, and clients in a column on the left. */
 import type { NodeId } from '#model/protocol.ts';
+import type { SystemView } from '#model/system-view.ts';
 import { linkId } from '#model/world.ts';
 import { laneBetween, type Lane, type Place } from '#ui/run/stage/geometry/lane.ts';
 
@@ -31,6 +32,14 @@ const FAN = [
   [328, 138],
   [250, 172],
 ] as const;
+
+/** Arranges a system in layers from left to right, with one row per shard. */
+export function columnsOf({ balancer, monitor, routers, cache, shards }: SystemView): readonly (readonly NodeId[])[] {
+  const copies = (shards[0]?.copies ?? []).map((_, index) => shards.flatMap((shard) => shard.copies[index] ?? []));
+  return [[balancer], [...routers, ...(cache === null ? [] : [cache])], ...copies, [monitor]].map((column) =>
+    column.map(({ id }) => id),
+  );
+}
 
 export function placesFor(
   allServers: readonly NodeId[],
