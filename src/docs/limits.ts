@@ -19,6 +19,8 @@ import { LOAD_LIMITS } from '#model/load.ts';
 import { LIMITS } from '#model/world.ts';
 import { PLAN_LIMITS } from '#placement/lab/plan.ts';
 import { MOST_CLIENTS, MOST_PROGRAMS } from '#protocols/attached/node/names.ts';
+import { MAX_BALANCERS } from '#protocols/balancer/node/settings.ts';
+import { MAX_COPIES, MAX_NODES, MAX_ROUTERS, MAX_SHARDS } from '#protocols/store/node/settings.ts';
 import { page, table } from './markdown.ts';
 
 const number = (value: number): string => value.toLocaleString('en');
@@ -77,7 +79,14 @@ export function limitsPage(): string {
     {
       title: 'Runs',
       text: table(heads, [
-        ['servers', `1 to ${LIMITS.servers}`, 'refused'],
+        ['servers, except in the subjects below', `1 to ${LIMITS.servers}`, 'refused'],
+        ['load balancing', `${MAX_RUN_SERVERS} servers and ${MAX_BALANCERS} balancers`, 'refused'],
+        [
+          'the whole store',
+          `${MAX_SHARDS} shards, ${MAX_COPIES} copies per shard, ${MAX_ROUTERS} routers and ${MAX_NODES} nodes in all`,
+          'refused',
+        ],
+        ['the file store', 'see [its limits](../file-store.md#limits)', 'refused'],
         ['clients', `0 to ${LIMITS.clients}`, 'refused'],
         ['messages in flight', number(LIMITS.packets), 'additional messages are lost, with the limit as the reason'],
         ['effects in one step of a node', number(LIMITS.effects), 'the node crashes with an error'],

@@ -54,6 +54,19 @@ export const en = {
           'npx consensus-lab fuzz raft --off vote-once',
         ],
       },
+      {
+        title: 'Measure under load',
+        text: 'Test your balancer’s configuration or a design of the whole store. With --expect, a missed target fails the CI job.',
+        commands: [
+          'npx consensus-lab balance nginx.conf --rate 200/s --for 30s',
+          'npx consensus-lab store --users 1000 --think 1s --for 60s --expect wrongAnswers=0',
+        ],
+      },
+      {
+        title: 'Measure deduplication',
+        text: 'See how many bytes of your files a deduplicating store would keep. They can be of any size, and are only read.',
+        commands: ['npx consensus-lab dedup monday.tar tuesday.tar'],
+      },
     ],
   },
 };
