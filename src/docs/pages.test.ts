@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
+import { plugins } from '#protocols/index.ts';
 import { root } from '#setup/dependencies.mjs';
 import { anchorOf } from './markdown.ts';
 import { written, type Written } from './written.ts';
@@ -25,6 +26,17 @@ test('the page on adding a command quotes a real one', () => {
 test.each(written)('the links in $path resolve', ({ path, text }) => {
   const links = [...text.replaceAll(/```[^]*?```/g, '').matchAll(/\]\(([^)\s]+)\)/g)].map(([, link]) => link!);
   expect(links.filter((link) => !/^https?:/.test(link) && !leadsSomewhere(path, link))).toEqual([]);
+});
+
+test('every link to a scenario names one that exists', { tags: 'slow' }, async () => {
+  const missing = [];
+  for (const { name, load } of plugins) {
+    const known = (await load()).scenarios.map(({ id }) => id);
+    for (const { path, text } of written)
+      for (const [link, id] of text.matchAll(new RegExp(`4173/#/${name}/([\\w-]+)`, 'g')))
+        if (!known.includes(id!)) missing.push(`${path}: ${link}`);
+  }
+  expect(missing).toEqual([]);
 });
 
 test('a broken link is detected', () => {

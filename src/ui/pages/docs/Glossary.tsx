@@ -1,8 +1,9 @@
-/** The terms of one subject, followed by those that apply to all. */
+/** The terms of one subject, followed by those that apply to all and those of storage in general. */
 import { use } from 'react';
 import type { GlossaryEntry } from '#model/protocol-strings.ts';
 import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import { glossaryOf } from '#ui/shared/glossary/glossary.ts';
+import { glossaryStrings } from '#ui/shared/glossary/strings/strings.ts';
 import { awaited } from '#ui/shared/loading/lazy.tsx';
 import { plugins } from '#ui/shared/loading/plugins.ts';
 import { useSubjects } from '#ui/shared/loading/subjects.ts';
@@ -27,6 +28,7 @@ export function Glossary({ subject, term }: { readonly subject: string | null; r
   const source = listed.find(({ name }) => name === (subject ?? current)) ?? listed[0]!;
   const subjects = useSubjects().filter(({ name }) => listed.some((other) => other.name === name));
   const plugin = use(loadPlugin(source));
+  const { storage } = useStrings(glossaryStrings);
   const { protocol, lab } = use(glossaryOf(plugin, language));
   return (
     <DocsFrame name={GLOSSARY_PATH} title={strings.glossary.title} section={term}>
@@ -47,6 +49,7 @@ export function Glossary({ subject, term }: { readonly subject: string | null; r
         </label>
         {protocol.length > 0 && <Terms title={plugin.strings[language].name} entries={protocol} found={term} />}
         <Terms title={strings.generalTerms} entries={lab} found={term} />
+        <Terms title={strings.storageTerms} entries={storage} found={term} />
       </div>
     </DocsFrame>
   );

@@ -30,7 +30,7 @@ export function siteEntries(subjects: readonly Subject[], language: Language): r
     ),
     ...learnEntries(subjects, language),
     ...placementEntries(language),
-    ...termEntries(glossaryStrings[language].lab, null, language),
+    ...termEntries([...glossaryStrings[language].lab, ...glossaryStrings[language].storage], null, language),
   ];
 }
 

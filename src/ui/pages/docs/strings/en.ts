@@ -14,4 +14,5 @@ export const en = {
   next: 'Next',
   subject: 'Subject',
   generalTerms: 'General terms',
+  storageTerms: 'Storage background',
 };

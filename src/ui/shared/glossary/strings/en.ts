@@ -59,6 +59,54 @@ const lab: readonly GlossaryEntry[] = [
   { ...label('in memory'), text: 'State that a server holds while it is running and loses when it crashes.' },
 ];
 
+/** The terms of the manual's page on storage. */
+const storage: readonly GlossaryEntry[] = [
+  {
+    forms: ['NAS', 'network-attached storage'],
+    text: 'Network-attached storage: a server that shares the files on its disks with other machines.',
+  },
+  {
+    forms: ['DAS', 'direct-attached storage'],
+    text: 'Direct-attached storage: disks that belong to one machine and that only it can use.',
+  },
+  {
+    forms: ['NFS', 'Network File System'],
+    text: 'Network File System: a protocol for using a server’s files as if they were local. Clients cache them, and check for changes when a file is opened.',
+  },
+  {
+    forms: ['RAID'],
+    text: 'Redundant array of independent disks: several disks of one machine that act as one, using mirrors or parity to survive a failed disk. It is not a backup.',
+  },
+  {
+    forms: ['virtualisation', 'virtualization', 'virtual machine', 'hypervisor', 'container'],
+    text: 'Running several virtual machines, containers or disks on shared hardware. Servers that look separate can then fail or pause together.',
+  },
+  {
+    forms: ['compression', 'Deflate', 'Huffman coding', 'LZ77', 'LZ78', 'LZMA'],
+    text: 'Storing data in fewer bytes by encoding its repetitions, as Huffman coding, LZ77, LZ78, Deflate and LZMA do. It gains nothing on encrypted data.',
+  },
+  {
+    forms: ['encryption', 'AES', 'RSA'],
+    text: 'Making data unreadable without a key. AES uses one key and encrypts bulk data, while RSA uses a pair of keys. A hash such as SHA-256 is not encryption.',
+  },
+  {
+    forms: ['HDFS', 'Hadoop Distributed File System', 'NameNode', 'DataNode'],
+    text: 'Hadoop’s distributed file system. A NameNode keeps the metadata, and DataNodes in several racks store the blocks of large files.',
+  },
+  {
+    forms: ['Ceph', 'CRUSH'],
+    text: 'A store for objects, block devices and files. Its monitors agree on a cluster map with Paxos, from which the CRUSH algorithm computes where each object is.',
+  },
+  {
+    forms: ['GlusterFS', 'Gluster'],
+    text: 'A distributed file system in which the client finds a file’s server by hashing its name.',
+  },
+  {
+    forms: ['S3', 'Amazon S3', 'object store'],
+    text: 'Amazon’s object store. It keeps whole objects by key, and a read that starts after a successful write sees that write.',
+  },
+];
+
 export const en = {
   title: 'Glossary',
   text: 'Definitions of the terms on screen. You can also hover over, tap or focus any word with a dotted underline to see its definition, and use the arrow keys to move between the terms in a paragraph. On the stage, on the timeline, in table headers and in the property bar, hover over or tap a word, or focus the item that it belongs to.',
@@ -71,4 +119,5 @@ export const en = {
   ofLab: 'In the lab',
   /** Terms that apply to every protocol. */
   lab,
+  storage,
 };
