@@ -19,9 +19,11 @@ export const en = {
   questions: {
     partitionedLeader: { ask: 'What happens to a write when the leader is partitioned?', opens: 'Raft' },
     redisLock: { ask: 'Is my Redis lock safe?', opens: 'Redis lock' },
+    failover: { ask: 'Which writes does a failover lose?', opens: 'Primary-backup' },
     addingNode: { ask: 'How many keys move when I add a node?', opens: 'Key placement' },
     coordinatorCrash: { ask: 'What if the transaction coordinator dies?', opens: 'Two-phase commit' },
     zab: { ask: 'How does ZooKeeper replicate a write?', opens: 'ZAB' },
+    erasureCoding: { ask: 'Can a file survive three dead disks?', opens: 'File store' },
     jepsenHistory: { ask: 'Is my Jepsen history linearizable?', opens: 'Check a history' },
   } satisfies Record<QuestionId, { readonly ask: string; readonly opens: string }>,
   keyPlacement: {

@@ -1,10 +1,10 @@
-/** The home page: what the lab is, six common questions, and every subject by family. */
+/** The home page: what the lab is, the way to the whole store, common questions, and every subject by family. */
 import { ArrowRight, Play } from 'lucide-react';
 import { addressOfSubject } from '#app/address/load-address.ts';
 import { COMMON_QUESTIONS } from '#app/subjects/questions.ts';
 import { subjectStrings } from '#app/subjects/strings/strings.ts';
 import { groupByFamily } from '#app/subjects/subjects.ts';
-import type { Subject } from '#model/subject.ts';
+import type { Family, Subject } from '#model/subject.ts';
 import { FAMILY_COMPARISONS } from '#ui/pages/subjects/family-comparisons.ts';
 import { historyRouteStrings } from '#ui/pages/histories/strings/route.ts';
 import { FamilyPicture, tintOf, type PictureName } from '#ui/pages/subjects/FamilyPicture.tsx';
@@ -36,6 +36,9 @@ export function Home() {
           </a>
           <a className={`${controls.button} ${content.action}`} href="#/learn">
             {strings.course}
+          </a>
+          <a className={`${controls.button} ${content.action}`} href="#/store">
+            {strings.store}
           </a>
         </>
       }
@@ -96,12 +99,8 @@ function Families({ subjects }: { readonly subjects: readonly Subject[] }) {
             key={family}
             picture={family}
             {...families[family]}
-            links={[
-              ...members.map((member) => ({ address: addressOfSubject(member.name), ...member.strings[language] })),
-              ...[FAMILY_COMPARISONS[family] ?? []]
-                .flat()
-                .map((page) => ({ address: page.address, ...page.strings[language] })),
-            ]}
+            links={members.map((member) => ({ address: addressOfSubject(member.name), ...member.strings[language] }))}
+            comparison={FAMILY_COMPARISONS[family]}
           />
         ))}
         <Row
@@ -119,15 +118,18 @@ interface RowProps {
   readonly title: string;
   readonly question: string;
   readonly links: readonly { readonly address: string; readonly title: string; readonly question?: string }[];
+  readonly comparison?: (typeof FAMILY_COMPARISONS)[Family];
 }
 
-function Row({ picture, title, question, links }: RowProps) {
+function Row({ picture, title, question, links, comparison }: RowProps) {
+  const language = useLabState((state) => state.language);
   return (
     <li className={styles.row} style={tintOf(picture)}>
       <FamilyPicture name={picture} />
       <div className={styles.rowHead}>
         <h3>{title}</h3>
         <p>{question}</p>
+        {comparison && <a href={comparison.address}>{comparison.strings[language].title}</a>}
       </div>
       <ul className={styles.tiles} aria-label={title}>
         {links.map((link) => (

@@ -1,8 +1,9 @@
 export const en = {
   title: 'See how distributed systems work, and how they fail',
-  text: 'Real consensus protocols, locks and replicated stores run in this page, where you can crash a server, cut the network and see what still holds.',
+  text: 'Real consensus protocols, locks and stores run in this page. Crash a server, cut the network or send in 1,000 users, and see what still holds.',
   introduction: 'Start the 2-minute introduction',
   course: 'Take the short course',
+  store: 'Build and break a whole store',
   questions: 'Start with a question',
   subjects: 'Or choose a subject',
   own: { title: 'Your own system', question: 'Is mine correct?' },
