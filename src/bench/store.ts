@@ -24,18 +24,19 @@ export function summary(): Promise<readonly Result[]> {
   return measure(1, []);
 }
 
-/** Each store runs in a new thread, after a shorter run that lets V8 compile its code. */
+/** Each store runs in a new thread. Like Raft, it is timed after a first run in which V8 compiles its code. */
 async function costOf(settings: Scenario['config'], rounds: number) {
   const [ours, rafts] = [workerThread('bench/load.worker.ts'), workerThread('bench/load.worker.ts')];
   try {
-    await costIn(ours, { subject: 'store', settings, until: 25_000 });
+    const first = await costIn(ours, { subject: 'store', settings, until: 60_000 });
     for (let round = 0; round < RAFT_WARM_UP_ROUNDS; round++) await costIn(rafts, 'raft');
     const costs = [];
     for (let round = 0; round < rounds; round++) {
       const raft = [await costIn(rafts, 'raft'), await costIn(rafts, 'raft')];
       const run = await costIn(ours, { subject: 'store', settings, until: 60_000 });
       raft.push(await costIn(rafts, 'raft'));
-      costs.push({ ...run, raftEvents: run.seconds * medianOf(raft.map(({ events, seconds }) => events / seconds)) });
+      const raftRate = medianOf(raft.map(({ events, seconds }) => events / seconds));
+      costs.push({ ...run, raftRate, raftEvents: run.seconds * raftRate, firstSeconds: first.seconds });
     }
     return costs.toSorted((a, b) => a.raftEvents - b.raftEvents)[rounds >> 1]!;
   } finally {
@@ -48,14 +49,16 @@ async function measure(rounds: number, variants: readonly Scenario['config'][]):
   const standard = await costOf({}, rounds);
   const results = [
     `info   standard run: ${standard.events} events in ${standard.seconds.toFixed(1)} s of processor time`,
+    `info   the first run in a new thread: ${standard.firstSeconds.toFixed(1)} s`,
+    `info   Raft: ${Math.round(standard.raftRate)} events per processor second`,
     figure('processor time of the standard run', standard.raftEvents, 'Raft events', MOST_RAFT_EVENTS, 'at most'),
     figure('memory kept after the standard run', standard.megabytes, 'MB', MOST_MEGABYTES, 'at most'),
   ];
   for (const settings of variants) {
-    const { events, raftEvents, megabytes } = await costOf(settings, 1);
+    const { events, seconds, raftEvents, megabytes } = await costOf(settings, 1);
     const name = Object.entries(settings).flat().join('=');
     results.push(
-      `info   ${name}: ${events} events in the processor time of ${Math.round(raftEvents)} Raft events`,
+      `info   ${name}: ${events} events in ${seconds.toFixed(1)} s, or ${Math.round(raftEvents)} Raft events`,
       figure(`memory kept with ${name}`, megabytes, 'MB', MOST_MEGABYTES, 'at most'),
     );
   }
