@@ -32,14 +32,20 @@ export function draftOfRecord<S, D>({
 }
 
 /**
- * This does not use `withField`, because a spread that only ever sees nodes is several times faster than a shared one.
+ * In Node 20 every spread gives its copy a new object shape, and a spread that has seen more than four shapes is several
+ * times slower. `Object.assign` is always slow, but it returns to the first shape.
  */
+const SPREADS_IN_A_ROW = 3;
+let spreads = 0;
+
+/** This does not use `withField`, whose spread sees the shapes of many other objects. */
 export function withRecord<S, M, D>(
   nodes: World<S, M, D>['nodes'],
   id: NodeId,
   record: NodeRecord<S, D>,
 ): World<S, M, D>['nodes'] {
-  const next = { ...nodes };
+  spreads = spreads === SPREADS_IN_A_ROW ? 0 : spreads + 1;
+  const next: Draft<typeof nodes> = spreads === 0 ? Object.assign({}, nodes) : { ...nodes };
   next[id] = record;
   return next;
 }
