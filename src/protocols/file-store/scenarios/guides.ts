@@ -26,7 +26,7 @@ export const fileStoreGuides = defineGuides(fileStoreGuideStrings, {
     tasks: {
       destroyTwo: {
         does: 'request s1 destroy; request s3 destroy; request c1 read v1',
-        stops: { read: quickly('note assembles-file and down s1 and down s3', 5) },
+        stops: { timedOut: quickly('note transfer-times-out', 4), read: 'note assembles-file' },
       },
     },
     next: {
@@ -195,7 +195,7 @@ export const fileStoreGuides = defineGuides(fileStoreGuideStrings, {
     tasks: {
       secondCrash: {
         does: 'crash m2; request c1 read v1',
-        stops: { stuck: quickly('note client-no-answer and down m1 and down m2', 4) },
+        stops: { stuck: quickly('note client-no-answer from=m2', 4) },
       },
     },
     next: { raft: 'raft/leader-crash', rackFailure: 'file-store/rack-failure' },

@@ -17,7 +17,10 @@ export const en = {
       destroyTwo: {
         ask: 's1 and s3 hold the same three chunks. Destroy both, and read the file again.',
         button: 'Destroy them and read',
-        stops: { read: 's1 did not respond, so c1 tried the other copies. s5 still had those chunks.' },
+        stops: {
+          timedOut: 's1 does not respond, so c1 tries the other copies.',
+          read: 's5 still had those chunks, and c1 has the whole file.',
+        },
       },
     },
     saw: ['The metadata servers know where the chunks are, but the bytes never pass through them.'],
