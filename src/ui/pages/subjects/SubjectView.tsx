@@ -58,18 +58,8 @@ export function SubjectView({ subject, outline, picture }: Props) {
           <a className={`${controls.button} ${content.action}`} href={outline.lab}>
             {strings.openInLab}
           </a>
-          {subject.tool !== undefined && (
-            <a className={`${controls.plain} ${content.action}`} href={subject.tool}>
-              {tool}
-              <ArrowRight size={14} aria-hidden />
-            </a>
-          )}
-          {comparison !== undefined && (
-            <a className={`${controls.plain} ${content.action}`} href={comparison.address}>
-              {comparison.strings[language].title}
-              <ArrowRight size={14} aria-hidden />
-            </a>
-          )}
+          {subject.tool !== undefined && <RelatedPage address={subject.tool} title={tool} />}
+          {comparison && <RelatedPage address={comparison.address} title={comparison.strings[language].title} />}
         </>
       }
     >
@@ -100,6 +90,15 @@ export function SubjectView({ subject, outline, picture }: Props) {
       )}
       <Sources sources={outline.sources} />
     </ViewFrame>
+  );
+}
+
+function RelatedPage({ address, title }: { readonly address: string; readonly title: ReactNode }) {
+  return (
+    <a className={`${controls.plain} ${content.action}`} href={address}>
+      {title}
+      <ArrowRight size={14} aria-hidden />
+    </a>
   );
 }
 
