@@ -70,7 +70,9 @@ export function SystemScene({
   const layout = scene.layout as SystemLayout;
   const [system, strings] = [useSystem(), useStrings(stageStrings)];
   const taken = [...Object.values(layout.places).map((place) => bodyOf(place)), ...textBoxes(layout)];
-  const symbols = linkSymbols(scene, taken, strings);
+  // Clients talk only to the balancer, so a fault on any other of their links gets no symbol.
+  const used = pairs.filter(([a, b]) => !scene.scenario.clients.includes(a) || b === system.balancer.id);
+  const symbols = linkSymbols({ ...scene, pairs: used }, taken, strings);
   const cutOff = groups.toSorted((a, b) => b.length - a.length).slice(1);
   const view = useView();
   const drawTimer = (id: NodeId) => {
