@@ -86,6 +86,8 @@ export interface StoreClaims {
   restores: { shard: number; task: number; after: number; upTo: number; items: readonly (readonly [string, Item])[] };
   /** An operator has deleted these keys, in the change with this version. Every copy reports it. */
   deletes: { shard: number; task: number; version: number; keys: readonly string[] };
+  /** A leader has applied the write of an update over a value that the update had not read. */
+  overwrites: { shard: number; id: OpId; key: string };
   /** A router could not read the file under `key`, because one of its chunks is gone. */
   'chunk-missing': { id: OpId; key: string; chunk: string };
 }

@@ -135,8 +135,19 @@ function adopt(turn: ReplicaTurn, { group, effects, applied }: Ready<unknown, un
     const { calls } = state.proposed[place]!;
     state.proposed = state.proposed.toSpliced(place, 1);
     turn.note('answers-batch', { count: calls.length });
+    if (storeConfig(state.env).workload === 'ycsb-f') claimOverwrites(turn, calls, result as readonly Outcome[]);
     reply(turn, calls, (index) => (result as readonly Outcome[])[index]!);
   }
+}
+
+/** The response shows a lost update too, but it may never reach the user. */
+function claimOverwrites(turn: ReplicaTurn, calls: readonly Waiting[], outcomes: readonly Outcome[]): void {
+  calls.forEach(({ call: { id, command } }, index) => {
+    const outcome = outcomes[index]!;
+    const update = outcome.status === 'ok' ? outcome.item?.update : undefined;
+    if (command.op === 'put' && update?.read !== update?.replaced)
+      turn.claim('overwrites', { shard: turn.state.shard, id, key: command.key });
+  });
 }
 
 function updateTenure(turn: ReplicaTurn): void {

@@ -154,16 +154,20 @@ export const reviewEnglish = {
     },
     noLeader: (shard: string, share: number) =>
       `The bottleneck is ${shard}, which had no leader for ${percent(share)} of the time.`,
+    tooFewCopies: (shard: string, share: number) =>
+      `The bottleneck is ${shard}, which had too few running copies for ${percent(share)} of the time.`,
     locks: (share: number) =>
       `The bottleneck is lock contention: ${percent(share)} of the open requests were waiting for a lock.`,
     connections: (node: NodeId, waiting: number) =>
       `The bottleneck is the connection limit of ${node}, where on average ${rounded(waiting)} requests were waiting for a router.`,
     rejected: (node: NodeId, busy: number, calls: number) =>
       `The bottleneck is ${node}, which was ${percent(busy)} busy on average but at times so overloaded that it rejected ${groupedQuantity(calls, 'call')}.`,
-    stopped: (nodes: readonly NodeId[], share: number) =>
-      `The bottleneck is ${nodes.length === 1 ? `${nodes[0]}, which was` : 'the routers, which were all'} down or paused for ${percent(share)} of the time.`,
+    stopped: (nodes: readonly NodeId[], layer: 'routers' | 'clients', share: number) =>
+      `The bottleneck is ${nodes.length === 1 ? `${nodes[0]}, which was` : `the ${layer}, which were all`} down or paused for ${percent(share)} of the time.`,
     errors: (share: number, isNetwork: boolean) =>
       `No node was saturated on average, but ${percent(share)} of the requests failed or timed out${isNetwork ? NETWORK_HINT : ''}.`,
+    stuck: (requests: number, isNetwork: boolean) =>
+      `No node was saturated on average, but ${formatNumber(requests)} requests were stuck when the run ended${isNetwork ? NETWORK_HINT : ''}.`,
     nothingServed: (isNetwork: boolean) =>
       `No node was saturated, but no request succeeded after the warm-up${isNetwork ? NETWORK_HINT : ''}.`,
     unsaturated: (node: NodeId, busy: number, limit: string) =>

@@ -11,6 +11,7 @@ import { auditWrites, checkAcknowledged, forgetEpoch, recordTakeover } from './d
 import { auditFiles, checkChunks, checkReferences, releasedFiles } from './files.ts';
 import { draftOf, remember, report, type Answers, type Cause, type Context, type Problem } from './findings.ts';
 import { leadersOf } from './leaders.ts';
+import { recordOverwrite, reportOverwrite } from './overwrites.ts';
 import {
   abandonRequests,
   beginRequest,
@@ -44,7 +45,8 @@ export function observeAnswers(before: Answers, moment: Moment, was: World, conf
   }
   if (node === null) return next ?? before;
   if (world.nodes[node]!.state === null) {
-    if (node in before.ledgers) abandonRequests((next ??= draftOf(before)), node);
+    if (node in before.ledgers)
+      for (const id of abandonRequests((next ??= draftOf(before)), node)) reportOverwrite(next, moment, id);
   } else if (config.deduplication && mayBeStorage(node)) {
     const keys = releasedFiles(before, { moment, config }, was);
     if (keys.length > 0) checkReferences((next ??= draftOf(before)), { moment, config }, new Set(keys));
@@ -84,12 +86,19 @@ function audit(all: Draft<Answers>, context: Context, leaders: readonly Replica[
 }
 
 function isWatchedClaim(claim: string): claim is keyof StoreClaims {
-  return claim === 'takes-over' || claim === 'restores' || claim === 'deletes' || claim === 'chunk-missing';
+  return (
+    claim === 'takes-over' ||
+    claim === 'restores' ||
+    claim === 'deletes' ||
+    claim === 'overwrites' ||
+    claim === 'chunk-missing'
+  );
 }
 
 function onClaim(all: Draft<Answers>, context: Context, claim: keyof StoreClaims, params: Params): void {
   if (claim === 'restores') recordRestore(all, context, params as StoreClaims['restores']);
   else if (claim === 'deletes') recordDeletion(all, context, params as StoreClaims['deletes']);
+  else if (claim === 'overwrites') recordOverwrite(all, context, params as StoreClaims['overwrites']);
   else if (claim === 'chunk-missing') {
     const [missing, cause] = [params as StoreClaims['chunk-missing'], damageCause(all, context.config)];
     // A request that reaches two routers is counted once.
@@ -116,10 +125,11 @@ function onReply(all: Draft<Answers>, context: Context, reply: EffectOf<'reply'>
   if (wrong !== null) fail(wrong.problem, contradictionCause(all, config, wrong, item), wrong.other);
   const isKnown = wrong?.problem !== 'unknown-value';
   endRequest(all, moment.node!, request, outcome, isKnown ? item : request.item);
-  if (outcome !== 'ok' || !isKnown) return;
+  if (outcome !== 'ok') return reportOverwrite(all, moment, id);
+  if (!isKnown) return;
   if (config.deduplication && item !== null) checkChunks(all, context, id, key, item);
   if (isWrite) {
-    if (item!.update?.read !== item!.update?.replaced) fail('lost-update', lostUpdateCause(all, config, item!));
+    if (item!.update?.read !== item!.update?.replaced) fail('lost-update', lostUpdateCause(all, config, item!.shard));
     checkAcknowledged(all, context, key, item!);
     if (config.deduplication) checkReferences(all, context, [key]);
   } else if (compareItems(item, floor) < 0) fail('stale-read', staleReadCause(all, config, request, item), floor);

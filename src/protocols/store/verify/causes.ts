@@ -40,7 +40,7 @@ export function staleReadCause(all: Answers, config: StoreConfig, read: Request,
   return config.readFrom === 'any' ? 'reads-from-any-copy' : failoverCause(all, config, floor!.shard);
 }
 
-export function lostUpdateCause(all: Answers, config: StoreConfig, { shard }: Item): Cause | null {
+export function lostUpdateCause(all: Answers, config: StoreConfig, shard: number): Cause | null {
   if (config.locks === 'fenced') return failoverCause(all, config, shard);
   return config.locks === 'none' ? 'no-locks' : 'no-fencing';
 }

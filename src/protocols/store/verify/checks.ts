@@ -6,8 +6,10 @@ import type { Outcome, Plain } from '#model/protocol.ts';
 import { sentence } from '#model/sentence.ts';
 import type { ExportedOperation } from '#model/spec.ts';
 import type { Durable, State } from '#protocols/store/node/state.ts';
+import { roleOf, type Role } from '#protocols/store/node/topology.ts';
 import type { Item, Message, Operation } from '#protocols/store/node/wire.ts';
 import { storeStrings } from '#protocols/store/strings/strings.ts';
+import { isRecovered } from './durability.ts';
 import type { AnswerParams, Answers } from './findings.ts';
 import type { LogChecker } from './log-checkers.ts';
 import { storeObserver, type Observed } from './observer.ts';
@@ -15,7 +17,18 @@ import { STORE_RULES, storeProperties } from './properties.ts';
 import { storeSearch } from './search.ts';
 
 type Plugin = ProtocolPlugin<State, Message, Durable, Observed>;
-type Checks = 'observer' | 'properties' | 'rules' | 'lostWrites' | 'exported' | 'randomTests' | 'search';
+type Checks =
+  | 'observer'
+  | 'properties'
+  | 'rules'
+  | 'lostWrites'
+  | 'toleratesDiskLoss'
+  | 'exported'
+  | 'randomTests'
+  | 'search';
+
+/** The other roles store nothing on their disks. */
+const KEEP_DATA: readonly Role[] = ['storage', 'monitor'];
 
 /** The history leaves out the versions, so another checker has to find the order itself. An update counts as its write. */
 function exported(command: Plain, outcome: Outcome | null, result: Plain): ExportedOperation {
@@ -29,6 +42,7 @@ const lostWritesIn = cachedPerObject((listed: Answers['listed']) =>
     .map(({ params }) => params as AnswerParams)
     .filter(({ problem }) => problem === 'lost-write')
     .map((params) => ({
+      params,
       op: params.id,
       why: sentence((language) => storeStrings[language].properties.AcknowledgedWritesSurvive.violation(params)),
     })),
@@ -39,7 +53,8 @@ export function storeChecks(checker: LogChecker): Required<Pick<Plugin, Checks>>
     observer: storeObserver,
     properties: storeProperties(checker),
     rules: STORE_RULES,
-    lostWrites: ({ answers }) => lostWritesIn(answers.listed),
+    lostWrites: ({ answers }) => lostWritesIn(answers.listed).filter(({ params }) => !isRecovered(answers, params)),
+    toleratesDiskLoss: (server) => !KEEP_DATA.includes(roleOf(server)),
     exported,
     randomTests: async () => (await import('./random-tests.ts')).storeTests,
     search: storeSearch,

@@ -9,9 +9,9 @@ import type { StoreClaims } from '#protocols/store/node/notes.ts';
 import type { Replica } from '#protocols/store/node/replica.ts';
 import type { Item } from '#protocols/store/node/wire.ts';
 import { failoverCause, resetCause, undoes } from './causes.ts';
-import { report, type Answers, type Cause, type Context, type Reset } from './findings.ts';
+import { report, type AnswerParams, type Answers, type Cause, type Context, type Reset } from './findings.ts';
 import { isResponsible, machineOf, settledOwner } from './leaders.ts';
-import { changeRequest, survivingWrites } from './responses.ts';
+import { changeRequest, findRequest, survivingWrites } from './responses.ts';
 
 function lose(all: Draft<Answers>, { moment }: Context, key: string, { value }: Item, cause: Cause | null): void {
   changeRequest(all, value, { status: 'lost' });
@@ -38,6 +38,16 @@ export function checkAcknowledged(all: Draft<Answers>, context: Context, key: st
 
 export function loseUndoneWrites(all: Draft<Answers>, context: Context, reset: Reset): void {
   for (const { key, item } of survivingWrites(all)) if (undoes(reset, key, item)) undo(all, context, reset, key, item);
+}
+
+/** True if a deletion or a restore has undone the write, and a later restore has returned to a time before that. */
+export function isRecovered(all: Answers, { id, key, cause }: AnswerParams): boolean {
+  if (cause !== 'deleted-keys' && cause !== 'restored-backup') return false;
+  const write = findRequest(all, id)!.item!;
+  const losses = all.resets.filter((reset) => undoes(reset, key, write));
+  const last = all.resets.findLast(({ items }) => lookUp(items, key) !== undefined);
+  const after = last?.after ?? null;
+  return after !== null && !losses.includes(last!) && losses.every(({ version }) => version > after);
 }
 
 /** Returns false for a leader that has already been replaced. */

@@ -1,6 +1,6 @@
 /** What the checks of responses and of the shards' data remember, and the failures that they have found. */
 import { withField } from '#base/copies.ts';
-import type { PersistentMap } from '#base/persistent-map.ts';
+import { EMPTY_MAP, type PersistentMap } from '#base/persistent-map.ts';
 import { append, sequence, type Sequence } from '#base/sequence.ts';
 import type { WrongAnswer } from '#model/load.ts';
 import type { Draft, NodeId, OpId } from '#model/protocol.ts';
@@ -80,6 +80,8 @@ export interface Answers extends Responses {
   readonly takeovers: { readonly [shard: string]: Takeover };
   readonly resets: readonly Reset[];
   readonly circumstances: readonly Circumstance[];
+  /** The lost updates that leaders have reported, by the request that caused each. */
+  readonly overwrites: PersistentMap<AnswerParams>;
   readonly counts: { readonly [property: string]: number };
   readonly listed: Sequence<WrongAnswer>;
   /** For each property, its first violation in the current event, or else its first failure. Null if there is none. */
@@ -94,6 +96,7 @@ export const NO_ANSWERS: Answers = {
   takeovers: {},
   resets: [],
   circumstances: [],
+  overwrites: EMPTY_MAP,
   counts: {},
   listed: sequence(),
   latest: null,
@@ -101,8 +104,8 @@ export const NO_ANSWERS: Answers = {
 
 /** Listing the fields is faster than a spread. */
 export function draftOf(answers: Answers): Draft<Answers> {
-  const { newest, highest, ledgers, takeovers, resets, circumstances, counts, listed, latest } = answers;
-  return { newest, highest, ledgers, takeovers, resets, circumstances, counts, listed, latest };
+  const { newest, highest, ledgers, takeovers, resets, circumstances, overwrites, counts, listed, latest } = answers;
+  return { newest, highest, ledgers, takeovers, resets, circumstances, overwrites, counts, listed, latest };
 }
 
 export function remember(all: Draft<Answers>, circumstance: Circumstance): Draft<Answers> {

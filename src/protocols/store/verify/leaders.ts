@@ -27,15 +27,19 @@ export function leadersOf(all: Answers, world: World): readonly Replica[] {
   return Object.values(all.takeovers).flatMap(({ shard }) => leaderOf(all, world, shard) ?? []);
 }
 
+const monitorDisk = ({ moment }: Context) => moment.world.nodes[MONITOR]!.durable as MonitorDisk | null;
+
 /** The shard that the monitor has given the key to. Null while the key is on its way to another. */
-export function settledOwner({ moment, config }: Context, key: string): number | null {
-  const disk = moment.world.nodes[MONITOR]!.durable as MonitorDisk | null;
-  const owner = ownerOf(disk?.layout ?? initialLayout(config), key);
+export function settledOwner(context: Context, key: string): number | null {
+  const disk = monitorDisk(context);
+  const owner = ownerOf(disk?.layout ?? initialLayout(context.config), key);
   return disk?.move == null || ownerOf(disk.move.to, key) === owner ? owner : null;
 }
 
+/** A monitor that has lost its disk has forgotten the moves, so only the shards know where the keys are. */
 export function isResponsible(context: Context, replica: Replica, key: string): boolean {
-  const { shard, env } = replica;
-  const owner = settledOwner(context, key);
-  return owner === null ? refusalFor(machineOf(replica), shard, key, env) === null : owner === shard;
+  const [{ shard, env }, machine, disk] = [replica, machineOf(replica), monitorDisk(context)];
+  const hasForgotten = (machine.move?.to.version ?? 0) > ((disk?.move?.to ?? disk?.layout)?.version ?? 0);
+  const owner = hasForgotten ? null : settledOwner(context, key);
+  return owner === null ? refusalFor(machine, shard, key, env) === null : owner === shard;
 }

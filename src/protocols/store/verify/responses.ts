@@ -143,7 +143,9 @@ export function endRequest(
   });
 }
 
-/** The client has crashed, so the outcome of its open requests is unknown. */
-export function abandonRequests(all: Draft<Responses>, client: NodeId): void {
-  for (const request of valuesOf(all.ledgers[client]!.open)) endRequest(all, client, request, 'unknown', request.item);
+/** The client has crashed, so the outcome of its open requests is unknown. Returns their ids. */
+export function abandonRequests(all: Draft<Responses>, client: NodeId): readonly OpId[] {
+  const requests = valuesOf(all.ledgers[client]!.open);
+  for (const request of requests) endRequest(all, client, request, 'unknown', request.item);
+  return requests.map(({ number }) => `${client}.${number}`);
 }

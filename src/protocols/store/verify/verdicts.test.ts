@@ -8,7 +8,7 @@ import plugin from '#protocols/store/index.ts';
 import type { Call, Item } from '#protocols/store/node/wire.ts';
 import { storeScenario } from '#protocols/store/scenarios/scenarios.ts';
 import { measuredRun, type MeasuredRun } from '#testing/measured-run.ts';
-import { failuresOf, measureStore } from '#testing/store-run.ts';
+import { failuresOf, measureStore, playStore } from '#testing/store-run.ts';
 import { sweep } from '#testing/sweep.ts';
 
 type AnyEffect = Effect<unknown, unknown>;
@@ -70,6 +70,40 @@ describe('runs', () => {
     expect(run.wrongAnswers!.byProperty).toEqual({ NoLostUpdates: 1 });
   });
 
+  test.each([
+    ['times out before its write arrives', '', '1700ms'],
+    ['times out after its write has arrived', '1200ms cut r1>lb1', '1300ms'],
+    ['loses its client', '1200ms cut r1>lb1\n1400ms crash c1', '1300ms'],
+  ])('an update that %s still overwrites another', (_title, fault, release) => {
+    const config = { shards: 1, copies: 1, routers: 2, workload: 'ycsb-f', clientTimeout: 1_000, check: false };
+    const race = '500ms request c1 post /x\n510ms hold r1>s1a\n700ms request c1 post /x';
+    const plan = `${race}\n${fault}\n${release} release r1>s1a`;
+    const run = measuredRun(plugin, storeScenario({ ...config, routerTimeout: 5_000 }, plan), { until: 2_000 });
+    expect([run.ok, run.unknown]).toEqual([1, 1]);
+    expect(run.wrongAnswers!.byProperty).toEqual({ NoLostUpdates: 1 });
+  });
+
+  test('a router keeps nothing on its disk, so erasing it excuses no failure', () => {
+    const plan = `100ms crash r2\n200ms restart r2 empty\n${LOST_REPLIES}`;
+    const run = measureStore({ ...storeScenario(BUSY, plan), off: ['apply-once'] }, 2_200);
+    expect(failuresOf(run)).toEqual({ ValidResponses: 'violated' });
+  });
+
+  test('keys that have moved are not lost when the monitor forgets the move', () => {
+    const plan = '700ms request monitor add-shards 1\n1s crash monitor\n1s restart monitor empty\n1s crash leader:s1';
+    const run = measureStore(storeScenario({ ...BUSY, keys: 20 }, plan), 1_600);
+    expect(run.marks.findLast(({ kind }) => kind === 'leader')!.at).toBeGreaterThan(1_000);
+    expect(run.wrongAnswers!.total).toBe(0);
+  });
+
+  test.each([1, 2, 3, 4])(
+    'with the default lag, the crash of an asynchronous primary loses writes (seed %i)',
+    (seed) => {
+      const scenario = storeScenario({ ...BUSY, replication: 'primary-async' }, '2s crash leader:s1', seed);
+      expect(measureStore(scenario, 3_000).wrongAnswers!.byProperty['AcknowledgedWritesSurvive']).toBeGreaterThan(0);
+    },
+  );
+
   test('a store that answers nothing has no green verdict on its data, and its requests have failed', () => {
     const run = measureStore(storeScenario({ shards: 1, rate: 20, clientTimeout: 100 }, '0ms crash lb1'), 500);
     expect(stateOf(run, 'RequestsSucceed')).toBe('failed-not-guaranteed');
@@ -95,6 +129,24 @@ describe('restores and deletions', () => {
       ['stale-read', 'c1.4', 'deleted-keys', 1_100],
     ]);
     expect(stateOf(run, 'RestoredStateExisted')).toBe('holds');
+  });
+
+  test.each([
+    [['delete-keys *'], ['c1.1', 'c1.2']],
+    [['delete-keys *', 'restore'], ['c1.2']],
+    [['delete-keys *', 'restore to 790ms'], []],
+    [['delete-keys *', 'restore to 790ms', 'delete-keys x'], ['c1.1']],
+  ])('after %j, the writes that are still lost are %j', (lines, lost) => {
+    const scenario = storeScenario(
+      { shards: 1, backup: 'continuous' },
+      script('post /x', 'backup', 'post /y', ...lines),
+    );
+    const { observer, lostWrites } = plugin;
+    const moments = playStore(scenario, 1_200);
+    const observed = moments
+      .slice(1)
+      .reduce((last, moment, at) => observer.observe(last, moment, moments[at]!.world), observer.initial(scenario));
+    expect(lostWrites!(observed).map(({ op }) => op)).toEqual(lost);
   });
 
   test('a restore that undoes nothing loses nothing, and excuses no later stale read', () => {
