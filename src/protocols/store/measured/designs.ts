@@ -4,7 +4,7 @@ import { STANDARD_LOAD } from '#protocols/store/scenarios/scenarios.ts';
 
 const SETTINGS = {
   consensus: {},
-  'low-latency': { replication: 'primary-async', readFrom: 'any', linger: 2 },
+  'low-latency': { replication: 'primary-async', replicationLag: 200, readFrom: 'any', linger: 2 },
   'read-heavy': { workload: 'ycsb-b', cache: true, sharding: 'consistent-hash', queueLimit: 200 },
   counters: { replication: 'zab', workload: 'ycsb-f', keyDistribution: 'uniform', locks: 'fenced' },
   elastic: { replication: 'multi-paxos', sharding: 'directory', spareShards: 3, algorithm: 'two-choices' },

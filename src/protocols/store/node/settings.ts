@@ -41,7 +41,7 @@ export const OWN_SETTINGS = [
   time('archiveInterval', 1_000, 100),
   time('linger', 10),
   time('diskLatency', 0),
-  time('replicationLag', 30, 1),
+  time('replicationLag', 500, 1),
   count('snapshotEvery', 64, 1, 200),
   time('routerTimeout', 300, 1),
   count('routerRetryBudget', 10, 0, 100, '%'),
