@@ -7,6 +7,7 @@ import { storeEnglish } from '#cli/strings/en-store.ts';
 import { withSuggestion } from '#library/input.ts';
 import type { StoreResult } from '#library/measure-types.ts';
 import { TIME_UNITS_MS } from '#model/setting-value.ts';
+import { stuckRequests } from '#model/stuck-requests.ts';
 
 const strings = storeEnglish.expect;
 
@@ -83,8 +84,10 @@ function figureOf(result: StoreResult, { figure, unit }: Expectation): number | 
     case 'refused':
     case 'unknown': {
       if (errorShare(result) === null) return null;
-      const count = figure === 'errors' ? result.refused + result.unknown : result[figure];
-      return unit === '%' ? (100 * count) / (result.begun - result.open) : count;
+      // An outage at the end of a run must not pass just because its requests have not timed out yet.
+      const stuck = figure === 'errors' || figure === 'ok' ? stuckRequests(result) : 0;
+      const count = figure === 'errors' ? result.refused + result.unknown + stuck : result[figure];
+      return unit === '%' ? (100 * count) / (result.begun - result.open + stuck) : count;
     }
     default:
       return result.latency?.[figure] ?? null;

@@ -88,6 +88,13 @@ test('error responses count as unknown, so that the four outcomes add up, also i
   expect([rows.length, total('ok'), total('unknown')]).toEqual([10, ok, unknown]);
 });
 
+test('requests that an outage holds up at the end of the run count as errors for --expect', async () => {
+  const line = '--rate 50 --for 2s --set shards=1 --set copies=1 --plan outage.txt --expect';
+  const files = { 'outage.txt': '1s pause s1a' };
+  const codeOf = async (condition: string) => (await run(`${line} ${condition}`, files)).code;
+  expect([await codeOf('errors<1%'), await codeOf('ok>99%'), await codeOf('unknown=0')]).toEqual([1, 1, 0]);
+});
+
 test('a run in which nothing succeeds has no latency, and meets no expectation that needs a figure', async () => {
   const line = '--users 2 --think 0 --for 500ms --plan down.txt';
   expect(await json(line)).toMatchObject({ ok: 0, throughput: 0, latency: null });

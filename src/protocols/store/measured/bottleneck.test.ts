@@ -59,6 +59,25 @@ test.each<[string, Scenario['config'], string, RegExp]>([
   ['a lock', { ...CROWD, serviceTime: 1, workload: 'ycsb-f', locks: 'fenced', keys: 1 }, '', /lock contention/],
   ['the balancer', { ...CROWD, serviceTime: 1, maxConnections: 1 }, '', /connection limit of lb1/],
   ['a shard without a leader', { rate: 20 }, '0ms crash s2a\n0ms crash s2b', /s2, which had no leader for 100 %/],
+  [
+    'a paused shard',
+    { rate: 20 },
+    '1s pause s2a\n1s pause s2b\n1s pause s2c',
+    /s2, which had too few running copies for 100 %/,
+  ],
+  [
+    'a primary without replicas',
+    { rate: 20, replication: 'primary-sync' },
+    '1s crash s1b\n1s crash s1c',
+    /s1, which had too few running copies/,
+  ],
+  [
+    'an added shard',
+    { rate: 20 },
+    '500ms request monitor add-shards 1\n1750ms crash s3a\n1750ms crash s3b\n1750ms crash s3c',
+    /s3, which had no leader/,
+  ],
+  ['a crashed client', { rate: 20 }, '1750ms crash c1', /is c1, which was down or paused for 50 %/],
   ['a crashed balancer', { rate: 20 }, '0ms crash lb1', /is lb1, which was down or paused for 100 %/],
   [
     'all routers',
@@ -85,6 +104,7 @@ test.each<[Scenario['config'], string, RegExp]>([
   ],
   [{ ...CROWD, users: 2, serviceTime: 1, linger: 100 }, '', /limited by 2 users waiting 1\d\d ms/],
   [{ rate: 30, clientTimeout: 200, check: false }, '0ms pause r1', /3\d % of the requests failed or timed out/],
+  [{ rate: 40 }, '1s partition s1a,s1b,s1c | r1,r2,r3', /\d\d requests were stuck .* network faults/],
 ])('no node is blamed with %j', (config, plan, text) => {
   expect(bottleneckOf(config, plan)).toEqual({
     node: null,

@@ -2,6 +2,7 @@
 import type { Bottleneck } from '#model/design-review.ts';
 import type { Report } from '#model/load.ts';
 import type { NodeId } from '#model/protocol.ts';
+import { stuckRequests } from '#model/stuck-requests.ts';
 import type { Scenario } from '#model/trace.ts';
 import { BALANCER, shardName, topologyOf } from '#protocols/store/node/topology.ts';
 import { reviewSentence, type ReviewStrings } from '#protocols/store/strings/review.ts';
@@ -33,7 +34,7 @@ export function storeBottleneck(scenario: Scenario, report: Report): Bottleneck 
   if (blocked !== null) return blocked;
   const busiest = findBusiest(scenario, report);
   const { node, busy, queue } = busiest;
-  const outage = busy < SATURATED ? missingLeader(scenario, report) : null;
+  const outage = busy < SATURATED ? (missingLeader(scenario, report) ?? missingCopies(scenario, report)) : null;
   const waiting = outage ?? lockContention(scenario, report);
   if (waiting !== null) return waiting;
   if (busy < SATURATED && queue < LONG_QUEUE)
@@ -92,33 +93,50 @@ function hasMovedKeys({ marks, warmUp }: Report): boolean {
   );
 }
 
-/** The share of the measured time in which the plan had crashed or paused all of these nodes. */
-function stoppedShare({ marks, warmUp, duration }: Report, nodes: readonly NodeId[]): number {
+/** The share of the measured time in which the plan had crashed or paused at least `count` of these nodes. */
+function stoppedShare({ marks, warmUp, duration }: Report, nodes: readonly NodeId[], count = nodes.length): number {
   const stopped = new Set<NodeId>();
   let [total, since] = [0, warmUp];
   for (const mark of marks) {
     if (mark.kind !== 'plan' || mark.skipped || !('node' in mark.choice) || !nodes.includes(mark.choice.node)) continue;
     const [{ type, node }, at] = [mark.choice, Math.max(warmUp, mark.at)];
-    if (stopped.size === nodes.length) total += at - since;
+    if (stopped.size >= count) total += at - since;
     since = at;
     if (type === 'crash' || type === 'pause') stopped.add(node);
     else if (type === 'restart' || type === 'resume') stopped.delete(node);
   }
-  return (total + (stopped.size === nodes.length ? duration - since : 0)) / (duration - warmUp);
+  return (total + (stopped.size >= count ? duration - since : 0)) / (duration - warmUp);
 }
 
-/** No request gets through without the balancer and one router. */
+/** No request gets through without the balancer, one router and one load generator. */
 function stoppedFront(scenario: Scenario, report: Report): Bottleneck | null {
-  for (const nodes of [[BALANCER], topologyOf(scenario.config).routers]) {
-    const share = stoppedShare(report, nodes);
+  for (const nodes of [[BALANCER], topologyOf(scenario.config).routers, scenario.clients]) {
+    const [share, layer] = [stoppedShare(report, nodes), nodes === scenario.clients ? 'clients' : 'routers'] as const;
     if (share >= NOTABLE.outage)
-      return found(nodes.length === 1 ? nodes[0]! : null, true, (strings) => strings.stopped(nodes, share));
+      return found(nodes.length === 1 ? nodes[0]! : null, true, (strings) => strings.stopped(nodes, layer, share));
   }
   return null;
 }
 
+/** The number of shards that own keys. Spares are added in order, and serve no calls before that. */
+function shardsInUse(scenario: Scenario, report: Report): number {
+  const lastBusy = perShard(scenario, report, 'served').findLastIndex((calls) => calls > 0);
+  return Math.max(settingsOf(scenario).shards, lastBusy + 1);
+}
+
+/** A paused leader still thinks that it leads, and so does a primary that waits for its replicas. */
+function missingCopies(scenario: Scenario, report: Report): Bottleneck | null {
+  const { copies, replication } = settingsOf(scenario);
+  const tooMany = replication === 'primary-async' ? copies : Math.ceil(copies / 2);
+  const shards = topologyOf(scenario.config).shards.slice(0, shardsInUse(scenario, report));
+  const shares = shards.map((nodes) => stoppedShare(report, nodes, tooMany));
+  const share = Math.max(...shares);
+  if (share < NOTABLE.outage) return null;
+  return found(null, true, (strings) => strings.tooFewCopies(shardName(shares.indexOf(share)), share));
+}
+
 function missingLeader(scenario: Scenario, report: Report): Bottleneck | null {
-  const led = perShard(scenario, report, 'leader').slice(0, settingsOf(scenario).shards);
+  const led = perShard(scenario, report, 'leader').slice(0, shardsInUse(scenario, report));
   const leaderless = 1 - Math.min(...led);
   const startUp = Math.max(0, START_UP_MS - report.warmUp) / (report.duration - report.warmUp);
   if (leaderless - startUp < NOTABLE.outage) return null;
@@ -140,8 +158,9 @@ function connectionLimit(report: Report): Bottleneck | null {
 function failures(report: Report, { node, busy }: Busiest): Bottleneck | null {
   const isNetwork = report.marks.some((mark) => mark.kind === 'plan' && NETWORK_FAULTS.includes(mark.choice.type));
   if (report.latency === null) return found(null, true, (strings) => strings.nothingServed(isNetwork));
-  const errors = errorShare(report);
-  if (errors < NOTABLE.errors) return null;
+  const [errors, stuck] = [errorShare(report), stuckRequests(report)];
+  if (errors < NOTABLE.errors)
+    return stuck === 0 ? null : found(null, false, (strings) => strings.stuck(stuck, isNetwork));
   const rejected = gaugeOf(report, node, 'rejected');
   return rejected > 0
     ? found(node, true, (strings) => strings.rejected(node, busy, rejected))
