@@ -122,3 +122,10 @@ test('restore-backup: a backup brings back only the older key, and an archived l
   expect(keysAt(replayed, 2_900)).toEqual(keysAt(replayed, 1_500));
   expect(replayed.resultOf('c2.1')).toMatchObject({ value: 'c1.2' });
 });
+
+test('the guides link to full-size experiments that exist', async () => {
+  const links = Object.values((await store.guides!()).en).flatMap(({ end }) => end.next.map(({ opens }) => opens));
+  const named = links.flatMap((link) => /experiment=(.+)/.exec(link)?.[1] ?? []);
+  expect(named).toHaveLength(6);
+  expect(store.measurable!.experiments.map(({ id }) => id)).toEqual(expect.arrayContaining(named));
+});

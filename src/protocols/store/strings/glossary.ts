@@ -31,7 +31,7 @@ const en = glossary({
   'stale read, stale reads':
     'A read that returns an older value than one that was acknowledged or read before it began.',
   'asynchronous replication': 'The primary acknowledges a write before any replica has it.',
-  'lease, leases': 'A lock that expires after a fixed time, so that a holder that fails cannot block others for ever.',
+  'lease, leases': 'A lock that expires after a fixed time, so that a holder that fails cannot block others forever.',
   'fencing, fencing token': 'Each grant of a lock has a higher number, and the shard rejects writes with an old one.',
   'deduplication, chunk, chunks':
     'A file is stored as a list of pieces that are named by their hashes, so equal pieces are stored only once.',
