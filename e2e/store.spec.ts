@@ -89,6 +89,7 @@ test('a check runs, opens, and loses its result when the design changes', async 
   await select(page, 'Replication').selectOption('zab');
   await expect(line.getByRole('img')).toHaveAccessibleName('Not run yet');
   await expect(page.getByRole('table', { name: 'Runs side by side' })).toContainText('Pinned A Replication: Raft');
+  await expect(region(page, 'Summary')).toContainText('Current settings:');
 });
 
 test('a phone shows the page in four tabs', async ({ lab, page }) => {

@@ -43,14 +43,14 @@ export const fileStoreEnglish = {
   promise:
     'Files are split into chunks, stored once, and spread over racks so that they can be read back byte for byte after failures.',
   survives: [
-    'The loss of any three chunk servers with 6+3 erasure coding, or any two with three copies.',
-    'The failure of a whole rack.',
-    'Silent corruption, which checksums and scrubbing find.',
-    'The failure of the metadata leader during an upload.',
+    'The loss of any three chunk servers with 6+3 erasure coding, or any two with three copies',
+    'The failure of a whole rack',
+    'Silent corruption, which checksums and scrubbing find',
+    'The failure of the metadata leader during an upload',
   ],
   fails: [
-    'The loss of more parts of a chunk than it has parity, before they are repaired.',
-    'Two different chunks with the same hash, which can be constructed for MD5.',
+    'The loss of more parts of a chunk than it has parity, before they are repaired',
+    'Two different chunks with the same hash, which can be constructed for MD5',
   ],
   rules: rulesEnglish,
   properties: propertiesEnglish,

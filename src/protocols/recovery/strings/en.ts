@@ -172,7 +172,7 @@ export const english: RecoveryStrings = {
     MistakeUndone: {
       what: 'The mistaken delete is still in effect.',
       guarantee: 'that a mistake is undone',
-      short: 'that it is undone',
+      short: 'that the rows come back',
     },
     RecoverySucceeds: { what: 'A recovery failed.', guarantee: 'a successful recovery', short: 'success' },
     ArchiveNeverOverwritten: { what: 'An archived segment was overwritten.', guarantee: 'unique segment names' },
@@ -187,7 +187,7 @@ export const english: RecoveryStrings = {
     'loss-other-timeline': () => 'when recovery follows another timeline',
     'loss-two-primaries': () => 'while the old primary keeps accepting writes',
     'replica-promoted': () => 'when a replica is promoted',
-    'not-recovered': () => 'until a recovery stops before the delete',
+    'not-recovered': () => 'unless a recovery stops before the delete',
     'late-target': () => 'unless the backup and the recovery target come before the delete',
     'unreachable-target': () => 'without a usable backup and a complete log up to the target',
     'removed-file': () => 'after a file is removed from the archive',

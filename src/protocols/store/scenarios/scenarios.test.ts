@@ -57,7 +57,7 @@ test('leader-crash: only the requests for s1 wait, none fails, and the monitor n
   expect(systemAt(2_219).shards.map(({ mood }) => mood)).toEqual(['bad', 'plain', 'plain']);
   expect(systemAt(2_300).shards[0]!.mood).toBe('plain');
   expect(systemAt(2_500).monitor).toMatchObject({ mood: 'warn', lines: ['thinks s1c is up', 'but it is down'] });
-  expect(systemAt(2_700).monitor).toMatchObject({ mood: 'plain', lines: ['sees s1c down'] });
+  expect(systemAt(2_700).monitor).toMatchObject({ mood: 'plain', lines: ['s1c is down'] });
 });
 
 test('hot-key: keys move to the new shards, and then only the shard of k1 falls behind', { tags: 'slow' }, () => {

@@ -15,7 +15,7 @@ import { Checks, Servers } from './details.tsx';
 import styles from './results.module.css';
 import { RunCharts } from './RunCharts.tsx';
 import { Summary } from './Summary.tsx';
-import { Variants } from './Variants.tsx';
+import { runTitle, Variants } from './Variants.tsx';
 
 interface Props {
   readonly test: LoadTest;
@@ -48,7 +48,11 @@ export function Results({ test, runs, isOutdated }: Props) {
         )}
         {watch !== undefined && <p className={styles.watch}>{watch}</p>}
         {test.isFromFile && <NotModelled />}
-        <Summary plugin={plugin} measurement={measurement}>
+        <Summary
+          plugin={plugin}
+          measurement={measurement}
+          title={runs.length > 1 ? runTitle(test, run.variant, language) : null}
+        >
           {runs.length > 1 && <Variants test={test} runs={runs} selected={run} />}
         </Summary>
         <RunCharts test={test} runs={runs} label={strings.charts.open} open={open} />

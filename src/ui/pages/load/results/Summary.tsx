@@ -17,13 +17,20 @@ interface Props {
   readonly measurement: Measurement;
 }
 
-/** `children` replace the figures, if several runs are shown side by side. */
-export function Summary({ plugin, measurement, children }: Props & { readonly children: ReactNode }) {
+interface SummaryProps extends Props {
+  /** The run's name if several runs are shown side by side, so that its verdict is not taken for theirs. */
+  readonly title: string | null;
+  /** Replaces the figures if several runs are shown. */
+  readonly children: ReactNode;
+}
+
+export function Summary({ plugin, measurement, title, children }: SummaryProps) {
   const strings = useStrings(loadPageStrings).summary;
   return (
     <section className={styles.card} aria-label={strings.label}>
       {children || <Tiles plugin={plugin} measurement={measurement} />}
       <div className={styles.verdict}>
+        {title !== null && <span>{strings.verdictOf(title)}</span>}
         <Verdict plugin={plugin} measurement={measurement} />
         <small>{strings.basis}</small>
       </div>

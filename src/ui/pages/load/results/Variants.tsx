@@ -1,6 +1,6 @@
 /** A table with one row per run. Selecting a row shows that run's details. */
 import { area, max, scaleLinear } from 'd3';
-import { X } from 'lucide-react';
+import { Trash2 } from 'lucide-react';
 import { useStore } from 'zustand';
 import { columnWidth, type Column } from '#app/load/columns.ts';
 import { designOf, variantNameOf } from '#app/load/designs.ts';
@@ -165,7 +165,7 @@ function Row({ test, run: { variant, key, spec }, index, isSelected, highest }: 
         </span>
         {variant !== null && (
           <IconButton label={strings.remove(title)} onClick={() => remove(variant)}>
-            <X size={14} aria-hidden />
+            <Trash2 size={14} aria-hidden />
           </IconButton>
         )}
       </td>

@@ -59,7 +59,8 @@ export const en = {
     throughput: 'Successful',
     errors: 'Errors',
     mean: 'Mean',
-    offered: (rate: string) => `of ${rate} offered`,
+    offered: (rate: string) => `${rate} offered`,
+    verdictOf: (run: string) => `${run}:`,
     errorCount: (count: number) => groupedQuantity(count, 'request'),
     measuring: (at: number, duration: number) => `Measuring: ${at} of ${duration} s`,
     stopped: (at: number) => `Stopped at ${at} s.`,
@@ -85,7 +86,7 @@ export const en = {
     off: 'off',
     remove: (name: string) => `Remove ${name}`,
     view: 'Charts',
-    all: (runs: number) => `All ${quantity(runs, 'run')}`,
+    all: (runs: number) => (runs === 2 ? 'Both runs' : `All ${quantity(runs, 'run')}`),
   },
   charts: {
     label: 'Charts',

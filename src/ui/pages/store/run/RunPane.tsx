@@ -37,6 +37,7 @@ export function RunPane({ test, runs, isOutdated }: Props) {
   const selected = position.at === null ? undefined : time;
   const titles = isUnchangedExperiment(test) ? plugin.measurable!.titles[language] : {};
   const watch = (titles[run.variant ?? ''] ?? titles[test.experiment ?? ''])?.watch;
+  const title = runs.length > 1 ? runTitle(test, run.variant, language) : null;
   return (
     <section className={styles.run} aria-label={strings.tabs.results} aria-busy={[...all.values()].some(isRunning)}>
       {isOutdated && <p className={styles.outdated}>{strings.outdated}</p>}
@@ -45,15 +46,10 @@ export function RunPane({ test, runs, isOutdated }: Props) {
           {strings.failed(measurement.error)}
         </p>
       )}
-      <Live
-        plugin={plugin}
-        measurement={measurement}
-        time={time}
-        title={runs.length > 1 ? runTitle(test, run.variant, language) : null}
-      />
+      <Live plugin={plugin} measurement={measurement} time={time} title={title} />
       <Moment plugin={plugin} measurement={measurement} time={selected} watch={watch} />
       <div className={`${results.figures} ${styles.figures}`}>
-        <Summary plugin={plugin} measurement={measurement}>
+        <Summary plugin={plugin} measurement={measurement} title={title}>
           {runs.length > 1 && <Variants test={test} runs={runs} selected={run} />}
         </Summary>
         <WrongAnswerList key={run.key} plugin={plugin} measurement={measurement} />

@@ -18,7 +18,7 @@ export const en = {
     client: 'Client',
     command: 'Command',
     server: 'Send first to',
-    anyServer: 'the server that the client would choose',
+    anyServer: 'the client’s choice',
     /** Describes one side of a partition. */
     side: (servers: number, of: number) =>
       2 * servers > of ? `Majority: ${servers} of ${of}` : `Minority: ${servers} of ${of}`,

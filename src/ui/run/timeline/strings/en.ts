@@ -60,7 +60,7 @@ export const en = {
     followSlowest: 'Follow the slowest request',
     showEverything: 'Show all traffic',
   },
-  filterHint: 'Find: vote, n3 …',
+  filterHint: 'Find events…',
   clear: 'Clear the search',
   hideHeartbeats: 'Hide heartbeats',
   legend: 'Legend',
