@@ -23,11 +23,19 @@ const buildId: Plugin = {
   transform: (code) => (code.includes('__BUILD_ID__') ? code.replaceAll('__BUILD_ID__', "'test'") : null),
 };
 
+/** Vite expands a glob or a computed import into the files that exist, so a cached copy would miss new ones. */
+const uncachedGlobs: Plugin = {
+  name: 'uncached-globs',
+  configureVitest({ experimental_defineCacheKeyGenerator: defineCacheKey }) {
+    defineCacheKey(({ sourceCode }) => (/import\.meta\.glob|import\(`/.test(sourceCode) ? false : undefined));
+  },
+};
+
 export default defineConfig({
   test: {
     projects: [
       {
-        plugins: [buildId, manual()],
+        plugins: [buildId, uncachedGlobs, manual()],
         cacheDir: 'node_modules/.cache/vitest-unit',
         test: {
           name: 'unit',

@@ -42,10 +42,7 @@ export const REGISTRY = [
 
 export type ReleasedName = Exclude<(typeof REGISTRY)[number], { readonly draft: true }>['name'];
 
-/**
- * Imports the `index.ts` of a protocol's folder. Vite expands the path into a table of the folders that exist. The import
- * is in this file so that registering a protocol also invalidates any cached copy of that table.
- */
+/** Imports the `index.ts` of a protocol's folder. Vite expands the path into a table of the folders that exist. */
 export function importPlugin(name: string): Promise<{ readonly default: unknown }> {
   return import(`./${name}/index.ts`);
 }
