@@ -16,12 +16,19 @@ const SHORT: readonly (readonly [as: RegExp, instead: string])[] = [
   [/(?<=^store .*)--seeds \d+/, '--seeds 1'],
 ];
 const ENDLESS = ['', 'serve', 'node', 'attach', 'test'];
+/** It streams real files and folders, which its own tests provide. */
+const READS_THE_DISK = 'dedup';
 
-const files = new Map([
+const files = new Map<string, string>([
   ['history.edn', '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n'],
   ['faults.txt', '2s crash leader\n'],
   ['crash.txt', '300ms crash s1a\n'],
   ['destroy.txt', '400ms request c1 upload v1 sample 1\n1s request s1 destroy\n'],
+  ['nginx.conf', 'upstream web {\n  server 10.0.0.1;\n  server 10.0.0.2;\n}\n'],
+  ['haproxy.cfg', 'backend web\n  balance roundrobin\n  server a 10.0.0.1:80\n  server b 10.0.0.2:80\n'],
+  ...written.flatMap(({ text }) =>
+    [...text.matchAll(/^cat > (\S+) <<'END'\n([^]*?)^END$/gm)].map(([, name, body]) => [name!, body!] as const),
+  ),
   ['links.txt', 'student 1,#challenge=two-leaders\n'],
   ['keys.txt', 'apple\nbanana\n'],
   ['servers.log', 'n1-1  | starts\nn2-1  | starts\n'],
@@ -31,7 +38,7 @@ const examples = written.flatMap(({ path, text }) =>
   [...text.matchAll(/```sh\n([^]*?)```/g)].flatMap(([, block]) =>
     [...block!.replaceAll('\\\n', ' ').matchAll(/^(?:npx consensus-lab|npm run --silent lab --)\b *([^#\n]*)/gm)]
       .map(([, line]) => line!.trim())
-      .filter((line) => !line.includes('$') && !ENDLESS.includes(line.split(' ')[0]!))
+      .filter((line) => !line.includes('$') && ![...ENDLESS, READS_THE_DISK].includes(line.split(' ')[0]!))
       .map((line) => ({ path, line })),
   ),
 );
@@ -40,6 +47,7 @@ test('the docs contain examples to run', () => expect(examples.length).toBeGreat
 
 test.each([{ path: 'a file that others read', line: 'run raft --until 1s --save run.lab.json' }, ...examples])(
   '$path: $line',
+  { tags: 'slow' },
   async ({ line }) => {
     const [command = '', target] = SHORT.reduce((text, [as, instead]) => text.replace(as, instead), line).split(' > ');
     const words = command

@@ -27,3 +27,6 @@ export const manualPageName = (path: string): string => path.replace(/(^|\/)READ
 export function addressInManual(name: string, anchor = ''): string {
   return `#/docs${name === '' ? '' : `/${name}`}${anchor === '' ? '' : `?section=${encodeURIComponent(anchor)}`}`;
 }
+
+/** The glossary is generated from the plugins, and has no file in `docs/`. */
+export const GLOSSARY_PATH = 'terms';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { written } from '#docs/written.ts';
-import { manualPageName } from '#model/manual.ts';
+import { GLOSSARY_PATH, manualPageName } from '#model/manual.ts';
 import { parseContents, renderPage, resolveLink, splitIntoSections } from './render.ts';
 
 const render = (markdown: string, path = 'guide.md') => renderPage(path, markdown, (picture) => `asset:${picture}`);
@@ -15,6 +15,7 @@ const files = new Map(
 /** Lists the links between pages whose page or section does not exist. */
 function brokenLinks(sources: ReadonlyMap<string, string>): readonly string[] {
   const pages = new Map([...sources].map(([path, text]) => [manualPageName(path), render(text, path).html]));
+  pages.set(GLOSSARY_PATH, '');
   return [...pages].flatMap(([from, html]) =>
     [...html.matchAll(/href="#\/docs\/?([^"?]*)(?:\?section=([^"]*))?"/g)]
       .filter(

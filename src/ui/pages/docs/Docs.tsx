@@ -1,6 +1,6 @@
 /** The manual: its index, one of its pages, or the glossary. */
 import { BookA, Keyboard, Library } from 'lucide-react';
-import { addressInManual } from '#model/manual.ts';
+import { GLOSSARY_PATH, addressInManual } from '#model/manual.ts';
 import { Card } from '#ui/shared/page/Card.tsx';
 import content from '#ui/shared/page/content.module.css';
 import { Section } from '#ui/shared/page/Section.tsx';
@@ -9,7 +9,7 @@ import { useLab, useStrings } from '#ui/shared/use-lab.ts';
 import { Article } from './Article.tsx';
 import styles from './docs.module.css';
 import { Glossary } from './Glossary.tsx';
-import { addressOfTerm, contents, GLOSSARY_PATH, loadPage } from './manual.ts';
+import { addressOfTerm, contents, loadPage } from './manual.ts';
 import { docsStrings } from './strings/strings.ts';
 
 export function Docs({ title, path, query }: PageProps) {

@@ -1,11 +1,11 @@
 /** The frame of a page of the manual: the contents on the left, and the text beside them. */
 import { useEffect, useId, useLayoutEffect, useRef, type ReactNode } from 'react';
-import { addressInManual } from '#model/manual.ts';
+import { GLOSSARY_PATH, addressInManual } from '#model/manual.ts';
 import { useMedia } from '#ui/shared/hooks/use-media.ts';
 import { usePageFrame } from '#ui/shared/page/ViewFrame.tsx';
 import { useStrings } from '#ui/shared/use-lab.ts';
 import styles from './docs.module.css';
-import { contents, GLOSSARY_PATH } from './manual.ts';
+import { contents } from './manual.ts';
 import { docsStrings } from './strings/strings.ts';
 
 interface Props {

@@ -1,5 +1,6 @@
 /** The terms of one subject, followed by those that apply to all and those of storage in general. */
 import { use } from 'react';
+import { GLOSSARY_PATH } from '#model/manual.ts';
 import type { GlossaryEntry } from '#model/protocol-strings.ts';
 import type { ProtocolPlugin, PluginSource } from '#model/plugin.ts';
 import { glossaryOf } from '#ui/shared/glossary/glossary.ts';
@@ -11,7 +12,7 @@ import controls from '#ui/shared/theme/controls.module.css';
 import { useLabState, useStrings } from '#ui/shared/use-lab.ts';
 import styles from './docs.module.css';
 import { DocsFrame } from './DocsFrame.tsx';
-import { addressOfTerm, GLOSSARY_PATH } from './manual.ts';
+import { addressOfTerm } from './manual.ts';
 import { docsStrings } from './strings/strings.ts';
 
 const requested = new Map<PluginSource, Promise<ProtocolPlugin>>();

@@ -1,5 +1,5 @@
 /** The manual, as `src/docs/site/plugin.ts` renders it. Each page is a chunk of its own. */
-import { manualPageName, type ManualGroup, type ManualPage } from '#model/manual.ts';
+import { GLOSSARY_PATH, manualPageName, type ManualGroup, type ManualPage } from '#model/manual.ts';
 import { awaited } from '#ui/shared/loading/lazy.tsx';
 
 export const contents: readonly ManualGroup[] = Object.values(
@@ -20,9 +20,6 @@ export function loadPage(name: string): Promise<ManualPage> | null {
   if (!requested.has(name)) requested.set(name, awaited(load()));
   return requested.get(name)!;
 }
-
-/** The glossary is generated from the plugins, and has no file in `docs/`. */
-export const GLOSSARY_PATH = 'terms';
 
 export function addressOfTerm(subject: string | null, term?: string): string {
   const query = new URLSearchParams({

@@ -22,6 +22,22 @@ import { shareFrames } from './turns.ts';
 /** The maximum number of messages that fit in a small picture. */
 const SEEN = 40;
 
+function layoutOf(plugin: ProtocolPlugin, preset: ScenarioPreset, view: ProtocolPlugin['views']['en']) {
+  const { servers, clients } = preset.scenario;
+  const { links, last } = surveyScenario(plugin, preset);
+  const store = servers.findLast((id) => lookOfNode(view, last.nodes[id]!, id).store === true);
+  const independent = !servers.some((a) => servers.some((b) => links.has(linkId(a, b))));
+  const system = view.system?.(preset.scenario, last, last);
+  const columns = system ? columnsOf(system) : view.cluster?.(plugin.observer.initial(preset.scenario)).columns;
+  // A monitor pings every node, and those lines would hide the path of a request.
+  const wires = new Set(links);
+  for (const id of system ? servers : []) {
+    wires.delete(linkId(id, system!.monitor.id));
+    wires.delete(linkId(system!.monitor.id, id));
+  }
+  return { places: placesFor(servers, clients, { store, independent, columns }), links: wires };
+}
+
 export const Picture = memo(function Picture({
   plugin,
   preset,
@@ -34,22 +50,9 @@ export const Picture = memo(function Picture({
   readonly label: string;
 }) {
   const view = useLabState(({ language }) => plugin.views[language]);
-  const { servers, clients } = preset.scenario;
+  const { servers } = preset.scenario;
   const [thumbnail] = useState(() => new Thumbnail(plugin, preset));
-  const [{ places, links }] = useState(() => {
-    const { links, last } = surveyScenario(plugin, preset);
-    const store = servers.findLast((id) => lookOfNode(view, last.nodes[id]!, id).store === true);
-    const independent = !servers.some((a) => servers.some((b) => links.has(linkId(a, b))));
-    const system = view.system?.(preset.scenario, last, last);
-    const columns = system ? columnsOf(system) : view.cluster?.(plugin.observer.initial(preset.scenario)).columns;
-    // A monitor pings every node, and those lines would hide the path of a request.
-    const wires = new Set(links);
-    for (const id of system ? servers : []) {
-      wires.delete(linkId(id, system!.monitor.id));
-      wires.delete(linkId(system!.monitor.id, id));
-    }
-    return { places: placesFor(servers, clients, { store, independent, columns }), links: wires };
-  });
+  const [{ places, links }] = useState(() => layoutOf(plugin, preset, view));
   const guided = useGuidedView(plugin);
   const frame = useRef<SVGSVGElement>(null);
   const [marks] = useState(() => new Map<string, SVGGElement>());
