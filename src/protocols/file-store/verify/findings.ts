@@ -129,7 +129,7 @@ function inspectChunk(evidence: Evidence, file: string, chunk: ChunkHealth, runn
 }
 
 /** The chunks are useless without the metadata that lists them. */
-function inspectMetadata(
+export function inspectMetadata(
   { metadataNodes }: Layout,
   { name, committedAt }: FileHealth,
   { nodes }: FileWorld,

@@ -4,8 +4,11 @@ import type { Language } from '#model/language.ts';
 import type { Measurements } from '#model/plugin.ts';
 import { byteCount } from '#protocols/file-store/node/content.ts';
 import { fileStoreStrings } from '#protocols/file-store/strings/strings.ts';
+import { inspectMetadata } from './findings.ts';
 import { copiesOn, inspectFiles, toleratedFailures, type FileWorld } from './health.ts';
 import type { Observed } from './observer.ts';
+
+const UNREADABLE = { servers: -1, racks: -1 };
 
 export function measure({ metadata, layout, activity }: Observed, world: FileWorld, language: Language): Measurements {
   const strings = fileStoreStrings[language].measurements;
@@ -13,7 +16,7 @@ export function measure({ metadata, layout, activity }: Observed, world: FileWor
     name: file.name,
     bytes: file.size,
     chunks: file.chunks.length,
-    survives: { ...toleratedFailures(file, layout) },
+    survives: inspectMetadata(layout, file, world).unavailable ? UNREADABLE : { ...toleratedFailures(file, layout) },
   }));
   const fileBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
   const diskBytes = byteCount(layout.chunkServers.flatMap((server) => copiesOn(world.nodes[server])));

@@ -5,6 +5,7 @@ import { byteCount, encodeFile, shortHash } from '#protocols/file-store/node/con
 import { countParts } from '#protocols/file-store/node/placement.ts';
 import type { FileStoreViewStrings } from '#protocols/file-store/strings/view.ts';
 import type { UploadRecord } from '#protocols/file-store/verify/activity.ts';
+import { inspectMetadata } from '#protocols/file-store/verify/findings.ts';
 import { copiesOn, inspectFiles, isUsable, toleratedFailures } from '#protocols/file-store/verify/health.ts';
 import type { ChunkHealth, FileHealth, FileWorld } from '#protocols/file-store/verify/health.ts';
 import type { Observed } from '#protocols/file-store/verify/observer.ts';
@@ -71,13 +72,16 @@ function shownChunk({ hash, size }: Pick<ChunkHealth, 'hash' | 'size'>, state: S
 const isReadable = ({ copies }: ChunkHealth, { layout }: Observed): boolean =>
   countParts(copies.filter(isUsable)) >= layout.code.data;
 
-const isLost = ({ chunks }: FileHealth, { layout }: Observed): boolean =>
-  chunks.some(({ copies }) => countParts(copies.filter(({ state }) => state === 'good')) < layout.code.data);
+const isLost = (file: FileHealth, { layout }: Observed, world: FileWorld): boolean =>
+  inspectMetadata(layout, file, world).lost !== undefined ||
+  file.chunks.some(({ copies }) => countParts(copies.filter(({ state }) => state === 'good')) < layout.code.data);
 
-function statusOf(file: FileHealth, { observed, strings: { statuses } }: Scene): FileRow['status'] {
+function statusOf(file: FileHealth, { world, observed, strings: { statuses } }: Scene): FileRow['status'] {
   const { layout } = observed;
+  const { unavailable } = inspectMetadata(layout, file, world);
   const { servers, racks } = toleratedFailures(file, layout);
-  if (servers < 0) return { mood: 'bad', text: isLost(file, observed) ? statuses.lost : statuses.unreadable };
+  if (servers < 0 || unavailable !== undefined)
+    return { mood: 'bad', text: isLost(file, observed, world) ? statuses.lost : statuses.unreadable };
   if (servers === 0) return { mood: 'warn', text: statuses.lastChance };
   const mood: Severity = servers < layout.code.parity ? 'warn' : 'good';
   if (mood === 'good' && racks === 0 && layout.racks > 1)
@@ -152,13 +156,13 @@ function rackOf(index: number, { world, observed, strings, files, hashes }: Scen
   return { title: strings.rack(index + 1), servers, actions: rackActions(world, rackServers[index]!, strings.actions) };
 }
 
-function findDamage({ observed, files, strings: { summary } }: Scene): Statement | null {
+function findDamage({ world, observed, files, strings: { summary } }: Scene): Statement | null {
   const namesOf = (isAffected: (file: FileHealth) => boolean) => files.filter(isAffected).map(({ name }) => name);
   const wrong = observed.activity.reads.find(
     ({ file, outcome }) => outcome === 'wrong' && files.some(({ name }) => name === file),
   );
   if (wrong !== undefined) return statement('bad', summary.wrongRead(wrong.file));
-  const lost = namesOf((file) => isLost(file, observed));
+  const lost = namesOf((file) => isLost(file, observed, world));
   if (lost.length > 0) return statement('bad', summary.lost(lost));
   const unreadable = namesOf(({ chunks }) => !chunks.every((chunk) => isReadable(chunk, observed)));
   if (unreadable.length > 0) return statement('bad', summary.unreadable(unreadable));

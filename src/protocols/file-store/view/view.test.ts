@@ -72,6 +72,16 @@ test('a file whose copies share a rack is flagged, and is unreadable or lost whe
   expect(statuses).toEqual(['survives 2 servers, not a rack', 'unreadable', 'lost']);
 });
 
+test.each([
+  ['300ms crash m1', 'survives 2 more failures', 2],
+  ['300ms crash m1\n300ms crash m2', 'unreadable', -1],
+  [['m1', 'm2', 'm3'].map((node) => `300ms crash ${node}\n310ms restart ${node} empty`).join('\n'), 'lost', -1],
+])('a file needs its metadata: after %j, its status is “%s”', (plan, status, servers) => {
+  expect(pictureAt(350, plan)).toMatchObject({ status, summary: { mood: servers < 0 ? 'bad' : 'good' } });
+  const { observed, world } = runFiles(350, `${UPLOAD}\n${plan}`, { config: { redundancy: 'copies' } });
+  expect(plugin.measurements!(observed, world, 'en')).toMatchObject({ values: { files: [{ survives: { servers } }] } });
+});
+
 test('every upload in the menu is stored', () => {
   const { uploads } = pictureAt(250);
   const { files } = pictureAt(1_000, uploads.map(({ label }) => click(uploads, label)).join('\n'));
