@@ -52,6 +52,12 @@ const CASES: readonly (readonly [id: string, passing: Changes, failing: Changes,
   ['fresh-reads', FAST, { ...FAST, cache: true }, /stale read/],
   ['retried-writes', FAST, { ...FAST, off: 'apply-once' }, /invalid response/],
   ['concurrent-updates', { ...UPDATES, locks: 'fenced' }, { ...UPDATES, locks: 'unfenced' }, /lost update/],
+  [
+    'concurrent-updates',
+    { ...UPDATES, locks: 'fenced', lease: 6_000, clientTimeout: 300 },
+    { ...UPDATES, locks: 'unfenced', lease: 6_000, clientTimeout: 300 },
+    /lost update/,
+  ],
   ['concurrent-updates', { ...UPDATES, locks: 'fenced' }, UPDATES, /lost update/],
   [
     'deduplication',

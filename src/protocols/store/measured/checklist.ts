@@ -25,6 +25,7 @@ const DURABILITY = ['AcknowledgedWritesSurvive'];
 /** When the faults of the correctness tests begin, and how long those tests go on after the last one. */
 const [BEGIN_MS, AFTERWARDS_MS] = [1_500, 2_000];
 const LONGEST_QUIET_MS = 20_000;
+const LONGEST_LEASE_MS = 500;
 /** More than any log leaves unsynced. */
 const ALL_UNSYNCED = 1_000;
 
@@ -92,11 +93,15 @@ const TESTS: { readonly [id in keyof ReviewStrings['tests']]: Test } = {
     criterion: criteria.noUpdateLost,
     runs(context) {
       if (context.settings.workload !== 'ycsb-f') return 'noUpdates';
-      const delay = context.settings.lease + 200;
-      return contended(context, 3 * delay, ({ copies }) => [
+      // The requests must outlast the lease. Otherwise they time out before they write, and any design would pass.
+      const lease = Math.min(context.settings.lease, LONGEST_LEASE_MS);
+      const delay = lease + 200;
+      const patient = { lease, clientTimeout: 10 * delay, clientDeadline: 0 };
+      const plan = ({ copies }: Target): readonly Line[] => [
         [0, `slow ${links(['r1'], copies)} ${delay}ms`],
         [3 * delay, `slow ${links(['r1'], copies)} off`],
-      ]);
+      ];
+      return contended(context, 3 * delay, plan, patient);
     },
   },
   deduplication: {

@@ -141,12 +141,12 @@ describe('restores and deletions', () => {
       { shards: 1, backup: 'continuous' },
       script('post /x', 'backup', 'post /y', ...lines),
     );
-    const { observer, lostWrites } = plugin;
+    const { observer } = plugin;
     const moments = playStore(scenario, 1_200);
     const observed = moments
       .slice(1)
       .reduce((last, moment, at) => observer.observe(last, moment, moments[at]!.world), observer.initial(scenario));
-    expect(lostWrites!(observed).map(({ op }) => op)).toEqual(lost);
+    expect(plugin.lostWrites!(observed).map(({ op }) => op)).toEqual(lost);
   });
 
   test('a restore that undoes nothing loses nothing, and excuses no later stale read', () => {
