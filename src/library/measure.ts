@@ -36,7 +36,8 @@ export interface MeasuredRun {
 }
 
 /** What the options modify. */
-export type Start = Omit<Experiment, 'id'>;
+/** Unless it `endsExactly`, a run goes on past `until` if its plan does. */
+export type Start = Omit<Experiment, 'id'> & { readonly endsExactly?: boolean };
 
 function measurableOf({ measurable, protocol }: ProtocolPlugin): Measurable {
   if (measurable === undefined) throw new BadInput(texts.refused.notMeasurable(protocol.name));

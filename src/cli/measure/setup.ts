@@ -67,10 +67,11 @@ export async function startOf(
     throw new BadInput(cli.wrong.otherProtocol(query === null ? typed : cli.wrong.theLink, scenario.protocol, name));
   warnOfOldFormat(context, opened);
   if (script.length > 0) context.warn(strings.scriptIgnored(script.length));
-  const warmUp = query?.get('warmUp') ?? null;
+  const [duration, warmUp] = [query?.get('for') ?? null, query?.get('warmUp') ?? null];
   return {
     scenario,
-    until: Number(query?.get('for') ?? DEFAULT_DURATION_MS),
+    until: Number(duration ?? DEFAULT_DURATION_MS),
+    endsExactly: duration !== null,
     ...(warmUp !== null && { warmUp: Number(warmUp) }),
   };
 }
@@ -96,7 +97,8 @@ export function setupOf(
   const loadWith = (plan: Scenario['plan']) => canonical(plugin.measurable!.load({ ...scenario, plan }));
   const isLoadGiven = Object.values(load).some((value) => value !== undefined);
   if (isLoadGiven && loadWith(scenario.plan) !== loadWith([])) context.warn(strings.planChangesLoad);
-  return completeSetup(plugin, scenario, start, { rate, duration: timeOf('for'), warmUp: timeOf('warm-up') });
+  const duration = timeOf('for') ?? (start?.endsExactly === true && flags.plan === undefined ? start.until : undefined);
+  return completeSetup(plugin, scenario, start, { rate, duration, warmUp: timeOf('warm-up') });
 }
 
 function parseRate(flag: string, text: string): number {

@@ -144,6 +144,12 @@ test.each([
   expect((await json(`${line} --for 100ms`)).load).toMatchObject(load);
 });
 
+test('a link gives the same run, even if that ends before its plan', async () => {
+  const first = await json('--users 4 --think 30ms --for 400ms --plan crash.txt');
+  expect(first.warnings.join()).toContain('ended before the plan line');
+  expect(await json(first.link)).toEqual(first);
+});
+
 test('a saved scenario file gives the same run, and options override it', async () => {
   const files = { ...FILES };
   const { out } = await run(`${SMALL} --set Replication=ZAB --plan crash.txt --save mine --json`, files);
