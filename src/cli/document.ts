@@ -1,7 +1,7 @@
 /** Reports a run, either as a JSON document or as a few lines of text. */
 import { violationText } from '#app/explore/property-strings.ts';
 import type { RunRecord } from '#library/record.ts';
-import type { ProtocolPlugin } from '#model/plugin.ts';
+import { pluginFor, type ProtocolPlugin } from '#model/plugin.ts';
 import type { Plain } from '#model/protocol.ts';
 import type { Scenario } from '#model/trace.ts';
 import { EXIT, writeJson, type Context } from './command.ts';
@@ -52,7 +52,7 @@ export function printReport(
 
 function summary(plugin: ProtocolPlugin, scenario: Scenario, document: RunDocument, record: RunRecord): string {
   const { events, now, leaders, committed, nodes, messages, forcedWrites, operations, link } = document;
-  const { name, epoch } = plugin.strings[LANGUAGE];
+  const { name, epoch } = pluginFor(plugin, scenario).strings[LANGUAGE];
   const cluster = plugin.strings[LANGUAGE].cluster?.(scenario);
   const checksResponses = plugin.protocol.attached !== undefined || plugin.measurable?.wrongAnswers !== undefined;
   const isCheckedByProperties = checksResponses && document.undecided === 'no-specification';

@@ -13,7 +13,7 @@ export function runTitles(branches: Pair<Branch>, language: Language): Pair<stri
     const { name, rules } = branch.plugin.strings[language];
     const { off } = branch.scenario;
     const rule = (id: string) => strings.rule(rules[id]?.title ?? id, !off.includes(id));
-    if (branch.plugin !== other.plugin) return strings.whole(name, off.map(rule));
+    if (branch.plugin.protocol !== other.plugin.protocol) return strings.whole(name, off.map(rule));
     const switched = branch.plugin.rules.filter(({ id }) => off.includes(id) !== other.scenario.off.includes(id));
     const parts = [...switched.map(({ id }) => rule(id)), ...ownSettings(branch, other, language)];
     return strings.whole(name, parts.length > 0 ? parts : ownChoice(branch, other, language));

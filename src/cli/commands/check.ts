@@ -202,7 +202,8 @@ async function runCase(context: Context, file: string, question: Question): Prom
   }
   if (initial !== undefined) throw new BadInput(strings.knownBeginning);
   const { spec } = plugin;
-  if (spec === null) throw new BadInput(strings.noPromise(scenario.protocol));
+  if (spec === null)
+    throw new BadInput((plugin.measurable?.wrongAnswers ? strings.needsModel : strings.noPromise)(scenario.protocol));
   if (plugin.guarantee(scenario) === 'convergent') throw new BadInput(strings.promisesLess(scenario.protocol));
   if (spec.given === undefined && Object.keys(scenario.disks).length > 0) throw new BadInput(strings.unknownBeginning);
   const events = operationsAsked(plugin, scenario, run.events);

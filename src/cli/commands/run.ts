@@ -169,6 +169,8 @@ export function scenarioOf(context: Context, flags: Flags, { plugin, parts: base
   if (loadError?.kind === 'bad-plan' && flags.plan !== undefined)
     throw new BadInput(`${flags.plan}:${loadError.line}: ${loadError.detail[LANGUAGE]}`);
   if (loadError !== undefined) throw badInputOf(loadError);
+  if (flags.servers !== undefined && plugin.protocol.nodes?.(scenario.config).servers !== undefined)
+    context.warn(cli.wrong.serversIgnored(scenario.protocol));
   return scenario;
 }
 

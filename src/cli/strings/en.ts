@@ -152,6 +152,8 @@ export const en = {
     theLink: 'the link',
     noRun: 'this is a scenario, not a run; use consensus-lab run --scenario',
     untilAndEvents: 'use either --until or --events, not both',
+    serversIgnored: (protocol: string) =>
+      `--servers is ignored, because the settings determine the servers (see: settings ${protocol})`,
     saveAndJson: 'use either --save - or --json, because both write to stdout',
     notWhole: (flag: string, text: string, least: number, most: number) =>
       `${flag}: '${text}' is not a whole number${least === -Infinity ? '' : most === Infinity ? ` of at least ${least}` : ` from ${least} to ${most}`}`,
@@ -241,6 +243,8 @@ export const en = {
       `${name} is event ${event}${line === null ? '' : ` (line ${line})`}: ${text}`,
     ruledOut: (not: readonly string[]) => `not ${not.join(', not ')}, nor any stronger model`,
     noPromise: (protocol: string) => `${protocol} gives clients no guarantee that can be checked`,
+    needsModel: (protocol: string) =>
+      `use consensus-lab replay to check the properties of ${protocol}, or --model key-value to check its history`,
     promisesLess: (protocol: string) =>
       `the guarantee of ${protocol} is too weak to check from a history; use consensus-lab replay to check it, or --model to check the history anyway`,
     knownBeginning: '--initial requires --model here, because the initial state of a saved run comes from its scenario',

@@ -18,6 +18,7 @@ import { cli, LANGUAGE } from '#cli/strings/strings.ts';
 import { badInputOf } from '#library/input.ts';
 import { endAfterPlan, partsOf } from '#library/run.ts';
 import type { Millis } from '#model/protocol.ts';
+import { LIMITS } from '#model/world.ts';
 
 export const COMPARE_FLAGS = {
   plan: { ...RUN_FLAGS.plan, about: 'the requests and faults for both runs; `leader` means each run’s own leader' },
@@ -71,6 +72,9 @@ async function newRuns(context: Context, flags: Flags, first?: string, second?: 
     throw new BadInput(cli.compare.noSecond);
   const a = { plugin: base.plugin, scenario: scenarioOf(context, flags, base) };
   const translated = forProtocol(a, second === undefined ? a.plugin : await pluginOf(context, second));
+  const { name, limits = LIMITS, nodes } = translated.plugin.protocol;
+  if (nodes === undefined && a.scenario.servers.length > limits.servers)
+    throw new BadInput(cli.compare.tooManyServers(a.scenario.servers.length, name, limits.servers));
   const b = changed(context, flags, translated);
   const why = startProblem(b);
   if (why !== null) throw new BadInput(problems.cannotStart(why.en));
