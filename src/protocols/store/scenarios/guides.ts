@@ -127,7 +127,8 @@ export const storeGuides = defineGuides(storeGuideStrings, {
     stops: {
       acknowledged: 'reply c1.1 ok',
       crashed: 'down s1a',
-      promoted: quickly('note promoted s1b'),
+      // The pings notice the crash just after the failover. Stopping earlier would show a monitor that thinks s1a is up.
+      promoted: quickly('note suspects-node node=s1a'),
       missing: quickly('reply c2.1 ok null', 4),
     },
     tasks: {

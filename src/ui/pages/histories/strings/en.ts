@@ -185,7 +185,9 @@ export const en = {
   /** The notes under the verdict. Their arguments are phrases without a full stop. */
   basis: {
     summary: (model: string, unchecked: number, operations: number) =>
-      `Checked as ${model}; ${formatNumber(unchecked)} of ${groupedQuantity(operations, 'operation')} not checked`,
+      unchecked === 0
+        ? `Checked ${groupedQuantity(operations, 'operation')} as ${model}`
+        : `Checked as ${model}; ${formatNumber(unchecked)} of ${groupedQuantity(operations, 'operation')} not checked`,
     reason: (model: string, reason: string) => `The model is ${model} because ${reason}.`,
     assumed: (assumption: string) => `Assumed: ${assumption}.`,
     unchecked: (cause: string) => `Not checked: ${cause}.`,
