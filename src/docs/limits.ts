@@ -25,6 +25,21 @@ import { page, table } from './markdown.ts';
 
 const number = (value: number): string => value.toLocaleString('en');
 
+const RUNS = [
+  ['servers, except in the subjects below', `1 to ${LIMITS.servers}`, 'refused'],
+  ['load balancing', `${MAX_RUN_SERVERS} servers and ${MAX_BALANCERS} balancers`, 'refused'],
+  [
+    'the whole store',
+    `${MAX_SHARDS} shards, ${MAX_COPIES} copies per shard, ${MAX_ROUTERS} routers and ${MAX_NODES} nodes in all`,
+    'refused',
+  ],
+  ['the file store', 'see [its limits](../file-store.md#limits)', 'refused'],
+  ['clients', `0 to ${LIMITS.clients}`, 'refused'],
+  ['messages in flight', number(LIMITS.packets), 'additional messages are lost, with the limit as the reason'],
+  ['effects in one step of a node', number(LIMITS.effects), 'the node crashes with an error'],
+  ['events in a run', number(LIMITS.moments), 'the run ends'],
+];
+
 const ATTACHED = [
   ['programs', `1 to ${MOST_PROGRAMS}`, 'refused'],
   ['clients', `1 to ${MOST_CLIENTS}`, 'refused'],
@@ -76,23 +91,7 @@ const MEASURED = [
 export function limitsPage(): string {
   const heads = ['what', 'limit', 'when exceeded'];
   return page('Limits', 'The web page and the commands tell you when a limit is reached.', [
-    {
-      title: 'Runs',
-      text: table(heads, [
-        ['servers, except in the subjects below', `1 to ${LIMITS.servers}`, 'refused'],
-        ['load balancing', `${MAX_RUN_SERVERS} servers and ${MAX_BALANCERS} balancers`, 'refused'],
-        [
-          'the whole store',
-          `${MAX_SHARDS} shards, ${MAX_COPIES} copies per shard, ${MAX_ROUTERS} routers and ${MAX_NODES} nodes in all`,
-          'refused',
-        ],
-        ['the file store', 'see [its limits](../file-store.md#limits)', 'refused'],
-        ['clients', `0 to ${LIMITS.clients}`, 'refused'],
-        ['messages in flight', number(LIMITS.packets), 'additional messages are lost, with the limit as the reason'],
-        ['effects in one step of a node', number(LIMITS.effects), 'the node crashes with an error'],
-        ['events in a run', number(LIMITS.moments), 'the run ends'],
-      ]),
-    },
+    { title: 'Runs', text: table(heads, RUNS) },
     { title: 'Measured runs', text: table(heads, MEASURED) },
     { title: 'Attached programs', text: table(heads, ATTACHED) },
     { title: 'Balancer configurations', text: table(heads, CONFIGURATIONS) },

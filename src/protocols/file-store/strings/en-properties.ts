@@ -41,7 +41,7 @@ export const propertiesEnglish = propertyTexts<PropertyParams>(
   },
   {
     ReadsReturnWrittenBytes: ({ client, file, offset }) =>
-      `${client} read ${file} and got other bytes than were uploaded, starting at offset ${formatNumber(offset)}.`,
+      `${client} read the file ${file}, and its bytes differ from the upload, starting at offset ${formatNumber(offset)}.`,
     FilesSurvive: (lost) => `The file ${lost.file} is lost: ${shortageText(lost, 'left')}.`,
     FilesAvailable: (found) => `The file ${found.file} cannot be read: ${shortageText(found, 'on running servers')}.`,
     RedundancyRestored: (late) =>
@@ -51,7 +51,7 @@ export const propertiesEnglish = propertyTexts<PropertyParams>(
           : `its chunk ${shortHash(late.hash!)} would not survive the failure of one rack`
       }.`,
     CorruptionDoesNotSpread: ({ server, file, hash }) =>
-      `${server} rebuilt a part of chunk ${shortHash(hash)} of ${file} with wrong bytes.`,
+      `${server} rebuilt a part of chunk ${shortHash(hash)} of the file ${file} with wrong bytes.`,
     ChunksStoredOnce: ({ hash }) => `Chunk ${shortHash(hash)} is stored twice, each time with full redundancy.`,
     ReferenceCountsCorrect: ({ hash, references, uses }) =>
       hash === null
