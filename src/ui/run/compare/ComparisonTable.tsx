@@ -36,12 +36,13 @@ export function ComparisonTable({ comparison }: ComparisonProps) {
       {tableOf(summaries, language).map((section, index) => (
         <Rows key={index} {...section} />
       ))}
-      {nodes.length > 0 && <Rows title={strings.nodes} rows={nodes} />}
+      {nodes.length > 0 && <Rows title={strings.nodes} rows={nodes} isClamped />}
     </table>
   );
 }
 
-function Rows({ title, rows }: Section) {
+/** `isClamped` limits a value to a few lines, because a node's field can hold its whole state machine. */
+function Rows({ title, rows, isClamped = false }: Section & { readonly isClamped?: boolean }) {
   return (
     <tbody>
       <tr>
@@ -60,7 +61,13 @@ function Rows({ title, rows }: Section) {
               data-bad={row.bad?.[side] === true || undefined}
               data-warns={row.warns?.[side] === true || undefined}
             >
-              {row.cells[side]}
+              {isClamped ? (
+                <span className={styles.clamped} title={row.cells[side]}>
+                  {row.cells[side]}
+                </span>
+              ) : (
+                row.cells[side]
+              )}
             </td>
           ))}
         </tr>
