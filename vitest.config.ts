@@ -63,7 +63,13 @@ export default defineConfig({
         // Use React's production build, because the development build records a stack for every element.
         oxc: { jsx: { development: false } },
         optimizeDeps: {
-          include: ['fast-check', 'react/jsx-runtime'],
+          include: [
+            'fast-check',
+            'react/jsx-runtime',
+            '@noble/hashes/legacy.js',
+            '@noble/hashes/sha2.js',
+            '@noble/hashes/utils.js',
+          ],
           rolldownOptions: { transform: { define: { 'process.env.NODE_ENV': '"production"' } } },
         },
         test: {

@@ -24,7 +24,7 @@ test('a link gives the same checksum as Node, and a spike names its cause and op
   await expect(region(page, 'Bottleneck')).not.toContainText('when the run has ended');
   const charts = page.getByRole('slider', { name: 'Time in the charts' });
   await charts.click({ position: { x: (await charts.boundingBox())!.width * (2_150 / 5_000), y: 100 } });
-  await expect(region(page, 'What happened')).toContainText(/^2–3 s p99 rose to .*Crash s1. .*s1. is elected/);
+  await expect(region(page, 'What happened')).toContainText(/^2–3 s p99 rose to .*Crash s1. .*s1. takes over/);
   await expect(button(page, /^monitor/)).toContainText(/Thinks s1. is the leader, but it is down/);
   expect(await findingsLightAndDark(lab, '[data-page]')).toEqual([]);
   await button(page, 'Open this second').click();

@@ -132,9 +132,9 @@ export const en = {
     },
     stops: {
       encoded: 'c1 cuts each chunk into six data parts and computes three parity parts. Each server gets one.',
-      stored: 'The file’s 2,000 bytes take 3,006 on disk, half as much as three copies. No part has a second copy.',
+      stored: 'The file’s 2,000 bytes take 3,006 on disk, half as much as three copies.',
       threeDestroyed: 'Parts 1, 5 and 6 of every chunk are gone for good. c1 tries to read the file.',
-      decoded: 'c1 has computed the missing parts from the six that are left. It has every byte of the file.',
+      decoded: 'c1 has computed the missing parts from the other six, and has the whole file.',
       fourth: 'There was no spare server for a repair, and now a fourth one is destroyed.',
       unreadable: 'Five parts are not enough to decode a chunk. The file is lost.',
     },

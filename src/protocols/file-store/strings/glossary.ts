@@ -10,6 +10,8 @@ const en = glossary({
   'follower, followers': 'A metadata server that copies the leader’s log, so that it can take over.',
   'term, terms': 'A numbered period in which the metadata servers have at most one leader.',
   'log, logs': 'The numbered list of changes to the metadata, which Raft keeps identical on all metadata servers.',
+  committed: 'A log entry is committed once a majority stores it, and a file once the entry that lists its chunks is.',
+  'no-op': 'A log entry that changes nothing. A new leader uses it to settle the entries of earlier leaders.',
   'metadata, metadata service':
     'The list of files, their chunks, and the servers that hold each chunk. The bytes of a file never pass through it.',
   'chunk, chunks': 'A piece of a file. It is identified by the hash of its bytes, so equal chunks are stored once.',

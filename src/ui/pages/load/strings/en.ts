@@ -105,7 +105,7 @@ export const en = {
     okByRun: 'Successful per second',
     errorsByRun: 'Errors per second',
     p99ByRun: 'p99 latency, ms',
-    elected: (node: string) => `${node} is elected`,
+    elected: (node: string) => `${node} takes over`,
     threw: (node: string) => `error in ${node}`,
     propertyFailed: (title: string) => `“${title}” fails`,
   },
