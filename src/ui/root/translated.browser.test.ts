@@ -239,12 +239,15 @@ test('model checking, its violations and random tests are translated', async () 
   const strings = exploreStrings[MARKED];
   const job = () => exploration.store.getState().job;
   seen.place = 'every schedule';
+  // Otherwise the page chooses the protocol in an effect, which resets the bounds that are set below.
+  exploration.turnTo('raft');
   lab.openDialog({ type: 'search' });
   await expect.element(button(strings.start)).toBeVisible();
   exploration.change({ bounds: { timeouts: 1, crashes: 0 }, commands: [] });
   await drawn();
   await button(strings.start).click();
   await until(() => expect(job()?.status).toBe('done'));
+  expect(job()).toMatchObject({ why: null, figures: { complete: true } });
   await drawn();
   await clickAll('[data-page] summary');
   await button(strings.graph.draw).click();
