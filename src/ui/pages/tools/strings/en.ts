@@ -26,6 +26,7 @@ export const en = {
   },
   commandLine: {
     text: 'The package that contains this site is also a command-line tool and a library. It needs Node 20.19 or newer.',
+    reference: 'All commands and flags',
     uses: [
       {
         title: 'Install it',
