@@ -1,7 +1,7 @@
 /** How fast the protocols other than Raft run in the cluster that the `kernel` part measures. */
 import type { ProtocolPlugin } from '#model/plugin.ts';
 import { FIXED_LANGUAGE } from '#model/language.ts';
-import { loadAllProtocols } from './cluster.ts';
+import { plugins } from '#protocols/index.ts';
 import { figure, lineWithoutTarget, median, medianOf, type Figure } from './figures.ts';
 import { CHECKED_EVENTS_PER_SECOND, createRuns, eventsPerSecond } from './kernel-runs.ts';
 
@@ -9,12 +9,17 @@ const ROUNDS = 5;
 /** The summary divides these events among the protocols, so that adding a protocol does not make it longer. */
 const SUMMARY_EVENTS = 140_000;
 
+/** Raft comes first. The whole systems have nodes of their own, so they cannot run in this cluster. */
+function loadProtocolsOfAnySize(): Promise<readonly ProtocolPlugin[]> {
+  return Promise.all(plugins.filter(({ family }) => family !== 'systems').map(({ load }) => load()));
+}
+
 /**
  * Without property checks, each protocol must be at least half as fast as Raft. With them, it has the same target as
  * Raft. Raft has an advantage: most of its events are heartbeats, while every event of a commit protocol does real work.
  */
 export async function full(): Promise<readonly Figure[]> {
-  const [raft, ...others] = await loadAllProtocols();
+  const [raft, ...others] = await loadProtocolsOfAnySize();
   // V8 optimizes the kernel for the protocols it has seen, so run all of them before measuring any.
   for (const plugin of [raft!, ...others]) createRuns(plugin).checked();
   const raftSpeed = measureSpeeds(raft!).plain;
@@ -29,7 +34,7 @@ export async function full(): Promise<readonly Figure[]> {
 }
 
 export async function summary(): Promise<readonly string[]> {
-  const others = (await loadAllProtocols()).slice(1);
+  const others = (await loadProtocolsOfAnySize()).slice(1);
   const events = Math.floor(SUMMARY_EVENTS / others.length);
   for (const plugin of others) createRuns(plugin, events).checked();
   const results = others.map((plugin) => ({
