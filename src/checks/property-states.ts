@@ -98,8 +98,9 @@ function failuresIn(plugin: ProtocolPlugin, scenario: Scenario, findings: Findin
     ...checkState.excused.map(({ property, failure, exemption }) => failedResult(property, failure, exemption)),
     ...late.map((one) => failedResult(one.property, one, brokenAssumption(checkState, one.property, one.seq))),
   ];
-  for (const { name, outstanding } of plugin.properties) {
-    const found = outstanding?.(checkState.observed) ?? null;
+  for (const property of plugin.properties) {
+    const { name } = property;
+    const found = property.outstanding?.(checkState.observed) ?? null;
     if (found !== null)
       failures.push(failedResult(name, { property: name, seq: null, params: found.params }, found.exemption));
   }

@@ -1,4 +1,6 @@
 /** A plan and two files whose contents need no translation, for the walk in `ui/root/translated.browser.test.ts`. */
+import type { Dialog } from '#app/state.ts';
+import { linkId } from '#model/world.ts';
 
 /** A plan with every kind of choice, including some impossible ones. */
 export const EVERYTHING = `
@@ -57,3 +59,18 @@ export const SUBPAGES = [
   { type: 'docs', path: 'guide' },
   { type: 'docs', path: 'terms' },
 ] as const;
+
+/** Every dialog of a run in which this packet is in flight. */
+export function allDialogs(packet: string): readonly Dialog[] {
+  return [
+    { type: 'request', client: 'c1', to: null },
+    { type: 'clock', node: 'n1' },
+    { type: 'delay', packet },
+    { type: 'link', link: linkId('n1', 'n2') },
+    { type: 'exercise' },
+    { type: 'references', cited: 'Raft' },
+    ...(['partition', 'network', 'scenario', 'share', 'compare', 'help', 'terms', 'palette', 'branches'] as const).map(
+      (type) => ({ type }),
+    ),
+  ];
+}

@@ -19,14 +19,14 @@ import { EXAMPLES } from '#app/placement/examples.ts';
 import { exploration } from '#app/explore/explore.ts';
 import { loadLanguage, provideTranslations } from '#app/screen/languages.ts';
 import { languageFor } from '#app/screen/preferences.ts';
-import { DEFAULT_PREFERENCES, type Dialog, type Page } from '#app/state.ts';
+import { DEFAULT_PREFERENCES, type Page } from '#app/state.ts';
 import { InPlaceHost } from '#hosts/nodes/in-place-host.ts';
 import { parse, parsePlan } from '#model/text.ts';
 import { linkId } from '#model/world.ts';
 import { plugins } from '#protocols/index.ts';
 import { all, button, clickAll, drawn, pageShown, seen, until } from '#testing/page-walk.ts';
 import { MARKED, markedTranslation } from '#testing/pseudo-language.ts';
-import { EVERYTHING, HISTORY, LOG, PAUSED_HOLDER, SUBPAGES } from '#testing/translation-inputs.ts';
+import { allDialogs, EVERYTHING, HISTORY, LOG, PAUSED_HOLDER, SUBPAGES } from '#testing/translation-inputs.ts';
 import { learnNames, allowTexts } from '#testing/untranslated.ts';
 import { exercisePageStrings } from '#ui/pages/course/exercises/strings/strings.ts';
 import { nowOf } from '#ui/run/now.ts';
@@ -195,18 +195,7 @@ test('dialogs are translated', async () => {
   await drawn();
   await lab.choose(parse('pause n3'));
   const { packets } = lab.store.getState().branch.moments.findLast(({ world }) => world.packets.length > 0)!.world;
-  const dialogs: readonly Dialog[] = [
-    { type: 'request', client: 'c1', to: null },
-    { type: 'clock', node: 'n1' },
-    { type: 'delay', packet: packets[0]!.id },
-    { type: 'link', link: linkId('n1', 'n2') },
-    { type: 'exercise' },
-    { type: 'references', cited: 'Raft' },
-    ...(['partition', 'network', 'scenario', 'share', 'compare', 'help', 'terms', 'palette', 'branches'] as const).map(
-      (type) => ({ type }),
-    ),
-  ];
-  for (const dialog of dialogs) {
+  for (const dialog of allDialogs(packets[0]!.id)) {
     seen.place = dialog.type;
     lab.openDialog(dialog);
     await expect.element(page.getByRole('dialog')).toBeVisible();

@@ -3,7 +3,7 @@ export const en = {
   text: 'Real consensus protocols, locks and stores run in this page. Crash a server, cut the network or send in 1,000 users, and see what still holds.',
   introduction: 'Start the 2-minute introduction',
   course: 'Take the short course',
-  store: 'Build and break a whole store',
+  store: 'Build a whole store',
   questions: 'Start with a question',
   subjects: 'Or choose a subject',
   own: { title: 'Your own system', question: 'Is mine correct?' },

@@ -25,7 +25,7 @@ export function Chunks({ panel, explained }: { readonly panel: ChunksPanel; read
     ([state]) => explained || (state !== 'stored' && used.some((other) => other === state)),
   );
   return (
-    <div className={styles.panel} data-facts {...tip.handlers}>
+    <div className={styles.panel} {...tip.handlers} data-facts>
       <Summary statement={summary} />
       <div className={styles.head}>
         <span>{strings.metadata}</span>
