@@ -3,7 +3,7 @@ import { defineGuides } from '#model/guide-script.ts';
 import { fileStoreGuideStrings } from '#protocols/file-store/strings/guides.ts';
 
 /** Heartbeats fill the time between the stops, and are not worth watching. */
-const quickly = (when: string, within = 3) => ({ when, within });
+const quickly = (when: string, within = 2) => ({ when, within });
 
 const CONTENT_DEFINED = 'set chunker cdc';
 const STRONG_HASH = 'set hash sha256';
@@ -169,7 +169,7 @@ export const fileStoreGuides = defineGuides(fileStoreGuideStrings, {
       stored: 'reply c1.1 ok',
       corrupted: quickly('note copy-corrupted'),
       destroyed: 'down s3',
-      spread: quickly('note copies-rebuilt', 5),
+      spread: quickly('note copies-rebuilt', 3),
       wrongRead: quickly('reply c1.2 ok'),
     },
     tasks: {

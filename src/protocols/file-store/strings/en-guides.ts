@@ -179,7 +179,7 @@ export const en = {
     },
     stops: {
       stored: 'A note that says “100 euros” has copies on s1, s3 and s5. This store does not verify checksums.',
-      corrupted: 'One byte changes on the disk of s1, whose copy now says “200 euros”. The disk reports no error.',
+      corrupted: 'One byte silently changes on s1, whose copy now says “200 euros”.',
       destroyed: 's3 is destroyed. Two copies are left, and nothing tells the store which one is right.',
       spread: 's4 has made the new copy from the one on s1. Two of the three copies are now wrong.',
       wrongRead: 'c1 reads “200 euros”. Even a vote among the three copies would give that answer.',
