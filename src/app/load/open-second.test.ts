@@ -31,6 +31,7 @@ const branchOf = (lab: Lab) => lab.store.getState().branch;
 async function labAt(time: number, plugin: ProtocolPlugin = balancer, run = spec): Promise<Lab> {
   const lab = newLab();
   await openSecond(lab, plugin, run, time);
+  expect(lab.store.getState().problem).toBeNull();
   await vi.waitFor(() => expect(lab.store.getState().time).toBe(time), { interval: 1 });
   return lab;
 }
