@@ -19,6 +19,7 @@ import balancer from '#protocols/balancer/index.ts';
 import store from '#protocols/store/index.ts';
 import { smallLoadTest, smallStoreTest } from '#testing/load-tests.ts';
 import { sweep } from '#testing/sweep.ts';
+import { measurements, measureOnly } from './measurements.ts';
 import { openSecond } from './open-second.ts';
 import { fileProblem, refuseInSecond } from './refuse-in-second.ts';
 
@@ -42,6 +43,16 @@ sweep([2_000, 0, 1_000])('the second that starts at %i ms ends in the next check
   expect(second.moments.length).toBeGreaterThan(200);
   expect(checksum(inWholeRun(second.moments.at(-1)!.world, second.origin!))).toBe(checksum(next.origin!.checkpoint));
   expect(second.checkStates.at(-1)!.observed).toEqual(next.checkStates[0]!.observed);
+});
+
+test('the first second comes from its own run, not from the one that was measured before it', async () => {
+  const isDone = () => [...measurements.getState().measure.values()].every(({ status }) => status === 'done');
+  measureOnly('measure', store, [{ ...smallStoreTest(), duration: 200, warmUp: 0 }]);
+  await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
+  measureOnly('measure', balancer, [spec]);
+  await vi.waitFor(() => expect(isDone()).toBe(true), { timeout: 20_000 });
+  expect(branchOf(await labAt(300)).moments[0]!.world.nodes).not.toHaveProperty('monitor');
+  measureOnly('measure', balancer, []);
 });
 
 test('the second in which a leader of the store crashes ends in the next checkpoint', { tags: 'slow' }, async () => {

@@ -63,7 +63,8 @@ export class MeasureLoop {
   private inherit(like: { readonly job: number; readonly at: number } | undefined): KeptRun {
     const other = this.runs.get(like?.job ?? -1);
     const at = other?.checkpoints.before(like!.at)?.at;
-    if (other === undefined || at === undefined) return { checkpoints: new Checkpoints(), buckets: [] };
+    // Runs that have nothing in common do not share their first checkpoint either.
+    if (other === undefined || at === undefined || at === 0) return { checkpoints: new Checkpoints(), buckets: [] };
     return { checkpoints: other.checkpoints.upTo(at), buckets: other.buckets.slice(0, at / BUCKET_MS) };
   }
 
